@@ -5,17 +5,27 @@ what it is answered. `drive`, and `validate` with a binding (a mapping from log 
 report each request, step and reply of the code to `FollowedService`. It raises WrongCall at a reply
 that the settings do not allow, and at the end checks the linearizability of the history.
 
-A *call* is one request at one node. It is *waiting* until the node takes its action, then *running*
-(it has `progress`), and then due (it has `endings`, the replies that are allowed). A request
-without an action is a *read*.
+A *call* is one request at one *node*, a process of the spec with the identity `call.me`. An
+*ending* is a reply that the settings allow, with the status "ok", "refused" or "unknown" (the code
+gives up). The fields of a `Call` tell its stage:
+
+    waiting  not `is_taken`: the node has not taken its action yet
+    running  `progress` is set, to (its named values, the node's variables after its action)
+    due      `is_taken`, and `endings` has the replies that are allowed
+
+A request without an action is a *read*. The code may have served it at any moment, so while it
+waits, it collects an ending for each state of its node. A call whose `id` is None was given up
+while it waited. It gets no reply, but may still cause a step.
 
 The records of our own runtime say which call has caused each step, and have one state at each
 moment. Other code says less: if two equal requests wait and the node takes their action, either may
 be the cause. So the checker keeps several candidate states, each with its own `OpenCalls`, and
 `follow` returns one for each cause. This module applies the runtime's `PendingRequests` and
-`History` to those, so the settings mean the same for all code.
+`History` to those, so the settings mean the same for all code. A `PendingRequests` is a mutable
+dict of a node's running requests, so a temporary one is built for each question. `OpenCalls` and
+`Call` are never changed in place.
 
-`Service` in `spectrace/core/models/requests.py` documents the public methods.
+`Service` in `spectrace/core/models/requests.py` is the interface of the public methods.
 """
 
 from __future__ import annotations
@@ -80,11 +90,14 @@ class FollowedService:
                 request.process, identity, request.action, request.arguments
             )
         others = [request for name, request in interface.requests.items() if name not in names]
-        # An action needs no call if a request that is not followed may have caused it.
+        # `called` has the pairs (process, action) whose steps need a call as their cause. An action
+        # needs none if a request that is not followed may have caused it.
         self.called = {(x.process, x.action) for x in self.requests.values()}
         self.called -= {(x.process, x.action) for x in others}
         # Without these requests the history is incomplete, and is not checked.
         self._missing = [x.name for x in others if x.action and x.in_history]
+        # These three accumulate over all candidates and runs: the requests that got an "ok", the
+        # histories that have passed, and an ordered set of what their checks have left out.
         self._answered: set[str] = set()
         self._linearizable: set[Hashable] = set()
         self._omissions: dict[NotChecked, None] = {}
@@ -104,7 +117,10 @@ class FollowedService:
         return self.requests[call.name].process, call.me
 
     def _read_variables(self, call: Call, state: State) -> State:
-        """Returns the variables of a call's node, as that node has them."""
+        """Returns the variables of a call's node, as that node has them.
+
+        The spec's state has a `keyed` variable as a map from the identities to each node's value.
+        """
         process, me = self._locate(call)
         own = (x for x in self.instance.vars.values() if x.process == process)
         visible = (x for x in own if not (x.hidden or x.ghost))
@@ -113,6 +129,10 @@ class FollowedService:
     # ── steps ──
 
     def find_parameters(self, call: Call, state: State) -> dict[str, Value] | None:
+        """Returns the parameters that a call gives to its action; None if it has to wait here.
+
+        A read has no parameters, and gets `{}` once it has a reply.
+        """
         request = self.interface.requests[call.name]
         if request.action is None:
             return {} if self._read(call, state).endings else None
@@ -123,6 +143,7 @@ class FollowedService:
             return None
 
     def admits(self, opened: OpenCalls, call: Call) -> bool:
+        """May the node begin this call? Only one of its running calls may be not `concurrent`."""
         pending = PendingRequests(self.interface, call.me)
         for number, other in enumerate(opened.calls):
             if other.progress and self._locate(other) == self._locate(call):
@@ -130,6 +151,7 @@ class FollowedService:
         return pending.admits(self.interface.requests[call.name])
 
     def arrive(self, opened: OpenCalls, call: Call, state: State) -> OpenCalls:
+        """Adds a new call. Raises WrongCall if an open one has the same id."""
         for other in opened.calls:
             if other.id == call.id:
                 text = f"`{self.describe(other)}` has the same id, and no reply yet"
@@ -138,18 +160,29 @@ class FollowedService:
                 raise WrongCall(text)
         if self.requests[call.name].action is None and self.admits(opened, call):
             call = self._read(call, state)
-        # A read can be due at once only if it has a reply in this state.
+        # The caller sets `is_taken` to say that a read is served at once. That stands only if the
+        # read has a reply in this state.
         call = call._replace(is_taken=call.is_taken and bool(call.endings))
         past = self._extend_history(opened, call, None, 0)
         return replace(opened, calls=(*opened.calls, call), past=past)
 
     def follow(self, opened: OpenCalls, before: State, step: Step) -> list[OpenCalls]:
+        """Returns the open calls after a step of the spec, once for each possible cause of the
+        step.
+
+        A cause is a waiting call of the node whose action and parameters are those of the step. The
+        cause and the node's running calls advance, and then its waiting reads see the new state.
+        The list is empty if the step needs a call and none fits. A node that crashes or stops loses
+        its calls.
+        """
         action = step.action.origin
         node = action.process, dict(step.arguments).get("self")
         if action.kind in ("crash", "stop"):
             kept = tuple(call for call in opened.calls if self._locate(call) != node)
             return [replace(opened, calls=kept)]
-        # The values of a message are its fields, and at the end its sender if a handler names that.
+        # `bound` gets the step's parameters, choices and message fields by their names. The values
+        # of a message are its fields, and at the end its sender if a handler names that. `(None,)`
+        # stands in for no message, so that there is a last value.
         message = (step.received.values if step.received else ()) or (None,)
         choices = [pair for pair in step.arguments if pair[0] != "self"]
         bound = dict(name_values(action, (), (message, message[-1]), choices))
@@ -194,7 +227,8 @@ class FollowedService:
             raise self._describe_fault(call, fault) from None
         endings = [*call.endings, _to_ending(outcome)] if outcome else call.endings
         call = call._replace(endings=tuple(dict.fromkeys(endings)))
-        # Without a reply to compare, later values would only pile up.
+        # If the log never shows the reply, further endings would only pile up. So the read stops
+        # waiting as soon as it has a reply.
         return call._replace(is_taken=True) if call.has_reply and not call.expects_reply else call
 
     def _run(self, call: Call, step: str, bound: State, before: State, after: State) -> Call:
@@ -204,6 +238,8 @@ class FollowedService:
         """
         request = self.interface.requests[call.name]
         pending = PendingRequests(self.interface, call.me)
+        # A waiting call starts with only its arguments, and is passed as the cause of the step. A
+        # running one is restored from both parts of its `progress`.
         pending[KEY] = Pending(request, *map(dict, call.progress or [call.arguments]))
         old, new = self._read_variables(call, before), self._read_variables(call, after)
         try:
@@ -231,6 +267,11 @@ class FollowedService:
         shown: str,
         position: int = 0,
     ) -> OpenCalls:
+        """Ends the call `id` with the code's reply. Raises WrongCall if the settings forbid it.
+
+        fits: says whether the reply's value is that of an ending. shown: that value, for messages.
+        position: the caller's number for this reply, by which `check_history` refers to it.
+        """
         call = next((call for call in opened.calls if call.id == id), None)
         others = tuple(other for other in opened.calls if other is not call)
         # The code may always give a call up. A waiting one stays without its id, since the node may
@@ -284,7 +325,8 @@ class FollowedService:
         """Returns the history with the begin or the end of a call, if the history will be checked.
 
         It is a linked list of pairs (earlier events, event), so that candidates can share its
-        start.
+        start. An event is (call, ending, position), where the ending is None for a begin. It is
+        checked against `interface.object`, the sequential object that the settings name, if any.
         """
         is_operation = self.interface.object and self.interface.requests[call.name].in_history
         if self._missing or not is_operation:
@@ -292,6 +334,11 @@ class FollowedService:
         return opened.past, (Call(call.name, call.me, call.arguments, call.id), ending, position)
 
     def check_history(self, opened: OpenCalls) -> tuple[int, str] | None:
+        """Checks that the clients' history is linearizable for the settings' `object`.
+
+        Returns the position of a reply that the object does not allow, and the reason; otherwise
+        None.
+        """
         events = []
         past = opened.past
         while past:
@@ -305,6 +352,7 @@ class FollowedService:
         for time, (call, ending, position) in enumerate(reversed(events)):
             node = self._name_node(call)
             if ending is None:
+                # An id may be used again after its reply, so each call gets a number of its own.
                 keys[call.id] = "the clients", len(positions) + 1
                 request = self.interface.requests[call.name]
                 history.begin(node, keys[call.id], request, dict(call.arguments), time)
@@ -314,6 +362,7 @@ class FollowedService:
         if not history.ends:
             return None
         violation, omissions = history.check()
+        # The culprit is the pair (node, key) of the call whose reply was refuted.
         if history.culprit:
             text = f"the replies follow the spec, but not its `object`: {violation}"
             return positions[history.culprit[1]], text
@@ -330,6 +379,12 @@ class FollowedService:
     def list_omissions(
         self, given_up: Collection[tuple[str, bool]], needs_replies: bool = True
     ) -> Iterator[NotChecked]:
+        """Yields what the replies and histories so far have left unchecked.
+
+        given_up: a pair (request, was a reply ready?) for each call that the code gave up although
+        it was running or had a reply. needs_replies: also list the requests that were never
+        answered.
+        """
         remedy = "let the code answer it, or list it in `not_checked`"
         for name in self.requests:
             if needs_replies and name not in self._answered:

@@ -14,8 +14,18 @@ there are too many candidates, or one leaves the instance's bound, the behaviour
 The test also delivers messages that the spec refuses. Such a message may be *held*: the code may
 drop it, or keep it and handle it once the spec allows that. Both stay candidates.
 
-An *input* is a step that the test takes, a *label* a step of the spec without its states, and a
-*situation* the set of all candidates' states. __init__.py defines the other terms.
+player.py calls `begin` once. For each step of the test it calls `take`, lets the code run, and
+calls `compare` and then `find_situation`. `mark_transitions` records the coverage at the end.
+
+    input      a step that the test takes; its *outcomes* differ only in what the code decides
+    label      a step of the spec without its states
+    node       a state of the spec. `graph.expand` fills in its `inputs`, `outputs` and `due`
+    edge       a pair (label, key of the target), where a *key* is a state in compact form
+    situation  the set of all candidates' states
+    receipt    the delivery of a message: a tuple (handlers, process, message)
+    due        an output that is fair and enabled, so that the code must not stay idle
+    bound      the state constraint of the instance
+    evidence   the counts for the report of what the test has compared
 """
 
 from __future__ import annotations
@@ -65,6 +75,7 @@ class Link:
 
     node: Node
     label: Label | None = None
+    """The step that led here from `previous`. Both are None at the start of the path."""
     previous: Link | None = None
     sent: tuple[Message, ...] = ()
     """What the spec has sent in this step of the code: for an input and the outputs so far."""
@@ -74,6 +85,7 @@ class Link:
     """The requests without a reply, if the driver makes any: see serving.py."""
 
     def path(self) -> KeyPath:
+        """Returns the key of the first state, and each step as (number of its label, next key)."""
         edges = []
         link = self
         while link.previous and link.label:
@@ -108,8 +120,10 @@ class Candidates:
         def make_tracker(key: Callable[[Link], Hashable]) -> Tracker[Link]:
             return Tracker(key, MAX_CANDIDATES, give_up, on_merge=merge)
 
-        # Each tracker merges the candidates that have the same key. Between two inputs, their
-        # states are enough. Until the messages are compared, it also matters what they have sent.
+        # A tracker holds no candidates. It merges those of a list that have the same key, and gives
+        # up if too many remain. Between two inputs, their states are enough. Until the messages are
+        # compared, it also matters what they have sent: in order for `_by_output`, and only as far
+        # as the kind of network can tell for `_by_messages`.
         self._by_state = make_tracker(attrgetter("node", "held", "calls"))
         self._by_output = make_tracker(attrgetter("node", "sent", "held", "calls"))
         self._by_messages = make_tracker(partial(_identify_by_messages, graph.spec.network))
@@ -138,7 +152,12 @@ class Candidates:
     def _take_after_held(self, input: AbstractInput) -> None:
         """Like `take`, once an input was refused.
 
-        The code may handle held messages first, and thereby change whether it accepts a message.
+        The code may handle held messages first, and thereby change whether it accepts a message. So
+        a refused input is looked up again in each candidate, with one of three results:
+
+        - The candidate has edges for the same message or timer, and follows them.
+        - It has none, and the input fires a timer that the spec has disabled. Nothing changes.
+        - It has none, and the input delivers a message. The message becomes held.
         """
         self.forget_sent()
         self._handle_held()
@@ -146,8 +165,6 @@ class Candidates:
         links = []
         for link in filter(is_within_bound, self.links):
             inputs = call_spec(self.graph.expand, link.node)
-            # After a held message, a candidate may accept what was refused before. Where it does
-            # not, a late timer changes nothing, and a message becomes held.
             alike = [x for x in inputs if x.is_like(input)] if input.is_refused else [input]
             edges = [edge for x in alike for edge in inputs.get(x, ())]
             links += [after for edge in edges for after in self._follow(link, edge, link.held)]
@@ -176,12 +193,19 @@ class Candidates:
                     yield from self._follow(link, edge, tuple(held))
 
     def _follow(self, link: Link, edge: Edge, held: tuple[Receipt, ...]) -> Iterator[Link]:
-        """Yields the candidate after an edge. A subclass yields several if calls compete for it."""
+        """Yields the candidate after an edge.
+
+        The subclass in serving.py yields several, if several open requests may have caused the
+        step.
+        """
         label, target = edge
         yield Link(self.graph.node(target), label, link, link.sent + label.sent, held)
 
     def select_by_result(self, returned: Any) -> None:
-        """Keeps the candidates in which the last step has this `result`."""
+        """Keeps the candidates whose last step has `returned` as its parameter `result`.
+
+        `returned` is what the driver's method for that step has returned.
+        """
         kept = [link for link in self.links if link.label and has_result(link.label, returned)]
         if not kept:
             results = (show_result(link.label) for link in self.links if link.label)
@@ -192,13 +216,20 @@ class Candidates:
     def forget_sent(self) -> None:
         """Clears the messages that the candidates have sent, before the code goes on by itself."""
         cleared = [Link(x.node, x.label, x.previous, (), x.held, x.calls) for x in self.links]
+        # A copy stands for its original, so the links that were merged into that stay reachable.
         self._merged.update((new, [old]) for old, new in zip(self.links, cleared))
         self.links = cleared
 
     # the comparison
 
     def compare(self, session: Session, observation: Mapping[str, Any] | None) -> None:
-        """Checks all that the code has done since the last input."""
+        """Drops the candidates that do not fit what the code has done since the last input.
+
+        The outputs that the code has reported advance the candidates. Then its replies, its
+        messages and the `observation` select among them. That has the variables that the driver's
+        `observe` shows, or is None if they are not compared now. The reports and the outbox of
+        `session` are used up.
+        """
         if session.mailbox.error is not None:
             raise session.mailbox.error
         self._handle_held()
@@ -235,13 +266,17 @@ class Candidates:
         situation = call_spec(
             graph.situation, tuple(dict.fromkeys(link.node for link in self.links))
         )
+        # The test offers only inputs that all candidates allow. If that leaves some out, it is
+        # incomplete.
         self.evidence.was_uncertain |= situation.is_restricted
         return situation
 
     def _stop_if_beyond(self, only_unknown: bool = False) -> None:
         """Raises CannotFollow if a candidate has left the bound.
 
-        only_unknown: go on if its state is known, so that it can still be compared.
+        only_unknown: go on if its state is known, so that it can still be compared. A state beyond
+        the bound is unknown if its values may not be the true ones, as when one did not fit its
+        variable.
         """
         for link in self.links:
             if is_within_bound(link) or (only_unknown and self.graph.spec.is_known(link.node.key)):
@@ -254,6 +289,8 @@ class Candidates:
             self._handle_held()
 
     def _follow_output(self, reported: ReportedStep) -> None:
+        """Advances the candidates by an output of the code, and drops those that do not allow
+        it."""
         self._stop_if_beyond()
         graph = self.graph
 
@@ -284,10 +321,13 @@ class Candidates:
         return Mismatch(text, " or ".join(enabled) or "no step by itself", str(reported))
 
     def _compare_messages(self, mailbox: Mailbox) -> None:
+        """Keeps the candidates that have sent what the code has, and moves that into the
+        network."""
         self.evidence.compares_messages = True
         links = self.links
         if len(links) == 1 and not links[0].sent and not mailbox.outbox:
             return
+        # `match` pairs the spec's messages with the code's objects, or gives None if they differ.
         matches = [(link, mailbox.match(link.sent)) for link in links]
         kept = [(link, pairs) for link, pairs in matches if pairs is not None]
         if not kept:
@@ -313,7 +353,7 @@ class Candidates:
         return all(link.node.due for link in self.links)
 
     def list_due(self) -> set[tuple[Any, ...]]:
-        """The fair outputs that are enabled in every state in which the code may be."""
+        """Returns the outputs that are due in every candidate, as pairs (kind of step, process)."""
         due = [{(m.signature, m.actor) for m in link.node.due} for link in self.links]
         return set.intersection(*due)
 
@@ -346,6 +386,8 @@ class Candidates:
                 mark(link.previous.node, link.label)
 
     def _list_history(self) -> Iterator[Link]:
+        """Yields each link on a path to a present candidate, also on paths that were merged
+        away."""
         if len(self.links) == 1 and not self._merged:  # the usual case, which needs no sets
             last: Link | None = self.links[0]
             while last:
@@ -371,9 +413,13 @@ def _identify_by_messages(network: str, link: Link) -> Hashable:
 
 
 def has_result(label: Label, returned: Any) -> bool:
-    """Is what a method has returned the value of the label's parameter `result`?"""
+    """Is what a method has returned the value of the label's parameter `result`?
+
+    A *shape* converts between the plain values of the code and the spec's values of one type.
+    """
     value, shape = label.values[RESULT]
     try:
+        # In a plain value, `...` would match anything.
         return returned is not ... and bool(shape.from_plain(returned, value) == value)
     except ConversionError:
         return False

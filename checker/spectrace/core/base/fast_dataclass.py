@@ -23,6 +23,7 @@ from spectrace.core.base.field_tables import MISSING, Field, add_fields, read_fi
 T = TypeVar("T")
 
 MAX_INTERPRETED_USES = 8  # instances of a class, before its `__init__` is compiled
+# The caches of `_init_fields` and `content`. Hot paths read them directly, which saves a call.
 INIT_FIELDS: dict[type, tuple[str, ...]] = {}
 FIELD_GETTERS: dict[type, Callable[[Any], Any]] = {}
 
@@ -83,7 +84,9 @@ else:
 class _LazyInit:
     """An `__init__` that sets the fields in a loop, and is compiled only after a few uses.
 
-    Most classes have no more instances than that, so they never pay for the compilation.
+    Most classes have no more instances than that, so they never pay for the compilation. This is a
+    descriptor: Python calls `__get__` whenever it looks up `__init__`, until `__get__` replaces the
+    descriptor in the class by the compiled function.
     """
 
     def __init__(self, cls: Any) -> None:
@@ -104,8 +107,10 @@ class _LazyInit:
         given |= {f.name: keywords[f.name] for f in fields if f.init and f.name in keywords}
         others = [f for f in fields if f.name not in given]
         lacks_one = any(f.default is MISSING and f.default_factory is MISSING for f in others)
+        # An argument is missing, surplus, unknown or given twice. The compiled function raises
+        # Python's own TypeError for that.
         if lacks_one or len(given) != len(args) + len(keywords):
-            _make_init(self._class)(instance, *args, **keywords)  # for Python's own error
+            _make_init(self._class)(instance, *args, **keywords)
             return
         for f in fields:
             value = given.get(f.name, f.default)
@@ -124,6 +129,8 @@ def _make_init(cls: Any) -> FunctionType:
     into a copy of the code object.
     """
     fields = {f"x{i}": f for i, f in enumerate(fields_of(cls))}
+    # `scope` has the globals of the new function. By numbered name, `defaults` has the default of
+    # each parameter, and `values` the source of the expression that is assigned to each field.
     scope: dict[str, Any] = {"__name__": cls.__module__, "MISSING": MISSING}
     defaults: dict[str, object] = {}
     values: dict[str, str] = {}
@@ -137,7 +144,8 @@ def _make_init(cls: Any) -> FunctionType:
             values[x] = x
         elif f.init:
             values[x] = x
-        if not f.init and x in defaults:  # a global stands in for the parameter
+        # A field with `init=False` is no parameter, so the body finds its name among the globals.
+        if not f.init and x in defaults:
             scope[f.name] = defaults[x]
     body = [f"self.{x} = {value}" for x, value in values.items()]
     if cls.__setattr__ is _refuse_change:
@@ -185,7 +193,11 @@ def content(cls: type) -> Callable[[Any], Any]:
 
 
 def _refuse_change(self: Any, name: str, *value: object) -> None:
-    """Serves as `__setattr__` and `__delattr__` of a `strict_dataclass`."""
+    """Serves as `__setattr__` and `__delattr__` of a `strict_dataclass`.
+
+    `value` has one item for an assignment, and none for a deletion. An instance of the decorated
+    class itself refuses every name; one of a subclass refuses only the fields.
+    """
     if _refuse_change is vars(type(self)).get("__setattr__") or name in read_fields(type(self)):
         from dataclasses import FrozenInstanceError
 

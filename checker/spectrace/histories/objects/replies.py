@@ -13,8 +13,13 @@ The reply fills in what the reads returned, in one of three forms:
 
 Any other reply is a UsageError, since a read that is not compared could hide a violation.
 
-A step is `(kind, key, value)`. `kind(f)` is "r", "w", "append", "cas" or "txn". An operation is
-`known` if it surely took effect. An *outer key* is one that a whole transaction has.
+A step is `(kind, key, value)`, and a condition is `(key, the value that it must have)`. In the log,
+a transaction is a list of steps, or a pair `[conditions, steps]`. `kind(f)` is "r", "w", "append",
+"cas" or "txn". An operation is `known` if its response is in the log. MISSING marks an argument or
+a result that the log does not have, in contrast to null.
+
+An *outer key* is the `key` of a transaction as a whole, beside those of its steps. Jepsen writes
+`[key, steps]` to test several independent stores in one history.
 """
 
 from __future__ import annotations
@@ -40,10 +45,14 @@ FORMS_HINT = (
 
 
 def resolve_outer_keys(operations: Sequence[ClientOperation], whole: bool) -> list[NotChecked]:
-    """Removes the keys of whole transactions unless they separate stores, and returns doubts.
+    """Sets the outer keys of the operations to None, unless they name separate stores.
 
-    Only Jepsen's [key, steps] names a store: a field may also be a shard, or the id of a
-    transaction. Raises UsageError.
+    They do so if there are different ones, written as Jepsen's [key, steps]. A key from a field of
+    the line may also be a shard, or the id of a transaction. Dropping it may be wrong, so the
+    result has a warning for the report, unless the user has confirmed with `--whole` that there is
+    one store.
+
+    Raises UsageError if there are separate stores, and an operation does not name one.
     """
     transactions = [op for op in operations if kind(op.f) == "txn"]
     keyed = [op for op in transactions if op.key is not None]
@@ -80,7 +89,7 @@ def _warn_of_shared_keys(transactions: Sequence[ClientOperation]) -> list[NotChe
 
 
 def list_written(operations: Sequence[ClientOperation]) -> set[str]:
-    """Returns the arguments of all operations but transactions, as `identity_name` writes them.
+    """Returns the arguments of all operations but transactions, each as a text that identifies it.
 
     A write may return such a value, which is then not taken for an error message.
     """
@@ -101,6 +110,8 @@ def read_transaction(operation: ClientOperation, written: set[str]) -> tuple[Txn
         txn = Txn((), (("r", operation.key, operation.answer),))
     elif done and kind(operation.f) == "txn":
         txn = Txn(txn.expects, _read_steps(operation, txn))
+    # An outer key that is still there names a store. Pairing it with each key of the transaction
+    # keeps the stores apart.
     if operation.key is not None and kind(operation.f) == "txn":
         expects = tuple((NestedKey([operation.key, key]), x) for key, x in txn.expects)
         txn = Txn(
@@ -135,6 +146,9 @@ def _is_done(operation: ClientOperation, txn: Txn, written: set[str]) -> bool:
         case "w" | "append":
             results.check_acknowledged(operation, written)
         case "txn":
+            # The envelope is the whole JSON object from which `answer` was taken. A field of the
+            # line (`changed`) or of the reply, such as `"ok": false`, may say that nothing was
+            # done. Only a transaction with conditions can be refused in that way.
             reply = operation.envelope or operation.answer
             flags = (operation.changed, find_flag(reply))
             is_refused = operation.answer is False or False in map(parse_bool, flags)
@@ -146,10 +160,15 @@ def _is_done(operation: ClientOperation, txn: Txn, written: set[str]) -> bool:
 
 
 def _read_steps(operation: ClientOperation, txn: Txn) -> tuple[tuple[str, Any, Any], ...]:
-    """The steps of a committed transaction. Its reply repeats them, or lists their results."""
+    """Returns the steps of a committed transaction, with the value that each read has returned.
+
+    The three branches are the forms of a reply: it repeats the steps, it only acknowledges, or it
+    lists a result for each step. Anything else raises UsageError.
+    """
     reply = content(operation.answer) if isinstance(operation.answer, dict) else operation.answer
     repeated = from_micro_operations(reply) if _has_micro_operations(operation) else None
     if repeated and len(reply) == len(txn.steps):
+        # A repeated read like `["r", "x"]` lacks its value.
         if any(len(step) < 3 and kind(step[0]) == "r" for step in reply):
             raise results.missing_result(operation)
         if all(map(_is_same_step, txn.steps, repeated.steps)):
@@ -186,10 +205,12 @@ def _is_same_step(called: tuple[str, Any, Any], repeated: tuple[str, Any, Any]) 
 
 
 def _may_return(step: tuple[str, Any, Any], result: Any) -> bool:
-    """Is this a result of a step that took effect, and not a failure or a malformed step?
+    """Can `result`, an item of a reply that lists results, belong to a step that took effect?
 
-    A write may return its value. A result like `["r", "x", 1]` for a read of x is a repeated step
-    in a reply that is otherwise not of that form, and is refused.
+    A read may return anything, and a write anything but a failure, unless that is the written
+    value. The exception is an item like `["r", "x", 1]` for a read of x. That is a repeated step in
+    a reply that is otherwise not of that form, so it is refused instead of being taken for the
+    value of x.
     """
     if step[0] != "r" and is_same(result, step[2]):
         return True

@@ -10,8 +10,22 @@ The shortcut returns what `PlanRunner` would, several times faster. It never rej
 unusual or does not match is left to the general search. So each `return None` is safe, and each
 result needs a reason why the general search would have found this configuration and no other.
 
-A *rule* of the binding lists alternative *plans*, such as `receive; Apply*`. A plan is a sequence
-of *items*, and an item a choice of *calls* of actions.
+The *binding* is the user's file that maps lines of the log to steps of the spec. It has a *rule*
+for each kind of event, which lists alternative *plans*, such as `receive; Apply*`. A plan is a
+sequence of *items*, and an item a choice of *calls* of actions. `receive` is the choice of the
+*handlers*, the actions that receive a message.
+
+A `DecodedEvent` is a line as its rule reads it:
+
+    kind           the rule
+    env            the values of the names that the binding reads from the line, such as `self`
+    before, after  pairs (comparison, logged value), for the states before and after the step
+    received       what the line says about the message that it received, or None
+    sent           a `SentLine` for each message that it sent, or None if it does not say
+
+A message is a record of its fields, and then its receiver and sender if the spec has them. With
+`machine.network_outside`, the messages in flight are no variable of the state. They are kept only
+in `config.in_flight`, by the ids that the log gives them.
 """
 
 from __future__ import annotations
@@ -49,7 +63,7 @@ class DirectCall:
     receiver_at: int | None
     """For a handler, the position of the receiver in the message, if it has one."""
     bit: int
-    """The action in `Config.covered`."""
+    """The action's bit in `Config.covered`, the mask of the actions and branches taken so far."""
 
 
 class DirectSteps:
@@ -67,13 +81,20 @@ class DirectSteps:
         self.calls = {id(rule): self._find_calls(rule) for rule in self.rules.kinds}
 
     def _find_calls(self, rule: EventRule) -> dict[str | None, DirectCall]:
-        """The calls that are the only step of the rule, once the received message is known."""
+        """Returns the only step of a rule for each message that it may receive, by the message's
+        name.
+
+        The key None is for an action that receives nothing. A message that may lead to several
+        steps gets no entry, and a rule that leaves any other choice gets none at all.
+        """
         has_one_item = len(rule.plans) == 1 and len(rule.plans[0]) == 1
         # `sets` gives initial values instead of a step. And a receiver that discards messages could
         # also explain a line without a step.
         if rule.sets or self.machine.discarding or not has_one_item:
             return {}
         (item,) = rule.plans[0]
+        # For each call, this is the name of the message that it handles, or None if it is no
+        # handler.
         messages = [x.message if (x := c.action.origin.receive) else None for c in item.calls]
         # The message tells handlers apart. Nothing tells another action from its alternatives.
         has_free_choice = None in messages and len(messages) > 1
@@ -99,8 +120,8 @@ class DirectSteps:
 
     def take(self, config: Config, decoded: DecodedEvent) -> Config | None:
         """The configuration after an event; None if the shortcut does not apply."""
-        # These are records of the unlogged last steps of killed processes (unlogged.py). The
-        # shortcut neither reads nor keeps them.
+        # A process that was killed may have taken a last step without logging it (unlogged.py).
+        # These two fields record such steps, and the shortcut neither reads nor keeps them.
         if config.killed or config.consumed:
             return None
         if self.rules.unlogged and self.rules.is_restart(decoded.event):
@@ -120,11 +141,12 @@ class DirectSteps:
             return None
 
     def _find_message(self, config: Config, decoded: DecodedEvent) -> Rec | None:
-        """The message in flight that the event receives."""
+        """Returns the message in flight that the event receives, or None if that needs a search."""
         received = decoded.received
         assert received is not None
-        # Only an id names a single message. With the network outside the state there is no
-        # duplication, so the step need not be remembered for a later copy.
+        # Only an id names a single message, and an `open` one may come from outside the log. With
+        # the network outside the state there is no duplication, so the step need not be remembered
+        # for a later copy.
         is_named = not received.open and received.id is not MISSING
         if not (is_named and self.machine.network_outside):
             return None
@@ -139,16 +161,19 @@ class DirectSteps:
             return None
         before = config.state
         action = direct.call.action.origin
+        # `run` takes the state, the parameters, the message's fields, its sender, and a source of
+        # choices, which is None as the action has no `choose`. It returns the next state, the sent
+        # messages and a mask of the branches taken; or an int if the action is not enabled.
         if message is None or action.receive is None:
-            # It takes the state, parameters, message fields, sender, and a source of choices.
             result = direct.run(before, params, (), None, None)
         else:
             fields = message.values[: len(action.receive.fields)]
             sender = message.values[-1] if action.receive.sender else None
             result = direct.run(before, params, fields, sender, None)
-        if type(result) is int:  # it has no successor
+        if type(result) is int:
             return None
         after, sent, branches = result
+        # This changes only how maps are stored, so that an update need not copy them whole.
         if self.machine.has_large_maps:
             after = layer_large_maps(after)
         if decoded.before and not self._agrees(decoded.before, decoded, before, before):
@@ -168,9 +193,13 @@ class DirectSteps:
     def _find_params(
         self, decoded: DecodedEvent, direct: DirectCall, message: Rec | None
     ) -> list[Value] | None:
-        """The parameters of the step, if the event gives all of them."""
+        """Returns the parameters of the step; None if one is not given, or is outside its type.
+
+        The receiver of a message gives `self`, and the line must not name another process.
+        """
         arguments = self.rules.arguments(decoded, direct.call, 0)
-        # The report lists parameters that the log leaves open.
+        # The report lists the parameters that the log leaves open, so it is told which ones are
+        # given.
         if len(arguments) < len(direct.params):
             self.rules.note_taken(direct.call, arguments, decoded.event)
         if message is not None and direct.receiver_at is not None:
@@ -192,7 +221,11 @@ class DirectSteps:
         before: State,
         state: State,
     ) -> bool:
-        """Do the expressions have their logged values in `state`? MISSING means unchanged."""
+        """Do the expressions of the comparisons have their logged values in `state`?
+
+        A logged value MISSING means that the expression must have the value that it had in
+        `before`.
+        """
         for comparison, want in wanted:
             evaluate = comparison.expr.evaluate
             expected = evaluate(before, None, decoded.env) if want is MISSING else want
@@ -208,12 +241,19 @@ class DirectSteps:
         sent: list[Rec],
         message: Rec | None,
     ) -> MessagesInFlight | None:
-        """The messages in flight after the step, if they match the line in exactly one way."""
+        """Returns the messages in flight after the step; None unless there is just one possibility.
+
+        `sent` is what the spec's step has sent, and `message` what it has received. The cases go
+        from cheap to costly: no message is involved; none is added, as the line reports none; the
+        line reports the messages in the order of the spec; or the general matching has to pair
+        them.
+        """
         delivery = self.delivery
         lines = decoded.sent
         if not sent and not lines and message is None:
             unchanged: MessagesInFlight = config.in_flight
             return unchanged
+        # This is the id that leaves the network, or MISSING if none does.
         gone = delivery.gone(decoded, message is not None)
         if lines is None or not (sent or lines):
             return delivery.update(config.in_flight, {}, gone)
@@ -227,9 +267,11 @@ class DirectSteps:
     def _match_in_order(
         self, config: Config, decoded: DecodedEvent, lines: list[SentLine], sent: list[Rec]
     ) -> MessagesById | None:
-        """The messages by their ids, if each line has a new id and fits only its own message.
+        """Pairs `lines[i]` with `sent[i]`, and returns the messages by the ids of their lines.
 
-        Then `find_matchings` has no other way to pair them, and no id can be used twice.
+        That requires each line to have a new id and to fit only its own message. Then
+        `find_matchings` has no other way to pair them, and no id can be used twice. Otherwise the
+        result is None.
         """
         if len(lines) != len(sent) or len(sent) > MAX_MATCHED:
             return None
@@ -243,6 +285,8 @@ class DirectSteps:
                 if fits_any(line.patterns, other) != (other is message):
                     return None
             added[line.id] = message
+            # The spec's message lacks a receiver or a sender. It gets those of this line, so that
+            # they can be compared with the line that receives it.
             if self.rules.messages.with_addresses and not line.has_both_ends():
                 added[line.id] = AddressedMessage.of(message, line.to, decoded.env.get("self"))
         return added

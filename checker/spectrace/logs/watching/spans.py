@@ -5,8 +5,10 @@ is checked by itself, such as an order. The step took effect somewhere between t
 end, so overlapping spans of a key may count in either order (timeline.py).
 
 A span is therefore reported when it ends, but judged only after every span that may overlap it has
-ended. The processor sees spans start, so it knows which these are (`OpenSpans`), unless the code
-gives spans other times than the present. Such a span waits a while for others.
+ended. The processor sees spans start, so it knows which these are: before the watcher's `Monitor`
+judges a span, it asks `OpenSpans.has_started`. That fails if the code passes its own start and end
+times, as a span may then appear long after its start. Once the processor sees such *given times*,
+spans wait `lateness` seconds for others.
 
 A span that never ends, or that OpenTelemetry has truncated, is counted as *unchecked* in the
 watcher's statistics (*tallies*), which makes its verdict inconclusive.
@@ -53,8 +55,8 @@ class OpenSpan:
 
     span: weakref.ref[Any]
     step: str
-    key: str | None
-    handled: int  # the id of the exception that the code was handling
+    key: str | None  # None while the span lacks the attribute
+    handled: int  # the id of the exception that the code was handling, which is not the span's own
     tallies: list[Seen]  # the total, and those of the `watching` blocks in which it started
     is_counted: bool = False  # it has been counted as unchecked
 
@@ -69,8 +71,10 @@ class OpenSpans:
         self._monitor = monitor
         self._find_key = find_key
         self._spans: dict[SpanId, OpenSpan] = {}
-        self._starts: dict[str | None, dict[SpanId, int]] = {}  # by key; None: not known yet
-        self._dropped = deque[SpanId]()  # the collector may run while these dicts are iterated
+        # The start time of each span in nanoseconds, by its key, or under None until it has one.
+        self._starts: dict[str | None, dict[SpanId, int]] = {}
+        # The garbage collector may run while these dicts are iterated, so it only queues its spans.
+        self._dropped = deque[SpanId]()
 
     def add(self, span: Any, step: str) -> None:
         self._remove_dropped()
@@ -88,6 +92,7 @@ class OpenSpans:
             return None
 
     def end(self, span: Any) -> None:
+        """Forgets a span. If it was counted as unchecked while it was open, that is taken back."""
         ended = self._remove(_identify(span))
         for tally in ended.tallies if ended and ended.is_counted else ():
             tally.remove_unchecked(NOT_ENDED)
@@ -160,6 +165,7 @@ class StepSpanProcessor(SpanProcessor):
         self.open = OpenSpans(self._monitor, self._find_key)
 
     def _find_key(self, span: Any) -> str | None:
+        """Returns the key of a span: "" if the watcher has no keys, and None if it is unknown."""
         if self._translator.reader.sort is None:
             return ""
         try:
@@ -186,14 +192,19 @@ class StepSpanProcessor(SpanProcessor):
         step = started.step if started else self._translator.find_step(getattr(span, "name", None))
         if step is None:
             with suppress(Exception):
+                # This counts the span if its attributes look like a step's, as it may be misspelt.
                 self._translator.ignore(span.name, span.attributes)
             return
-        # OpenTelemetry sets no status for a cancellation or another BaseException.
+        # OpenTelemetry sets no status for a cancellation or another BaseException. So the span
+        # counts as interrupted if it ends during such an exception, which was not there at its
+        # start.
         error = sys.exception()
         is_new_error = error is not None and not (started and started.handled == id(error))
         is_interrupted = is_new_error and not isinstance(error, Exception)
         with suppress(Exception):  # `read` reports it
             self._note_time(span.end_time)
+        # `read` fills in the real times. The watcher calls it from `_report`, and treats an error
+        # in it as an unreadable report.
         interval = Interval(time.time_ns(), time.time_ns(), None)
 
         def read() -> Any:

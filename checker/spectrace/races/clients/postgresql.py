@@ -14,7 +14,14 @@ same way, and the library raises `DeadlockDetected`.
 In autocommit mode, another statement can begin between a write and its commit. To switch there, the
 write is sent between BEGIN and COMMIT, which means the same to the server.
 
-The adapters for psycopg2, psycopg 3 and the async libraries subclass `Library` or `Server`.
+The adapters for psycopg2, psycopg 3 and the async libraries subclass `Library` or `Server`. A
+blocking library sends a statement and then calls `Library.wait_for_answer`, where all this begins.
+
+A `Task` is a thread under the scheduler's control, and `local.task` the current one, or None. A
+*call* is an action of the test that runs concurrently with others. `switch` lets the scheduler run
+other threads, `wait_until` does so until a condition holds, and within `uncontrolled` none of that
+happens. The decorators `..._WAITS.include` only register a function, so that the report of a stuck
+thread can tell from its stack what it waits for.
 """
 
 from __future__ import annotations
@@ -48,12 +55,14 @@ POLL_MILLISECONDS = 1  # how often the server is asked; no result depends on it
 IDLE, ACTIVE, IN_TRANSACTION, IN_ERROR = range(4)  # libpq's PGTransactionStatusType
 DEADLOCK_CODE, DEADLOCK_TEXT = "40P01", "deadlock detected"
 
-# An error is sent before its transaction releases the locks, so an answer alone proves nothing.
+# For each backend, this gives its pid, the pids that block it, and whether it is still working. An
+# error is sent before its transaction releases the locks, so an answer alone proves nothing.
 ASK_ACTIVITY = """
     SELECT p, pg_blocking_pids(p) || pg_safe_snapshot_blocking_pids(p), EXISTS (
         SELECT FROM pg_stat_get_activity(p)
         WHERE state = 'active' AND wait_event_type IS DISTINCT FROM 'Client')
     FROM unnest('{%s}'::int[]) AS p"""
+# For each backend that waits for a lock, this gives its pid and a text that identifies the lock.
 ASK_WANTED_LOCKS = """
     SELECT pid, (locktype, database, relation, page, tuple, virtualxid, transactionid, classid,
                  objid, objsubid)::text
@@ -62,11 +71,16 @@ ASK_WANTED_LOCKS = """
 ASK_TIMEOUTS = """
     SELECT name FROM pg_settings
     WHERE name IN ('lock_timeout', 'statement_timeout') AND setting <> '0'"""
-# A SELECT may write through a function, but is not taken to do so for each row of a table.
+# This matches a statement that may write, after any comments: one that begins with INSERT, UPDATE,
+# DELETE, MERGE or WITH; `SELECT ... FOR UPDATE`; and the call of a function, `SELECT f(1)` or
+# `SELECT * FROM f(1)`. A function that is applied to the rows of a table, as in `SELECT count(x)
+# FROM t`, is not taken to write.
 WRITE = re.compile(
     r"(?is)(\s|/\*.*?\*/|--[^\n]*\n)*(insert|update|delete|merge|with"
     r"|select(?=\s+(\*\s+from\s+)?[\w.]+\((?!.*\bfrom\b)|.*\bfor\s+(no key )?update))\b"
 )
+# This finds a later statement in the same text that controls transactions, as in `UPDATE ...;
+# COMMIT`.
 ENDS_TRANSACTION = re.compile(r"(?i);\s*(begin|start|commit|end|rollback|abort)\b")
 IMPLICIT_COMMIT = "COMMIT (autocommit)"
 MIXED_DEADLOCK = Limit(
@@ -105,6 +119,10 @@ class Library(ABC):
     def roll_back(self, connection: Any) -> None: ...
 
     def open_monitor(self, model: Any, opened: ExitStack) -> Callable[[str], Any]:
+        """Opens the monitor, and returns a function from a query to its rows.
+
+        `model` is a connection of the code to the same server. Closing `opened` closes the monitor.
+        """
         cursor = opened.enter_context(closing(self.connect_beside(model))).cursor()
 
         def query(text: str) -> Any:
@@ -122,10 +140,13 @@ class Library(ABC):
         self.victims.discard(connection)
         if not connection.closed:
             task.scheduler.findings.backends.add(connection.info.backend_pid)
+        # The scheduler is *settling* while it lets the threads run. At other times, such as in
+        # `setup`, a connection gets no thread to roll it back.
         if not task.scheduler.is_settling:
             self._users.setdefault(connection, None)
             return
-        # A thread of the code may end at any time, and its locks must outlive it.
+        # A background thread, one that the code has started, may end at any time, and its locks
+        # must outlive it. So the main thread rolls its connections back.
         owner = task if task.number < FIRST_BACKGROUND else task.scheduler.main
         self._users[connection] = owner.number
         owner.cleanups.setdefault(self, partial(self._end_transactions, owner.number))
@@ -139,7 +160,11 @@ class Library(ABC):
 
     @DATABASE_WAITS.include
     def wait_for_answer(self, connection: Any) -> None:
-        """Lets other threads run while the server makes the statement wait for one of them."""
+        """Lets other threads run while the server makes the statement wait for one of them.
+
+        It returns when the answer can be read, or when it has cancelled the statement to end a
+        deadlock. The connection is then among the `victims`.
+        """
         if connection in self.victims or _has_answer([connection], POLL_MILLISECONDS):
             return
         info = connection.info
@@ -151,7 +176,9 @@ class Library(ABC):
                 wait_until(partial(server.can_go_on, pid), "a lock in PostgreSQL")
                 if _has_answer([connection]):
                     return
-                switch("deadlock")  # another thread in the cycle may be the victim
+                # Without an answer, the backend is in a deadlock. The scheduler may now run another
+                # thread of the cycle, which becomes the victim instead. Then this one waits again.
+                switch("deadlock")
                 if server.is_deadlocked(pid):
                     self.victims.add(connection)
                     connection.cancel()
@@ -161,6 +188,7 @@ class Library(ABC):
 
 
 def _has_answer(connections: Iterable[Any], milliseconds: int = 0) -> bool:
+    """Can one of the connections be read, or is one closed? It waits up to `milliseconds`."""
     sockets = select.poll()
     for connection in connections:
         if connection.closed:
@@ -176,8 +204,12 @@ class Server(ABC):
 
     def __init__(self) -> None:
         self.pending: dict[int, Any] = {}
-        """What waits for an answer, by the pid of its backend."""
-        self._blocked_at: dict[int, int] = {}  # by pid, the number of events at the last reading
+        """The statements without an answer, by the pid of their backend.
+
+        A value is whatever the subclass's `_has_answer` takes; by default, a connection.
+        """
+        # For a pid that `can_go_on` has found blocked, how many events the schedule had then.
+        self._blocked_at: dict[int, int] = {}
         self._opened = ExitStack()
         self._monitor: Callable[[str], Any] | None = None
 
@@ -201,8 +233,10 @@ class Server(ABC):
     def can_go_on(self, pid: int) -> bool:
         """Has this backend's statement its answer, or could it be the victim of a deadlock?
 
-        Event loops make many choices between two statements, at which nothing has changed. So a
-        "no" is remembered until the schedule has a new event.
+        The scheduler asks this before each choice of a thread. Event loops make many choices
+        between two statements, at which nothing has changed. So while there are async tasks
+        (`loops.futures`), a "no" is remembered until the schedule has a new event, or the scheduler
+        idles in real time.
         """
         scheduler = self._scheduler
         events = len(scheduler.schedule.events)
@@ -210,6 +244,8 @@ class Server(ABC):
             return False
         self._blocked_at.pop(pid, None)
         waits = scheduler.database_waits[self] = self._settle()
+        # No one `Server` sees such a cycle, so PostgreSQL picks its victim. The report lists that
+        # as a limit of the test, and with an `excuse`, a failure of this schedule is inconclusive.
         if _has_mixed_deadlock(scheduler.database_waits):
             scheduler.excuse = MIXED_DEADLOCK
             scheduler.findings.add_limit(MIXED_DEADLOCK.reason, MIXED_DEADLOCK.remedy)
@@ -230,7 +266,8 @@ class Server(ABC):
             # The backends are not read at one instant, so a reading of several has to repeat.
             is_stable = len(self.pending) == 1 or waits == previous
             previous = waits
-            # The server ends a cycle without a victim, by reordering a queue.
+            # Wait a moment if a backend is still working, or if there is a cycle that the server
+            # will end without a victim, by reordering a queue.
             if waits is None or (_find_cycles(waits) and not self._find_victims(waits)):
                 with deferring_interrupt():
                     silent = [x for x in self.pending.values() if not self._has_answer([x])]
@@ -239,7 +276,11 @@ class Server(ABC):
                 return waits
 
     def _read_waits(self) -> Waits | None:
-        """Asks the server once who waits for whom. Returns None while a backend is working."""
+        """Asks the server once which pending backends wait for which others of the code under test.
+
+        Returns None if one is neither finished nor blocked by such a backend, so that the caller
+        has to ask again.
+        """
         answered = {pid for pid, each in self.pending.items() if self._has_answer([each])}
         if len(answered) == len(self.pending):
             return {}
@@ -276,6 +317,8 @@ class Server(ABC):
     def query(self, text: str) -> Any:
         with uncontrolled():
             monitor = self._monitor or self._open_monitor(self._opened)
+            # A new monitor first asks which timeouts the server has set, since a wait can then end
+            # by itself. They are noted as if a statement of the code had set them.
             for (name,) in () if self._monitor else monitor(ASK_TIMEOUTS):
                 self._scheduler.findings.note_statement(name)
             self._monitor = None  # it is of no further use if the watchdog interrupts the query
@@ -297,7 +340,11 @@ class _SyncServer(Server):
 
 
 def _has_mixed_deadlock(readings: dict[Server, Waits]) -> bool:
-    """Is there a cycle of which each library sees only a part?"""
+    """Is there a cycle of which each `Server` sees only a part?
+
+    There is a `Server` for each library and address. `readings` has the waits that each has last
+    seen.
+    """
     joined: Waits = {}
     for server, waits in readings.items():
         joined |= {pid: waits[pid] for pid in server.pending.keys() & waits}

@@ -15,6 +15,10 @@ What is known about a term's value is a *pattern* (plain.py):
     Entries         a function with at least these entries
     Alternatives    one of several patterns
 
+`PlainReader` interprets patterns. `find_entry` gives the part at one key, or `...` if it finds
+none. `align` gives the parts at all keys of a function, or None if the pattern has other keys.
+`list_meanings` gives the TLA+ values that a logged scalar may stand for.
+
 The answer is a list of patterns for the name: empty if no value is possible, and None if nothing
 is known. It only narrows a set, whose remaining elements are still tried. So it may be too wide or
 unknown, but never too narrow.
@@ -75,9 +79,10 @@ class Inverter:
             return [pattern]
         reader = self._reader
         operands = term.operands
-        # In the cases below, None marks an operand whose value is unknown, as it is if it contains
-        # the name. `known` gets the operands to descend into, each with the pattern that it must
-        # match.
+        # In `values`, None marks an operand whose value is unknown, as it is if it contains the
+        # name. A case either returns, with `[]` if the term cannot match the pattern at all, or
+        # puts into `known` the operands to descend into, each with the pattern that it must match.
+        # If no case applies, `known` stays empty and the answer is None.
         values: list[Value] = [self._evaluate(x, name, env) for x in operands]
         known: list[tuple[Term, Any]] = []
         # An operator of a standard module is matched by its name, such as "Naturals!+".
@@ -87,10 +92,13 @@ class Inverter:
             case Kind.TUPLE | Kind.RECORD, _:
                 keys = term.data or range(1, len(operands) + 1)  # a record's data: its fields
                 known = [(x, reader.find_entry(pattern, key)) for key, x in zip(keys, operands)]
+            # If `f[key]` matches the pattern, then f is a function with that entry.
             case Kind.APPLY, [None, key] if key is not None:
                 known = [(operands[0], Entries({key: pattern}))]
             case Kind.EXCEPT, _:
                 return self._invert_updates(term, pattern, name, env)
+            # In `Append(old, x)`, the pattern must have one item more than `old`, and x is its
+            # last.
             case "Sequences!Append", [tuple() as old, None]:
                 if (
                     self._reader.align(pattern, range(1, len(old) + 2)) is None
@@ -110,8 +118,10 @@ class Inverter:
                     return []
                 for total in reader.list_meanings(pattern):
                     if type(total) is int:
+                        # This solves `left + sign * right = total` for the unknown operand.
                         value = total - sign * right if left is None else sign * (total - left)
                         known = [(operands[values.index(None)], Exactly(value))]
+            # A union is a set, and so matches no pattern for a function.
             case Kind.CUP, _ if type(pattern) is Entries:
                 return []
             # In `S \cup {x}`, `x` must be one of the logged elements.
@@ -134,6 +144,7 @@ class Inverter:
         old = self._evaluate(term, name, env)
         if type(old) not in (tuple, Function) or None in updates:
             return None
+        # `keys` maps each key of `f` to its old value, and `entries` to its part of the pattern.
         keys = as_mapping(old)
         if type(pattern) is Exactly:
             entries: Any = {key: self._reader.find_entry(pattern, key) for key in keys}
@@ -141,7 +152,8 @@ class Inverter:
             return None  # it may be a list of pairs
         elif (entries := self._reader.align(pattern, keys)) is None:
             return []
-        # A logged list may be the sequence itself, or the pairs [index, value] of one.
+        # A logged list may be the sequence itself, or the pairs [index, value] of one. The second
+        # reading counts too if the entries that are not updated have their old values in it.
         readings = [entries]
         pairs = dict(enumerate(self._reader.read_numbered(pattern), 1))
         if pairs and all(self._reader.matches(pairs[k], keys[k]) for k in keys if k not in updates):

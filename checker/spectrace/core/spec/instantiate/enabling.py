@@ -10,6 +10,11 @@ The effects of a `for` or a `send` are not tracked, so a later condition that re
 
 `GuardBuilder` does this for an instance, whose sizes are known. guards.py has the subclass of
 `EnablingTranslator` for a model, whose sizes are open.
+
+`binder` is the `Binder` (binder.py) that turns the model into the instance: its `type` and `block`
+translate a type and statements. A *handler* is an action that receives a message. A *quorum
+parameter* is one whose type is a declared family of quorums. `fit` converts an expression to a
+type.
 """
 
 from __future__ import annotations
@@ -49,12 +54,16 @@ State = dict[str, ir.Expr]
 
 
 def enabling_condition(binder: Any, e: ir.Enabled, args: list[ir.Expr | None]) -> ir.Expr:
-    """The condition under which the action can be taken. None matches any argument."""
+    """Returns the condition under which the action of `e` can be taken with `args`.
+
+    An argument None stands for `_`. If `e` names a message, one of its handlers must be enabled.
+    """
     result: ir.Expr = FALSE
     for action in reversed(actions_named(binder.model, e)):
         enabled = GuardBuilder(binder, e, action).condition(args)
         result = enabled if result == FALSE else either(enabled, result)
-    # The condition may compare an argument only with messages, of which there may be none.
+    # An argument whose evaluation fails must make `enabled` fail. The condition alone may never
+    # evaluate it, as it may compare the argument only with messages, of which there may be none.
     return keep_errors(result, *filter(None, args))
 
 
@@ -78,7 +87,9 @@ class EnablingTranslator(ABC):
     ) -> tuple[ir.Stmt, ...]:
         """Returns the body with its quorum parameters fixed to those `args` that are not None.
 
-        A parameter that is a quorum is represented by a `choose` at the start of the body.
+        Quorum parameters are represented by `choose` statements at the start of the body, so
+        `args[i]` belongs to `body[i]`. That `choose` gets the further condition that it picks the
+        argument.
         """
         out = list(body)
         for i, (choice, arg) in enumerate(zip(body, args, strict=False)):
@@ -112,6 +123,8 @@ class EnablingTranslator(ABC):
                 then = self.block((*s.then, *rest), state)
                 orelse = self.block((*s.orelse, *rest), state)
                 return ir.If(types.BOOL, self.now(s.cond, state), then, orelse, span=s.span)
+        # What is left is a `for` or a `send`. It is skipped, unless a later condition depends on
+        # it.
         self.unread(s, rest)
         return self.block(rest, state)
 
@@ -153,6 +166,7 @@ class GuardBuilder(EnablingTranslator):
         action = self.action
         binder = self.binder
         params: tuple[tuple[str, types.Type], ...] = ()
+        # These say that the process is neither stopped nor Byzantine.
         running: list[ir.Require] = []
         if action.process:
             params, me = binder.process_identity(action.process)
@@ -168,6 +182,8 @@ class GuardBuilder(EnablingTranslator):
             guard = both(requirement.cond, guard)
         if message:
             guard = self.received(message, guard, args[len(params) :])
+        # Bind the parameters, from the inside out. Each gets a fresh name, so that it cannot
+        # capture a name in an argument, such as the `self` of the action in which `enabled` stands.
         for (name, t), arg in reversed(list(zip(params, args, strict=False))):
             own = ir.Local(t, fresh_name(ir.base_name(name)))
             guard = subst(guard, {name: own})
@@ -184,8 +200,12 @@ class GuardBuilder(EnablingTranslator):
     # messages
 
     def received(self, m: MessageType, guard: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
-        """Returns the condition that a receivable message has the `wanted` fields and `guard`
-        holds."""
+        """Returns the condition that some receivable message satisfies `guard`.
+
+        `wanted` has the value that each field of the message must have, or None for any. The
+        network is a set or a bag of messages, or for fifo channels a map `net[sender][receiver]` of
+        queues.
+        """
         net = self.read(m.var)
         if isinstance(net.type, types.MapOf):
             return self._received_from_fifo(m, net, guard, wanted)
@@ -195,9 +215,14 @@ class GuardBuilder(EnablingTranslator):
     def _message_guard(
         self, m: MessageType, x: ir.Expr, guard: ir.Expr, wanted: list[ir.Expr | None]
     ) -> ir.Expr:
-        """Is x a message of type m with the `wanted` fields that satisfies the guard?"""
+        """Returns the condition that x is a message of type m that the handler accepts.
+
+        It must have the `wanted` fields, be addressed to `self` if it has a receiver, and satisfy
+        `guard`, in which the handler's names for the fields are replaced by the fields of x.
+        """
         receive = self.action.receive
         assert receive
+        # A network for several types of messages has a union as its element type.
         record = apply("project", x, attr=m.name) if isinstance(x.type, types.Union) else x
         fields = {
             name: apply("field", record, attr=f) for name, f in m.bound_fields(receive).items()

@@ -15,6 +15,11 @@ Each term is translated once into a closure of one of two sorts. A *solver* yiel
 copies the environment where it branches. Most conjuncts, such as `x' = x + 1`, have at most one
 way. They become a *step*, which changes the environment in place and returns whether it holds. The
 initial predicate is solved in the same manner, for unprimed variables.
+
+The meaning of `term.data` and `term.operands` depends on the kind of the term (see `Kind` in
+terms.py). A quantifier has its bound name as `data`, and the operands (set, formula). NEXT is a
+primed variable, ACTION gives a formula a name for traces, and CALL applies a recursive operator.
+`locate` adds a term's place in the source to an evaluation error.
 """
 
 from __future__ import annotations
@@ -94,7 +99,12 @@ class Actions:
         return self._steps[term]
 
     def _translate_step(self, term: Term) -> Test | None:
-        """Returns the step for a formula, or None if it or one of its parts may branch."""
+        r"""Returns the step for a formula, or None if it or one of its parts may branch.
+
+        `x' = e` is an assignment. A conjunction, IF, `=>` or `\A` is a step if its parts are; a
+        condition, a premise or a set is only evaluated, and so is no part. Every kind that gets
+        None here needs a method `_solve_<kind>`.
+        """
         kind = term.kind
         if kind in (Kind.OR, Kind.EXISTS, Kind.CALL, Kind.ACTION, Kind.COMPOSE):
             return None
@@ -126,6 +136,7 @@ class Actions:
         return self._expressions.test(term)
 
     def _assignment(self, term: Term) -> Test:
+        """Returns the step for `x' = e`, which assigns `x'`, or compares it if it has a value."""
         name = term.operands[0]
         code = self._expressions.value(term.operands[1])
 
@@ -301,11 +312,16 @@ class Actions:
         argument is substituted into the body instead of being evaluated.
         """
         bind = self._expressions.bind_arguments(term)
+        # `assigned` has the variables to which the call may give a value, and `assigning` the pairs
+        # (parameter, argument) whose argument mentions one of them.
         assigned = {name for name in term.free if name.kind is self._assigned}
         arguments = list(zip(term.data.parameters, term.operands, strict=True))
         assigning = [pair for pair in arguments if not assigned.isdisjoint(pair[1].free)]
 
         def solve(env: Environment) -> Iterator[Environment]:
+            # `inner` is a copy of `env` with the parameters. One whose argument fails gets no
+            # value, and its error is raised only if the body reads it, as TLC evaluates arguments
+            # lazily.
             inner, errors = bind(env)
             depth = inner[_DEPTH] = env.get(_DEPTH, 0) + 1
             if depth > _DEEPEST_CALL:
@@ -317,6 +333,8 @@ class Actions:
                     inner.update((copy, env[name]) for name, copy in copies.items() if name in env)
             try:
                 for solved in self.solver(body)(inner):
+                    # Only the variables leave the call, so the caller's bound names keep their
+                    # values.
                     yield env | {name: solved[name] for name in assigned if name in solved}
             except FAILURES as error:
                 raise blame_argument(error, errors, term) from None
@@ -332,6 +350,8 @@ class Actions:
         pairs = list(zip(current, following, strict=True))
 
         def solve(env: Environment) -> Iterator[Environment]:
+            # A starts without primed values, since those in `env` belong to the state after B. The
+            # unprimed values from `before` are put back into each way of B.
             start = {name: value for name, value in env.items() if name not in following}
             start[TARGETS] = frozenset(following)
             before = {name: env[name] for name in current}
@@ -348,7 +368,12 @@ class Actions:
     # The formulas that search for states while they are evaluated
 
     def search_test(self, term: Term) -> Test:
-        """Returns the test for an ENABLED term, or for any other action whether it has a way."""
+        """Returns a test of whether an action has a way.
+
+        For `ENABLED A` the action is A, and the primed variables that ENABLED binds (its `data`)
+        lose their values first. Any other term is itself the action, and keeps the values that it
+        finds.
+        """
         action = term.operands[0] if term.kind is Kind.ENABLED else term
         unassigned = term.data if term.kind is Kind.ENABLED else ()
         solver = self.solver(action)

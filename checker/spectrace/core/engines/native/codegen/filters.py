@@ -17,6 +17,12 @@ x86 instructions `pext` and `pdep` (BMI2), which gather and scatter bits, a word
 all.
 
 Invariant: the slots stay sorted, and those beyond the length are zero.
+
+A *row* is a state, packed into 64-bit words. A value is *wide* if it needs more than one word.
+`gen` emits the code of expressions, and `fn` single instructions, so a `Num` is a number of the
+generated code. `fn.continue_if(c, label)` goes on if c is true and jumps to the label otherwise,
+and a block falls through into the next `fn.label`. Loops yield `more`, the label of the next
+iteration.
 """
 
 from __future__ import annotations
@@ -64,7 +70,11 @@ MAX_SCALAR_SLOTS = 2  # up to this many slots per word, vector code does not pay
 
 
 def is_filter(s: ir.Stmt) -> TypeGuard[ir.Assign]:
-    """Does the statement filter a whole variable, reading only the element and other variables?"""
+    """Is the statement `x := {e for e in x if …}`, for a whole variable x?
+
+    The condition may read the element and other variables, but neither x itself nor a parameter of
+    the action, as the function `filter(row)` gets only the state and changes x as it goes.
+    """
     if not (isinstance(s, ir.Assign) and not s.path and isinstance(s.value, ir.SetOf)):
         return False
     e = s.value
@@ -106,7 +116,11 @@ def _stays_redundant(filter_: ir.Assign, body: tuple[ir.Stmt, ...]) -> bool:
 
 
 def get_filter_function(caller: ExpressionEmitter, s: ir.Assign, is_optimised: bool) -> str:
-    """The name of the function `filter(row)` for an assignment. All actions share it."""
+    """Returns the name of the function `filter(row)` for `s`, and emits it at the first use.
+
+    All actions share the function. `module.linked_filters` names those that another LLVM module
+    defines. `is_optimised` allows the loop-free code with `pext` and `pdep`.
+    """
     module = caller.module
     if s in module.linked_filters:
         return module.linked_filters[s]
@@ -131,7 +145,11 @@ def emit_filter(gen: ExpressionEmitter, s: ir.Assign, is_optimised: bool) -> Non
 
 
 def _filter_mask(gen: ExpressionEmitter, e: ir.SetOf, target: Val) -> None:
-    """Filters a set that is a mask. One word is computed anew; in more, bits are cleared."""
+    """Filters a set that is a mask.
+
+    A mask of one word is computed anew. In a wider one, the bit of each element that fails the
+    condition is cleared. The *rank* of an element is the position of its bit.
+    """
     if not layout(e.type).wide:
         store(gen, target.location, gen.value(e, {}))
         return
@@ -144,7 +162,13 @@ def _filter_mask(gen: ExpressionEmitter, e: ir.SetOf, target: Val) -> None:
 
 
 def _filter_slots(gen: ExpressionEmitter, e: ir.SetOf, target: Val, is_optimised: bool) -> None:
-    """Filters a set that is an array of slots, in the way that suits its layout."""
+    """Filters a set that is an array of slots, in the way that suits its layout.
+
+    an element is wide, or has no bits      slot by slot
+    the length and all slots fit one word   in a register
+    several words, and loop-free code       inline while only the first word is in use
+    several words otherwise                 word by word
+    """
     shape = layout(e.type)
     array = shape.array
     assert array
@@ -183,6 +207,7 @@ class _WordFilter:
         assert self.truth
         # Get a bit for each slot, and clear those of unused slots. Then move each bit to the start
         # of its slot and widen it to the whole slot, so that `pext` extracts the slots that stay.
+        # With slots of 3 bits, the verdicts 101 become 001 000 001, and then 111 000 111.
         verdicts = look_up_word(fn, self.truth, slots, self.array)
         verdicts = fn.and_(verdicts, fn.lshr(-1, fn.sub(WORD, count)))
         kept = fn.pdep(verdicts, lowest_bits(self.array))
@@ -201,6 +226,7 @@ class _WordFilter:
                 stays = look_up_element(fn, self.truth, raw)
             else:
                 stays = self._evaluate_or_skip(gen, env, more)
+            # `stays` is 0 or 1, so the product appends the slot or nothing, without a branch.
             moved = fn.shl(fn.mul(raw, stays), fn.mul(fn.load(length), bits))
             fn.store(fn.or_(fn.load(result), moved), result)
             fn.increment(length, by=stays)
@@ -227,6 +253,8 @@ def _filter_first_word_inline(
     length = get_length(gen, target)
     truth = word_filter.truth
 
+    # The separate function cannot use this one's registers, so it gets the bits of the truth table
+    # as its parameter `mask`.
     params = [*FILTER_PARAMETERS, ("i64", "mask")]
     long = FunctionBuilder(f"{fn.name}_long", params, "void", "nounwind noinline", "internal")
     gen.module.helpers["long", fn.name] = long
@@ -249,7 +277,11 @@ def _filter_first_word_inline(
 
 
 def _filter_word_by_word(gen: ExpressionEmitter, target: Val, word_filter: _WordFilter) -> None:
-    """Filters the used words one by one, and compacts the slots that stay."""
+    """Filters the used words one by one, and compacts the slots that stay.
+
+    It works in place, as `write_index` never passes `read_index`. A word is cleared once it is
+    read, so that slots can be added to it by `or`.
+    """
     fn = gen.fn
     per_word = word_filter.array.per
     bits = word_filter.array.bits
@@ -278,7 +310,8 @@ def _filter_word_by_word(gen: ExpressionEmitter, target: Val, word_filter: _Word
     fn.store(count, filled)
     fn.jump(more)
 
-    # The slots go behind those that are written, and may spill into the next word.
+    # The slots go behind those that are written. They may spill into the next word, so they are
+    # shifted within 128 bits.
     fn.label(append)
     fn.store(0, ptr, fn.load(read_index))
     extended = fn.resize(slots, WORD, 128, sign=False)

@@ -14,16 +14,19 @@ the first conjunct is a *precondition*: it does not depend on m, so it is tested
 The second *narrows* the set to a *selection*, the messages of that type. Only leading conjuncts
 are used, since skipping an earlier one could hide an evaluation error that TLC would report.
 
-Three more words are used here:
+More words are used here:
 
     lazy set  a set that may be too large to list, such as `Nat` or `SUBSET S`
     missing   the variables to which an action has not yet assigned a value
+    guard     a conjunct of an action that assigns nothing
     ways      TLC branches on a disjunction in an action even if it assigns nothing. So the guard
               `a \/ b` may be true in two ways, and each generates a successor (steps.py)
 
 Equal terms are one object (core/tla/semantics/terms.py). `term.free` are the variables and bound
 names that a term mentions. A binder has its name as `data`, and the operands (set, formula). A
-term that `has_effects`, such as `Print`, must be evaluated exactly as often as in TLC.
+term that `has_effects`, such as `Print`, must be evaluated exactly as often as in TLC. A FILTER is
+`{x \in S : P}`, and a MAP is `{e : x \in S}`. An ACTION only gives its first operand a name for
+traces. A CALL applies a recursive operator, which is its `data`; other definitions are inlined.
 """
 
 from __future__ import annotations
@@ -50,7 +53,7 @@ from spectrace.core.tla.semantics.terms import (
 )
 
 MAX_KEYS = 7  # of a memo
-MAX_FIELD = 99  # the greatest position in a tuple to select by
+MAX_FIELD = 99  # the greatest k for which a test `x[k] = value` makes a selection
 MAX_ENTRIES_AS_KEYS = 3  # a term that reads more entries of a variable has it whole as a key
 
 # Costs, in units of about one comparison.
@@ -145,14 +148,18 @@ class Analysis:
         if kind is Kind.UNION and term.operands[0].kind is Kind.MAP:
             return self.is_lazy(term.operands[0].operands[1])
         if operator_of(term) in DEFINED_SETS:
-            return not term.has_effects  # or the definition is not used
+            return not term.has_effects  # with effects, the lazy definition is not used
         return operator_of(term) in _LAZY_FORMS
 
     def hides_draws(self, term: Term) -> bool:
-        """Would a term's code draw other random values than the reference evaluator does?
+        r"""Would a term's machine code draw other random values than the evaluator in Python does?
 
-        A lazy set can cause that: a test of membership evaluates its parts repeatedly, and a call
-        lists its arguments. Such a term is left to the reference evaluator.
+        That can happen in two cases, and the compiler then leaves the term to that evaluator:
+
+        - In `x \in S` or `T \subseteq S`, S draws and is tested by its form instead of being
+          listed. Such a test evaluates the parts of S repeatedly.
+        - A recursive operator draws, and gets a lazy set as an argument. A compiled call lists its
+          arguments, so the body no longer sees the form of the set.
         """
         if not term.has_effects or term.kind not in (Kind.IN, Kind.SUBSETEQ, Kind.CALL):
             return False
@@ -162,7 +169,8 @@ class Analysis:
             drawing = term.operands[1]
             is_range = term.kind is Kind.SUBSETEQ and operator_of(drawing) == INTERVAL
             has_form = is_range or self.is_lazy(drawing)
-        draws = _DRAWS[:2] if term.kind is Kind.CALL else _DRAWS  # the last ignores the form
+        # RandomSetOfSubsets, the last of _DRAWS, draws the same from a lazy set as from its list.
+        draws = _DRAWS[:2] if term.kind is Kind.CALL else _DRAWS
         return has_form and any(operator_of(part) in draws for part in walk([drawing]))
 
     def _cost(self, term: Term) -> int:
@@ -170,6 +178,7 @@ class Analysis:
         if term.kind in NAMES or is_constant(term):
             return 0
         own = _COSTS.get(operator_of(term), LOOP_COST)
+        # A test against a lazy set counts as a loop, unless it is as simple as `x \in Nat`.
         if term.kind in (Kind.IN, Kind.SUBSETEQ) and self.is_lazy(term.operands[1]):
             is_simple = term.kind is Kind.IN and not term.operands[1].operands
             own = own if is_simple else LOOP_COST
@@ -198,11 +207,14 @@ class Analysis:
         return term.kind in LITERALS or self.is_path(term)
 
     def _narrow(self, binder: Term, passed: tuple[Term, ...] = ()) -> Term:
-        """Returns the set of a binder, or a selection without the elements that cannot matter.
+        r"""Returns the set of a binder, or a selection without the elements that cannot matter.
 
-        Each leading conjunct of the form `x.field = value` adds one selection.
+        Each leading conjunct of the form `x.field = value` adds one selection, if the value is a
+        literal or a path without x. For `\A x \in S : P => Q` these are the conjuncts of P, since
+        an element that fails them satisfies the formula.
 
-        passed: tests that are known to be true.
+        passed: the binder's preconditions, if the caller has tested them. Leading conjuncts that
+        are among them are skipped.
         """
         elements, formula = binder.operands
         name = binder.data
@@ -241,13 +253,17 @@ class Analysis:
         # The bound names that range over an interval.
         numbers = {binder.data} if operator_of(binder.operands[0]) == INTERVAL else set()
         tests: list[Term] = []
-        wanted = 0  # a test of a nested set is there only for the tests after it
+        # Only `tests[:wanted]` is returned. That drops the tests of nested sets at the end, which
+        # lead to no real precondition.
+        wanted = 0
         while pending:
             test = pending.pop(0)
             if test.free.isdisjoint(varying):
                 tests.append(test)
                 wanted = len(tests)
             elif test.kind is Kind.ACTION:
+                # Here and in a nested quantifier, the inner conjuncts replace the pending ones. The
+                # later outer conjuncts are evaluated only after all of these.
                 pending = conjuncts(test.operands[0])
             elif test.kind is Kind.EXISTS and test.operands[0].free.isdisjoint(varying):
                 size = make(Kind.BUILTIN, test.operands[0], data="FiniteSets!Cardinality")
@@ -265,9 +281,11 @@ class Analysis:
         r"""Moves the first guards of an action's EXISTS into its set, if that set is lazy.
 
         `\E Q \in SUBSET S : G(Q) /\ A` becomes `\E Q \in {Q \in SUBSET S : G(Q)} : A`. The filter
-        has a memo, which saves the loop over all subsets or functions in each state.
+        has a memo, which saves the loop over all subsets or functions in each state. A guard
+        `\A x \in Q : P(x)` shrinks the base set instead, to give `SUBSET {x \in S : P(x)}`.
 
-        missing: variables without a value.
+        Moving stops at the first conjunct that does not mention Q, or mentions a `missing`
+        variable and so may assign it.
         """
         elements, formula = binder.operands
         name = binder.data
@@ -305,6 +323,7 @@ class Analysis:
             return frozenset((term,))
         if not term.free:
             return frozenset()
+        # `paths[i]` is what operand i reads. For a binder, 0 is the set and 1 the formula.
         paths = [self.reads(operand) for operand in term.operands]
         if term.kind in BINDERS:
             paths[1] = _without_names(paths[1], {term.data})
@@ -313,6 +332,7 @@ class Analysis:
         elif term.kind is Kind.IN and self.is_path(term.operands[1]):
             element, elements = term.operands
             paths[1] = frozenset((_narrow_to_record(element, elements, self._rank),))
+        # The `data` of these are the names that they bind: parameters, or primed variables.
         elif term.kind in (Kind.LAMBDA, Kind.ENABLED):
             paths[0] = _without_names(paths[0], set(term.data))
         elif term.kind is Kind.CALL:  # the body of a recursive operator is not among the operands
@@ -334,7 +354,11 @@ class Analysis:
 
 
 def is_tail_recursive(action: Function, missing: frozenset[Term]) -> bool:
-    """Is each call in an action's body that may assign a missing variable a last conjunct?"""
+    """Is each call in an action's body that may assign a missing variable a last conjunct?
+
+    Only then can the recursive action be compiled. Otherwise each level of the recursion would add
+    conjuncts that remain to be solved after the call.
+    """
     conjunctions = [term for term in walk([action.body]) if term.kind is Kind.AND]
     earlier = [part for term in conjunctions for part in term.operands[:-1]]
     calls = [term for term in walk(earlier) if term.kind is Kind.CALL]
@@ -387,7 +411,8 @@ def _compares_numbers(test: Term, numbers: set[Term]) -> bool:
 def _premise(formula: Term) -> Term:
     """Returns a condition without which a formula is true in exactly one way, or else TRUE.
 
-    That is the P of `P => Q` and of `~P`. A disjunction has none, as it may be true in more ways.
+    That is the P of `P => Q` and of `~P`. An implication arrives here as `IF P THEN Q ELSE TRUE`
+    (rewriting.py). A disjunction has no such condition, as it may be true in more ways.
     """
     if formula.kind is Kind.IF and formula.operands[2] is TRUE:
         return formula.operands[0]
@@ -418,7 +443,10 @@ def _narrow_to_record(element: Term, elements: Term, rank: Callable[[str], int])
 
 
 def _without_names(paths: Paths, names: set[Term]) -> Paths:
-    """The longest parts of the paths that mention none of these names."""
+    """Returns the longest parts of the paths that mention none of these names.
+
+    Without `i`, the path `log[n][i][k]` leaves `log[n]` and `k`.
+    """
     kept = set()
     pending = list(paths)
     while pending:
@@ -438,8 +466,10 @@ def _prefixes(path: Term) -> list[Term]:
 def _merge_paths(paths: Paths) -> Paths:
     """Replaces paths that begin alike by their common prefix and their remaining indices.
 
-    This saves keys: `log[i].term` and `log[i].value` become `log[i]`. A few different entries of a
-    variable, such as `log[i]` and `log[j]`, stay apart.
+    This saves keys: `log[i].term` and `log[i].value` become `log[i]`, and `log[i][j]` and
+    `log[i][k]` become `log[i]`, `j` and `k`. A few different *entries* of a variable, its paths of
+    one step such as `log[i]` and `log[j]`, stay apart. The indices are paths too and may merge
+    again, so the caller repeats this until nothing changes.
     """
     by_name: dict[Term, list[list[Term]]] = {}
     for path in paths:
@@ -447,14 +477,17 @@ def _merge_paths(paths: Paths) -> Paths:
         by_name.setdefault(prefixes[0], []).append(prefixes)
     merged = set()
     for name, chains in by_name.items():
-        # Each group becomes one key. A chain is a path with its prefixes, so `chain[1]` is an
-        # entry.
+        # A chain is the list of a path's prefixes: `chain[0]` is the name, and `chain[1]` the
+        # entry. Each group of chains becomes one key. There is one group for each entry, unless the
+        # name is bound, is itself among the paths, or has too many entries.
         groups = [chains]
         if name.kind is not Kind.BOUND and name not in paths:
             entries = {chain[1] for chain in chains}
             if len(entries) <= MAX_ENTRIES_AS_KEYS:
                 groups = [[chain for chain in chains if chain[1] is entry] for entry in entries]
         for group in groups:
+            # `common` has a tuple for each depth at which all chains agree. Its items are all the
+            # same prefix, so `common[-1][0]` is the longest shared one.
             common = list(takewhile(lambda level: len(set(level)) == 1, zip(*group, strict=False)))
             merged.add(common[-1][0])
             dropped = [path for chain in group for path in chain[len(common) :]]

@@ -6,8 +6,9 @@
 
 Each rule checks the syntax node and returns a typed expression (IR), or a placeholder after an
 error. A real process cannot know these things, so access.py restricts where they may be used. Each
-use is also noted in the scope's footprint, so that calls of a definition are restricted like its
-body.
+use is also noted in `checker.scope.footprint`, the record of what the enclosing definition reads,
+so that calls of the definition are restricted like its body. `checker.reject` reports an error and
+returns the placeholder.
 """
 
 from __future__ import annotations
@@ -46,6 +47,7 @@ def check_sent(checker: TypeChecker, e: s.Sent) -> ir.Expr:
     ends = [(end.type, end.span or e.span) if end else None for end in (to, sender)]
     m.sent_sites.append(SentSite(e.span, *ends))
     args = e.args or []
+    # `sent M` without parentheses has `_` for every field.
     if e.args is None and m.fields:
         return ir.Sent(types.BOOL, m.name, (None,) * len(m.fields), to, sender, span=e.span)
     if len(args) != len(m.fields):
@@ -95,6 +97,7 @@ def check_enabled(checker: TypeChecker, e: s.Expr, action: s.Expr) -> ir.Expr:
     # The arguments are the identity of the process, if it has one, and then the parameters of the
     # action or the fields of the message. None stands for `_`.
     params = [("self", process.ident)] if process and process.ident is not None else []
+    # These are the positions in `params` of the parameters whose type is a family of quorums.
     quorum_positions = []
     if isinstance(decl, s.ActionDecl):
         for f in decl.params or []:
@@ -106,7 +109,7 @@ def check_enabled(checker: TypeChecker, e: s.Expr, action: s.Expr) -> ir.Expr:
                 params.append((f.name.name, checker.types.read(f.type)))
     elif name in checker.names.messages:
         params += checker.names.messages[name].fields
-    else:  # the handler has been reported
+    else:  # the handler is for an undeclared message, which has been reported already
         return checker.placeholder(e.span)
     args: list[ir.Expr | None] = [None] * len(params)
     if isinstance(action, s.Call):

@@ -17,7 +17,10 @@ and of witnesses that are quorums, so that the variable is instantiated with jus
 Invariant: every model of a formula extends to a model of its clauses, by choosing the Skolem
 functions and making the markers true everywhere. Triggers decide only which instances are tried.
 
-`asserted` is the polarity of a formula, and is False if it is negated.
+`asserted` is the polarity of a formula, and is False if it is negated. So `f.is_forall() ==
+asserted` says that a quantifier acts as a universal one, and `(kind == Z3_OP_AND) == asserted` that
+a connective acts as a conjunction. A *quorum* is a value of a sort that stands for a family of
+quorums of the spec. All formulas and terms are Z3 expressions.
 """
 
 from __future__ import annotations
@@ -129,7 +132,10 @@ def _marker(term: Any) -> Any:
 
 
 def _split(f: Any, asserted: bool, outer: tuple[Any, ...]) -> list[Clause]:
-    """Like `clauses_of`, below the universal variables `outer`."""
+    """Returns the clauses of a formula that stands below the universal variables `outer`.
+
+    Whatever is not split, such as a disjunction with too many clauses, becomes a single literal.
+    """
     if z3.is_quantifier(f):
         return _split_quantifier(f, asserted, outer)
     kind = f.decl().kind()
@@ -150,6 +156,8 @@ def _split_quantifier(f: Any, asserted: bool, outer: tuple[Any, ...]) -> list[Cl
     if f.is_forall() == asserted:
         variables = [fresh_const(sort) for sort in bound_sorts(f)]
         return _split(instantiate(f, variables), asserted, (*outer, *variables))
+    # The quantifier acts as an existential one. Each of its variables becomes a Skolem function of
+    # the outer variables that the formula mentions.
     arguments = _occurring(outer, [f])
     domain = [x.sort() for x in arguments]
     witnesses = [
@@ -179,7 +187,8 @@ def _occurring(variables: tuple[Any, ...], terms: list[Any]) -> list[Any]:
 def _eliminate_equalities(clause: Clause) -> Clause:
     """Puts t for a variable x where a literal says x != t, and drops the unused variables.
 
-    Sums of variables stay out, as a trigger cannot match arithmetic.
+    So `x != f(y) or p(x)` becomes `p(f(y))`. A sum such as `y + 1` is not put in if it has a
+    variable, as a trigger cannot match arithmetic.
     """
     names = {x.get_id() for x in clause.variables}
     for literal in clause.literals:
@@ -200,8 +209,9 @@ def _eliminate_equalities(clause: Clause) -> Clause:
 def _eliminate_idle(clause: Clause) -> Clause:
     """Replaces an integer variable by its lower bound, if the clause only limits its range.
 
-    Such a variable is left over from another conjunct of the formula, and no trigger would match
-    it.
+    Splitting `forall x. 0 <= x <= n implies p(x) and q` leaves the clause `x < 0 or x > n or q`,
+    where no trigger would match x. With 0 for x, it needs none. The first limit that is a numeral
+    is taken for the lower bound.
     """
     for x in filter(z3.is_int, clause.variables):
         limits = [
@@ -232,7 +242,9 @@ def _limit_of(x: Any, literal: Any) -> Any:
 def _shift(clause: Clause) -> Iterator[Clause]:
     """Yields a clause with x - c for a variable x, if it reads a sequence at x + c.
 
-    There the index is a variable, which a trigger can match.
+    So `log(i + 1) >= log(i)` gives `log(i) >= log(i - 1)`. The two are equivalent, but in the copy
+    the first index is a variable, which a trigger can match. There is at most one copy for each
+    variable.
     """
     for x in filter(z3.is_int, clause.variables):
         indices = [i for term in applications(clause.literals) for i in term.children()]
@@ -253,13 +265,16 @@ def _shift(clause: Clause) -> Iterator[Clause]:
 def _triggers(clause: Clause) -> list[list[Any]]:
     """Returns the triggers of a clause: small sets of terms that mention all its variables.
 
-    Each has all premises that are relations, as an instance is of no use until these can be true.
-    To them it adds a minimal choice of other terms for the remaining variables, and markers for
-    those that occur in no matchable term.
+    A *premise* is an application `r(x)` for which the clause has the literal `not r(x)`. Each
+    trigger has all premises, as an instance is of no use until these can be true. To them it adds a
+    minimal choice of other terms for the remaining variables, and markers for those that occur in
+    no matchable term. So `not r(x) or f(x, y) = g(y)` has the triggers `r(x), f(x, y)` and
+    `r(x), g(y)`.
     """
     terms = _MatchableTerms(clause).found
     negated = [x.arg(0) for x in clause.literals if z3.is_not(x) and x.arg(0) in terms]
-    # Matching does not know all equalities between integers.
+    # Matching does not know all equalities between integers, so it could miss a premise whose
+    # argument is a compound integer term, such as `r(f(x))`. Such a premise is not required.
     premises = [x for x in negated if not any(map(_is_computed_integer, x.children()))]
     # The variables, by id, that the premises bind, and those that any term can bind.
     given = frozenset[int]().union(*(terms[premise] for premise in premises))
@@ -323,12 +338,15 @@ class _MatchableTerms:
         witnessed = frozenset[int]().union(*(part.witnessed for part in parts))
         is_matchable = all(part.is_matchable for part in parts)
         function = term.decl()
+        # A built-in operator may occur in a trigger only without variables, as a literal value or
+        # as integer arithmetic. A witness may occur in one, but is not itself a term of a trigger.
         if function.kind() != z3.Z3_OP_UNINTERPRETED:
             is_arithmetic = z3.is_int(term) and function.kind() != z3.Z3_OP_ITE
             is_matchable &= not variables and (is_arithmetic or not parts)
         elif function.name().startswith(WITNESS):
             witnessed = variables
-        # Only the clause itself makes a term whose variables are all arguments of its witnesses.
+        # A term needs a variable that is not an argument of a witness. One like `p(witness(x))`
+        # comes only from instances of this clause, so it could never trigger the first of them.
         elif is_matchable and variables > witnessed:
             self.found[term] = variables
         return _TermInfo(is_matchable, variables, witnessed)
