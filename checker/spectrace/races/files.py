@@ -15,6 +15,20 @@ virtual clock (clocks.py), and pass pipes on to children.py.
 
 The functions are patched one by one. An audit hook would see more of them, but it cannot be
 removed, and would slow the process down for good.
+
+Only one thread runs at a time, and it *has the turn*. A *switch* is a point at which the scheduler
+may give the turn to another. A *call* is one of the operations that the test runs concurrently. The
+wrappers use these means (tasks.py):
+
+    task.switch(text)       switches, and notes the next step for the report unless text is None
+    task.switch_after(f)    runs f and then switches, as its result may go stale before it is used
+    task.switch_around(…)   does both
+    task.wait(ready, …)     lets others run until `ready()` is true or a timeout passes
+    uncontrolled()          turns all wrappers off in this thread, as a block or a decorator
+
+`Findings` outlives a single schedule, so a write in one schedule makes reads switch in later ones.
+A `Patch` is (module or class, names of its functions, wrapper). `FILES` keeps the patches applied
+while any test is within it.
 """
 
 from __future__ import annotations
@@ -45,17 +59,24 @@ from spectrace.races.sockets import is_readable, is_unscheduled, wait_for_input
 from spectrace.races.tasks import Task, local, uncontrolled
 
 WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT
-RENEWING = os.O_TRUNC | os.O_EXCL  # the file gets the current time
+RENEWING = os.O_TRUNC | os.O_EXCL  # opening with one of these gives the file the current time
 PATH_KEYWORDS = ("path", "src", "dst")
 MOVING = ("rename", "replace", "symlink", "rmdir")  # they also change all paths below their own
-POLL_SECONDS = 0.01
+POLL_SECONDS = 0.01  # between attempts at a lock that another program holds
 FILE_METHODS = "read readline readinto readall write seek truncate flush close"
 
 
 def _switch_at_paths(task: Task, verb: str, names: Iterable[Any], changes: object = False) -> bool:
     """Switches before an operation on these paths if it may race, and returns whether it did.
 
-    changes: is the operation a write? Then its paths and their folders count as written.
+    verb: the operation's name, for the report.
+
+    names: its arguments, of which all that are no paths are ignored. A read is judged by the first
+    path.
+
+    changes: any true value if it is a write. Its paths and their folders then count as written, the
+    folders because their listings may change.
+
     There is no switch in a function that the driver declares as one step (`is_in_client`), nor for
     the I/O of logging and of libraries with switches of their own (`is_unscheduled`).
     """
@@ -71,6 +92,8 @@ def _switch_at_paths(task: Task, verb: str, names: Iterable[Any], changes: objec
     if not (is_changed or findings.suspects_all_files) or is_unscheduled():
         return False
     if changes:
+        # Under `spectrace.race` (`may_suspect_files`), every read is a switch from here on. Paths
+        # do not tell which reads matter, as `setup` may choose a new folder for each schedule.
         findings.suspects_all_files |= findings.may_suspect_files and task.is_under_test
         written.update(paths, map(os.path.dirname, paths))
     if verb in MOVING:
@@ -86,7 +109,12 @@ def _has_moved_folder(path: str, written: set[object]) -> bool:
 
 
 def _note_change(file: Any) -> None:
-    """Notes how far the virtual date is ahead, so that `stat` can shift the file's time by that."""
+    """Notes how far the virtual date is ahead, so that `stat` can shift the file's time by that.
+
+    A test skips its sleeps, so its date is `SKIPPED.wall` seconds ahead of the real one, with which
+    the system stamps files. Without the shift, a new file would look old. `identify` returns a
+    file's device and inode.
+    """
     if SKIPPED.wall:
         SKIPPED.files[identify(file)] = SKIPPED.wall
 
@@ -95,6 +123,7 @@ def _note_change(file: Any) -> None:
 
 
 def _list_paths(args: tuple[Any, ...], kwargs: dict[str, Any]) -> list[Any]:
+    """Returns the arguments that may be paths. Without any, as in `os.listdir()`, it is "."."""
     return [*args, *map(kwargs.get, PATH_KEYWORDS)] if args or kwargs else [os.curdir]
 
 
@@ -124,6 +153,7 @@ def _set_times(task: Task, original: Any, path: Any, times: Any = None, **kwargs
     _change_path(task, original, path, times, **kwargs)
     with uncontrolled(), suppress(OSError):
         status = os.stat(path, dir_fd=kwargs.get("dir_fd"))
+        # Times that the code passes need no shift. Without any, the system uses the real date.
         is_given = times or "ns" in kwargs
         SKIPPED.files[status.st_dev, status.st_ino] = 0.0 if is_given else SKIPPED.wall
 
@@ -157,13 +187,18 @@ def _use_file(
 ) -> Any:
     """Wraps a method of a file object.
 
-    The layers below it must not switch, since a buffer holds a native lock meanwhile.
+    A file's `name` is a path, or a descriptor if it was opened from one. A pipe is passed on to
+    children.py, and any other descriptor is looked up to get a path.
+
+    Where this wrapper switches, the method itself runs `uncontrolled`. The layers below it (text,
+    buffer, raw file) are patched too, but must not switch, since a buffer holds a native lock
+    meanwhile.
     """
     operation = partial(original, file, *args, **kwargs)
     name, verb = None, original.__name__
     with suppress(AttributeError, ValueError):  # it is no file, or detached
         name = file.name
-    if isinstance(name, int) and is_pipe(name, or_socket=False):  # a socket switches below
+    if isinstance(name, int) and is_pipe(name, or_socket=False):  # sockets switch in sockets.py
         if verb == "write":
             switch_at_pipe(task, name, "write to a pipe")
         elif verb.startswith("read"):
@@ -181,13 +216,18 @@ def _use_file(
 
 @uncontrolled()
 def _name_descriptor(task: Task, fd: int) -> Any:
-    """Returns a descriptor's path, or "a file"; None for a pipe and for captured output."""
+    """Returns the name under which accesses to a descriptor are compared.
+
+    That is the path that was given to `os.open`. All other regular files share the name "a file".
+    It is None for what is no regular file, and for one that captures stdout or stderr.
+    """
     key = identify(fd)
     is_file = key and stat.S_ISREG(os.fstat(fd).st_mode) and key not in map(identify, (1, 2))
     return task.scheduler.findings.descriptors.get(key, "a file") if is_file else None
 
 
 def _read_descriptor(task: Task, original: Callable[..., Any], fd: int, /, *args: Any) -> Any:
+    """Wraps `os.read` and the like. For a pipe that would block, others run until it has data."""
     if _switch_at_paths(task, original.__name__, [_name_descriptor(task, fd)]):
         return task.switch_after(partial(original, fd, *args))
     if is_pipe(fd):
@@ -225,7 +265,11 @@ def _use_memory(task: Task, original: Any, memory: mmap.mmap, /, *args: Any) -> 
 def _retry(task: Task, key: object, attempt: Callable[[], object], text: str, timeout: Any) -> bool:
     """Takes a lock of the operating system, with a new attempt whenever another thread has moved.
 
-    Returns False if the timeout passes first, in virtual time.
+    `attempt` tries once without blocking, and `key` identifies the lock. `timeout` is in virtual
+    seconds: None waits for ever, and 0 tries once. Returns False if it passes first.
+
+    `scheduler.moves` grows whenever a thread may have done something that another waits for, such
+    as releasing this lock.
     """
     scheduler = task.scheduler
     deadline = None if timeout is None else scheduler.now + timeout
@@ -235,7 +279,7 @@ def _retry(task: Task, key: object, attempt: Callable[[], object], text: str, ti
         if deadline is not None and scheduler.now >= deadline:
             task.switch(None)
             return False
-        if moves is None:
+        if moves is None:  # the report shows only the first wait
             task.note(text, is_wait=True)
         moves = scheduler.moves
         left = None if deadline is None else deadline - scheduler.now
@@ -253,6 +297,7 @@ def _lock_file(task: Task, original: Callable[..., Any], file: Any, mode: int, *
     if mode & fcntl.LOCK_UN:
         return task.switch_around(partial(original, file, mode, *args), f"{name} (unlock)")
     if name == "lockf":  # it never excludes a thread of the same process
+        # An excuse says why a failure of this schedule would prove nothing.
         task.scheduler.excuse = Limit(
             "uses `lockf`, which excludes only other processes", "use `flock`"
         )
@@ -271,6 +316,11 @@ def _lock_file(task: Task, original: Callable[..., Any], file: Any, mode: int, *
 def _acquire_semaphore(
     acquire: Any, task: Task, _: object, lock: Any, block: bool = True, timeout: Any = None
 ) -> bool:
+    """Wraps `acquire` and `__enter__` of a semaphore of multiprocessing.
+
+    `__enter__` cannot be tried without blocking. So `_patch` binds the original `acquire` as the
+    first argument, and the function that was patched (`_`) is ignored.
+    """
     attempt = partial(acquire, lock, False)
     return _retry(task, lock.handle, attempt, "acquire (multiprocessing)", timeout if block else 0)
 
@@ -284,7 +334,12 @@ def _keep_method(name: str, lock: Any, method: object) -> None:
 
 
 def list_functions() -> list[Patch]:
-    """Returns the patches for functions of modules, which aliases.py applies as well."""
+    """Returns the patches for functions of modules, which aliases.py applies as well.
+
+    `as_known` keeps a wrapper's writes out of the count by which native_writes.py notices the
+    writes that no wrapper has seen.
+    """
+    # `object` stands in for the module where it is missing, as absent names are not patched.
     locks = import_module("fcntl") if os.name == "posix" else object
     changes = "remove unlink mkdir rmdir truncate chmod rename replace link symlink"
     writes = "write pwrite writev pwritev ftruncate sendfile copy_file_range"
@@ -326,7 +381,10 @@ def _patch() -> ExitStack:
         (semaphore, "release __exit__", _release_semaphore),
     ]
     stack = wrapping_all(wrappers)
-    for name in ("acquire", "release"):  # a lock keeps them bound, which bypasses the patches
+    # A lock of multiprocessing stores the bound methods of its `_semlock` in its own attributes,
+    # which would bypass the patches. A property on the class takes precedence, and looks them up
+    # anew each time. Its setter still stores them, for the time after the test.
+    for name in ("acquire", "release"):
         method = property(attrgetter(f"_semlock.{name}"), partial(_keep_method, name))
         setattr(SemLock, name, method)
         stack.callback(delattr, SemLock, name)

@@ -39,7 +39,7 @@ from spectrace_impl.records.partial import EarlierMessages
 from spectrace_impl.records.sent_messages import SentMessage, SentMessages
 from spectrace_impl.records.values import READ_ERRORS, JsonDecoder, NotAValue
 
-UNKNOWN_KEY = object()
+UNKNOWN_KEY = object()  # stands for a key in a line that the map's type does not have
 
 Copy = tuple[str, str, tuple[Value, ...]]  # the receiver, name and fields of a message
 
@@ -84,18 +84,27 @@ class RecordedNode:
 
 
 class LineChecks:
-    """The checks of one line. The subclass `Replay` sets the attributes below, and takes the
-    steps."""
+    """The checks of one line. The subclass `Replay` sets the attributes and takes the steps.
+
+    The checks also keep the books for later lines. `_check_received` runs before the spec's step,
+    and may remove the message from `sent` and `channels`. After the step, `_check_sent` adds to
+    these and to `last_sent`, `_check_variables` advances `clients`, and `_check_clock` sets the
+    node's clock.
+
+    A message has three forms: the JSON object in a line, a `SentMessage` with names of nodes for
+    its two ends, and the spec's `Rec`. A `Rec` has the fields (the *payload*), and then the
+    receiver and the sender if the message declares them.
+    """
 
     instance: Instance
     follower: Follower  # has the global state of the spec
     plain_reader: JsonDecoder
     display: Display
     nodes: dict[str, RecordedNode]
-    contents: dict[str, list[tuple[str, Any]]]  # message → its fields with their readers
-    handlers_of: dict[str, list[tuple[str, Value]]]  # message → nodes that handle it
-    sent: SentMessages
-    channels: dict[tuple[str, str], list[str]]  # fifo: ids in flight, in order
+    contents: dict[str, list[tuple[str, Any]]]  # message → (JSON key, decoder) for each field
+    handlers_of: dict[str, list[tuple[str, Value]]]  # message → (name, party) of its receivers
+    sent: SentMessages  # the messages that the record has sent, by id
+    channels: dict[tuple[str, str], list[str]]  # fifo: (sender, receiver) → ids in flight
     redelivers: bool  # a message can be received again
     last_sent: dict[str, tuple[int, int]]  # node → (start, number) of its last message
     clients: Clients
@@ -119,7 +128,8 @@ class LineChecks:
     ) -> SentMessage | None:
         """Returns a received message as the line gives it, if it predates its sender's record.
 
-        Returns None for any other message.
+        `earlier.take` decides that from the id, and notes the receipt. Returns None for any other
+        message.
         """
         message_id = str(line.get("id"))
         source = str(line.get("from"))
@@ -174,7 +184,6 @@ class LineChecks:
 
     def _full_message(self, message: SentMessage) -> Rec:
         """A message with receiver and sender, as the spec has it."""
-        # The spec's value of a message has the fields, then any declared receiver and sender.
         declared = self.instance.messages[message.message]
         values = message.payload
         if declared.to:
@@ -192,7 +201,9 @@ class LineChecks:
             )
         try:
             return declared.name, tuple([read(line[n]) for n, read in self.contents[declared.name]])
-        except READ_ERRORS:  # find out which field it is
+        # The fast readers do not say what is wrong. The fields are read again one by one, which
+        # either names the bad one, or succeeds for a line with the older keys.
+        except READ_ERRORS:
             fields = declared.payload.fields
             # Earlier releases wrote every field under its plain name.
             line = line | {n: line[field_key(n)] for n, _ in fields if field_key(n) in line}
@@ -210,14 +221,20 @@ class LineChecks:
     def _check_sent(
         self, given: Any, node: RecordedNode, messages: list[Rec], line: dict[str, Any]
     ) -> None:
-        """Checks that the line has exactly the messages that the spec sends."""
+        """Checks that the line has exactly the messages that the spec sends, and records them.
+
+        given: the line's field `sent`, which has one item for each receiver of a message.
+
+        messages: what the spec's step has sent, where a broadcast is one message.
+        """
         items = [x for x in given if isinstance(x, dict)] if isinstance(given, list) else []
         clock = self.sent.pack(line.get("clock")) if items else b""
         expected = [w for message in messages for w in self._copies(message)]
         logged = [(str(x.get("to")), *self._content(x)) for x in items]
         if logged != expected:
             self._check_same_copies(Counter(logged), Counter(expected))
-            # Keep the spec's values, which share memory with its state.
+            # Only the order differs. The spec's values are put into the order of the line, and kept
+            # in place of the equal logged ones, because they share memory with the spec's state.
             expected = list(map({w: w for w in expected}.__getitem__, logged))
         for x, (target, message, payload) in zip(items, expected, strict=True):
             self._check_id(x.get("id"), node)
@@ -240,6 +257,8 @@ class LineChecks:
 
     def _check_id(self, message_id: Any, node: RecordedNode) -> None:
         """Checks that the id, NODE.START.NUMBER, is the next in the node's sequence."""
+        # After `A.1.7` may come `A.1.8`, or the first message of any later start, such as `A.3.1`.
+        # The usual case is tested first, without parsing.
         last_start, last_number = self.last_sent.get(node.name, (0, 0))
         if last_number and message_id == f"{node.name}.{last_start}.{last_number + 1}":
             self.last_sent[node.name] = last_start, last_number + 1
@@ -258,7 +277,7 @@ class LineChecks:
         self.last_sent[node.name] = start, number
 
     def _copies(self, message: Rec) -> Iterator[Copy]:
-        """The copies of a message, one for each receiver."""
+        """Yields a copy of a message for each receiver: all that handle it, unless it names one."""
         kind, fields = self._payload(message)
         to = message.values[len(fields)] if self.instance.messages[kind].to else None
         for name, party in self.handlers_of.get(kind, ()):

@@ -29,7 +29,7 @@ MAX_NAMES_WIDTH = 300  # likewise, their characters; a log can have keys of any 
 LINE_WIDTH = 78  # of an indented line of a report
 INTENDED = "not checked, as intended"
 PLURALS = {"property": "properties", "states": "states", "switch": "switches"}
-# Up to a comma that is outside quotes and brackets.
+# This matches one declaration of a list: the text up to a comma outside quotes and brackets.
 DECLARATION = r"""(?:"[^"]*"|'[^']*'|\([^)]*\)|\[[^]]*]|\{[^}]*}|[^,])+"""
 
 
@@ -91,7 +91,10 @@ class NotChecked:
     covered_by: str | None = field(default=None, repr=False, compare=False)
     """The bare kind or wildcard that has made it intended, if no declaration names it."""
     declare_as: tuple[str, ...] | None = field(default=None, repr=False, compare=False)
-    """The declarations to offer in place of its title; empty if the user can add none."""
+    """The declarations to offer in place of its title.
+
+    None offers the title itself. An empty tuple means that no declaration can make it intended.
+    """
     _declare_in: DeclaredIn | None = field(default=None, repr=False, compare=False)
     """Where the user can declare it; None if no declaration applies to it."""
     _declared: tuple[str, ...] = field(default=(), repr=False, compare=False)
@@ -110,7 +113,8 @@ class NotChecked:
         names = (self.kind.value, self.subject, f"{self.kind}:{self.subject}", self.title)
         if declaration.endswith("*"):
             return any(name.startswith(declaration[:-1]) for name in names[1:])
-        if self.kind is Unchecked.FIELD and declaration not in names:  # perhaps a part of it
+        # A declaration of the field `a` also covers its parts, such as `a.b` and `a[0]`.
+        if self.kind is Unchecked.FIELD and declaration not in names:
             return any(self.matches(f"{declaration}{sign}*") for sign in ".[")
         return declaration in names
 
@@ -167,6 +171,8 @@ def mark_intended(
     A word that names an item, such as a field `event`, does not also stand for the kind `event`.
     """
     entries = list(entries)
+    # These subjects are names of items, so a declaration that equals one matches only by subject. A
+    # subject that just repeats its kind, such as `deadlock`, is no such name.
     items = {x.subject for x in entries if x.subject != x.kind or x.kind is Unchecked.FIELD}
     names = []
     for text in declarations:
@@ -294,7 +300,8 @@ def format_strict_failure(entries: Iterable[NotChecked], owner: str = "") -> lis
 def _write_declarations(titles: list[str], where: DeclaredIn, present: Sequence[str]) -> list[str]:
     """Returns the declarations of these titles in the syntax of `where`, for the user to paste.
 
-    A list replaces the `present` one, so it repeats those declarations.
+    present: the declarations that are there already. Where the syntax is a single list, the user
+    pastes over the old one, so the new list repeats them.
     """
     import json
     import shlex
@@ -313,7 +320,11 @@ def _write_declarations(titles: list[str], where: DeclaredIn, present: Sequence[
 
 
 def _make_pattern(title: str, where: DeclaredIn) -> str:
-    """The title, with a wildcard from the first character on that cannot be written there."""
+    """Returns a title as it can be declared in `where`.
+
+    It is cut off with a `*` at the first character that cannot be written there. In a spec, `a"b`
+    becomes `a*`.
+    """
     unwritable = ""
     if where in (DeclaredIn.INSTANCE, DeclaredIn.NEW_INSTANCE):
         unwritable = '"'  # the strings of a spec have no escapes

@@ -4,6 +4,10 @@ The cursor's line often does not parse, so it is analysed by its words: after `s
 after `forall x:` types, after a dot fields, and so on. The enclosing blocks are found by their
 indentation. Names and types come from the document's *reading*, which is what the parser and the
 type checker have made of the text, in spite of its errors.
+
+A `Place` is the editor's position, counted from 0, whereas the parser's lines and columns, and
+those of a `CursorContext`, count from 1. An expression is typed in its own small run of the type
+checker (`_type_of`).
 """
 
 from __future__ import annotations
@@ -107,7 +111,11 @@ class Item:
 
 @dataclass
 class CursorContext:
-    """Where in a spec the cursor is."""
+    """Where in a spec the cursor is.
+
+    For a cursor in an `if` of an action of `process Server`, `block` is "if", `process` is Server,
+    and `start` is the action's first line. At the top level, `block` is "".
+    """
 
     document: Document
     reading: Reading  # that of the document
@@ -158,6 +166,8 @@ def _context_at(document: Document, reading: Reading, place: Place) -> CursorCon
     for above in range(number - 1, 0, -1):
         text = code(document.source.line(above))
         line_indent = indent_of(text)
+        # Each line that is indented less than the last one found opens an enclosing block. The
+        # innermost gives `block`, and the outermost that is no process gives `start`.
         if indent and text.strip() and line_indent < indent:
             words = text.split()
             indent = line_indent
@@ -175,7 +185,8 @@ def complete(document: Document, place: Place) -> list[Item]:
     cursor = _find_context(document, place)
     if cursor is None:
         return []
-    if code(cursor.before + "x") != cursor.before + "x":  # in a comment
+    # `code` strips a line's comment. If it strips a letter typed here, the cursor is in one.
+    if code(cursor.before + "x") != cursor.before + "x":
         return []
     names = cursor.names
     base = _before_dot(cursor.before)
@@ -235,14 +246,14 @@ def _line_keywords(cursor: CursorContext) -> Iterator[Item]:
 
 
 def _instance_items(names: Names, last: str) -> Iterator[Item]:
-    """The completions inside an instance."""
+    """The completions inside an instance, after the word or symbol `last`."""
     if last in ("violates", "asks"):
         yield from (Item(name, "property") for name in names.properties)
     elif last == "expect":
         yield from (Item(v, "keyword", documentation=describe_word("expect")) for v in VERDICTS)
     elif last == "fault":
         yield from (Item(f, "keyword", documentation=describe_word("fault")) for f in FAULTS)
-    elif last == "(":
+    elif last == "(":  # as in `fault crash(Server)`
         yield from (Item(p, "process") for p in names.processes)
         yield from (_message_item(names, name) for name in names.messages)
     elif last == "hide":
@@ -265,6 +276,7 @@ def _keyword_items(keywords: Iterable[str]) -> list[Item]:
 
 
 def _global_items(names: Names, kinds: Iterable[str]) -> Iterator[Item]:
+    """Yields the global names of these kinds, such as "sort", except variables and definitions."""
     for symbol in names.symbols.values():
         name = symbol.name
         if symbol.kind not in kinds or name in names.vars or name in names.defs:
@@ -338,6 +350,7 @@ def _value_items(cursor: CursorContext) -> Iterator[Item]:
     yield from _global_items(names, KIND)
     for name in sorted(BUILT_IN):
         if not names.declares(name):
+            # CALLS has a row for each form of a built-in function. The first one's call is shown.
             rows = CALLS.get(name, [])
             yield Item(
                 name,
@@ -360,6 +373,8 @@ def _find_locals(cursor: CursorContext) -> dict[str, Type]:
     source = cursor.document.source
     indent = indent_of(cursor.before)
     local_types: dict[str, Type] = {}
+    # The type checker has noted where each local name is bound. One from an earlier line of this
+    # declaration is offered unless that line is indented more than the cursor's.
     for span, bound in cursor.names.uses.bound.items():
         if cursor.start <= span.line < cursor.line:
             # What a quantifier or a comprehension binds (BOUND_NAME) is not offered in later lines.
@@ -401,7 +416,10 @@ def _type_of(cursor: CursorContext, text: str, bound: dict[str, Type]) -> Type:
 
 
 def _before_dot(before: str) -> str | None:
-    """The expression before the dot that was typed last, as in `the(vote[p]).ba`."""
+    """Returns the expression whose member is being typed; None if there is none.
+
+    For `x := the(vote[p]).ba` it is `the(vote[p])`. The `..` of a range is no such dot.
+    """
     dot = re.search(r"(?<!\.)\.\w*$", before)
     if not dot:
         return None
@@ -454,6 +472,8 @@ def signature(document: Document, place: Place) -> Signature | None:
     cursor = _find_context(document, place)
     if cursor is None:
         return None
+    # The scan goes left to the first bracket that is still open, and counts the commas outside any
+    # brackets that are closed.
     depth = commas = 0
     for i in range(len(cursor.before) - 1, -1, -1):
         char = cursor.before[i]
@@ -474,6 +494,10 @@ def signature(document: Document, place: Place) -> Signature | None:
 def _find_signature(
     names: Names, process: Process | None, name: str, active: int
 ) -> Signature | None:
+    """Looks `name` up as a procedure or definition, a message or record, or a built-in function.
+
+    Of the forms of a built-in one, the first that has a parameter at the index `active` is taken.
+    """
     definition = (process.defs.get(name) if process else None) or names.defs.get(name)
     called = (process or names).procedures.get(name) or definition
     if called:

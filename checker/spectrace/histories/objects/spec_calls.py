@@ -1,17 +1,30 @@
 """Reads the operations of a history as calls of the actions of a spec.
 
 `spectrace linearizable` checks a log of clients' operations against a spec of the sequential
-object. An operation has a name `f`, a JSON argument `given` and a result `answer`, from the lines
-`at` (the call) and `done` (the reply). The parameters of the action with that name are the
-arguments; a parameter or choice called `result` is the result.
+object. The parameters of the action with an operation's name are the arguments, and a parameter or
+choice called `result` is the result. A parameter `process` gets the client. So for
+`action Put(value: int, result: bool)`, a `put` of 3 that returns true is `Put(3, true)`. A
+parameter that gets no value is left *open*: the search may give it any.
 
-So for `action Put(value: int, result: bool)`, a `put` of 3 that returns true is `Put(3, true)`. A
-parameter `process` gets the client. If the outcome is unknown (not `known`), `result` is left open.
+These attributes of a `ClientOperation` are read; MISSING stands for an absent field:
 
-Several arguments may be a list, an object with their names, or fields of the line itself. A reply
-may be no result, but a mere "ok", or an *echo* that repeats the argument. Each operation records
-which fields were `taken`, and which values were only `assumed`, so that account.py can report what
-the verdict does not cover. Subclasses read the values for one language (../spec/, ../tla.py).
+    f, given, answer   its name, and its argument and result as JSON
+    at, done           the lines of the call and the reply; the same object if there is one line
+    known              it is known to have taken effect. Otherwise `result` is left open
+    explicit           the answer is from a field such as `result`. Otherwise it is from `value`,
+                       where it may be an *echo*: Jepsen's replies repeat the argument
+    changed            the value of a separate field such as `success`
+    envelope           the object from which the answer was unwrapped, as in {"value": 1, "rev": 7}
+
+The log's format is guessed, so `read_call` also writes to the operation how it was read. From that,
+account.py reports what the verdict does not cover:
+
+    parameters         the parameters that have got a value
+    taken              the fields that were used, of its argument, line or envelope
+    assumed            the parameters, or `result`, whose value the line does not really state
+    is_echo_dropped    the result is open, because the reply was taken for an echo
+
+Subclasses read the values for one language (../spec/, ../tla.py).
 """
 
 from __future__ import annotations
@@ -40,7 +53,10 @@ Call = tuple[Action, dict[str, Value]]  # the action of an operation, and the kn
 
 
 class CallReader(ABC):
-    """Reads the operations of one history for one machine."""
+    """Reads the operations of one history for one machine.
+
+    The constructor's `initial` has the initial values that the user gives for the object.
+    """
 
     has_named_arguments = True  # may `{"x": 1}` give the only parameter `x`?
     is_custom = False  # a user has written it, so the conventions of shipped objects may not fit
@@ -55,19 +71,22 @@ class CallReader(ABC):
         self.machine = machine
         self.name = machine.name
         self.actions = {action_key(action.name): action for action in actions}
-        # What the whole history contains helps to read a single line: the values that are written,
-        # the JSON objects that occur, and the field names of the objects that are returned.
+        # What the whole history contains helps to read a single line. A reply that is among the
+        # `written` values is data, even if it looks like a failure, as "error" does.
         self.written = {identity_name(x) for x in (*(op.given for op in operations), *initial)}
+        # An object that is among these is one value, even if its field is named like a variable.
         self.argument_objects = {
             value_text(x) for op in operations for x in objects_in([op.given, op.answer])
         }
+        # If replies have objects with a field `x`, an argument {"x": 1} is a value, and not x = 1.
         replies = [op.answer for op in operations if not results.is_echo(op)]
         self.result_fields = {name for x in objects_in(replies) for name in x}
         # The names of the operations that have, at least once, a number other than their argument
         # in the reply's `value`. For these, a `value` that equals the argument is a result too, and
         # no echo.
         self.answering = {op.f for op in operations if op.known and _has_implicit_result(op)}
-        # The names of those that state a result at least once, and so have to do that always.
+        # The names of the operations that state a result at least once. In a user's spec, a Boolean
+        # result that another of their replies lacks is then an error.
         self.stating = {op.f for op in operations if op.known and not results.is_unstated(op)}
 
     @abstractmethod
@@ -88,11 +107,15 @@ class CallReader(ABC):
 
     @abstractmethod
     def _may_stand_in(self, t: Type, x: Any) -> bool:
-        """Would null, or an object that does not name its parameter, pass as some other value?"""
+        """Would the type `t` accept `x`, although `x` may be no real argument?
+
+        `x` is null, empty, or an object that does not name its parameter. A sort accepts any of
+        these as just another value.
+        """
 
     @abstractmethod
     def _has_result(self, action: Action, x: Any) -> bool:
-        """Does the spec itself have this word, or such a record, for the result of an action?"""
+        """Is `x`, such as "full", a word or record that the spec has for an action's result?"""
 
     def may_return(self, operation: ClientOperation) -> bool:
         """Is a reply such as "fail" or `{"error": "full"}` a result of the operation's action?"""
@@ -146,7 +169,17 @@ class CallReader(ABC):
     def _arguments(
         self, operation: ClientOperation, parameters: list[tuple[str, Type]]
     ) -> dict[str, Value]:
-        """Returns the value of each parameter, from the argument or the line. Raises UsageError."""
+        """Returns the value of each parameter, from the argument or the line. Raises UsageError.
+
+        `given` is first turned into a list with one item for each parameter. For `Move(src, dst)`,
+        these lines all give [1, 2]:
+
+            {"src": 1, "dst": 2}              no argument, so the fields of the line are used
+            {"value": {"dst": 2, "src": 1}}   an object (`_order_fields`)
+            {"value": [1, 2]}                 a list
+
+        With one parameter, even a list or an object may be its value (`_sole_argument`).
+        """
         if not parameters:
             return {}
         given = operation.given
@@ -175,7 +208,9 @@ class CallReader(ABC):
                 f"({names}), not {value_text(given)}",
                 PAIR_HINT if operation.has_paired_key else None,
             )
-        # A sort accepts any value, so null or a misnamed object would pass unnoticed. Record that.
+        # A sort accepts any value, so null or a misnamed object would pass unnoticed. For a user's
+        # spec, they are recorded as `assumed`. An object is suspect if it is the whole argument,
+        # and no reply has any of its fields.
         for (name, t), x in zip(parameters, given, strict=True) if self.is_custom else ():
             is_unnamed = x is operation.given and type(x) is dict and not self.result_fields & {*x}
             if (is_unnamed or x in (None, [], {})) and self._may_stand_in(t, x):
@@ -200,12 +235,18 @@ class CallReader(ABC):
     def _decode_result(
         self, operation: ClientOperation, action: Action, has_parameters: bool
     ) -> Any:
-        """The result of an operation that returned. Raises UsageError.
+        """Returns the result of an operation that returned, as JSON. Raises UsageError.
 
-        It is MISSING only for an update that could return a number, and is merely acknowledged.
+        The first case that applies decides:
+
+        1. The envelope is the result if the action returns such records or maps.
+        2. A Boolean result is read by `results.succeeded`, for which no result means true. An
+           action that changes nothing must have one.
+        3. An action that changes the state and returns a number need not log it. If the reply has
+           nothing, null, "ok" or an echo, this returns MISSING, which leaves the result open.
+        4. Otherwise the answer is the result, and must be present.
         """
         kind = self._classify_result(action)
-        # What was unwrapped as an envelope is the result itself if the spec returns such records.
         if operation.envelope is not None and self._is_structure(
             action.types["result"], operation.envelope
         ):
@@ -218,16 +259,15 @@ class CallReader(ABC):
         if kind is bool:
             if is_absent and not is_update and operation.changed is MISSING:
                 raise results.missing_result(operation)
-            # No result counts as true. For a spec of the user's, that is an error if other replies
-            # have one, and is reported as an assumption unless the reply is an echo in a line of
-            # its own.
+            # "No result means true" is a convention of the shipped objects. For a user's spec it is
+            # an error if other replies of this operation state a result. Otherwise it is reported
+            # as an assumption, unless the reply is an echo in a line of its own.
             if self.is_custom and results.is_unstated(operation):
                 if operation.f in self.stating:
                     raise results.missing_result(operation)
                 if operation.done is operation.at or not results.is_echo(operation):
                     operation.assumed += ("result",)
             return results.succeeded(operation)
-        # An update such as `add` need not log its number. The result is left open then.
         if kind is int and is_update:
             if (
                 is_absent
@@ -252,6 +292,7 @@ class CallReader(ABC):
 
 
 def _has_implicit_result(operation: ClientOperation) -> bool:
+    """Does the reply have a number in `value` that is not its argument, and so is a result?"""
     return (
         not operation.explicit and type(operation.answer) is int and not results.is_echo(operation)
     )
@@ -267,6 +308,7 @@ def _order_fields(operation: ClientOperation, names: list[str]) -> tuple[str, ..
     keys = [action_key(name) for name in names]
     if all(key in fields for key in keys):
         return tuple(fields[key] for key in keys)
+    # Each field is given its own name as its value, so the pair has the names of the two fields.
     pair = old_and_new({name: name for name in operation.given})
     if "cas" in possible_actions(operation.f) and isinstance(pair, list):
         return tuple(pair)

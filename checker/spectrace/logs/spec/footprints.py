@@ -6,9 +6,14 @@ footprint is a set of accesses, each with a target, a key and a mode. `term[self
 one key of `term`, so such events of two nodes commute, and one order of them suffices. An unknown
 key is ANY, since a missing access could prune the order that explains the log.
 
-Each action is analysed once, into a *template* whose keys may be parameters. An event fills in its
-arguments. It also covers the steps without a line that may precede it, and its comparisons with the
-state.
+Each action is analysed once, into a *template* whose keys may be parameters. The statement above
+reads and writes ("term", Argument("self")), and an event of node a fills in a for `self`.
+
+The *binding* is the user's file that maps the log to the spec, and `rules` is its compiled form.
+For each *kind* of event it has *plans*, the sequences of action calls that may explain the event,
+and *comparisons* of logged values with the state `before` and `after` it. *Silent* steps leave no
+line, and may precede an event. An event's footprint covers all of these. The `origin` of an action
+or expression of the binding is its form in the IR, which is what this file analyses.
 
 Besides variables, these are targets:
 
@@ -18,9 +23,9 @@ Besides variables, these are targets:
     ("inbox", network)     by receiver: its receipts compete, unless the network is a set
     ("outbox", network)    by sender: the order of its sends matters in fifo channels
 
-*Ghosts* are variables that are only there for properties. *Refusals* are what has refused a step in
-earlier searches: properties, evaluation errors, and messages that no handler accepted. A node may
-handle such a message during any of its later events.
+*Refusals* are what has refused a step in earlier searches of this log: the name of a property, None
+for an evaluation error, or a `RefusedMessage`, which no handler accepted. A node may have *kept*
+such a message, and handle it during any of its later events.
 """
 
 from __future__ import annotations
@@ -60,7 +65,7 @@ from spectrace.logs.validation.footprints import (
 from spectrace.logs.validation.plans import ActionCall, PlanItem
 from spectrace.logs.validation.rules import DecodedEvent, calls_in
 
-# a key that differs from that of every process of an event
+# This key equals no process that an event names, so it conflicts only with itself and ANY.
 OTHER_PROCESS = object()
 
 
@@ -71,14 +76,18 @@ class Argument:
     name: str
 
 
-Keys = dict[str, Any]  # local name → Argument or value
+Keys = dict[str, Any]  # local name → Argument, value or ANY; a name that is absent is ANY
 
 
 class SpecFootprints(Footprints):
     """Computes the footprints of events.
 
-    Unless `exact`, they leave out ghosts and the removal of discarded messages, which decide no
-    step unless a property or a fault notices them.
+    Unless `exact`, they leave out two things that decide no step unless a property or a fault
+    notices them. These are writes to *ghosts*, the variables that are only there for properties,
+    and the removal from the network of messages that a handler's `discard` declares useless. Ghosts
+    count all the same if the binding compares one, and removals if anything reads the network.
+
+    Writes to the `unread` variables, on which no step or comparison depends, are always left out.
     """
 
     rules: SpecRules
@@ -88,7 +97,7 @@ class SpecFootprints(Footprints):
         self.instance = rules.instance
         compared = (x.expr.origin for kind in rules.kinds for x in (*kind.before, *kind.after))
         self.compared = variables_in(self.instance, compared)
-        # the variables whose assignments do not count; `unread` are those on which nothing depends
+        # Assignments to these variables are no accesses.
         self.left_out: set[str] = set()
         if not exact:
             ghosts = {v.name for v in self.instance.vars.values() if v.ghost}
@@ -113,13 +122,16 @@ class SpecFootprints(Footprints):
                     self.of_kept_messages[node].update(_instantiate(template, arguments))
 
     def is_outdated(self, refusals: Refusals) -> bool:
+        """Do these refusals need larger footprints, for a kept message or a variable left out?"""
         has_new_message = any(isinstance(x, RefusedMessage) for x in refusals - self.refusals)
         return has_new_message or super().is_outdated(refusals)
 
     def list_flows(self) -> Iterator[Flow]:
         """Yields which variables are read to compute which others, or for a condition.
 
-        The base class finds from these the variables that nothing depends on (`unread`).
+        `x := y` gives Flow(y, x). A flow without a target marks a variable that matters by itself:
+        one that a condition or the binding reads, or a `hidden` one such as the network. The base
+        class follows the flows to find the variables that nothing depends on (`unread`).
         """
         instance = self.instance
         yield from (Flow(name) for name, variable in instance.vars.items() if variable.hidden)
@@ -139,10 +151,11 @@ class SpecFootprints(Footprints):
         return self.observes_steps or not self.observed.isdisjoint(changes)
 
     def find_conflicts(self, accessed: Iterable[tuple[Hashable, Mode]]) -> Conflicts:
-        """Returns which modes conflict, given all accesses of a log.
+        """Returns which modes conflict, given the (target, mode) of all accesses of a log.
 
-        A receipt by id depends only on the send of that id, unless messages can also leave the
-        network without their ids.
+        A receipt by id normally depends only on the send of that id, through the target ("id",).
+        But a receipt without an id, or a write to the network, removes messages regardless of their
+        ids. Then a receipt by id depends on all sends of its kind, like any other receipt.
         """
         networks = {message.var for message in self.instance.messages.values()}
         for target, mode in accessed:
@@ -152,8 +165,12 @@ class SpecFootprints(Footprints):
         return CONFLICTS
 
     def of_event(self, decoded: DecodedEvent) -> Footprint:
-        """Returns the accesses of an event's steps, the hidden steps before it, its comparisons,
-        the initial values that it `sets`, and its message ids."""
+        """Returns all that an event may access.
+
+        That is what its plans, its node's kept messages and the silent steps before it access, what
+        its comparisons read, the parts of the initial state that it `sets`, and its message ids.
+        `decoded.env` has the values that the binding reads from the line, such as `self`.
+        """
         accesses = set(self._of_plans(decoded.kind.plans, decoded, decoded.received))
         accesses |= self.of_kept_messages[decoded.env.get("self")]
         silent_plans = [
@@ -189,6 +206,7 @@ class SpecFootprints(Footprints):
         return frozenset(self._of_plans(self.rules.unlogged.plans, restart, None))
 
     def of_other_processes(self) -> Footprint:
+        """Returns what the events of any other process may access, before one of them is read."""
         accesses: set[Access] = set()
         for call in self.rules.calls():
             is_own = "self" in call.named or "self" in call.args
@@ -199,9 +217,11 @@ class SpecFootprints(Footprints):
     def _of_plans(
         self, plans: list[list[PlanItem]], decoded: DecodedEvent, received: ReceivedLine | None
     ) -> Iterator[Access]:
-        """Yields the accesses of all steps in these plans, the sequences that a binding allows.
+        """Yields the accesses of all calls in these plans.
 
-        Handlers of other kinds of messages than the `received` one are left out.
+        received: what the line says about the message that it receives. It has a pattern for each
+        kind that the message may be, and handlers of other kinds are left out. With None, any
+        handler may run, on a message from any sender.
         """
         for call in calls_in(plans):
             handled = call.action.origin.receive.message if call.action.origin.receive else None
@@ -218,8 +238,11 @@ class SpecFootprints(Footprints):
             message = self.instance.messages[handled]
             sender = ANY
             if message.sender and len(patterns) == 1:
-                # The sender is the last value of a message.
+                # `known` has the logged values of the message by position, and the sender is the
+                # last.
                 sender = patterns[0].known.get(len(message.full.fields) - 1, ANY)
+            # An `open` message may come from outside the log, so that no send has its id. `paired`
+            # says that the binding reads ids from both sends and receipts.
             has_id = received is not None and received.id is not MISSING and not received.open
             by_id = has_id and self.rules.messages.paired
             mode = Mode.RECEIVE_BY_ID if by_id else Mode.RECEIVE
@@ -229,7 +252,12 @@ class SpecFootprints(Footprints):
                 yield Access(("message", handled), sender, Mode.SEND)
 
     def _arguments(self, decoded: DecodedEvent, call: ActionCall) -> dict[str, Value]:
-        """The arguments that are the same in every round of a call."""
+        """Returns those arguments of a call that are certain; the keys of the others become ANY.
+
+        A call may be repeated within one event, and is `indexed` if an argument uses the number of
+        the round. Then only its `named` parameters, which come from `decoded.env`, are certain.
+        Otherwise round 0 stands for all.
+        """
         if not call.indexed:
             try:
                 return self.rules.arguments(decoded, call, 0)
@@ -268,14 +296,16 @@ class SpecFootprints(Footprints):
                     _removes_discarded(self.instance, action, s) and not self.with_discards
                 ):
                     continue
-                # A string in the path is the field of a record, and no key.
+                # Only the first index of `x[i][j] := …` is a key. A string in the path is the field
+                # of a record, and "" stands for an empty path. Both count as writing the whole
+                # variable.
                 index = s.path[0] if s.path else ""
                 key = ANY if isinstance(index, str) else _key(index, keys)
                 yield Access(s.var, key, Mode.WRITE)
             elif isinstance(s, ir.Send):
                 yield from self._of_send(s, keys)
             elif isinstance(s, ir.Choose | ir.ForAll):
-                keys.pop(s.name, None)
+                keys.pop(s.name, None)  # the name may have any value from here on
             for e in expressions_of(s):
                 yield from _reads(self.instance, e, keys)
             if isinstance(s, ir.LetStmt):
@@ -320,7 +350,7 @@ def _removes_discarded(instance: Instance, action: Transition, s: ir.Stmt) -> bo
 
 def _key(e: ir.Expr, keys: Keys) -> Any:
     """Returns the key for an index expression: a constant, an `Argument`, or ANY."""
-    while isinstance(e, ir.Fit):
+    while isinstance(e, ir.Fit):  # a conversion to another type
         e = e.value
     if isinstance(e, ir.Local):
         return keys.get(e.name, ANY)
@@ -328,6 +358,7 @@ def _key(e: ir.Expr, keys: Keys) -> Any:
 
 
 def _reads(instance: Instance, e: ir.Expr, keys: Keys) -> Iterator[Access]:
+    """Yields the reads of an expression: of one key for `x[i]`, and of ANY for a whole `x`."""
     if isinstance(e, ir.Apply) and e.op == "index" and isinstance(e.args[0], ir.Read):
         yield Access(e.args[0].var, _key(e.args[1], keys), Mode.READ)
         yield from _reads(instance, e.args[1], keys)

@@ -33,10 +33,13 @@ from spectrace.logs.watching.model import LimitReached, ReportedStep
 from spectrace.logs.watching.options import WatchOptions
 from spectrace.logs.watching.reports import ReportReader
 
+# These limit `explore`, which lists the reachable states for a key of which nothing is known.
 MAX_EXPLORED_STATES = 1_000
 MAX_EXPLORED_STEPS = 10_000
 
-Candidate = tuple[State, int]  # with a bit mask of the actions and branches of silent steps to it
+# A state, and the coverage bits (`Step.covered`) of the silent steps that have led to it since the
+# last report. A `Node` has only the states.
+Candidate = tuple[State, int]
 
 ANY_STEPS = ReportedStep("")  # stands for an event that could not be read
 LOST_TRACK = "the state of a key is unknown, as it was forgotten or a step of it was rejected"
@@ -45,7 +48,13 @@ LOST_TRACK = "the state of a key is unknown, as it was forgotten or a step of it
 class Stepper:
     """The automaton of an instance for reported steps.
 
-    A node with a `limit` has no candidates and allows everything: its key is no longer checked.
+    `automaton` caches nodes and edges, and calls `_compute` for an edge that it lacks. An edge
+    whose `target` is None is a rejection. `tracker` removes duplicates from lists of candidates,
+    and calls `_give_up` if more than `max_states` remain. `machine.key` makes a state hashable, and
+    has nothing to do with the keys that are watched.
+
+    A node's `limit` is the reason why its key is no longer checked, or "". A node with one has no
+    candidates and allows everything.
     """
 
     def __init__(self, reader: ReportReader, options: WatchOptions) -> None:
@@ -62,6 +71,7 @@ class Stepper:
         self.model.check_start(self.initial.candidates)
 
     def _list_initial(self) -> list[State]:
+        """Returns the initial states that violate no property. It is an error if there are none."""
         name = self.machine.name
         states = list(islice(self.model.initial_states(), self.max_states + 1))
         if not states:
@@ -69,6 +79,7 @@ class Stepper:
         if len(states) > self.max_states:
             text = f"{name} has more than {self.max_states:,} initial states"
             raise UsageError(text, "raise `max_states`")
+        # None stands for the state before, which an initial state does not have.
         violations = [self.machine.find_violation(None, state) for state in states]
         if violations[0] and all(violations):
             prop, error, _ = violations[0]
@@ -94,6 +105,10 @@ class Stepper:
         return self._make_node(states) if is_complete else self.unchecked(LOST_TRACK)
 
     def union(self, first: Node, second: Node) -> Node:
+        """Returns the node with the candidates of both, or `anywhere` if these are too many.
+
+        If either is no longer checked, neither is the result.
+        """
         if first is second or first.limit:
             return first
         if second.limit:
@@ -130,6 +145,11 @@ class Stepper:
             return Edge(step, self.unchecked(str(limit)))
 
     def _take(self, node: Node, reported: ReportedStep) -> Edge:
+        """Computes the edge for a report: any silent steps, and then the reported one.
+
+        A state after it stays a candidate only if it fits all `observed` values, which the code has
+        reported for variables. The edge covers the steps that lead to such states.
+        """
         covered = 0
 
         def take(candidate: Candidate) -> Iterator[Candidate]:
@@ -159,10 +179,16 @@ class Stepper:
             yield from self._follow(candidate, self.machine.steps(candidate[0], action))
 
     def _follow(self, candidate: Candidate, steps: Iterable[Step]) -> Iterator[Candidate]:
-        """The candidates after those steps that neither fail nor violate a property."""
+        """Yields the candidates after those steps that neither fail nor violate a property.
+
+        An error that is a limit of the checker does not show that the step is impossible. It raises
+        LimitReached, so that the key is no longer checked instead of being rejected.
+        """
         before, covered = candidate
         for step in steps:
             after = step.state
+            # This is a step with an evaluation error, a violation, or None. Both of the former have
+            # an `error`, which is None for a property that is simply false.
             failure = step if after is None else self.machine.find_violation(before, after)
             if failure and failure.error and failure.error.is_limit:
                 raise LimitReached(failure.error.describe())

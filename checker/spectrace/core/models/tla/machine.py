@@ -34,22 +34,27 @@ if TYPE_CHECKING:
 
     from spectrace.core.models.search import Path
 
-NEXT = Action("Next", (), {})  # has the errors that belong to no single action
+NEXT = Action("Next", (), {})  # stands in where a step or an error belongs to no single action
 
 
 class TlaMachine(StateMachine):
     """The steps and properties of one model.
 
-    The evaluator has a state as the tuple of its values, which is what `key` returns.
+    A `State` maps the names of variables to values. The evaluator has a state as the tuple of its
+    values, and `key` and `make_state` convert between the two. The *level* of a state is its
+    position in the behaviour, from 1, which a spec can read with `TLCGet("level")`.
     """
 
-    checks_beyond_bound = True  # as in TLC
+    # As in TLC, invariants must also hold in the first state that a CONSTRAINT excludes.
+    checks_beyond_bound = True
 
     def __init__(self, evaluator: Evaluator) -> None:
         self.evaluator = evaluator
         self.model = model = evaluator.model
         self.name = model.name
         self.variables = dict.fromkeys(variable.name for variable in model.variables)
+        # Leaves with the same name are one `Action`, which has the parameters of the first. TLA+
+        # has no types, so those of the variables and parameters are all None.
         leaves: dict[str, Action] = {}
         for leaf in model.actions:
             types = dict.fromkeys(leaf.parameters)
@@ -58,16 +63,20 @@ class TlaMachine(StateMachine):
         self.named_actions = {action.name: [action] for action in self.actions}
         # By name: the action, and its bit in `Step.covered`.
         self._leaves = {action.name: (action, 1 << n) for n, action in enumerate(self.actions)}
+        # Each leaf keeps its own names of parameters, with which `make_step` labels the arguments.
         self._parameters = {leaf.term: leaf.parameters for leaf in model.actions}
         self.properties = self._make_properties(
             invariant=model.invariants,
             initial=model.initial_properties,
             step=model.action_properties,
         )
+        # These properties are about whole behaviours or a whole search, so only their places are
+        # kept.
         whole = (*model.temporal_properties, *model.postconditions)
         self.liveness = {each.name: each.location.place for each in whole}
         self.intended = model.intended
         self.bounds = self._make_properties(bound=model.constraints, step=model.action_constraints)
+        # A state without steps is no deadlock if `terminal` holds: always, or never, as configured.
         self.terminal = Property("terminal", "terminal", "", lambda *_: not model.check_deadlock)
         self.reads_level = any(map(is_level, Inspector(model, evaluator).walk_terms()))
         self._listed: list[State] = []  # the initial states that the last call has yielded
@@ -75,7 +84,8 @@ class TlaMachine(StateMachine):
     def initial_states(self, random: Random | None = None) -> Iterator[State]:
         """Yields the initial states, or with `random` one of them.
 
-        The random one is among those that the last call has listed, as there may be no end of them.
+        There may be too many to list. So the random one is among those that the last call without
+        `random` has yielded, even if its caller stopped early. Only without any are all listed.
         """
         if random:
             listed = self._listed or list(self.initial_states())
@@ -96,6 +106,11 @@ class TlaMachine(StateMachine):
         arguments: Mapping[str, Value] = EMPTY,
         level: int = 1,
     ) -> Iterator[Step]:
+        """Yields the steps from a state, or only those of `action` that agree with `arguments`.
+
+        An evaluation error ends the listing. It comes last, as a step without a state, and is
+        attributed to `action` even if another one has caused it.
+        """
         solutions: list[Solution] = []
         failed = []
         self.evaluator.level = level
@@ -133,6 +148,11 @@ class TlaMachine(StateMachine):
         return [self.make_property(kind, each) for kind in groups for each in groups[kind]]
 
     def make_property(self, kind: str, formula: Formula) -> Property:
+        """Wraps a formula as a `Property`, whose `holds` takes (previous state, state, level).
+
+        A formula of the kind "step" is an action, and holds if there is no previous state. All
+        other kinds are evaluated in the state alone.
+        """
         evaluator = self.evaluator
         key = self.key
 

@@ -8,6 +8,18 @@ The other faults are `stop`, after which a process takes no more steps, and the 
 `duplication` of messages in a bag or fifo network. The number after `<=` is the fault's *budget*.
 The actions are built as statements of the IR, as if the user had written them; a `#` in a local
 name keeps it apart from the user's names.
+
+For each process `self`, the action of the crash above is in effect:
+
+    require self is neither stopped nor Byzantine
+    require crashes < 2
+    crashes := crashes + 1
+    reset the volatile variables of self, and run `on restart`
+
+A fault's `target` is a process type. For loss and duplication it is a message type, or None for
+all. A set network is a set that keeps every message, a bag network a multiset, and a fifo network a
+map from sender and receiver to a queue. Expressions are built with `apply(operator, operands…)`,
+and `fit` converts one to the type of the variable that it is assigned to.
 """
 
 from __future__ import annotations
@@ -39,7 +51,12 @@ VARIABLES = {
 
 
 class FaultBuilder:
-    """Makes the variables and actions of the declared faults."""
+    """Makes the variables and actions of the declared faults.
+
+    `declare` must run before `transitions`. `binder` evaluates the spec's types and constants for
+    the instance. Its `process_identity` returns the parameters that name the acting process
+    (`self`, or none for a `single process`), and the expression for that process.
+    """
 
     def __init__(self, actions: ActionBinder, declared: tuple[FaultDecl, ...]) -> None:
         self.actions = actions
@@ -60,6 +77,7 @@ class FaultBuilder:
             else:
                 var = hidden_var(name, types.Int(0, n), 0, "fault")
             if fault.kind == "byzantine":
+                # With `choice`, `init` is the set of all possible initial values.
                 var = replace(var, init=_subsets(var.type, n), choice=True)
             self.variables[name] = var
 
@@ -79,7 +97,11 @@ class FaultBuilder:
                     yield from self._message_faults(fault, variable)
 
     def _variable(self, fault: FaultDecl) -> str:
-        """The name of the variable of a fault; a spec may have its own `losses`."""
+        """Returns the name of a fault's variable, such as `crashes Server` or `losses`.
+
+        If the spec has its own variable `losses`, the name is `losses in the network`.
+        `Binder.running_guards` looks up `stopped P` and `byzantine P` by these names.
+        """
         name = f"{VARIABLES[fault.kind]} {fault.target}" if fault.target else VARIABLES[fault.kind]
         return f"{name} in the network" if name in self.model.vars else name
 
@@ -146,6 +168,8 @@ class FaultBuilder:
         byzantine = ir.Require(apply("in_set", me, faulty))
         fields = tuple(ir.Local(t, f"{n}#byzantine") for n, t in m.payload.fields)
         to = ir.Local(m.to, "to#byzantine") if m.to else None
+        # `m.to` and `m.sender` are the types of its receiver and sender, if the message records
+        # them.
         sender = me if m.sender else None
         body: list[ir.Stmt] = [
             byzantine,
@@ -164,7 +188,11 @@ class FaultBuilder:
         return _transition(fault, f"byzantine {fault.target} {m.name}", params, body, fault.target)
 
     def _address_guard(self, m: MessageType, to: ir.Local) -> list[ir.Stmt]:
-        """The condition that `to` is not a number in a gap between the ranges of the handlers."""
+        """Returns the guard that `to` is the identity of a process that handles the message.
+
+        If processes numbered 1..2 and 5..6 handle it, the type of `to` also has 3 and 4. No guard
+        is needed if the type is exactly that of one handler's identities.
+        """
         handlers = (self.model.processes[p] for p in self.model.handlers.get(m.name, ()))
         ranges = dict.fromkeys(self.binder.type(p.identities) for p in handlers)
         if not ranges or to.type in ranges:
@@ -175,10 +203,11 @@ class FaultBuilder:
     def _handle_forged(
         self, fault: FaultDecl, faulty: ir.Read, m: MessageType, a: Action
     ) -> Transition:
-        """Returns the action in which the handler `a` receives any content from a Byzantine
-        process.
+        """Returns the action in which the handler `a` receives a forged message of any content.
 
-        The fields of the message come last among its parameters; scenario.py relies on that.
+        The action has the handler's body, but takes nothing from the network: the sender and the
+        fields become parameters, under the names that the handler gives them. The fields come last;
+        scenario.py relies on that.
         """
         assert fault.target and a.receive
         own, sender = self.binder.process_identity(fault.target)
@@ -198,6 +227,10 @@ class FaultBuilder:
     # messages
 
     def _message_faults(self, fault: FaultDecl, used: ir.Read) -> Iterator[Transition]:
+        """Yields a loss or duplication action for each network variable that can hold the target.
+
+        used: the counter of the fault.
+        """
         if self.model.network.kind == "set":
             hint = "a set network already loses and duplicates at will: leave the fault out"
             raise BindError(f"{fault.kind} in a set network", fault.span, hint)
@@ -216,6 +249,7 @@ class FaultBuilder:
         return apply("is", m, attr=fault.target) if fault.target else TRUE
 
     def _bag_fault(self, fault: FaultDecl, net: ir.Read) -> list[ir.Stmt]:
+        """Returns the statements that choose a message in a bag, and remove or add one copy."""
         assert isinstance(net.type, types.BagOf)
         m = ir.Local(net.type.elem, "message#fault")
         chosen = ir.Choose(m.name, m.type, net, self._is_target(fault, m))
@@ -228,6 +262,8 @@ class FaultBuilder:
         ]
 
     def _fifo_fault(self, fault: FaultDecl, net: ir.Read) -> list[ir.Stmt]:
+        """Returns the statements that choose a position in any queue, and drop or repeat its
+        item."""
         assert (
             isinstance(net.type, types.MapOf)
             and isinstance(net.type.val, types.MapOf)
@@ -273,7 +309,8 @@ def _has_fewer(content: ir.Expr, n: int) -> ir.Stmt:
 def _capacity_guard(content: ir.Expr, cap: types.Bound) -> list[ir.Stmt]:
     """Returns the guard that a declared capacity is not used up.
 
-    A guessed `Capacity` gets none: it must overflow and be widened, or steps would be lost.
+    A `Capacity` is one that the checker has guessed, and gets no guard: it must overflow and be
+    widened, or steps would be lost.
     """
     if isinstance(cap, Capacity) or not isinstance(cap, int):
         return []

@@ -13,6 +13,14 @@ This module resolves who takes each step, which action or message it names, and 
 Elsewhere in a spec the members of a sort, its *identities*, have no names, as they are
 interchangeable. Here `RM2` is the second of the sort RM, and a name that the instance gives to an
 identity is that identity.
+
+A *kind* of process is one `process` declaration. Its `ident` is the type of its identities (a sort,
+an enum or a range), or None for a `single process`. A *choice* is a value that a step picks with
+`choose`, which a line can fix as in `RM1: Propose, choosing v = a`.
+
+`s` has the syntax tree, and `m` the typed model. `report.error(code, text, span, expected, hint)`
+records an error and returns, so reading goes on with a placeholder. `names.use` marks a global name
+as used, and `uses.refer` links a place to a declaration, for editors.
 """
 
 from __future__ import annotations
@@ -53,9 +61,10 @@ class ScenarioTyping(Infer):
     """Types expressions in which identities have names."""
 
     given: IdentityNames = MappingProxyType({})  # the names that the instance gives
-    expected: Mapping[int, Type] = MappingProxyType({})  # see `expected_types`
+    expected: Mapping[int, Type] = MappingProxyType({})  # by the id() of a syntax node
 
     def expr(self, e: s.Expr) -> ir.Expr:
+        # A map literal `{k: v, …}` does not show its type, so it needs the `expected` one.
         if isinstance(e, s.Listing) and isinstance(t := self.expected.get(id(e)), types.MapOf):
             return self._map(e, t)
         if (
@@ -68,7 +77,10 @@ class ScenarioTyping(Infer):
         return super().expr(e)
 
     def _map(self, e: s.Listing, t: types.MapOf) -> ir.Expr:
-        """A map literal as traces print it. The last value also applies to all unlisted keys."""
+        """Translates a map literal as traces print it. Its last value applies to unlisted keys too.
+
+        `{a: 1, b: 2}` becomes the map from each key to `1 if key == a else 2`.
+        """
         key = ir.Local(t.key, self.names.fresh("key"))
         pairs = [
             (self.expr_as(k, t.key, "a key"), self.expr_as(v, t.val, "a value")) for k, v in e.pairs
@@ -106,7 +118,12 @@ class ScenarioTyping(Infer):
 
 
 class ScenarioReader:
-    """Reads the scenarios of one file, once everything else is known."""
+    """Reads the scenarios of one file, once everything else is known.
+
+    `restarts` has the statements of `on restart` for each kind of process. `given` and `networks`
+    belong to the current scenario, and `read` sets them: the names that its first instance gives to
+    identities, and the kinds of network of all its instances.
+    """
 
     def __init__(
         self,
@@ -167,18 +184,22 @@ class ScenarioReader:
                 crashing = [process] if process else self.names.processes
                 chosen = self._chosen(e, [x for p in crashing for x in self._crash_choices(p)])
                 return make_event(e.kind, process=process, identity=identity, chosen=chosen)
-        return self._message(e)
+        return self._message(e)  # "handler", "byzantine", "loss" or "duplication"
 
     # ── who ──
 
     def _who(
         self, w: s.Who | None, able: Collection[str | None], unique: bool = True
     ) -> tuple[str | None, ir.Expr | None]:
-        """Resolves a name such as `RM1` to a kind of process and an identity; None if not given.
+        """Resolves a name such as `RM1` to a kind of process and an identity.
 
-        The name is that of a `single process`, of an identity or enum member, or a kind with a
-        number, as in `Seat 2`. If several kinds have the same identities, one of those in `able`,
-        which can take the step, is chosen. With `unique`, there must be only one such kind.
+            `_`, nothing, or an error    (None, None), which matches any process
+            a `single process`, `TM`     ("TM", None)
+            a numbered one, `Seat 2`     ("Seat", 2)
+            an identity or enum member   (a kind that has such identities, that value)
+
+        If several kinds have the same identities, one of those in `able`, which can take the step,
+        is preferred. With `unique`, it is an error if several remain.
         """
         if w is None or w.name.name == ANY:
             return None, None
@@ -271,6 +292,7 @@ class ScenarioReader:
     def _no_action(
         self, e: s.Event, name: s.Ident, process: str | None, named: list[m.Action]
     ) -> None:
+        """Reports that `process` has no such action. `named` has others' actions of that name."""
         if name.name in self.names.messages:
             receivers = [
                 self._example_names(a.process)[0] for a in self._handlers_of(name.name) if a.process
@@ -308,6 +330,7 @@ class ScenarioReader:
     # ── messages ──
 
     def _message(self, e: s.Event) -> m.ScenarioEvent:
+        """Reads a line in which a message is received, forged, lost or duplicated."""
         assert e.name
         name = e.name.name
         message = self.names.messages.get(e.name.name)
@@ -346,14 +369,16 @@ class ScenarioReader:
         )
 
     def _senders(self, message: str) -> set[str | None]:
+        """Returns the kinds of process that send a message; None is an action without a process."""
         bodies = [*((a.process, a.body) for a in self.actions), *self.restarts.items()]
         sends = ((p, x) for p, body in bodies for x in statements(body) if isinstance(x, ir.Send))
         return {p for p, send in sends if send.message == message}
 
     def _endpoint(self, w: s.Who | None, able: set[str | None], role: str) -> ir.Expr | None:
-        """Reads the sender or receiver of a message, whose kind must be among those in `able`.
+        """Returns the identity of a message's sender or receiver; None matches any.
 
-        Only its identity is compared later, and another kind of process can have the same one.
+        Its kind must be among those in `able`. That is checked here, since the search compares only
+        the identity, which another kind of process can have too. `role` words the error.
         """
         process, identity = self._who(w, able, unique=False)
         if w and process and able and process not in able:
@@ -368,7 +393,11 @@ class ScenarioReader:
     def _given(
         self, e: s.Event, name: s.Ident, params: list[Parameter]
     ) -> tuple[tuple[int, ir.Expr], ...]:
-        """The positional and named arguments of a step, as pairs of position and value."""
+        """Returns the arguments of a step, as pairs of a parameter's position and a value.
+
+        An argument `_` is left out, and a step without brackets has none. Positional arguments must
+        cover all parameters, unless there is also a named one.
+        """
         given = e.args
         if given is None:
             return ()
@@ -417,6 +446,7 @@ class ScenarioReader:
         self.report.error("E209", text, e.span, expected, hint)
 
     def _pattern_value(self, e: s.Expr, param: Parameter) -> ir.Expr | None:
+        """Types the value that a line gives for a parameter; None for `_`."""
         infer = self.infer()
         infer.expected = dict(expected_types(e, param.type))
         return check_pattern(infer, e, (param.name, param.type))
@@ -424,6 +454,7 @@ class ScenarioReader:
     def _refer(self, name: s.Ident, params: list[Parameter]) -> None:
         """Notes the declaration of a name for editors, if it has only one, and in this file."""
         spans = {p.declared for p in params if p.name == name.name}
+        # The lines of imported modules are numbered from LINES_PER_MODULE on.
         if len(spans) == 1 and (span := spans.pop()) and span.line < LINES_PER_MODULE:
             self.names.uses.refer(name.span, span)
 
@@ -451,4 +482,5 @@ class ScenarioReader:
         return [self._describe_binder(x.name, x.type) for x in choices]
 
     def _describe_binder(self, binder: str, t: Type) -> Parameter:
+        """Makes a `Parameter` of a local name of the IR, under the name that the user wrote."""
         return Parameter(ir.base_name(binder), t, self.names.uses.binders.get(binder))

@@ -1,16 +1,29 @@
-"""Evaluates TLA+ expressions, by translating each term (terms.py) once into a Python closure.
+r"""Evaluates TLA+ expressions, by translating each term (terms.py) once into a Python closure.
 
 This is the half of the reference evaluator that computes values; actions.py finds next states. A
 closure takes an *environment*, which maps variables (VARIABLE), primed variables (NEXT) and bound
-names (BOUND) to their values, and never changes it. A term of some kind is translated by the method
-`_translate_<kind>`, unless `_STRICT` has a function for it. `strict` makes a closure that evaluates
-all operands, applies a function, and adds the term to any error (closures.py).
+names (BOUND) to their values, and never changes it. A term of some kind is translated by the
+method `_translate_<kind>`, unless `_STRICT` has a function for it. `strict` makes a closure that
+evaluates all operands, applies a function, and adds the term to any error (closures.py).
 
 Definitions are inlined, so a LET that is used twice would be evaluated twice. A costly term
 therefore remembers its results in a *memo*, by the values of its free names.
 
 Sets such as `SUBSET S` are *lazy*: they keep their form instead of listing their elements
 (sets.py). Before a value goes into another one it is *settled*: a small lazy set is listed.
+
+A term has a `kind`, `operands`, and `data`, whose meaning depends on the kind:
+
+    a binder (`\E`, CHOOSE, ...)   the bound name; the operands are the set and the body
+    RECORD, RECORD_SET            the names of the fields, one for each operand
+    BUILTIN, EFFECT               the operator's name in the library, such as "Naturals!<"
+    LAMBDA                        the bound names of its parameters
+    CALL                          the `parameters` and `body` of a definition that is not inlined,
+                                  such as a recursive one
+
+Names are terms themselves, and are the keys of an environment. `free` has those that a term reads.
+It `has_effects` if it contains an EFFECT, an operator whose value must not be remembered or
+computed early. No TLA+ value is None, so None can mean that there is no value.
 """
 
 from __future__ import annotations
@@ -181,14 +194,18 @@ class Expressions:
             return strict(term, _STRICT[kind], [self.value(part) for part in term.operands])
         if kind in (Kind.ENABLED, Kind.COMPOSE):
             return self._action_test(term)
+        # A kind without a method is a temporal operator, which fails when it is evaluated.
         translate = getattr(self, f"_translate_{kind.name.lower()}", self._translate_temporal)
         return translate(term)
 
     def _remember(self, term: Term, code: Code) -> Code:
         """Adds a memo to the code of a term if the term is constant or costly, and has no effects.
 
-        The cost is the number of its operators. An operand with a memo of its own counts as 3.
+        The cost is the number of its operators. An operand with a memo of its own counts as 3. It
+        is summed from `_costs`, so the operands must have been translated before. A term without
+        free names needs no table, and `once` keeps its only result.
         """
+        # TLCCache asks for its value to be kept, so it is, even if the term has effects.
         if term.data == "TLCExt!TLCCache" and not term.free:
             return once(code)
         if term.has_effects or not (term.operands or term.kind is Kind.BUILTIN):
@@ -277,12 +294,17 @@ class Expressions:
         return strict(term, fail, [])
 
     def _translate_action(self, term: Term) -> Code:
+        """Translates an ACTION, which only labels its first operand with a name for traces."""
         return self.value(term.operands[0])
 
     # Binders
 
     def _search(self, term: Term, wanted: bool) -> Code:
-        """Finds the least element for which the formula has the wanted truth value, or None."""
+        """Returns code that finds the first element of a binder's set whose body is `wanted`.
+
+        The code returns None if there is none. Sets are listed least element first, so CHOOSE
+        always picks the same one.
+        """
         name = term.data
         collection = self.value(term.operands[0])
         test = self.test(term.operands[1])
@@ -321,7 +343,11 @@ class Expressions:
         return strict(term, require_found, [self._search(term, True)])
 
     def _over_set(self, term: Term, body: Code, build: Callable[[Value, Any], Value]) -> Code:
-        """Calls `build` with the set of a binder, and its body as a function of the element."""
+        """Returns code that calls `build` with a binder's set, and its body as a function.
+
+        That function takes an element. All its calls share one copy of the environment, so one call
+        must not run within another; `_lazy_function` is for that case.
+        """
         name = term.data
         collection = self.value(term.operands[0])
 
@@ -348,6 +374,8 @@ class Expressions:
             if type(base) is frozenset or not is_set(base):
                 return frozenset([element for element in elements(base) if test(element)])
 
+            # A lazy filter tests its elements later, and each test then counts towards the limit on
+            # work.
             def metered_test(element: Value) -> bool:
                 self.context.spend(1)
                 return test(element)
@@ -485,6 +513,8 @@ class Expressions:
             function = partial(function, self.context)
         arguments = []
         for position, operand in enumerate(term.operands):
+            # A `delayed` operand is passed as a function that evaluates it. A `stored` one is kept,
+            # shown or put into the result, so it is settled.
             if position in implementation.delayed:
                 arguments.append(delay(self.value(operand)))
             elif position in implementation.stored:
@@ -532,12 +562,14 @@ class Expressions:
         return bind
 
     def _translate_call(self, term: Term, is_applied: bool = False) -> Code:
+        """Translates a CALL. With `is_applied`, the body is translated by `applied`, not
+        `value`."""
         bind = self.bind_arguments(term)
         body = None
 
         def call(env: Environment) -> Value:
             nonlocal body
-            if body is None:  # only now, because the body contains calls
+            if body is None:  # translating a recursive body in advance would never end
                 body = self._function_body(term.data.body, is_applied)
             inner, errors = bind(env)
             try:
@@ -553,6 +585,8 @@ class Expressions:
         if (body, is_applied) not in self._bodies:
             code = self.applied(body) if is_applied else self.value(body)
             if body.free and not body.has_effects:
+                # `is_required` keeps the memo from being bypassed, which could take exponential
+                # time.
                 code = memoize(body.free, code, self.make_memo(), is_required=True)
             self._bodies[body, is_applied] = code
         return self._bodies[body, is_applied]

@@ -17,8 +17,9 @@ compile time for each value of that part, and the code selects among the results
 is a *case split*.
 
 Invariant: with n lanes, only the low n bits of a mask can be set. A lane in which the condition is
-undefined has an arbitrary bit, never LLVM's `poison`, and is masked out. Constant masks are in the
-normal form of `signed`.
+undefined has an arbitrary bit, never LLVM's `poison`, and is masked out. A mask is a `Num`: an int
+if it is known at compile time, or else the name of an LLVM value. The ints are signed 64-bit
+numbers (`signed`), so 64 true lanes are -1, and equal masks compare as equal.
 
 expressions.py uses this form unless its code is too long. Step properties that are inlined into an
 action keep their branches, since most of these disappear for the variables that it leaves alone.
@@ -69,6 +70,8 @@ def evaluate_in_lanes(
     `constants` has the bound variables whose values are known at compile time. Each way to spread
     nested quantifiers over the lanes is tried, and the shortest code is kept.
     """
+    # Each attempt is emitted at the end of the current LLVM function, copied if it is the best so
+    # far, and taken back. Only the best one is appended in the end.
     best_code: list[str] = []
     best_result = None
     for bindings, body in _assign_lanes(_guard_by_membership(quantifier), constants):
@@ -105,7 +108,12 @@ def sort_by_bits(t: types.Type, values: Iterable[Value]) -> list[Value]:
 
 
 def _guard_by_membership(e: ir.Quant) -> ir.Quant:
-    """Rewrites a quantifier over a set as one over its whole type, so that all sets share code."""
+    """Rewrites a quantifier over a set as one over its whole type, so that all sets share code.
+
+    `forall x in s. p` becomes `forall x: T. (p if x in s else true)`, whose lanes do not depend on
+    the state. This needs a set that is stored as a bit mask of at most LANES bits; any other
+    quantifier is returned as it is.
+    """
     t = e.domain.type
     if isinstance(e.domain, ir.Apply) and e.domain.op == "all":
         return e
@@ -122,7 +130,9 @@ def _assign_lanes(
 ) -> Iterator[tuple[LaneBindings, ir.Expr]]:
     """Yields (bindings, body) for a quantifier alone, then with each nested one of the same kind.
 
-    The outermost variable changes fastest from lane to lane.
+    The outermost variable changes fastest from lane to lane. For `forall a. forall b. p` over 0..1,
+    this yields {a: [0, 1]} with `forall b. p`, and then {a: [0, 1, 0, 1], b: [0, 0, 1, 1]} with
+    `p`. The `constants` are added with the same value in all lanes.
     """
     bindings: LaneBindings = {}
     count = 1
@@ -174,11 +184,14 @@ class LaneEmitter:
         self.count = len(next(iter(bindings.values())))
         self.full = signed(ones(self.count))  # the mask of all lanes
         self._gather = BitGatherer(gen, row, next_row).gather
+        # This is how many more case splits may be nested. MAX_NODES is in effect no limit.
         self._splits_left = UNOPTIMISED_SPLITS if gen.module.unoptimised else MAX_NODES
         self._start = gen.fn.mark()
         self._work = 0  # nodes visited and expressions evaluated
         # These caches are keyed by id(). Their entries hold the objects, so the ids stay valid.
         self._free: dict[int, tuple[ir.Expr, frozenset[str]]] = {}
+        # From the ids of an expression and of its variables' lists of values, to its value in each
+        # lane, the number of evaluations that this took, and those lists.
         self._values: dict[tuple[int, ...], tuple[list[Value], int, list[list[Value]]]] = {}
 
     def mask(self, e: ir.Expr, bindings: LaneBindings) -> Num:
@@ -211,7 +224,7 @@ class LaneEmitter:
                 is_fixed = self._is_located(a, bindings) and self._is_located(b, bindings)
                 if is_fixed and not layout(a.type).wide:
                     return self._test_equality(a, b, bindings)
-        # No rule fits, so a case split remains. `_splits_left` limits how deeply these are nested.
+        # No rule fits, so a case split remains.
         if not self._splits_left:
             raise NotInLanes
         self._splits_left -= 1
@@ -306,6 +319,11 @@ class LaneEmitter:
     # located expressions
 
     def _is_located(self, e: ir.Expr, bindings: LaneBindings) -> bool:
+        """Is `e` a variable of the state, or a part of one whose position is known in each lane?
+
+        The path to the part may have closed keys of maps, fields of records, items of tuples, and
+        `the`, which takes the value of an option.
+        """
         while isinstance(e, ir.Apply):
             match e.op:
                 case "index":
@@ -325,7 +343,7 @@ class LaneEmitter:
         return isinstance(e, ir.Read)
 
     def _locate(self, e: ir.Expr, lane: int, bindings: LaneBindings) -> StateBit:
-        """The first bit of a located expression in one lane."""
+        """Returns where a located expression starts in one lane: (is it primed, word, bit)."""
         if isinstance(e, ir.Read):
             slot = self.state.slots[e.var]
             return e.primed, slot.word, slot.shift
@@ -340,7 +358,7 @@ class LaneEmitter:
             # In a lane with an invalid key the condition is undefined, so any entry will do.
             slot = shape.array.at(rank(t.key, key) if is_valid else 0)
         elif e.op == "the":
-            slot = shape.parts[1]
+            slot = shape.parts[1]  # the option's value
         else:
             slot = shape.parts[t.index(e.attr) if isinstance(t, types.Record) else e.attr]
         return primed, word + slot.word, shift + slot.shift
@@ -360,7 +378,8 @@ class LaneEmitter:
         return self._gather(sources)
 
     def _test_equality(self, a: ir.Expr, b: ir.Expr, bindings: LaneBindings) -> Num:
-        """The lanes in which two narrow located expressions are equal."""
+        """The lanes in which two located expressions are equal. Both are narrow: within one
+        word."""
         planes = zip(
             self._gather_planes(a, bindings), self._gather_planes(b, bindings), strict=True
         )
@@ -380,7 +399,12 @@ class LaneEmitter:
     # case splits
 
     def _split_cases(self, e: ir.Expr, bindings: LaneBindings) -> Num:
-        """Evaluates a condition for each value of a small part of the state, and selects."""
+        """Evaluates a condition for each value of a small part of the state, and selects.
+
+        For `b <= ballot[a]` with ballots 0..2, it computes the constant masks of `b <= 0`, `b <= 1`
+        and `b <= 2`, and the two planes of `ballot[a]` pick one of them in each lane. If the rest
+        of the condition still reads the state, `mask` may split it again.
+        """
         part = self._find_located(e, bindings)
         if part is None or layout(part.type).wide or types.card(part.type) > MAX_VALUES:
             raise NotInLanes
@@ -389,6 +413,7 @@ class LaneEmitter:
         # and a number that differs from those of the enclosing splits.
         variable = ir.Local(part.type, f"part {len(bindings)}")
         rest = rewrite(e, lambda x: variable if type(x) is type(part) and x == part else x)
+        # The masks of the cases are indexed by the packed bits of the part's value.
         cases: list[Num | None] = [None] * (1 << len(planes))
         for value in types.values(part.type):
             inner = self.bind_uniformly(bindings, variable.name, value)

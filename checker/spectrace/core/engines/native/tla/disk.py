@@ -20,6 +20,14 @@ tried again in smaller chunks.
 
 Invariant: counts, paths and *events* (violations, errors and deadlocks) are those of a search in
 memory with one thread.
+
+An event is numbered as in ../kernels/fields.py: `k.PREDICATES` for a violated invariant, and
+`k.FAULTS` for an evaluation error. An error ends the search at once, and other events at the end of
+their level. `k` and `h` name the words that Python shares with the machine code, in a partition and
+in the heap or a thread's *context* (its private part of the evaluator's state).
+
+Emptying the heap invalidates all rows, so whatever must outlive that is kept as `Records`, a list
+of byte strings. Strings and big numbers (*atoms*) stay in memory, and too many end the search.
 """
 
 from __future__ import annotations
@@ -74,14 +82,15 @@ from spectrace.core.system.clocks import perf_counter
 PARTITION_SHARE = 1 / 4
 KEY_SHARE = 1 / 8
 BATCH_SHARE = 1 / 16
-EMPTIED_FROM = 1 / 2  # the heap and the partitions, so that a round rarely fills them
+# The heap or a partition is emptied once it is this full, so that a round rarely fills it.
+EMPTIED_FROM = 1 / 2
 
 THREAD_BYTES = 16 << 20  # with less memory for each, fewer threads run
 MIN_PARTITION_BYTES = 4 << 20
 MIN_CHUNK = 64  # states; fewer are not worth a thread
 MAX_CHUNK = 1 << 12
 CHUNKS_PER_THREAD = 8
-UNKNOWN_PARENT = -1  # sorted levels have no parents
+UNKNOWN_PARENT = -1  # of a state that was taken over from a `SortedSearch`, which records none
 
 
 @dataclass
@@ -91,12 +100,16 @@ class Batch:
     first: int
     last: int
     keys: Records | None = None
+    """The keys to add to the visited set; None from `_seek_parent`, which stores nothing."""
     successors: tuple[Records, Cells, Rows] | None = None
-    """The state, parent and action for each key; None if the keys are those of the chunk."""
+    """For each key, the serialised state, its parent's id, and the action that has reached it.
+
+    It is None from `_list_keys`, whose keys are those of the chunk's own, stored states.
+    """
     counters: Cells | int = 0
     """The steps from these states, in the layout of `TlaDiskSearch._sum_counters`."""
     events: dict[int, int] = field(default_factory=dict)
-    """For each kind of event (an index of EVENT_STATES), the first state that has one."""
+    """By the number of an event, the id of the first state that has it."""
     violation: int = -1
     """The position of the first successor in which an invariant is not true, or -1."""
 
@@ -137,7 +150,14 @@ class SortedSearch(DiskSearch):
 class TlaDiskSearch(SpilledSearch):
     """The search over serialised states, whose ids are their positions in the order of discovery.
 
-    The arguments after `machine` are those of `DiskSearch`.
+    `take_over` stores the levels of an earlier search, unless `levels` has them from a checkpoint,
+    and `run` goes on from the last of them. The arguments after `machine` are those of
+    `DiskSearch`.
+
+    The base class provides `_parts` (the partitions), `_base_counters`, `_findings` and `_halt`.
+    Within `with self._halt(end)`, the time `end` or Ctrl-C sets a flag that stops the machine code.
+    A thread raises MemoryLimitExceeded both for that and for full memory, and `_check_limits` tells
+    them apart. LimitReached ends the whole search, and `catch_limits` turns it into a `StopCause`.
     """
 
     sample_runs = 1 << 12  # a larger sample consists of this many runs of adjacent states
@@ -170,12 +190,13 @@ class TlaDiskSearch(SpilledSearch):
         self._continue_counting(counters)
         self._at_level_end = counters  # a checkpoint has only finished levels
         self._keys: KeySet | None = None
-        self._events: dict[int, int] = {}  # of this level
+        self._events: dict[int, int] = {}  # those of this level, as in `Batch.events`
         self._unexpanded = 0  # the states of this level that remain
         self._max_chunk = max(1, min(MAX_CHUNK, partition_memory // (256 * kernel.words)))
         self._chunk = 1  # the states in a chunk; adapted after each round
         self._futures: list[Future[Batch]] = []
         # A partition drops the successors that it has seen, so it must get its chunks in order.
+        # Each thread of the pool therefore keeps one partition for good, as `_own.part`.
         self._own = own = threading.local()
         unowned = list(self._parts)
         self._pool = start_pool(threads, initializer=lambda: setattr(own, "part", unowned.pop()))
@@ -195,6 +216,9 @@ class TlaDiskSearch(SpilledSearch):
                     self.levels.end_level()
             self._machine.archive = None
 
+        # An archive (archive.py) has the values that the earlier search has moved out of the heap.
+        # `restore_rows` brings them back piece by piece, and may empty the heap for that. The
+        # serialiser must then forget its ids too.
         if self._machine.archive:
             self._machine.archive.empty_heap = self._forget_values
         self._machine.heap.words[h.FULL] = 0
@@ -202,7 +226,11 @@ class TlaDiskSearch(SpilledSearch):
             return catch_limits(store)
 
     def _copy_rows(self, rows: Rows, all_parents: Ids | None, context: Context) -> None:
-        """Stores the next states, in parts that fit into memory."""
+        """Stores rows of the earlier search as the next states, halving them until they fit in
+        memory.
+
+        all_parents: the parent of each state of that search, by id; None if it has recorded none.
+        """
         self._check_limits()
         if len(rows) <= MAX_CHUNK:
             parents = np.full(len(rows), UNKNOWN_PARENT)
@@ -236,6 +264,8 @@ class TlaDiskSearch(SpilledSearch):
         return outcome
 
     def _explore_levels(self) -> StopCause:
+        """Expands level after level, and returns why that ended. Other limits raise
+        LimitReached."""
         ends = self._ends
         self._keys = KeySet(self.levels.folder, int(KEY_SHARE * self._memory), ends[-1])
         # The visited set is not saved or taken over, so it is built from the stored states.
@@ -263,7 +293,9 @@ class TlaDiskSearch(SpilledSearch):
     def _run_rounds(self, work: Work, first: int, last: int) -> None:
         """Does `work` on the states first..last-1, and stores its batches.
 
-        When memory runs out, the chunks shrink. The last try is one state in an empty heap.
+        After a round that ends early, the heap and the partitions are emptied, and the next round
+        starts at the first state that is not done. If memory ran out, the chunks also shrink. The
+        last try is one state in an empty heap.
         """
         is_last_try = False
         while first < last:
@@ -286,7 +318,7 @@ class TlaDiskSearch(SpilledSearch):
             first = reached
 
     def _plan_round(self, first: int, last: int) -> list[int]:
-        """Returns the bounds of the chunks of the next round."""
+        """Returns the bounds of the next round's chunks: [0, 64, 100] for 0..63 and 64..99."""
         chunks = 1 if self.threads == 1 else CHUNKS_PER_THREAD * self.threads
         size = min(self._chunk, max(MIN_CHUNK, -((first - last) // chunks)))  # rounded up
         last = min(last, first + chunks * size)
@@ -295,8 +327,9 @@ class TlaDiskSearch(SpilledSearch):
     def _run_round(self, work: Work, bounds: list[int]) -> tuple[int, bool]:
         """Returns the first state that the round has not done, and whether memory ran out there.
 
-        It also ends early if a batch has to be made again. The caller then clears the partitions,
-        which have seen successors that were never stored.
+        The round ends early if memory runs out, if the visited set needs a merge to make room, or
+        if the id of a violating state is uncertain. The caller must then clear the partitions,
+        which have seen successors that were never stored. A complete round adapts `_chunk`.
         """
         shared = self._machine.heap.words
         top = shared[h.TOP]
@@ -347,11 +380,16 @@ class TlaDiskSearch(SpilledSearch):
         self._futures = []
 
     def _store(self, batch: Batch) -> bool:
-        """Stores the new states of a batch. Returns False if the keys need more room first."""
+        """Stores the new states of a batch, and adds its counts and events. Raises LimitReached.
+
+        Returns False, and stores nothing, if the visited set needs a merge to make room.
+        """
         if batch.keys is None:
             return True
         assert self._keys
         first = self._distinct if batch.successors else batch.first
+        # `new` has the positions of the keys that no earlier batch has stored meanwhile. They get
+        # the ids from `first` on.
         new = self._keys.add(batch.keys, first)
         if new is None or batch.successors is None:
             return new is not None
@@ -388,6 +426,7 @@ class TlaDiskSearch(SpilledSearch):
         for part in self._parts:
             self._clear(part)
             part.take_events()
+            # A context reports each kind of event once, and that report may have been discarded.
             self._machine.context_of(part).words[h.REPORTED] = 0
 
     def _clear(self, part: Partition) -> None:
@@ -408,11 +447,14 @@ class TlaDiskSearch(SpilledSearch):
         if they were a level.
         """
         context = self._machine.context_of(part)
+        # The partition's size is estimated at three words for each row, besides the row itself.
         if part.count * 8 * (part.words + 3) > EMPTIED_FROM * part.memory:
             self._clear(part)
         sources, _ = self.levels.states.read(first, last)
         self._serialiser.read(sources, part.rows()[: last - first], context, with_keys=False)
         known = part.count
+        # The rows from SOURCE up to END are expanded as level 0, which is also the LAST to expand.
+        # New successors are appended after the `known` rows, and their parents are row numbers.
         part.put(SOURCE=0, END=last - first, DEPTH=0, LAST=0)
         while (status := part.explore(NO_LIMIT)) != k.LEVEL_DONE:
             if status != k.BUFFER_FULL or not part.enlarge():
@@ -441,6 +483,7 @@ class TlaDiskSearch(SpilledSearch):
         """Raises `_ParentFound` if a state of the chunk has `state_id` as a successor."""
         wanted = self._read_rows(state_id, state_id + 1, self._machine.context_of(part))
         rows, parents = self._list_successors(part, first, last)
+        # Both rows have ids of the same heap, so they can be compared. The first match is taken.
         for parent in parents[(rows == wanted).all(axis=1)]:
             raise _ParentFound(int(parent))
         return Batch(first, last)
@@ -451,6 +494,7 @@ class TlaDiskSearch(SpilledSearch):
             raise MemoryLimitExceeded
 
     def _write_keys(self, rows: Rows, context: Context) -> Records:
+        # `compared` is the number of leading words that identify a state, or 0 for all of them.
         return self._serialiser.write(rows[:, : self.kernel.compared or None], context)
 
     def _write_states(self, rows: Rows, context: Context) -> Records:
@@ -495,6 +539,8 @@ class TlaDiskSearch(SpilledSearch):
         return partitions + keys + self._serialiser.used_bytes
 
     def count_actions(self) -> ActionCounts:
+        # The counters of the actions follow three totals (`_sum_counters`). Rows number the actions
+        # from 1.
         steps = self._base_counters[3:].tolist()
         reached = [self.levels.reached[action] for action in range(1, 1 + len(steps))]
         return ActionCounts(self._machine.initial_generated or 0, tuple(steps), tuple(reached))
@@ -504,7 +550,7 @@ class TlaDiskSearch(SpilledSearch):
         counts = self._distinct, transitions, self._unexpanded, len(self._ends) - 1
         return Progress(*counts, seconds, self.used_bytes, levels, self._disk_bytes)
 
-    # -- the states. Their rows take room in the heap.
+    # -- reading stored states. Loading a row puts its values into the heap.
 
     def parent(self, state_id: int) -> int | None:
         if state_id < self._ends[0]:
@@ -514,6 +560,7 @@ class TlaDiskSearch(SpilledSearch):
 
     def _find_parent(self, state_id: int) -> int:
         """Finds a parent that was not recorded, by expanding the level before the state again."""
+        # Level d has the ids from `[0, *ends][d]` up to the next entry. The parent's is depth - 1.
         first, last = [0, *self._ends][self.depth_of(state_id) - 1 :][:2]
         self._end = self.progress = None  # a violation always gets its path
         self._start_afresh()
@@ -545,6 +592,7 @@ class TlaDiskSearch(SpilledSearch):
             yield self.row(state)
 
     def _load(self, first: int, last: int, stride: int = 1) -> Rows:
+        """Reads stored states as rows outside a round, and raises the true cause of a failure."""
         try:
             with self._machine.borrow() as context:
                 return self._read_rows(first, last, context, stride)
@@ -557,6 +605,7 @@ class TlaDiskSearch(SpilledSearch):
         return np.array(self._load(state_id, state_id + 1)[0])
 
     def _find_all(self, rows: Rows) -> Cells:
+        """Returns the id of each row's state, or -1 if it was not visited."""
         assert self._keys, "the search was stopped by a limit"
         with self._machine.borrow() as context:
             pieces = np.split(rows, range(self._chunk, len(rows), self._chunk))
@@ -588,6 +637,8 @@ class TlaDiskSearch(SpilledSearch):
         valid.
         """
         shared = self._machine.heap.words
+        # The caller's rows have their values in the first `top` bytes of the heap. What is loaded
+        # beyond them is dropped whenever it exceeds an eighth of the heap.
         top = self._machine.heap.close_blocks()
         count = max(1, self._chunk // stride)
         remaining = range(0, self._distinct, stride)

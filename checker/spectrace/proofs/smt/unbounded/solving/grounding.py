@@ -20,6 +20,16 @@ constant with the index `~t`.
 
 Invariant: the solver gets only instances of the formulas, with a fresh constant for each `exists`.
 So its `unsat` is sound, whichever instances are chosen. No model is ever reported.
+
+For example, `forall x. exists y. r(x, y)` is at first a bare switch s. A model in which the
+constant c has no such y adds the instance `s implies t`, and `t implies r(c, w)` for a new switch t
+and a witness w of age 1. The trees are in negation normal form, so implications in this one
+direction suffice.
+
+Sorts, relations and constants are indices into the lists of a `Signature`. A variable is the number
+of variables that are bound outside it, so `values[t]` is its value. An *element* is a value of the
+model, which several constants may share, and is numbered within its sort. A `Bit` is a Z3 formula
+or a Python bool, and `term` makes it a Z3 formula.
 """
 
 from __future__ import annotations
@@ -51,7 +61,7 @@ from spectrace.proofs.smt.unbounded.solving.normal_form import (
 from spectrace.proofs.smt.unbounded.terms.formula import fresh_const
 
 MAX_INSTANCES = 24  # of one quantifier in one round
-MAX_WITNESSES = 1  # the same for a quantifier whose instances have new constants
+MAX_WITNESSES = 1  # replaces MAX_INSTANCES for a quantifier whose instances have new constants
 MAX_CELLS = 1 << 23  # assignments at which a formula is evaluated at once
 
 UNUSED = -1  # in place of a constant, for a variable that a formula does not use
@@ -97,11 +107,13 @@ class _Grounder:
     def __init__(self, formulas: Sequence[Any]) -> None:
         self.signature = Signature()
         self.solver = z3.SimpleSolver()
+        # The Z3 formula of each ground atom, by its relation (None for equality) and arguments.
         self.atoms: dict[tuple[int | None, Constants], Any] = {}
         self.universals: list[_Universal] = []
         self.witnesses: dict[int, Any] = {}  # by constant: the switch of its `exists`
         self.ages: dict[int, int] = {}  # by constant: how many witnesses have led to it
-        self._switches: dict[tuple[int, Constants], Bit] = {}  # by the id of a quantifier
+        # The switch of each quantifier, by the id() of its tree and the values of outer variables.
+        self._switches: dict[tuple[int, Constants], Bit] = {}
 
         # An equivalent formula without the variables that an equation defines has smaller tables.
         eliminate = z3.Tactic("qe-light")
@@ -168,7 +180,11 @@ class _Grounder:
         assume(self.solver, [term(either(negation(switch), condition))])
 
     def refine(self) -> bool:
-        """Adds instances that the solver's model violates. False if there is none."""
+        """Adds instances that the solver's model violates. Returns False if there is none.
+
+        Instances that need no witnesses come first. Only without any are the others added, and of
+        those only the ones over the oldest constants.
+        """
         model = _Candidate(self, self.solver.model())
         active = [x for x in self.universals if model.has(x.outer) and model.is_true(x.switch)]
         violated = self._violated(model, [x for x in active if not x.makes_witnesses])
@@ -201,13 +217,16 @@ class _Candidate:
 
     def __init__(self, grounder: _Grounder, model: z3.ModelRef) -> None:
         self._model = model
+        # This is the output parameter of `Z3_model_eval`, which `is_true` calls through Z3's C API.
         self._result = (z3.Ast * 1)()
         signature = grounder.signature
         # Of each sort, the oldest constant for each element. Unused witnesses are left out.
         self._elements: list[list[int]] = [[] for _ in signature.sorts]
         self._element_of = {UNUSED: 0}  # by constant: its index in the tables
+        # `by_value` maps Z3's id of a value to its element. `values` keeps those objects alive, so
+        # that Z3 does not reuse their ids.
         by_value: dict[int, int] = {}
-        values = []  # keeps their ids in use
+        values = []
         for constant in sorted(
             range(len(signature.constants)), key=lambda c: grounder.ages.get(c, 0)
         ):
@@ -226,6 +245,10 @@ class _Candidate:
                 self._tables[relation][tuple(self._element_of[c] for c in constants)] = True
 
     def _shape(self, sorts: Sequence[int], cells: int = 1) -> list[int]:
+        """Returns the number of elements of each sort. Raises _TooManyElements.
+
+        cells: the size of the outer axes, by which a table of this shape is multiplied.
+        """
         shape = [len(self._elements[sort]) for sort in sorts]
         if cells * prod(shape) > MAX_CELLS:
             raise _TooManyElements
@@ -255,7 +278,13 @@ class _Candidate:
     def _evaluate_body(
         self, tree: Quantifier, values: list[Any], axes: tuple[int, ...]
     ) -> NDArray[np.bool_]:
-        """The truth of the body, with a new leading axis for each bound variable."""
+        """Returns the truth of a quantifier's body, with a new leading axis for each bound
+        variable.
+
+        The n-th variable that has an axis, from 0, is `arange` followed by n axes of length 1. For
+        x and y, the shapes are (X,) and (Y, 1), so `table[x, y]` broadcasts to (Y, X). An axis of a
+        variable that the body does not use has length 1, or is absent if it would lead.
+        """
         shape = self._shape(tree.sorts, prod(axes))
         bound = [np.arange(n).reshape(-1, *[1] * i) for i, n in enumerate(shape, len(axes))]
         return np.asarray(self._evaluate(tree.body, [*values, *bound], (*axes, *shape)))
@@ -264,7 +293,7 @@ class _Candidate:
         """Returns the truth of a tree for all values of the bound variables at once.
 
         values: for each variable, an element, or an array of all elements along an axis of its own.
-        axes: the lengths of these axes.
+        axes: the lengths of these axes, in the order of the variables. NumPy's order is reversed.
         """
         match tree:
             case Relation(relation, terms, sign):
@@ -280,12 +309,13 @@ class _Candidate:
             case Opaque(formula):
                 return np.bool_(self.is_true(formula))
         truth = self._evaluate_body(tree, values, axes)
+        # The axes before those of the outer variables belong to this quantifier, and are reduced.
         bound = tuple(range(truth.ndim - len(axes)))
         return truth.all(bound) if tree.universal else truth.any(bound)
 
 
 def _has_exists(tree: Tree) -> bool:
-    """Does an instance of the tree have new constants?"""
+    """Does grounding the tree add witnesses? An `exists` below a further `forall` adds none yet."""
     if isinstance(tree, Junction):
         return any(map(_has_exists, tree.parts))
     return isinstance(tree, Quantifier) and not tree.universal
