@@ -4,15 +4,28 @@ A recorded history of clients' operations is split into *parts*, usually one for
 is searched for a linearization (objects/linearize.py). One rejected part rejects the history. Most
 of this file builds the `Witness`, which explains a rejection from what that search has left:
 
-    level     the search takes the responses in order, and `part.levels[n]` is the n-th. It names
-              the operation that returns (`number`), and has (bit, class, index, is read-only)
-              for each pending one. `result.level` is the first that no order can explain
-    ends      the object's states at that level, each with the partial order that led there
-    class     the number that stands for an operation's name, arguments and result
-    row       an operation as a dict for the report: its text, client and line numbers
+    object          the sequential model, such as a register; a `StoreObject` for transactions.
+                    Its states are numbers, and `object.state(s)` gives the text of one
+    number          the index of an operation in `part.operations`
+    class           `part.classes[number]` stands for an operation's name, arguments and result.
+                    `object.after(s, class)` gives the next states; none if it is impossible
+    level           the search takes the responses in order, and `part.levels[n]` is the n-th. It
+                    has the `number` of the operation that returns, and (bit, class, number, is
+                    read-only) for each `pending` one, which is called and has not returned
+    configuration   a node of the search: a level, a state, and the operations that took effect
+    order           a partial linearization: a list of `OrderLink`s, each with the `number` of
+                    an operation and the `state` after it
+    row             an operation as a dict for the report (see `_row`)
 
-The witness has that operation, the best partial linearization before it, and the nearby operations
-whose removal lets the search get further. An operation is `known` if it has surely taken effect.
+`result.level` is the first level that no order can explain, and `result.ends` are the states that
+the search has reached there, each with its order. The witness has the operation that returns at
+that level, the best order before it, and the nearby operations whose removal lets the search get
+further. If 1 is written, then 2, and then a read returns 1, the witness has the read as its
+`operation`, both writes as its `prefix`, and the write of 1 as `fitted`.
+
+An operation has a name `f`, an argument `given` and a result `answer`. `call` and `ret` are its
+positions in real time, and `at` and `done` its lines in the file. It is `known` if it has surely
+taken effect. Otherwise `ret` is later than everything.
 """
 
 from __future__ import annotations
@@ -47,11 +60,11 @@ if TYPE_CHECKING:
     from spectrace.core.interface.diagrams import Timeline
 
 MAX_STATES = 2_000_000  # the default limit on the configurations that the search of a key visits
-# rows shown in a witness: of the prefix, and of concurrent operations
+# A report shows this many of the last linearized operations, and of the concurrent ones.
 PREFIX_ROWS = 8
 CONCURRENT_ROWS = 6
 MAX_DRAWN = 40  # linearized operations that a diagram shows
-# for `Witness.without`: responses searched around the operation
+# The searches for `Witness.without` begin and end this many responses from the rejected one.
 RESPONSES_BEFORE = 40
 RESPONSES_AFTER = 100
 MAX_REMOVALS = 10  # for `Witness.without`: removals that are tried
@@ -85,6 +98,10 @@ class HistoryResult(AccountedResult):
         max_states: None if the time limit ended the search.
         reason: why the history is too weak for "accept", if it is.
         warnings: what else limits the verdict.
+        parts: the parts that were searched for a linearization, by key.
+        found: the result of each key, also of those that a quicker search has accepted.
+        bad: the keys whose search has the verdict of the whole, unless that is "accept". The
+            report is about the first.
     """
 
     def __init__(
@@ -100,8 +117,8 @@ class HistoryResult(AccountedResult):
         accepted: dict[str, AcceptedKey] | None = None,
     ) -> None:
         self.history = history
-        # `parts` were searched, with the results in `found`. `_all_parts` also has the keys that a
-        # quicker search has `accepted`. `bad` lists the keys that prevent an acceptance.
+        # `accepted` has the keys that a quicker search for plain registers has decided.
+        # `_all_parts` has these and `parts`, in the order of their first calls.
         self.parts = parts
         self.found = result
         self._all_parts: dict[str, Subhistory | AcceptedKey] = {**parts}
@@ -117,6 +134,7 @@ class HistoryResult(AccountedResult):
         self.verdict = next((v for v in ("reject", "inconclusive") if v in verdicts), "accept")
         deciding = [k for k, f in result.items() if f.verdict == self.verdict]
         self.bad = [] if self.verdict == "accept" else deciding
+        # Parts may have different objects. The report uses that of the first bad key.
         self.object: SpecObject | StoreObject = parts[self.bad[0]].object if self.bad else obj  # type: ignore[assignment]
         self.names = ", ".join(dict.fromkeys(p.object.name for p in parts.values())) or obj.name  # type: ignore[attr-defined]
         self.witness = self._witness(self.bad[0]) if self.verdict == "reject" else None
@@ -126,6 +144,10 @@ class HistoryResult(AccountedResult):
             self.verdict = "inconclusive"
         elif interrupted and self.verdict == "inconclusive":
             self.reason = "interrupted"
+        # `_settle` computes `warnings` and the list of what was not checked. It needs all keys of
+        # the history, also those inside transactions (`spellings`), to notice unused initial
+        # values. `doubts` are what an acceptance does not show, as when all operations overlap in
+        # time.
         keys = [op.key for op in history.operations]
         keys += obj.spellings if isinstance(obj, StoreObject) else []
         doubts: list[NotChecked] = []
@@ -143,12 +165,15 @@ class HistoryResult(AccountedResult):
     # ── the witness ──
 
     def _witness(self, k: str) -> Witness:
+        """Builds the witness for the rejected part with the key `k`."""
         part = self.parts[k]
         result = self.found[k]
         at = part.levels[result.level]
         ends = _rank_ends(part, result)
+        # `part.order` moves each operation of the best order to the place where it took effect.
         order = part.order(ends[0][1])
         row = self._row
+        # From here on, a store's `state` shows only the keys of the rejected operation.
         self.object.look_at(part.classes[at.number])
         reads = []
         if isinstance(self.object, StoreObject):
@@ -172,7 +197,12 @@ class HistoryResult(AccountedResult):
         )
 
     def _possible_initial(self, part: Subhistory, number: int) -> str | None:
-        """Returns the value of a read, as text, if only an initial value could explain it."""
+        """Returns the result of the operation `number`, as text, if it may be an initial value.
+
+        That is so if the operation reads a scalar, the user gave no initial values, and no
+        operation that was called before its response can have written or computed that value.
+        Otherwise the result is None.
+        """
         operation = part.operations[number]
         value = operation.answer
         reads = operation.given in (None, MISSING) and part.object.reads_only(part.classes[number])
@@ -182,6 +212,7 @@ class HistoryResult(AccountedResult):
         others = (p for p in part.operations if p is not operation)
         if any(kind(p.f) == "append" or _may_compute(p, operation) for p in others):
             return None
+        # The argument of a compare-and-swap is [expected, new], and it writes the latter.
         written = [
             p.given[-1] if kind(p.f) == "cas" and isinstance(p.given, list) else p.given
             for p in part.operations
@@ -198,7 +229,11 @@ class HistoryResult(AccountedResult):
     def _last_possible_after(
         self, part: Subhistory, order: list[OrderLink], number: int
     ) -> dict[str, Any] | None:
-        """Returns the operation that led to the last state that allows the rejected one."""
+        """Returns the row of the operation that made the last state in which `number` is possible.
+
+        Only the states after the operations of `order` count. Returns None if none of them allows
+        it.
+        """
         c = part.classes[number]
         last = next(
             (n for n in range(len(order) - 1, -1, -1) if self.object.after(order[n].state, c)), None
@@ -231,6 +266,11 @@ class HistoryResult(AccountedResult):
         ]
 
     def _row(self, part: Subhistory, i: int) -> dict[str, Any]:
+        """Describes the operation `i` for the report.
+
+        "call" and "return" are line numbers; "return" is None if the outcome is unknown. "file" is
+        there only if the history has several. `_witness` adds a "state" to the rows of the prefix.
+        """
         operation = part.operations[i]
         end = operation.done.number if operation.done and operation.known else None
         shown = self.object.call(operation, part.classes[i])
@@ -273,6 +313,8 @@ class HistoryResult(AccountedResult):
         at = part.levels[result.level]
         order = part.order(_rank_ends(part, result)[0][1])
         self.object.look_at(part.classes[at.number])
+        # This maps the number of each linearized operation to its position, from 1, and the state
+        # after it.
         placed = {
             link.number: (n, self.object.state(link.state)) for n, link in enumerate(order, 1)
         }
@@ -287,12 +329,14 @@ class HistoryResult(AccountedResult):
             row = self._row(part, i)
             stuck = i == at.number
             position, state = placed.get(i, (None, ""))
-            # an answer and a call at the same time are concurrent
+            # A response and a call at the same time are concurrent. Times are doubled and responses
+            # moved by one, so that their bars overlap.
             end = 2 * operation.ret + 1 if operation.known else None
             labels = f"process {operation.process}", row["operation"], _line_range(row)
             bars.append(
                 Bar(*labels, 2 * operation.call, end, None if stuck else position, state, stuck)
             )
+        # This is the state before the first drawn operation, if earlier ones are left out.
         before = self.object.state(order[-MAX_DRAWN - 1].state) if len(order) > MAX_DRAWN else ""
         claim = f"{report.place}: {report.headline.plain}"
 
@@ -350,6 +394,7 @@ class HistoryResult(AccountedResult):
         return report
 
     def _claim(self) -> str:
+        """Returns the headline of the report, which says what was found or which limit ended it."""
         if witness := self.witness:
             operation = f"`{witness.operation['operation']}`{format_key(witness.key)}"
             for read in witness.reads[:1]:
@@ -363,6 +408,7 @@ class HistoryResult(AccountedResult):
         return f"more than {self.max_states:,} configurations{where}"
 
     def _explain(self, witness: Witness, place: str) -> list[str]:
+        """Returns the body of the report for a rejection: the witness, and then hints."""
         rejected = [f"--> {place}", *_table([witness.operation])]
         if fitted := witness.fitted:
             when = f"`{fitted['operation']}` of {_line_range(fitted)}"
@@ -392,6 +438,7 @@ class HistoryResult(AccountedResult):
             key = "" if witness.key is None or isinstance(witness.key, list) else f"{witness.key}="
             hint = f"if it was there at first, say --initial {key}{witness.first}, or --any-initial"
             lines += ["", f"no operation wrote {witness.first}: {hint}"]
+        # `history.unread` has the fields that could be keys, if no operation has a key.
         if names := ", ".join(f"`{name}`" for name in self.history.unread):
             hint = f"if {names} tells which one, name that field `key`"
             lines += ["", f"all operations are on one object; {hint}"]
@@ -400,15 +447,17 @@ class HistoryResult(AccountedResult):
 
 def _may_compute(other: ClientOperation, read: ClientOperation) -> bool:
     """May an operation such as `add` have made the value of a read, without naming it?"""
+    # `kind` is None unless the name means a read, write, append, compare-and-swap or transaction.
     return not kind(other.f) and other.f != read.f and other.call < read.ret
 
 
 def _locate_first(part: Subhistory | AcceptedKey) -> tuple[int, int]:
+    """Returns the time and line of a part's first call, by which parts are sorted."""
     return part.operations[0].call, part.operations[0].at.number
 
 
 def _rank_ends(part: Subhistory, result: LinearizationResult) -> list[tuple[int, list[OrderLink]]]:
-    """Returns the final states and operations of the partial orders that got furthest, best first.
+    """Returns (final state, order) for each order that got furthest, best first.
 
     The best uses the fewest operations with an unknown outcome, and among those is the longest.
     """

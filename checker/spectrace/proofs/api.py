@@ -8,6 +8,10 @@ A *capacity* is the room that a state has for a number or a collection whose typ
 The solver needs fixed ones, so a short search guesses them (trial_sizes.py). Unless that search or
 the proof shows that they suffice, the verdict is not `holds`.
 
+An *instance* is a spec with fixed sizes. With `--unbounded` the proof is for any size, but it
+still starts from an instance. `options.end` is the time of `perf_counter` at which the time limit
+ends, while `options.timeout` limits each query of the solver.
+
 Modules that create Z3 terms are imported inside functions, where the lock on Z3 is held.
 """
 
@@ -129,6 +133,7 @@ def prove(
     """
     budget = parse_budget(audit)
     warnings = ignored_option_warnings(method, depth, k)
+    # `module` has the options for loading a TLA+ module, and is None for any other spec.
     module = find_tla_options(spec, LoadOptions(instance, sizes, faults, **tla))
     if invariants and not module:
         raise UsageError("--invariant is only for TLA+ modules", "declare a `lemma` in the spec")
@@ -138,6 +143,8 @@ def prove(
             warnings += unused_lemmas
         if faults:
             spec = with_faults(model_of(spec), instance, faults)
+    # Each field that is not listed here is taken from the local variable of its name. So `spec` and
+    # `warnings` are passed on as they were changed above.
     options = arguments.gather(
         ProveArguments,
         locals(),
@@ -176,15 +183,22 @@ def prove_and_audit(
     budget: Budget | None,
     faults: str | Sequence[str],
 ) -> Inductive | Bounded | EprReport:
+    """Runs the chosen method on a spec, and audits a positive result. Needs the lock on Z3.
+
+    budget: how much the audit may search; None for no audit.
+    faults: only for the command that reproduces an AuditError. `options.spec` has them already.
+    """
     with _limit_memory(options.max_memory):
         requested = instance_of(options)
         result = _run_method(options, requested, progress)
+        # `cti` is a counterexample to induction. `add_suspects` adds hints for the missing lemma.
         if isinstance(result, Inductive) and result.proof.cti and not result.lemma_search:
             from spectrace.proofs.lemmas.suspects import add_suspects
 
             add_suspects(result.proof)
     if budget and isinstance(result, Inductive | Bounded):
         try:
+            # A bug in the audit itself is noted in the result. An AuditError passes through.
             with recording_bugs(result.audit_errors, "audit"):
                 result.audit = _audit(result, requested, budget, faults)
         except KeyboardInterrupt:
@@ -301,6 +315,11 @@ def _check_bounded(
 def _prove_instance(
     options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
 ) -> Inductive:
+    """Proves one instance by induction, with capacities from a trial search.
+
+    If neither that search nor the proved properties show that they suffice, they are listed in
+    `proof.assumed`, which keeps the verdict from being `holds`.
+    """
     from spectrace.proofs import induction
 
     settings = settings_of(options)
@@ -333,6 +352,8 @@ def _prove_any_size(
     else:
         result = Inductive(options, prove_any(instance, settings_of(options)))
     if result.verdict is Verdict.HOLDS:
+        # The proof leaves out expressions that it cannot encode. If one of them can have an error,
+        # this explores the instance, and may add a counterexample to the proof.
         search_unencoded(result.proof)
     return result
 
@@ -419,9 +440,12 @@ def _claim_of_bmc(bounded: Bounded, requested: Instance) -> Claim | None:
     from spectrace.proofs.audit import Claim
 
     result = bounded.report.result
+    # The second argument estimates the solver's queries, which set the audit's default budget.
     claim = Claim(requested, (result.depth + 1) * len(requested.actions), bounded.options.deadlock)
     if result.verdict is Verdict.HOLDS:
         return claim
+    # A search that ended at its depth or at the state constraint makes a claim up to that depth.
+    # One that ended otherwise, as by the time limit, makes none.
     reached_depth = result.stopped_by in (StopCause.DEPTH, StopCause.BOUND) and result.depth >= 0
     if result.verdict is Verdict.UNKNOWN and reached_depth:
         return replace(claim, max_depth=result.depth)
@@ -429,6 +453,10 @@ def _claim_of_bmc(bounded: Bounded, requested: Instance) -> Claim | None:
 
 
 def _claim_of_proof(result: Inductive, requested: Instance) -> Claim | None:
+    """Returns the claim of a proof whose verdict is `holds`; None if it is not, or was interrupted.
+
+    requested: the instance before the proof changed its capacities.
+    """
     from spectrace.proofs.audit import Claim
 
     if result.verdict is not Verdict.HOLDS or result.proof.interrupted:

@@ -21,6 +21,11 @@ A run is long, and has practically unbounded sizes. So three things differ from 
 
 `compiled.predicates` are the properties as Python functions. Each has `reads`, the variables that
 it depends on, and `asks`, the kinds of messages in its `sent` expressions.
+
+A *node* is one running process of the spec, and its `identity` says which of its type it is. A
+*keyed* variable is a map with an entry for each such identity. *Fault* has two senses, as in the
+rest of the project. In `take_fault`, it is a message that the network loses or duplicates. In a
+`PropertyFinding`, it is an evaluation error, such as a division by zero.
 """
 
 from __future__ import annotations
@@ -68,6 +73,7 @@ COSTLY_ROUNDS = 10_000
 MAX_ROUNDS = 4_000_000
 REPORTED_STEPS = 12  # last steps that are kept for the report of a violation
 
+# This maps the values of some fields of messages to the counts of the values of one further field.
 Groups = dict[Any, Counter[Value]]
 
 
@@ -75,13 +81,18 @@ class MessageLog:
     """A multiset of messages, which compiled properties query through `seen` and `having`.
 
     Each form of query has an index. It is built at the first such query, and then kept up to date
-    by `add`. In both, `name` is a kind of message, and `positions` are indexes of its fields.
+    by `add`. In both, `name` is a kind of message, and `positions` are indexes of its fields. With
+    the messages `Accept(1, a)` and `Accept(1, b)`:
+
+        seen("Accept", (0,))         {(1,): 2}
+        having("Accept", 1, (0,))    {(1,): {a: 1, b: 1}}
     """
 
     def __init__(self) -> None:
         self.after: MessageLog | None = None  # for step properties: the log after the step
         self.all: Counter[Rec] = Counter()
-        self.total = 0
+        self.total = 0  # the number of messages, with their copies
+        # The indexes of `seen` and of `having`, by the arguments of the query.
         self.counts: dict[tuple[str, tuple[int, ...]], Counter[Any]] = {}
         self.values: dict[tuple[str, int, tuple[int, ...]], Groups] = {}
 
@@ -107,6 +118,7 @@ class MessageLog:
         return self.values[name, i, positions]
 
     def add(self, message: Rec, n: int = 1) -> None:
+        """Adds n copies of a message, or removes some if n is negative."""
         self.total += n
         _add_count(self.all, message, n)
         for (name, positions), counts in self.counts.items():
@@ -142,7 +154,7 @@ def _add_count(counts: Counter[Any], key: Any, n: int) -> None:
 
 @dataclass(frozen=True)
 class PropertyFinding:
-    """A violated property."""
+    """A property that is violated, or whose evaluation fails (the kind "fault")."""
 
     kind: str  # "invariant", "step" or "fault"
     name: str
@@ -178,6 +190,8 @@ class Follower:
     def __init__(self, instance: Instance, processes: int) -> None:
         self.instance = instance
         self.processes = processes
+        # `values` compiles expressions for `PropertyChecker`. `costly` names the properties that it
+        # must leave out, and `Same` makes the cache compare the instance by identity.
         self.compiled, values, costly = _compile(Same(instance))
         # All sequences of the state grow from this one, and so share their prefixes.
         self.empty = new_root()
@@ -189,7 +203,7 @@ class Follower:
         self.sequences = frozenset(n for n, t in cells.items() if isinstance(t, types.Seq))
         self.state: State = self._share_sequences(next(start_states(instance)), self.sequences)
         self.log = MessageLog()
-        # messages that a property asks about
+        # The kinds of messages that `log` keeps. First come those that a property asks about.
         self.logged = {name for prop in self.compiled.predicates for name in prop.asks}
         read = [
             message
@@ -200,33 +214,39 @@ class Follower:
         # that asks whether a handler is `enabled` reads them there.
         self.networks = {message.name: message.var for message in read}
         self.logged |= self.networks.keys()
-        # the log before the last step, of the messages that step properties ask about
+        # A step property reads the messages both before and after a step. Instead of a copy of
+        # `log` for each step, `previous_log` trails it by one step: `changes` has the difference,
+        # as (message, 1 or -1). Both cover only the kinds that step properties ask about.
         self.previous_log = MessageLog()
         of_steps = [prop for prop in self.compiled.predicates if prop.property.kind == "step"]
         self.read_by_step_properties = {name for prop in of_steps for name in prop.asks}
-        self.changes: tuple[tuple[Rec, int], ...] = ()  # from `previous_log` to `log`
-        # A property reads `in_flight`, the number of messages in the network, so all kinds are
+        self.changes: tuple[tuple[Rec, int], ...] = ()
+        # If a property reads `in_flight`, the number of messages in the network, all kinds are
         # logged.
         self.counts_in_flight = IN_FLIGHT in instance.vars
         if self.counts_in_flight:
             self.logged = set(instance.messages)
+        # This finds the messages of a set network that a handler's `discard` has made useless. It
+        # is false if there is no such condition to test.
         self.discarded = DiscardedMessages(instance, self.logged)
-        self.changed_kinds = frozenset[str]()  # that the last step has added to `log`, or removed
+        # the kinds of messages that the last step has added to `log`, or removed from it
+        self.changed_kinds = frozenset[str]()
         # the `reachable` properties that have not been true yet
         self.unreached = [
             prop for prop in self.compiled.predicates if prop.property.kind == "reachable"
         ]
-        # This checks its properties after every step. Only the rest may be sampled.
+        # `cheap_properties` checks the properties with cheap clauses after every step. `invariants`
+        # and `step_properties` are only the others, which may be sampled.
         self.cheap_properties = PropertyChecker(values, costly)
         names = {c.property.name for c in self.cheap_properties.clauses}
         rest = [prop for prop in self.compiled.predicates if prop.property.name not in names]
         self.invariants = [prop for prop in rest if prop.property.kind in ("invariant", "lemma")]
         self.step_properties = [prop for prop in rest if prop.property.kind == "step"]
-        # invariant → steps that could have affected it
+        # property → the number of steps that could have affected it (see `_is_due`)
         self.relevant_steps: Counter[str] = Counter()
-        self.sampled: set[str] = set()  # the invariants that were not checked after all of these
+        self.sampled: set[str] = set()  # the properties that were not checked after all of these
         self.started: set[Value] = set()  # the names of the nodes that have started
-        # process → its variables, and whether they are indexed by the process
+        # a cache for `own`: process → (name, is it keyed?) for each of its variables
         self.owned: dict[str, list[tuple[str, bool]]] = {}
         # `reachable` property → the step at which it was found true
         self.witnesses: dict[str, int] = {}
@@ -278,8 +298,15 @@ class Follower:
     ) -> list[Rec]:
         """Takes a step in the spec, and returns the messages that it sends.
 
-        choose: returns the value that the node picked at a `choose` statement, given its number
-        (`site`). Raises NotEnabled, EvaluationError.
+        It updates `state`, `log`, the coverage counts and `recent`, but checks no property. If it
+        raises NotEnabled, or an EvaluationError of the action, it has changed none of them.
+
+        identity: that of the node, which is the action's first parameter if that is `self`.
+        params: the other parameters.
+        received: the message of a handler. Its values are its fields, and then its addresses, of
+        which the sender is the last.
+        choose: returns the value that the node picked at a `choose` statement, given the number of
+        that statement (its *site*).
         """
         action = step.action
         given = (identity, *params) if action.params and action.params[0][0] == "self" else params
@@ -295,7 +322,9 @@ class Follower:
         sites: list[Any] = self.compiled.module.sites
 
         # The compiled action calls this at each `choose`. `domain` is the collection to choose
-        # from, and `options` filters values by the `where` condition, if there is one.
+        # from, and `options` filters values by the `where` condition, if there is one. Only the
+        # node's own choice is tried. `unwrap_choice` raises the error of a condition that is
+        # undefined for it.
         def pick(site: int, domain: Iterable[Value], options: Any) -> Value:
             choice = choose(site)
             arguments.append((sites[site].name, choice))
@@ -373,7 +402,11 @@ class Follower:
         return Trace({n: self.recent[0][0][n] for n in visible}, tuple(steps)) if steps else None
 
     def _count(self, message: Rec, n: int, position: int | None = None) -> None:
-        """Adds a message to the network (n = 1), or removes it (n = -1)."""
+        """Adds a message to the network (n = 1), or removes it (n = -1).
+
+        It keeps `log`, `changes`, `changed_kinds` and the network variable in step, if the state
+        has one for this kind. `position` is as for `_change_count`.
+        """
         self.log.add(message, n)
         self.changed_kinds |= {message.name}
         if message.name in self.read_by_step_properties:
@@ -382,7 +415,10 @@ class Follower:
             self.state = {**self.state, var: _change_count(self.state[var], message, n, position)}
 
     def start(self, node: Value, identity: Value, own: State) -> PropertyFinding | None:
-        """Sets a starting node's variables to `own`, and checks the properties once all run."""
+        """Sets a starting node's variables to `own`, and checks the properties once all run.
+
+        node: its name, which is unique in the cluster.
+        """
         before = self.state
         self.recent.clear()
         for name, value in own.items():
@@ -393,7 +429,7 @@ class Follower:
         return self.check_start(node, before)
 
     def _share_sequences(self, state: State, names: Iterable[str]) -> State:
-        """Replaces plain tuples in these variables by shared sequences."""
+        """Replaces plain tuples in these variables by shared sequences: `self.empty + tuple`."""
         for n in names:
             x = state[n]
             if self.instance.vars[n].keyed and isinstance(x, Map):
@@ -414,7 +450,11 @@ class Follower:
     def check(
         self, before: State, step: CompiledAction | None, sent: Iterable[Rec], received: Rec | None
     ) -> PropertyFinding | None:
-        """Checks the properties after a step, or after a fault of the network (None)."""
+        """Checks the properties after `take`, and returns the first violation, if there is one.
+
+        before: the state before the step.
+        step: None for a lost or duplicated message, which is then given as `received`.
+        """
         self.taken += 1
         # The names of what the step may have changed in the network: the kinds of messages that it
         # has sent, received or discarded, and the variables that mirror the network in the state.
@@ -440,9 +480,12 @@ class Follower:
             ):
                 return finding
         for prop in self.step_properties if written is not None else ():
+            # A step property can be violated by a step that changes nothing which it reads, as `x'
+            # > x` is. So None is passed, and every step counts.
             is_due = prop.rounds < COSTLY_ROUNDS or self._is_due(prop, None)
             if is_due and (finding := self._evaluate(prop, before, self.previous_log)):
                 return finding
+        # Without a state before, `breach` checks the state as it would an initial one.
         if breach := self.cheap_properties.breach(None if written is None else before, self.state):
             return _finding(breach.property, breach.fault)
         for prop in self.unreached:
@@ -455,9 +498,13 @@ class Follower:
     def _evaluate(
         self, prop: CompiledProperty, before: State, log: MessageLog
     ) -> PropertyFinding | None:
-        """The violation or fault of a property, if any.
+        """Evaluates a property, and returns its violation or evaluation error, if any.
 
-        A `reachable` property that is true is noted in `witnesses`.
+        before, log: what its unprimed expressions read. Primed ones read `self.state` and
+        `log.after`.
+
+        A `reachable` property that is true is noted in `witnesses`. An overflow of a capacity is no
+        error of the spec: `is_spec_fault` notes the property for `unchecked` instead.
         """
         try:
             holds = prop.holds(before, self.state, log)
@@ -479,10 +526,11 @@ class Follower:
         ]
 
     def _is_due(self, prop: CompiledProperty, written: set[str] | None) -> bool:
-        """Is a property to be checked after a step that wrote these variables? Counts the step.
+        """Is a property to be checked after this step? Updates `relevant_steps` and `sampled`.
 
-        With `written` None, the step counts whatever it wrote. Its first counted step is always
-        due.
+        written: the variables and kinds of messages that the step may have changed. The step counts
+        only if the property reads one of them, or if this is None. The first step that counts is
+        always due, and then fewer and fewer are (see STEPS_PER_RATE).
         """
         if written is not None and not prop.depends(written) and prop.asks.isdisjoint(written):
             return False
@@ -534,8 +582,10 @@ def _change_count(network: Value, message: Rec, n: int, position: int | None) ->
 def _compile(of: Same[Instance]) -> tuple[CompiledInstance, Valuations, frozenset[str]]:
     """Compiles an instance. Cached, as many runs share it.
 
-    Also returns the properties that are too costly to check after each step: those that read
-    messages, or have a clause that is not cheap.
+    Returns the compiled instance, the compiler of expressions for `PropertyChecker`, and the names
+    of the properties that are too costly to check after each step: those that read messages, or
+    have a clause that is not cheap. Costly ones above MAX_ROUNDS move from `predicates` to
+    `skipped`.
     """
     instance = of.value
     compiled = CompiledInstance(instance, log=True, branches=True)
@@ -557,6 +607,7 @@ def _compile(of: Same[Instance]) -> tuple[CompiledInstance, Valuations, frozense
 def _is_cheap(values: Valuations, prop: Property) -> bool:
     try:
         for clause in split_into_clauses(values.instance, prop):
+            # The results are not needed: this only tests that no part raises DomainTooLarge.
             for e in filter(None, (clause.body, clause.guard, clause.frame)):
                 values.valuation(e)
             if not is_cheap(clause):

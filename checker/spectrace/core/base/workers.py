@@ -45,7 +45,12 @@ R = TypeVar("R")
 
 
 class NoResult(NamedTuple):
-    """Stands for the result of an item whose worker has raised, has died or was too late."""
+    """Stands for the result of an item whose worker has raised, has died or was too late.
+
+    seconds: how long the item ran before its worker died or was killed; 0 in the other cases.
+    exception: the class and message of what the function has raised.
+    death: the cause of the worker's death, in words. Exceeding `memory` is a death too.
+    """
 
     seconds: float = 0.0
     exception: str | None = None
@@ -94,7 +99,7 @@ def run_in_workers(
 
     work: the function; or a program that defines `work`, which then runs in new interpreters.
     timeout: the seconds after which the worker of an item is killed.
-    end: the time of `perf_counter` after which no item begins.
+    end: the time of `perf_counter` after which no item begins. Running ones get GRACE_SECONDS more.
     memory: the bytes by which each fork may grow.
     """
     end = math.inf if end is None else end
@@ -111,6 +116,8 @@ def run_in_workers(
             elif waiting and len(workers) < jobs:
                 try:
                     workers.append(_Worker(work, memory))
+                # No worker can be started, so this process does the next item itself. It cannot do
+                # that for a program, which is only text.
                 except OSError:
                     if isinstance(work, str):
                         raise

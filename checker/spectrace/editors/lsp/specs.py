@@ -7,6 +7,12 @@ precedence over its file.
 
 The dependencies of a file are found by a regular expression, so they need no parsing. Its
 dependents are looked for in its folder and in the workspace.
+
+A `Document` is one analysed file, whose `reading` has the result of the front end, or is None. A
+name is identified by its `Span`, the place where it is written. `document.declaration_of(span)`
+gives the span of its declaration in the same file, or an `ExternalDecl`: the other spec, as written
+after `refines` or `import`, and the name there. `find_global` looks that name up in the other
+document.
 """
 
 from __future__ import annotations
@@ -27,6 +33,7 @@ from spectrace.core.spec.language.uses import ExternalDecl
 from spectrace.core.spec.typed.model import Model
 from spectrace.editors.lsp.document import Document
 
+# This matches `refines` or `import` with a quoted path (group 1) or a bare name (group 2).
 REFINES = re.compile(r'^ *(?:refines|import)\s+(?:"([^"\n]+)"|(\w+))', re.M)
 MAX_SEARCHED = 3000  # limit on folders searched for specs, and on references followed across files
 LISTING_SECONDS = 5.0  # seconds for which a folder listing is cached
@@ -36,10 +43,10 @@ class Specs:
     """The specs of one editor."""
 
     def __init__(self, encoding: str = "utf-16") -> None:
-        self.encoding = encoding
+        self.encoding = encoding  # the unit in which the editor counts columns
         self.texts: dict[str, str] = {}  # of open files, by path
-        self.folders: list[Path] = []
-        self.documents: dict[str, Document] = {}
+        self.folders: list[Path] = []  # those of the editor's workspace
+        self.documents: dict[str, Document] = {}  # by path
         self.models: dict[tuple[str, str], Model] = {}  # of abstract specs, by path and text
         # By folders: the time of the search, and the specs found.
         self.nearby: dict[tuple[str, ...], tuple[float, list[str]]] = {}
@@ -77,9 +84,11 @@ class Specs:
         return cached
 
     def load(self, path: Path, above: tuple[Path, ...]) -> Model:
-        """The model of an abstract spec.
+        """Returns the model of an abstract spec, cached. Raises UsageError or SpecErrors.
 
-        above: the chain of specs that refine it. Raises UsageError or SpecErrors.
+        The front end calls this and `module` to read other files, so that it sees unsaved edits.
+
+        above: the chain of specs that refine it.
         """
         name = str(path.resolve())
         text = self.text(name)
@@ -97,7 +106,7 @@ class Specs:
     # ── refinements ──
 
     def find_dependencies(self, path: str) -> dict[str, str]:
-        """The files that a spec refines or imports, each with its name as written."""
+        """Maps the resolved path of each file that a spec refines or imports to its name there."""
         try:
             text = self.text(path)
         except UsageError:
@@ -138,7 +147,10 @@ class Specs:
     # ── names across files ──
 
     def origin(self, document: Document, name: Span) -> tuple[Document, Span] | None:
-        """The declaration that a name refers to, which may be in another spec."""
+        """Returns the document and span that declare a name; None if they cannot be found.
+
+        The other spec may have the name from a third, so this takes one round for each file.
+        """
         declaration = document.declaration_of(name)
         for _ in range(MAX_SEARCHED):
             if isinstance(declaration, Span):
@@ -149,6 +161,8 @@ class Specs:
             document = self.document(str(file.resolve()))
             place = document.find_global(declaration.name)
             if place is None:
+                # An empty name stands for the spec itself. If that has no `protocol` line, the
+                # start of its file is taken.
                 return (document, Span(1, 1, 1, 1)) if not declaration.name else None
             declaration = document.declaration_of(place)
         return None
@@ -193,7 +207,10 @@ def _find_specs(folder: str) -> Iterator[Path]:
 def list_implicit_mappings(
     document: Document,
 ) -> Iterator[tuple[s.RefinesDecl | s.ImportDecl, str]]:
-    """The names that `refines` and `import` map implicitly, because both specs declare them."""
+    """Yields (declaration, name) for each name that a `refines` or `import` maps implicitly.
+
+    A name is mapped implicitly if both specs declare it, and no line of the declaration maps it.
+    """
     if document.reading is None:
         return
     for imported, names in document.reading.shared:

@@ -1,10 +1,17 @@
 """Traces the calls of `spectrace.race`, and lets threads switch where they touch the same memory.
 
-A *site* is an instruction that may touch shared memory (sites.py). A *recording* (conflicts.py)
-collects the accesses of one schedule, and finds the sites that conflict: two threads use the same
-thing, and one writes it. In later schedules, the scheduler may switch threads before those sites.
+`race` runs some calls in threads (`Task`s), one thread at a time, again and again. One such run is
+a *schedule*. A *point* is a moment at which the scheduler may let another thread run. Locks and I/O
+are points anyway; this file adds those in plain Python code. Its base class (../tracing.py) calls
+it through `sys.monitoring` (MONITORING), or through `sys.settrace` on Python 3.11.
 
-The set of those sites only grows. It starts with what the calls show when they run one after the
+A *site* is an instruction that may touch shared memory (sites.py). Its `rule` is the function that
+lists its *accesses*, each (object, key, is a write), and also tells its kind: `sites.call`, or
+`sites.leave` for a return. A *recording* (conflicts.py) collects the accesses of one schedule, and
+finds the sites that conflict: two threads use the same thing, and one writes it. Those sites become
+*switches*: in later schedules, there is a point before each.
+
+The set of switches only grows. It starts with what the calls show when they run one after the
 other, and each schedule may add to it: a branch that only an overlap reaches has new accesses.
 
 To record every access is slow. So once a test has used up `RECORDED_ACCESSES`, only the functions
@@ -15,6 +22,10 @@ such as its class and truth.
 The tracer also notices a thread that *spins*, as in `while not done: pass`, which would keep the
 turn for ever. It spins if it comes back to an instruction inside a `while` loop with the same local
 variables, and has written nothing in between. Only samples are compared.
+
+*The code* is the code under test, with its libraries. The *machinery* is spectrace and the modules
+that the scheduler is built on, such as `threading` and `asyncio`, and is not traced. *Native*
+functions, those written in C, cannot be traced.
 """
 
 from __future__ import annotations
@@ -45,11 +56,13 @@ from spectrace.races.schedules import MAX_STREAK, RETURN, Place, Point, find_sit
 from spectrace.races.tasks import FIRST_BACKGROUND, Task, local
 from spectrace.races.tracing import DISABLE, MONITORING, Tracer, invoke
 
-RECORDED_ACCESSES = 50_000
+RECORDED_ACCESSES = 50_000  # the budget of a test, up to which every schedule is recorded
 FEW_ACCESSES = 500  # a schedule with at most so many does not count towards that budget
 MAX_ACCESSES = 2_000_000  # of one schedule, up to which tracing does not count as a hang
-SPIN_PERIOD, SPIN_WINDOW = 32, 12  # of so many points in a row, the last ones are compared
-LONG_STRETCH, STRETCH_WINDOW = 2_000, 40  # the same for accesses that are no points
+# The samples for finding spins: the local variables are compared at the last 12 of every 32 points
+# that one thread passes in a row, and at the last 40 of every 2,000 visits of sites.
+SPIN_PERIOD, SPIN_WINDOW = 32, 12
+LONG_STRETCH, STRETCH_WINDOW = 2_000, 40
 JOB_RUNNERS = ("run", "_run")  # the methods that call the target of a thread, a job or a handle
 PYTHON_FUNCTIONS = (FunctionType, MethodType)
 THREAD_MODULES = ("threading", "concurrent.futures.thread")
@@ -72,15 +85,16 @@ class AccessTracer(Tracer):
         self.executed: dict[Site, None] = {}
         """The sites that were traced, in the order of their first use."""
         self.must_record = False
+        """Are schedules recorded whatever the budget? `recording_all` sets it."""
         self.is_needed = True
         """False while all calls are tasks of one event loop, which switch only where they wait."""
         self.has_new_path = False
         """Has the last schedule, which was not recorded, done what no earlier one has?"""
         self.large_value: Place | None = None
-        """Where native code has got more objects than are followed."""
+        """A place whose operand had too many parts to list its accesses. The result says so."""
         self.report_progress: Callable[[], object] = lambda: None
-        self._sites: dict[int, dict[int, Site]] = {}  # by the id of the code
-        self._has_switch: dict[int, bool] = {}  # the same
+        self._sites: dict[int, dict[int, Site]] = {}  # by the id of a code object, then by offset
+        self._has_switch: dict[int, bool] = {}  # a cache for `_contains_switch`, by the same id
         self._unattributed: set[int] = set()  # sites with unknown accesses, which always switch
         self._native_calls: set[Site] = set()  # the sites that have called a native function
         self._paths: set[object] = set()  # of all schedules so far
@@ -90,15 +104,25 @@ class AccessTracer(Tracer):
         self._recorded = self._accesses = self._streak = 0
         self._overhead = 0  # the accesses of this schedule that only serve the scheduler
         self._last: Task | None = None
-        self._states: set[object] = set()  # of that thread, since it has last written anything
+        # The samples of that thread's local variables. Any progress, such as a write, clears them.
+        self._states: set[object] = set()
         self._is_spinning = False
 
     @contextmanager
     def watching(self, forced: Iterable[Point]) -> Iterator[Recording | None]:
-        """Surrounds a schedule. Its conflicts become switches afterwards, so that it repeats."""
+        """Surrounds one schedule, and yields its recording; None if it is not recorded.
+
+        The conflicts that it shows become switches only afterwards, so that its points stay the
+        same while it runs. Only `_look_for_spin` adds a switch at once.
+
+        forced: the points at which the schedule is to change threads. Their sites become switches,
+        since those of a saved failure may not have been found in this process.
+        """
         known = len(self.switching)
-        self.switching.update(filter(None, map(find_site_number, forced)))  # of a saved failure
+        self.switching.update(filter(None, map(find_site_number, forced)))
         records = self.must_record or (self.is_needed and self._recorded < RECORDED_ACCESSES)
+        # Sites whose events were switched off are needed again if there are new switches, or if
+        # this schedule is recorded and the last one was not.
         if len(self.switching) > known or (records and not self.recording):
             self._has_switch.clear()
             self.restart_events()
@@ -140,7 +164,8 @@ class AccessTracer(Tracer):
         return self.is_needed and (not self.sees_all or len(self.switching))
 
     def forget(self) -> None:
-        """Drops what the schedules so far have shown."""
+        """Drops the switches and executed sites, as is done after the very first run of the
+        calls."""
         for learnt in (self.switching, self.executed, self._unattributed):
             learnt.clear()
 
@@ -150,10 +175,16 @@ class AccessTracer(Tracer):
     def enter_thread(self) -> None:
         if self.is_needed or self.recording:
             super().enter_thread()
+            # A worker that outlives a schedule is inside its loop already, so no call event would
+            # start the tracing of that function.
             if local.task and local.task.is_lasting:
                 self.enter_running_frames()
 
     def _enter_frame(self, frame: FrameType) -> bool | None:
+        """Returns whether to trace a function that is being entered, and finds its sites once.
+
+        None means not this time, but that the question is to be asked again at its next call.
+        """
         code = frame.f_code
         found = self._sites.get(id(code))
         if found is None:
@@ -164,6 +195,9 @@ class AccessTracer(Tracer):
             found = self._sites[id(code)] = self._find_sites(code, module, is_code)
             self._codes.append(code)
             self.has_new_path |= bool(found) and self.is_needed and not self.recording
+        # With `sys.monitoring` the answer lasts, and `_visit` later switches off single
+        # instructions. `settrace` asks at each call, so there a function is skipped if this
+        # schedule does not need it.
         if not found or MONITORING:
             return bool(found)
         is_wanted = self.recording or not self.sees_all or self._contains_switch(code)
@@ -176,6 +210,11 @@ class AccessTracer(Tracer):
         return self._has_switch[id(code)]
 
     def _find_sites(self, code: CodeType, module: str, is_code: bool) -> dict[int, Site]:
+        """Returns the sites to trace in a function, by offset.
+
+        is_code: is the function in a traced module, and no part of the machinery? Of the others,
+        only `invoke` and the job runners have sites, since what they call may be native.
+        """
         if module == "importlib._bootstrap" and code.co_qualname.startswith("_get_module_lock"):
             return {}  # it holds the native import lock, also in a callback after a failed import
         if self.sees_all and module in THREAD_MODULES and code.co_name in JOB_RUNNERS:
@@ -187,6 +226,8 @@ class AccessTracer(Tracer):
         found = find_sites(code, code.co_filename, module)
         if self.sees_all:
             return found
+        # With `modules`, every site is a switch. The exits of `with` blocks are left out: if a
+        # thread were stopped there, it would skip `__exit__`.
         self.unused.difference_update(self.list_matches(module))
         exits = find_exits(code)
         return {offset: site for offset, site in found.items() if offset not in exits}
@@ -207,6 +248,16 @@ class AccessTracer(Tracer):
         """Handles a site that is about to run: finds its accesses, may switch, and records them.
 
         Returns False if only a recording needs this site, so that its events can be switched off.
+        These cases return early, in this order:
+
+        1. Nothing is recorded, and the site is no switch and not new.
+        2. The thread is not one of this test, or the scheduler is not running the threads (it is
+           not `is_settling`), as during `setup`.
+        3. The instruction touches nothing this time.
+        4. It runs on behalf of the machinery.
+
+        Otherwise, if the site is a switch, other threads may run inside `switch_at_site`. The
+        accesses are recorded after that, when the instruction is really next.
         """
         recording, task = self.recording, local.task
         is_switch = self.is_needed and (site.number in self.switching or not self.sees_all)
@@ -246,15 +297,16 @@ class AccessTracer(Tracer):
             is_unknown |= site.rule in (sites.call, sites.call_unpacked)
         if not (accesses or is_unknown):
             return True
-        # What the standard library does for the scheduler is no part of the code. That takes a look
-        # at the stack, so plain reads are not asked.
+        # What the standard library does for the scheduler is no part of the code. Finding that out
+        # takes a walk up the stack, so it is skipped for a read that is no switch.
         if (writes or is_switch or is_unknown) and _serves_machinery(frame):
             return True
         if is_unknown and self.sees_all:
             self._unattributed.add(site.number)
             if any(access is TOO_LARGE for access in accesses):
                 self.large_value = site.place
-        # `is_spinning` is asked only at points, and a loop may have none yet.
+        # The scheduler asks `is_spinning` only at points. A loop without a switch has none, so it
+        # is sampled here.
         if self._accesses % LONG_STRETCH >= LONG_STRETCH - STRETCH_WINDOW and not is_switch:
             self._look_for_spin(site, frame)
         if is_switch:
@@ -265,12 +317,16 @@ class AccessTracer(Tracer):
         if writes:
             self._states.clear()
         if recording:
+            # For an attribute, the recording is also given the class of its object.
             subject = type(operands[0]) if site.rule is sites.use_attribute else None
             recording.add(task, site, accesses, subject)
         return True
 
     def _look_for_spin(self, site: Site, frame: FrameType) -> None:
-        """Makes a switch of a site at once, if the schedule might otherwise never end."""
+        """Makes a switch of a site at once, if the schedule might otherwise never end.
+
+        That is so if the recording has found a conflict at the site, or the thread seems to spin.
+        """
         is_conflicting = self.recording and site in self.recording.conflicting
         if is_conflicting or (self.recording and self._repeats_state(frame)):
             self.switching.add(site.number)
@@ -294,7 +350,9 @@ class AccessTracer(Tracer):
             self._last, self._streak = task, 0
             self._states.clear()
         self._streak += 1
-        if not task.visit and self._streak < MAX_STREAK:  # I/O or a queue may have made progress
+        # `task.visit` is 0 at a point that is no site, such as I/O or a queue. That may be progress
+        # which no variable shows, so it counts as such until the streak reaches MAX_STREAK.
+        if not task.visit and self._streak < MAX_STREAK:
             self._states.clear()
             return False
         self._is_spinning &= bool(self._states)  # any progress has emptied them
@@ -325,6 +383,10 @@ class AccessTracer(Tracer):
         return self._sites.get(id(frame.f_code), {}).get(frame.f_lasti)
 
     def _list_variables(self, frame: FrameType | None) -> Iterator[object]:
+        """Yields a sample of a thread's state: the position and local variables of each frame.
+
+        Objects other than scalars count by their identity. The variables of spectrace are left out.
+        """
         while frame:
             yield frame.f_lasti
             if not frame.f_code.co_filename.startswith(OWN_PACKAGE):

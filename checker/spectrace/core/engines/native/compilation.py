@@ -12,6 +12,11 @@ A check whose machine code is cached imports neither the lowering passes nor the
 `--reduce` merges equivalent states (../reduction/). A reduction that is not *exact* also drops
 stuttering steps, so a state may look like a deadlock, or a violation of a step property may be
 missed. The extra functions `terminal` and `idle` let run.py look for such states afterwards.
+
+In the generated code, a *row* is a state packed into 64-bit words, and a *predicate* is a condition
+on one state: a violated invariant, an evaluation error, or a `reachable` property. With symmetry, a
+state is stored in its *canonical form*, the one representative of all states that differ from it
+only by a permutation of identities, such as those of servers.
 """
 
 from __future__ import annotations
@@ -76,7 +81,8 @@ class NativeInstance(SearchRunner):
         self.deadlock = deadlock
         self.shortcuts = shortcuts
         self.forgetting = forgetting
-        # If so, the search does not report deadlocks itself, because dropped steps could fake one.
+        # True if deadlocks are wanted, but the reduction drops steps and so could fake one. The
+        # search then reports none, and run.py looks for them afterwards.
         self.inexact_deadlocks = deadlock and forgetting is not None and not forgetting.exact
         self.symmetry = symmetry and any(n > 1 for n in instance.sorts.values())
         self.compile_seconds = 0.0
@@ -84,7 +90,7 @@ class NativeInstance(SearchRunner):
 
     @property
     def _code_settings(self) -> object:
-        """What the machine code depends on, apart from the instance."""
+        """The part of the cache's key that does not come from the instance."""
         return self.symmetry, self.shortcuts, self.walking
 
     @cached_property
@@ -119,7 +125,9 @@ class NativeInstance(SearchRunner):
         It is unoptimised, unless the cache has better code or `is_long` is set.
         """
         started = perf_counter()
-        symmetry = self.symmetry  # the attribute may be switched off between two runs
+        # `generate_for_optimisation` is called later, if a search lasts long enough for optimised
+        # code to pay. `self.symmetry` may be switched off by then, but both versions must agree.
+        symmetry = self.symmetry
 
         def generate_for_optimisation() -> list[str]:
             return self._generate_ir(symmetry=symmetry)[1]
@@ -128,6 +136,8 @@ class NativeInstance(SearchRunner):
         if code is None:
             recipe, modules = self._generate_ir(unoptimised=not self.is_long)
             effort = Effort.QUICK if self.is_long else Effort.NONE
+            # Only the first module calls into `recipe.linked`, the separately compiled functions of
+            # an incremental build (codegen/incremental.py).
             loaded = [build_module(modules[0], effort, linked=recipe.linked)]
             loaded += [build_module(ir, effort) for ir in modules[1:]]
             code = recipe.link(loaded, generate_for_optimisation)
@@ -146,11 +156,14 @@ class NativeInstance(SearchRunner):
 
         unoptimised: generate the form that is quickest to compile. If possible, it reuses the
         functions that an edit of the spec has not changed.
+        symmetry: overrides `self.symmetry`, unless it is None.
         """
         from spectrace.core.engines.native.codegen.compile import generate_ir
         from spectrace.core.engines.native.codegen.incremental import IncrementalCompiler
 
-        conditions = {}  # further functions, each of which evaluates a list of conditions
+        # Further functions to generate, by name. Each evaluates a list of conditions on a state,
+        # and gives one bit for each, so the premises are split into groups that fit a mask.
+        conditions = {}
         for i, word in enumerate(split_into_words(self.antecedents)):
             conditions[f"antecedents{i}"] = [antecedent.condition for _, antecedent in word]
         if self.inexact_deadlocks:
@@ -177,9 +190,12 @@ class NativeInstance(SearchRunner):
         Saved states can be read only under the same hash.
         """
         layout = self.compiled.layout
-        # With the function `key`, canonical forms do not depend on the hashes that have a version.
+        # CANONICAL_VERSION is the version of the hashes by which a canonical form is chosen. Code
+        # that has a function `key` (its address is not 0) chooses it without them.
         forms = [CANONICAL_VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
-        # Rows are the same without these variables, unless their identities affect canonical forms.
+        # Hidden variables that describe a value which did not fit its capacity are left out. They
+        # are placed last and are 0 in states within the bound, so rows are the same without them.
+        # With symmetry, one that holds identities can affect canonical forms, and stays.
         ignored = {
             name
             for name, t in layout.types.items()
@@ -187,7 +203,9 @@ class NativeInstance(SearchRunner):
         }
         slots = {name: slot for name, slot in layout.slots.items() if name not in ignored}
         types = {name: t for name, t in layout.types.items() if name not in ignored}
-        # Earlier releases called the addresses of all messages `to` and `from`.
+        # A message's addresses are fields named `to` and `from`, with ADDRESS_SUFFIX if it declares
+        # such a field itself. The suffix changes no bits, and is removed so that states which were
+        # saved without it keep their hash.
         text = repr((layout.words, slots, types, *forms)).replace(ADDRESS_SUFFIX + "'", "'")
         return hashlib.sha256(text.encode()).hexdigest()
 
@@ -200,9 +218,11 @@ class NativeInstance(SearchRunner):
         return ReductionTables(self.instance, self.compiled.layout, self.forgetting)
 
     def _make_kernel(self) -> Kernel:
-        """Describes the current machine code to the search."""
+        """Describes the current machine code to the search. `Kernel` documents the fields."""
         code = self.compiled
         addresses = code.addresses
+        # The function `check` returns a mask of predicates. If there are too many, several share a
+        # bit, but a `reachable` one never does, so the first tells what the bit means.
         kinds = [self.program.predicates[bit[0]].kind for bit in predicate_bits(self.program)]
         canonisation: dict[str, Any] = {}
         if self.symmetry:
@@ -238,7 +258,11 @@ def lower(instance: Instance, eliminate_checks: bool) -> Program:
 
 
 def _fails_on_stuttering(step: StepCheck) -> Expr:
-    """The condition that a step property is false or undefined for a stuttering step."""
+    """Returns the condition that a step property is false or undefined for a stuttering step.
+
+    `step.checks` are the conditions under which the property is defined. Removing the primes makes
+    the next state equal to the current one: `x' > x` gives `not (x > x)`.
+    """
     fails = apply("not", step.expr)
     for check in reversed(step.checks):
         fails = If(BOOL, check.cond, fails, TRUE)

@@ -2,11 +2,18 @@
 
 It implements `Presenter` (../presenter.py, which documents the methods), through which tools such
 as the explorer and the state graph work for both languages. It also explains why a step of a log is
-rejected. Most methods delegate to ../../report/tla/.
+rejected. Most methods delegate to ../../report/tla/. The *configuration* is the `.cfg` file.
 
-A *row* is a state as the evaluator has it: the tuple of its TLA+ values. Traces for users have
-Python values instead, which lose the difference between a string and a model value. So an
-*exported* state, a `TlaState`, carries its row along.
+A state has three forms here:
+
+    State      a dict from the names of the variables to TLA+ values, as `machine` takes it
+    row        the tuple of those values, for the evaluator. `machine.key(state)` makes it
+    TlaState   an *exported* state: a dict of Python values, for users. These lose the
+               difference between a string and a model value, so it carries its row along
+
+The `origin` of a step, property or expression is the evaluator's own object for it. A *level* is
+the position of a state in its trace, from 1. A spec can read it as `TLCGet("level")`, so the
+evaluator is given the level before a step or property of a trace is evaluated again.
 """
 
 from __future__ import annotations
@@ -91,7 +98,11 @@ class TlaPresenter(Presenter):
         self.file = model.sources[0].name
 
     def list_unapplied(self) -> list[NotChecked]:
-        """The entries of the configuration that have no effect on following a real run."""
+        """Returns the entries of the configuration that have no effect on following a real run.
+
+        They are its constraints, VIEW and SYMMETRY, and what the model omits anyway. Those that the
+        user has listed in `not_checked` are marked as intended.
+        """
         model = self._model
         reason = "a real run is not bounded or reduced by it"
         entries = [
@@ -114,6 +125,8 @@ class TlaPresenter(Presenter):
         assert step.state is not None
         state = self.export_state(step.state)
         origin = replace(step.origin, state=state.row)
+        # The process, the choices and the received and sent messages stay empty. `show` names the
+        # step from its `origin`.
         return TlaStep(step.action.name, "action", None, (), None, (), state, origin=origin)
 
     def label(self, before: State, step: Step, level: int = 1) -> str:
@@ -125,6 +138,7 @@ class TlaPresenter(Presenter):
         return results.Step(call.action, "action", None, choices, None, (), {})
 
     def _find_call(self, before: State, step: Step, level: int) -> Call:
+        """Finds the action and arguments, such as `Send(n1)`, that name a step from `before`."""
         assert step.state is not None
         self._evaluator.level = level
         origin = replace(step.origin, state=self.machine.key(step.state))
@@ -159,7 +173,10 @@ class TlaPresenter(Presenter):
     ) -> list[str]:
         """Explains why an action has no step with these arguments.
 
-        `query`: the keywords of `NamedTlaMachine.steps`.
+        It looks for the steps again, while `NearestMisses` collects the false conjuncts of the
+        attempts that got furthest. `rehearse` keeps that from printing or changing registers.
+
+        query: the keywords of `NamedTlaMachine.steps`.
         """
         nearest = NearestMisses(self._evaluator)
         with rehearse(self._evaluator):
@@ -173,7 +190,10 @@ class TlaPresenter(Presenter):
         after: State | None = None,
         env: Mapping[str, Value] = EMPTY,
     ) -> list[str]:
-        """Why a condition is false in a state, or on the step from it to `after`."""
+        """Returns lines that say why a condition is false in a state, or on the step to `after`.
+
+        env: the values of the free names of an expression. A property has none.
+        """
         row = self.machine.key(state)
         next_row = None if after is None else self.machine.key(after)
         nearest = NearestMisses(self._evaluator)
@@ -192,6 +212,7 @@ class TlaPresenter(Presenter):
 
     def make_coverage(self, counts: Mapping[int, int]) -> ActionCoverage:
         coverage = ActionCoverage(self.title, self._model.actions)
+        # A key of `counts` is a mask with a bit for each action, and its value a number of steps.
         for bit, action in enumerate(self.machine.actions):
             coverage.steps[action.name] = sum(n for bits, n in counts.items() if bits >> bit & 1)
         return coverage
@@ -212,6 +233,7 @@ class TlaPresenter(Presenter):
         """
         model = self._model
         names = {action.name for action in model.actions}
+        # `whole` is the name of the definition that contains the next-state relation.
         whole = model.next and model.next.location and model.next.location.definition
         for action in model.actions:
             if not action.arguments and (len(model.actions) == 1 or action.name == whole):
@@ -226,13 +248,18 @@ class TlaPresenter(Presenter):
         return states_from_itf(itf)
 
     def read_state(self, named: Mapping[str, Any]) -> State | None:
-        # The row is exact, but only valid if the caller has not changed the dict.
+        # An exported state is a dict that the caller may have changed. Its row, which is exact, is
+        # used only if exporting it again gives the same dict.
         if isinstance(named, TlaState) and self.name_state(self.import_state(named)) == named:
             return self.import_state(named)
         return {name: self._read_value(named[name]) for name in self.machine.variables}
 
     def _read_value(self, named: Any) -> Value:
-        """The inverse of `to_python`. Raises TypeError and UsageError."""
+        """Converts a Python value to a TLA+ value: the inverse of `to_python`.
+
+        A string with the name of a model value is taken for that. If the module also has it as a
+        string literal, it is ambiguous, and UsageError is raised. Raises TypeError for other types.
+        """
         read = self._read_value
         match named:
             case bool():
@@ -256,6 +283,7 @@ class TlaPresenter(Presenter):
 
     def format_value(self, value: Value, type: Type = None) -> str:
         if isinstance(value, Pattern):
+            # This is a plain value, as from a log, that stands for all TLA+ values written so.
             return self._mismatches.show_given(value.plain)
         return self.display.value(value)
 

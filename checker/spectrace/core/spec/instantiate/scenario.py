@@ -18,6 +18,15 @@ A `Candidate` is a transition that a line can mean, with the conditions under wh
 may also constrain a `choose`, as in `RM1: Propose, choosing v = a`. Usually that adds a condition
 to the `choose`. But one within a branch or loop may run never or several times, so a further
 counter (MATCHED) checks that the step has chosen the line's values, in order.
+
+An *instance* is a spec with fixed sizes, and a *transition* is one of its actions, message handlers
+or faults. An *identity* is a value of a sort, such as `Client1`. In the scenario above, the lines
+have the numbers 0 and 1, and the body of `Ask` becomes, in pseudocode:
+
+    choose follows in bool
+    require (count == 0 and self == Client1) if follows else count == 1
+    ... the original body ...
+    count = count + 1 if follows else count
 """
 
 from __future__ import annotations
@@ -70,11 +79,14 @@ class Candidate:
     where: tuple[tuple[str, ir.Expr], ...] = ()
     """The conditions on its choices, each with the name of the choice."""
     wanted: tuple[tuple[str, tuple[ir.Expr, ...]], ...] = ()
-    """For each name that a step need not choose exactly once, the values to choose, in order."""
+    """(name, values in order) for the choices that a MATCHED counter has to check."""
 
     @property
     def counters(self) -> State:
-        """The variables that `alone` needs beside those of the instance, with their values."""
+        """The MATCHED variables that this candidate needs, with their initial values.
+
+        A caller that runs the result of `alone` must add them to its state.
+        """
         return {MATCHED + name: 0 for name, _ in self.wanted}
 
     def alone(self) -> Transition:
@@ -127,6 +139,7 @@ def build_scenario_instance(
         for i, a in enumerate(instance.actions)
         if (t := _restrict_action(i, a, candidates, loose, count))
     ]
+    # An `expect` line gets a transition of its own, which only advances the counter.
     for k, line in enumerate(lines):
         if line.event.cond is not None:
             body = (
@@ -135,9 +148,11 @@ def build_scenario_instance(
                 _set_counter(count, number(k + 1)),
             )
             actions.append(Transition("expect", (), body, kind="expect"))
-    # A line may give any name to the identity of a parameter.
+    # A `param` of a sort, such as a leader, normally starts as one fixed identity. Here it may
+    # start as any, since a line may call it by any name.
     variables = dict(with_free_parameters(instance).vars)
     if start is not None:
+        # `init` becomes the whole value: no set to choose from, and not that of one process.
         for name, v in instance.vars.items():
             variables[name] = replace(
                 v, init=ir.Const(v.type, start[name]), choice=False, keyed=False
@@ -148,7 +163,7 @@ def build_scenario_instance(
     # Symmetry reduction permutes all sorts or none, so a line that names one identity switches it
     # off.
     is_symmetric = start is None and not any(_names_identity(line.event) for line in lines)
-    # These tell how many lines could be followed, if not all can.
+    # If the scenario is impossible, these properties tell how many of its lines can be followed.
     watched = [Property("reachable", str(k), apply("eq", count, number(k))) for k in range(1, n)]
     return replace(
         instance,
@@ -156,7 +171,7 @@ def build_scenario_instance(
         vars=variables,
         actions=tuple(actions),
         properties=(Property("invariant", GOAL, apply("ne", count, number(n))), *watched),
-        terminal=TRUE,
+        terminal=TRUE,  # a behaviour that cannot follow the next line is no deadlock
         expect=None,
         temporal=(),
         refinements=(),
@@ -165,6 +180,7 @@ def build_scenario_instance(
 
 
 def _set_counter(count: ir.Read, value: ir.Expr) -> ir.Assign:
+    """Returns the assignment of `value` to LINES. `Fit` converts a number to another range."""
     return ir.Assign(LINES, (), ir.Fit(count.type, value) if value.type != count.type else value)
 
 
@@ -182,10 +198,15 @@ def _restrict_action(
     index: the position of the action in the instance.
     candidates: for all lines, (line number, (position of an action, candidate)).
     loose: the numbers of the lines that follow a `...`.
+    count: the expression that reads LINES.
+
+    The result has no fairness. Its `drawn` is 0, because that field counts the quorum parameters
+    that are the first choices of the body, and here other statements come first.
     """
     own = [(k, option) for k, (i, option) in candidates if i == index]
     if not own and not loose:
         return None
+    # `here[k]` is the condition that line k is the next one to follow.
     here = {k: apply("eq", count, number(k)) for k in (*loose, *(k for k, _ in own))}
     at_dots = _any(here[k] for k in loose)
     if not own:
@@ -205,7 +226,8 @@ def _restrict_action(
     end = _set_counter(
         count, ir.If(count.type, follows, incremented, count) if loose else incremented
     )
-    # A line with `from` may have added a name for the sender, which the conditions then need.
+    # `_handler_candidate` may have bound a name to the sender, which its conditions read. So a
+    # `receive` that names the sender is preferred; the candidates do not differ otherwise.
     receive = max((option.action.receive for _, option in own), key=lambda r: bool(r and r.sender))
     return replace(action, body=(*head, *body, end), receive=receive, fair=(), drawn=0)
 
@@ -250,7 +272,8 @@ def _require_choices(body: Block, case: ir.Expr, candidate: Candidate) -> Block:
         counter = ir.Read(COUNTER, MATCHED + name)
         has_all = ir.If(types.BOOL, case, apply("eq", counter, number(len(values))), TRUE)
         reset = ir.Assign(counter.var, (), ir.Const(COUNTER, 0))
-        # Other lines for this action share the counter, and are tested after this one.
+        # Other lines for this action share the counter, and their tests come after this one. So it
+        # is reset only if this line's case applies.
         body = (
             *_count_choices(body, case, name, values),
             ir.Require(has_all),
@@ -266,7 +289,8 @@ def _count_choices(body: Block, case: ir.Expr, name: str, values: tuple[ir.Expr,
     def count(s: ir.Stmt) -> Iterator[ir.Stmt]:
         yield s
         if isinstance(s, ir.Choose) and ir.base_name(s.name) == name:
-            # backwards, so that it advances once
+            # The last value is tested first. Otherwise, with `v = a, v = a`, one choice of `a`
+            # would advance the counter from 0 to 1, and in the next test to 2.
             for i, value in reversed(list(enumerate(values))):
                 is_next = apply("eq", counter, number(i))
                 is_chosen = _equal(ir.Local(s.type, s.name), value)
@@ -302,6 +326,7 @@ def find_candidates(instance: Instance, e: ScenarioEvent) -> Iterator[tuple[int,
                 not e.forged and a.kind == "handler" and a.receive and a.receive.message == e.name
             ):
                 candidate = _handler_candidate(instance, e, a)
+            # Such a transition is named "byzantine <process> <message>" (faults.py).
             case "handler" | "byzantine" if (
                 e.forged and a.kind == "byzantine" and a.name.split()[2] == e.name
             ):
@@ -315,7 +340,10 @@ def find_candidates(instance: Instance, e: ScenarioEvent) -> Iterator[tuple[int,
 
 
 def _candidate(e: ScenarioEvent, a: Transition, conds: tuple[ir.Expr, ...]) -> Candidate:
-    """The transition with these conditions, and with those that the line puts on its choices."""
+    """Returns the candidate with `conds`, and with what the line says about its choices.
+
+    The names of choices are made unique with a suffix, as in `v#3`, which `base_name` removes.
+    """
     where = []
     wanted = []
     for name in dict.fromkeys(name for name, _ in e.chosen):
@@ -350,6 +378,10 @@ def _identity_conditions(e: ScenarioEvent, a: Transition) -> tuple[ir.Expr, ...]
 
 
 def _handler_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
+    """Returns the candidate for a line in which a process receives a message.
+
+    `e.given` has the position and value of each field that the line gives.
+    """
     assert a.receive
     m = instance.messages[e.name]
     receive = a.receive
@@ -389,6 +421,8 @@ def _network_fault(instance: Instance, e: ScenarioEvent, a: Transition) -> Candi
     net = next((s.var for s in a.body if isinstance(s, ir.Assign) and s.var == m.var), None)
     if net is None:
         return None
+    # `x` is the affected message: the chosen one, or `net[sender][receiver][at]` of a fifo network.
+    # `s` is the last choice that it depends on, which gets the line's condition.
     if "message" in chosen:
         s = chosen["message"]
         x: ir.Expr = ir.Local(s.type, s.name)
@@ -397,6 +431,8 @@ def _network_fault(instance: Instance, e: ScenarioEvent, a: Transition) -> Candi
         x = ir.Read(instance.vars[net].type, net)
         for name in ("sender", "receiver", "at"):
             x = apply("index", x, ir.Local(chosen[name].type, chosen[name].name))
+    # If the variable holds several types of messages, `x` is a union, and its tag is tested too.
+    # `m.full` is the record of the message's own fields and its addresses.
     message = x if isinstance(x.type, types.Record) else apply("project", x, attr=m.name)
     fields = [apply("field", message, attr=name) for name, _ in m.full.fields]
     wanted = [(fields[at], v) for at, v in e.given]
@@ -415,7 +451,11 @@ def _network_fault(instance: Instance, e: ScenarioEvent, a: Transition) -> Candi
 
 
 def _bind_event(instance: Instance, e: ScenarioEvent) -> ScenarioEvent:
-    """The line with values of this instance."""
+    """Returns the line with its expressions bound to this instance.
+
+    Raises BindError if it names a sender that the network does not record, or an identity beyond
+    the size of its sort, such as `Client3` with two clients.
+    """
     if e.sender is not None and not e.forged and instance.messages[e.name].sender is None:
         # A `single process` is the only possible sender, so it may be named anyway.
         is_single = isinstance(e.sender, ir.Const) and e.sender.value in instance.model.processes

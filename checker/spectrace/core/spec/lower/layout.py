@@ -22,6 +22,9 @@ the length 2, then 4 - 1, then 2 - 1, and an unused element, which is always 0.
 The rank of a value is its position among all values of its type. It selects the bit of a mask and
 the element of an array.
 
+`card(t)` is the number of values of a type, and a *capacity* (`cap`) is the most elements that a
+collection can hold.
+
 A set network has one bit for each possible message of a small type; larger types share a list.
 Arithmetic is exact: interval analysis gives each expression a register of 64 to 4,096 bits, and one
 that may need more is rejected.
@@ -100,9 +103,12 @@ class Layout:
     bits: int
     """The exact width of a narrow value. That of a wide one is above WORD."""
     words: int
-    """The size of a wide value."""
+    """The size of a wide value; 1 for a narrow one."""
     parts: tuple[Slot, ...] = ()
-    """The positions of the fields of a product, or of the length of a counted value."""
+    """The positions of the fields of a product, or of the length of a counted value.
+
+    An option has (flag, value), and a union has (tag, payload).
+    """
     array: Array | None = None
     """The elements of an array or a counted value."""
 
@@ -128,7 +134,8 @@ def layout(t: Type) -> Layout:
         case Option() if is_number(t):
             return _scalar_layout(card(t))
         case Option(e):
-            # A number among the parts is a field of so many bits: here the flag.
+            # An int among the parts is a field of so many bits. The 1 is the flag for "has a
+            # value".
             return _product_layout([1, e])
         case Record(_, fs):
             return _product_layout([f for _, f in fs])
@@ -265,7 +272,7 @@ def arrange_parts(
     They share one word if they fit. Otherwise they are placed first-fit, the largest first, and no
     narrow part spans two words.
 
-    whole_words: always place them first-fit.
+    whole_words: place them first-fit even if one word would do, as for the variables of a state.
     last: the indices of parts that are placed after all others.
     """
     sizes = [packed_size(p) for p in parts]
@@ -314,6 +321,7 @@ def _array(e: Type, n: int, slot: Slot = Slot(0, 0)) -> Array:
 def _extent(a: Array) -> tuple[int, int]:
     """(bits, words) of an array that starts at word 0."""
     if a.per == 0:
+        # An array of wide elements counts as wide even if it has none.
         return max(WORD + 1, a.n * a.words * WORD), a.n * a.words
     words = max(1, -(-a.n // a.per))
     return (a.n * a.bits, 1) if words == 1 else (words * WORD, words)
@@ -332,6 +340,8 @@ def _counted_layout(e: Type, cap: int) -> Layout:
         return Layout("counted", count + bits * cap, 1, (Slot(0, 0),), array)
     array = _array(e, cap)
     _, words = _extent(array)
+    # The product is the bits that the elements take in the last word. Wide elements, for which
+    # `per` is 0, never share a word with the length.
     length_fits = array.per and (array.n - (words - 1) * array.per) * array.bits + count <= WORD
     at = Slot(words - 1, WORD - count) if length_fits else Slot(words, 0)
     total = max(2, words + (0 if length_fits else 1))  # a wide value has at least two words

@@ -8,6 +8,12 @@ and an `OrderedSet` can generate them one at a time in TLC's order (order.py).
 `is_finite` and `is_infinite` are both false where the form does not decide, as for a filter of
 `Nat`. As in TLC, looking for a value among elements of another kind, as in `"a" \in Nat`, is an
 error (comparison.py).
+
+`LazySet` documents the methods of the classes here. `parts` gives the operands, by which two sets
+of one class can be found equal without listing them, and `has_unique_form` says that different
+operands also make different sets. `expand` lists a set, and keeps the frozenset in `_expanded`.
+`reject_element` raises the error above, but returns False for an untyped model value, which may be
+compared with anything.
 """
 
 from __future__ import annotations
@@ -37,13 +43,19 @@ from spectrace.core.tla.semantics.values import (
 
 Show = Callable[[Value], str]
 
-_LONGEST_LISTED_INTERVAL = 1024
+_LONGEST_LISTED_INTERVAL = 1024  # a longer `a..b` is a lazy `Interval`
+# A larger `OrderedSet` yields its elements on demand. This also limits a `CachingFilter`'s cache.
 _LARGEST_LISTED_AT_ONCE = 20_000
 _LARGEST_SORTED_AGAIN = 64  # a larger set that gains one element inherits its sorted order
 _LARGEST_KEPT = 200_000  # the elements of a larger lazy set are generated again for each use
-_LARGEST_FACTOR = 1 << 22  # its elements are in memory while their combinations are listed
+# The limit for an operand of a product, function set or SUBSET that is listed. The operand's
+# elements are all in memory meanwhile.
+_LARGEST_FACTOR = 1 << 22
 _LARGEST_EXPONENT = 256
-"""Bounds of sizes need not be exact above this power of two."""
+"""Exponents in the sizes of `SUBSET S` and `[S -> T]` are cut to this, so larger sizes are inexact.
+
+They are far beyond the integers of TLC in either case.
+"""
 
 
 def member(value: Value, collection: Value) -> bool:
@@ -53,7 +65,7 @@ def member(value: Value, collection: Value) -> bool:
         return collection.contains(value)
     if value in collection:
         return True
-    require_insertable(value, collection)
+    require_insertable(value, collection)  # raises if it cannot be compared with the elements
     return False
 
 
@@ -88,6 +100,7 @@ def cardinality(collection: Value) -> int:
 
 
 def max_size(collection: Value) -> int:
+    """Returns a cheap upper bound of the size of a finite set. It runs no filter's test."""
     return len(collection) if type(collection) is frozenset else int(collection.max_size())
 
 
@@ -102,6 +115,7 @@ def _members(collection: Value) -> Iterable[Value]:
 def is_subset(left: Value, right: Value) -> bool:
     if type(left) is frozenset and type(right) is frozenset and left <= right:
         return True
+    # Two listed sets get here if the answer is no, so that `member` can raise its errors below.
     if type(left) is PowerSet and type(right) is PowerSet:
         return is_subset(left.base, right.base)
     if type(left) is Interval and type(right) is Interval:
@@ -117,6 +131,7 @@ def cup(left: Value, right: Value) -> Value:
         left, right = right, left
     if len(right) > 1:
         return make_set(left | right)
+    # `right` has at most one element, so this loop runs at most once.
     for element in right - left:
         require_insertable(element, left)
         if len(left) > _LARGEST_SORTED_AGAIN:
@@ -127,11 +142,13 @@ def cup(left: Value, right: Value) -> Value:
 def union(sets: Sequence[Value]) -> Value:
     if all(type(as_set(part)) is frozenset for part in sets):
         return make_set(frozenset().union(*sets))
-    # TLC looks into a listed set first, so `1 \in Nat \cup {"none"}` is an error
+    # The frozensets are put first, since TLC looks into a listed set first. So `1 \in Nat \cup
+    # {"none"}` is an error.
     return Union(tuple(sorted(map(as_set, sets), key=lambda part: type(part) is not frozenset)))
 
 
 def cap(left: Value, right: Value) -> Value:
+    r"""The operator `\cap`. The result is a frozenset if either operand is one."""
     if type(left) is frozenset:
         return frozenset([element for element in left if member(element, right)])
     if type(right) is frozenset:
@@ -165,7 +182,11 @@ class OrderedSet(LazySet):
     _ordered: tuple[Value, ...] | None = None
 
     def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
-        """The set's elements: in order, if `listing` gives those of its parts in order."""
+        """Generates the elements of the set from those of its operands.
+
+        listing: gives the elements of an operand. If it gives them in order, the result is in order
+        too. `ordered` passes such a function, and `members` one that need not sort.
+        """
         raise NotImplementedError
 
     def members(self) -> Iterable[Value]:
@@ -220,7 +241,10 @@ class Interval(OrderedSet):
 
 
 class InfiniteSet(LazySet):
-    """`Nat`, `Int`, `STRING` or `Any`."""
+    """`Nat`, `Int`, `STRING` or `Any`.
+
+    kind: the Python class of its elements; None for `Any`, which contains everything.
+    """
 
     has_unique_form = True
 
@@ -283,6 +307,7 @@ class SequenceSet(LazySet):
 
 
 def _list_factor(factor: Value, listing: Callable[[Value], Iterable[Value]]) -> list[Value]:
+    """Lists an operand of a product, function set or SUBSET. Raises SetTooLarge."""
     if max_size(factor) > _LARGEST_FACTOR and cardinality(factor) > _LARGEST_FACTOR:
         raise SetTooLarge(
             f"cannot enumerate a set that is built from one with more than {_LARGEST_FACTOR:,} "
@@ -393,6 +418,7 @@ class Product(OrderedSet):
             value = value.expand()
         if type(value) is tuple:
             return len(value) == len(self.factors) and all(map(member, value, self.factors))
+        # A function on numbers other than `1..n` is no tuple, but asking for it is no error.
         if type(value) is Function and all(type(key) is int for key in value):
             return False
         return reject_element(value, self)

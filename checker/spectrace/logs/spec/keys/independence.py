@@ -9,9 +9,17 @@ check is on the text, and errs on the side of refusing:
   reads and changes only the slices of that key.
 - A message or a fault belongs to one key, and a property is a conjunction over the keys.
 
-dependence.py classifies the expressions. One is *plain* if it depends on no key (FREE) or only on
-the key of the action (OWN). SLICED is a collection with a slice for each key. EVERY and SOME are
-conditions on all keys and on at least one.
+dependence.py classifies the expressions. With a set of orders `paid`, in an action `Pay(o)`:
+
+    3            FREE     depends on no key
+    o in paid    OWN      depends only on the key *in scope*, that of the action
+    paid         SLICED   is a collection with a slice for each key
+
+In a property, `paid == {}` is EVERY, a condition on all keys, and `paid != {}` is SOME, a condition
+on at least one. FREE and OWN are *plain*. `classifier.classify` raises CouplingError for what fits
+no class, such as `len(paid)`, and `classifier.plain` also for what is not plain. So both are often
+called only as checks. A `Scope` has the class of each local name, and says whether there is a key
+in scope (`has_key`). `scope.open_key(name)` makes the key in that name the key in scope.
 
 If `check_independence` passes, the behaviours of an instance with any number of keys are exactly
 the interleavings of behaviours of the instance with one key, and a property holds if and only if it
@@ -95,7 +103,10 @@ def check_sort(model: Model, sort: str) -> None:
 
 
 def check_sizes(model: Model, sort: str, declared: InstanceDecl, given: Collection[str]) -> None:
-    """Raises SharedStateError if an instance derives a size from the number of keys."""
+    """Raises SharedStateError if an instance derives a size from the number of keys.
+
+    given: the sizes that the user has overridden, whose declarations do not count.
+    """
     for name, size in declared.sizes.items():
         if name != sort and name not in given and key_types.uses_size(size, sort):
             why = f"`{name}` depends on the size of {sort}"
@@ -158,6 +169,9 @@ class IndependenceAnalysis:
 
     def check_variable(self, variable: VarDecl) -> None:
         name = variable.name
+        # `constant` marks a `param` of a sort, which is one fixed identity. `is_constant` below is
+        # something else: a variable without keys that has one initial value and is never assigned.
+        # With `choice`, `init` is the set of the possible initial values.
         if variable.constant:
             raise self._error(variable, f"all keys must agree on the identity `{name}`")
         has_keys = key_types.mentions_key(variable.type, self.sort)
@@ -180,7 +194,12 @@ class IndependenceAnalysis:
                 self.classifier.classify(variable.init, scope)
 
     def _check_choices(self, e: ir.Expr, scope: Scope) -> None:
-        """Checks that a set of initial values lets each key choose its slice by itself."""
+        """Checks that a set of initial values lets each key choose its slice by itself.
+
+        The accepted forms are: all values of a type that combines slices freely; all subsets of a
+        set; a set of one value; and a filter of one of these whose condition is not SOME. `Fit`
+        only converts a value to another type.
+        """
         match e:
             case ir.Fit():
                 self._check_choices(e.value, scope)
@@ -196,7 +215,10 @@ class IndependenceAnalysis:
                 raise CouplingError(e, f"does not let each {self.sort} start by itself")
 
     def _has_free_slices(self, t: types.Type) -> bool:
-        """Are the values of a type all combinations of slices?"""
+        """Is every combination of slices, one for each key, a value of this type?
+
+        It is for a map from orders to booleans, and for a set of orders without a capacity.
+        """
         if not key_types.is_sliceable(t, self.sort):
             return False
         if not isinstance(t, types.MapOf):
@@ -225,7 +247,9 @@ class IndependenceAnalysis:
             self.classifier.check_type(message.payload, message)
         handlers = self.model.handlers.get(message.name, [])
         if key_types.is_key(message.to, self.sort) or any(map(self._is_key_process, handlers)):
-            return  # `_check_send` insists on a receiver
+            return  # its key is its receiver, and `_check_send` refuses a broadcast
+        # `from_key`: only processes of which there is one for each key send it. A fifo network has
+        # a channel for each sender and receiver, so each key then has its own.
         from_key = all(self._is_key_process(action.process) for action, _ in sends)
         if self.model.network.kind == "fifo":
             if not from_key:
@@ -321,6 +345,11 @@ class IndependenceAnalysis:
         return scope
 
     def _check_choose(self, s: ir.Choose, scope: Scope, may_open_key: bool) -> Scope:
+        """Checks a `choose`, and returns the scope with its name.
+
+        It may choose from a plain domain. From a domain with the values of all keys, either its
+        `where` must select those of the key in scope, or the choice must give the action its key.
+        """
         domain = self.classifier.classify(s.domain, scope)
         if domain in PLAIN:
             inner = scope.bind(s.name, domain)
@@ -343,6 +372,7 @@ class IndependenceAnalysis:
             if isinstance(index, ir.Expr):
                 self.classifier.plain(index, scope)
         target = self.model.vars[s.var].type
+        # Follow the indices down the type. Below a map from keys, the target is within one slice.
         for _ in s.path:
             if self.classifier.is_map_of_keys(target):
                 self.classifier.plain(s.value, scope)
@@ -356,7 +386,8 @@ class IndependenceAnalysis:
         """Does `e` equal the target of the assignment, except in the slice of the key in scope?
 
         That is so for the target itself, after adding or removing plain values, and after a filter
-        that all elements of other keys pass.
+        that all elements of other keys pass. So `paid` may be assigned `paid` with the order in
+        scope added, but not `{}`, which would also drop the other orders.
         """
 
         def keeps(part: ir.Expr) -> bool:
@@ -376,13 +407,18 @@ class IndependenceAnalysis:
                 return keeps(e.args[0]) and are_plain(e.args[1:])
             case ir.Apply(op="with_index") if self.classifier.is_map_of_keys(e.type):
                 return keeps(e.args[0]) and are_plain(e.args[1:])
+            # This is a filter: a comprehension whose body is just its bound name.
             case ir.SetOf(body=ir.Local(name=name)) if name == e.name:
                 self.classifier.plain(e.where, scope.bind(name, OWN))
                 return keeps(e.domain) and self._passes_other_keys(e.where, name, scope)
         return _location(e) == (assignment.var, *assignment.path)
 
     def _passes_other_keys(self, condition: ir.Expr, name: str, scope: Scope) -> bool:
-        """Is the condition true for each value of `name` that has another key?"""
+        """Is the condition true for each value of `name` that has another key?
+
+        With `o` in scope, these forms are recognised: `x != o`, `not (x == o and ...)`, and an `or`
+        that begins with one of them.
+        """
         # `a or b` is an `If` whose first branch is true.
         if isinstance(condition, ir.If) and condition.then == TRUE:
             return self._passes_other_keys(condition.cond, name, scope)

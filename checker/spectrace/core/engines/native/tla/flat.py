@@ -21,6 +21,11 @@ An operand is a register's name, or an int if it is known at compile time, and `
 operands of the terms that are evaluated already (writer.py). Values are 32-bit *ids*, where 0 is
 none. `word(h.X)` points to a field of the running thread (../kernels/heap/heap_fields.py). A unit
 for an action has a `goal` (units.py), which `is_test` if it belongs to an ENABLED.
+
+Three more words come from the general code. A *name* is a term for a variable, a primed variable or
+a bound name; whoever assigns one must restore it afterwards. A *path* is a name or a selection from
+one, such as `log[i]`; a memo is keyed by the values of the paths that its unit reads. Code raises a
+*doubt* when it meets something unusual, and the reference evaluator in Python then takes over.
 """
 
 from __future__ import annotations
@@ -39,16 +44,17 @@ from spectrace.core.engines.native.tla.units import Mode, Unit, Units, is_in_sta
 from spectrace.core.engines.native.tla.writer import Operand
 from spectrace.core.tla.semantics.terms import NAMES, TRUE, Kind, Term, conjuncts, make, sort_terms
 
-# In instructions:
-LOOKUP_WORK = 16  # of a memo
-KEY_WORK = 4
-MISS_WORK = 80
-CALL_WORK = 60  # of a kernel that is not inlined
+# Estimated costs, in machine instructions:
+LOOKUP_WORK = 16  # a lookup in a memo, without its keys
+KEY_WORK = 4  # each key of that lookup; one that is not just a name counts twice
+MISS_WORK = 80  # a lookup that finds nothing, apart from the unit's own code
+CALL_WORK = 60  # a call of a kernel that is not inlined
 
-MAX_LINES = 6  # of a function, in units of the longest unrolled loop
-MAX_GUARD_LINES = 100  # of a unit of steps that is written in place
-MAX_HOT_LINES = 300  # of one that runs twice as often as its caller
-LINES_PER_WORK = 4  # that code in place of a memo may have
+# Limits on the lines of IR:
+MAX_LINES = 6  # nothing is inlined into a function of this many times `max_unrolled_lines`
+MAX_GUARD_LINES = 100  # for an inlined unit that generates steps
+MAX_HOT_LINES = 300  # the same, if it runs more than twice as often as the root
+LINES_PER_WORK = 4  # for code that replaces a memo: lines for each instruction that it may cost
 
 
 @dataclass(frozen=True)
@@ -67,7 +73,13 @@ class FlatEmitter(Emitter, ShapeWriter):
     Inlining is an *attempt*, which is taken back if the code gets too long (speculation.py). An
     attribute that it may leave changed must be listed in `_revocable`.
 
+    Code can be left early in two ways, which both skip the code that restores assigned names. A
+    failed assumption jumps to `miss`, which restores `_overwritten` to the values at the start of
+    the function. An ENABLED that has found a step restores `_saved`, and jumps to `_stop_label`.
+
+    shapes: what the sampled states suggest about values, such as the domain of a function.
     write_body: writes the code of a unit with this emitter.
+    max_unrolled_lines: the most lines of IR that one unrolled loop may take.
     """
 
     _revocable = (
@@ -89,6 +101,7 @@ class FlatEmitter(Emitter, ShapeWriter):
         super().__init__(units, unit, rules, name_kernel)
         self.shapes = shapes
         self.max_unrolled_lines = max_unrolled_lines
+        # The units whose code is written in this function, and those that it calls or looks up.
         self.inlined: set[Unit] = set()
         self.called: set[Unit] = set()
         self._root = unit
@@ -99,13 +112,19 @@ class FlatEmitter(Emitter, ShapeWriter):
         self._overwritten: dict[Term, None] = {}  # the names that the block `miss` has to restore
         self._stop_label = ""  # where an ENABLED goes on once it has found a step
         self._saved: dict[Term, Operand] = {}  # what a jump to that label has to restore
+        # The unprimed variables.
         self._state = {make(Kind.VARIABLE, data=variable) for variable in units.variables}
-        self._cells: dict[tuple[object, ...], Operand] = {}  # for the values of units
+        # For `recall`: (unit, *ids of its other free names) → the stack slot that keeps its value.
+        self._cells: dict[tuple[object, ...], Operand] = {}
 
     def write_function(self, name: str) -> str:
         return self.finish_with_miss(name, self.write_body(), self._recover)
 
     def write_body(self) -> Operand:
+        """Writes the current unit's code, and returns its result.
+
+        The unit of an ENABLED always returns TRUE. It reports a found step in `h.STATUS`.
+        """
         unit = self.unit
         if not unit.goal or not unit.goal.is_test:
             return self._write_body(self, unit)
@@ -114,7 +133,10 @@ class FlatEmitter(Emitter, ShapeWriter):
         return h.TRUE
 
     def read_first_top(self) -> Operand:
-        """Emits the top that the stack of ids had at the start of the function."""
+        """Emits the top that the stack of ids had at the start of the function.
+
+        Sets and functions are built on that stack. `retry` resets it to drop a half-built one.
+        """
         field = self.compute_once(f"getelementptr i64, ptr %p, i64 {h.STACK}")
         return self.compute_once(f"load i64, ptr {field}")
 
@@ -127,6 +149,7 @@ class FlatEmitter(Emitter, ShapeWriter):
         return self.call("retry", self.unit.number, self.read_first_top())
 
     def _read_at_start(self, name: Term) -> Operand:
+        """Emits a read of a name at the start of the function, before anything has assigned it."""
         with self.at_start(has_tests=False):
             return self._read(name)
 
@@ -134,6 +157,7 @@ class FlatEmitter(Emitter, ShapeWriter):
         """Reads names that are about to be bound, and notes them for early exits to restore."""
         self._overwritten |= dict.fromkeys(names)
         saved = super()._save(names)
+        # If a name is bound again inside its own binding, the outer saved value wins.
         self._saved = saved | self._saved
         return saved
 
@@ -159,19 +183,25 @@ class FlatEmitter(Emitter, ShapeWriter):
         return operand
 
     def _read(self, name: Term) -> Operand:
+        """Emits a name's value. If it is a variable of the state, its register is noted as such.
+
+        From `self.variables`, shortcuts guess a domain, and `_list_changes` sees what is unchanged.
+        """
         operand = super()._read(name)
         if name.kind is Kind.VARIABLE and is_in_state(name):
             self.variables[operand] = name
         return operand
 
     def read_variable(self, name: Term) -> Operand:
+        """Emits a name's value without noting its register in `self.variables`."""
         return super()._read(name)
 
     # kernels
 
     def call(self, kernel: str, *arguments: Operand) -> Operand:
         """Emits a kernel's result: by its shortcut, or else through a cache, or else by a call."""
-        # `row_constraint` is None if a step needs more checks than the state constraint.
+        # `emit` takes a finished step, and is inlined if the step needs no check other than the
+        # state constraint. Otherwise `row_constraint` is None.
         if kernel == "emit" and self.units.row_constraint:
             return self._emit(self.units.row_constraint)
         shortcut = shortcuts.VALUES.get(kernel)
@@ -183,13 +213,16 @@ class FlatEmitter(Emitter, ShapeWriter):
         result = super().call(kernel, *arguments)
         # LLVM inlines the kernels that have a name with "@". The others are called by address.
         self.add_work(KERNEL_WORK if self._name_kernel(kernel).startswith("@") else CALL_WORK)
+        # `stop` records that an ENABLED has found a step, so the code always (1) leaves it here.
         if kernel == "stop":
             self._stop_if(1)
         return result
 
     def check(self, kernel: str, *arguments: Operand) -> Operand:
-        # This test only ends a loop early after a doubt or a halt, which a short loop can do
-        # without. An ENABLED that has found a step leaves by `_stop_if`.
+        """Emits the result of a kernel that is a test, by its shortcut if there is one."""
+        # `has_stopped` only ends a loop early, after a doubt or when the search is halted. An
+        # unrolled loop is short, so there it is false (0). An ENABLED that has found a step does
+        # not need it, since it leaves by `_stop_if`.
         if kernel == "has_stopped" and self._is_unrolled:
             return 0
         shortcut = shortcuts.TESTS.get(kernel)
@@ -197,7 +230,10 @@ class FlatEmitter(Emitter, ShapeWriter):
         return super().check(kernel, *arguments) if result is None else result
 
     def build(self, kernel: str, items: list[Operand], argument: Operand) -> Operand:
-        """Emits a set or function. A small one is a constant, or is looked up by its items."""
+        """Emits a set or function. A small one is a constant, or is looked up by its items.
+
+        argument: the domain for the kernel "make_function", and 0 for "make_set".
+        """
         write = partial(super().build, kernel, items, argument)
         if len(items) > shortcuts.MAX_BUILT:
             return write()
@@ -215,6 +251,11 @@ class FlatEmitter(Emitter, ShapeWriter):
         kernel: str,
         argument: Operand,
     ) -> Operand:
+        """Emits the set or function of the values of `image`, with `name` bound to each item.
+
+        The loop is unrolled if `size` is a small constant. `argument` is as for `build`.
+        """
+
         def evaluate(position: int) -> Operand:
             with self.repetition(), self.bind({name: self.call("item", collection, position)}):
                 return self.value(image)
@@ -225,6 +266,7 @@ class FlatEmitter(Emitter, ShapeWriter):
 
     @contextmanager
     def until_stopped(self) -> Iterator[None]:
+        """A block for the action of an ENABLED. `_stop_if` jumps to its end."""
         outer = self._stop_label, self._saved
         label = self._stop_label = self._new_label()
         self._saved = {}
@@ -245,7 +287,7 @@ class FlatEmitter(Emitter, ShapeWriter):
         with self.when(condition):
             for name, value in self._saved.items():
                 self.assign(name, value)
-            self.leave_unless(0, self._stop_label)
+            self.leave_unless(0, self._stop_label)  # 0 is false, so this always jumps
 
     # steps
 
@@ -256,6 +298,7 @@ class FlatEmitter(Emitter, ShapeWriter):
         leads to a stored state, so the constraint is not tested for it.
         """
         changes = self._list_changes()
+        # Equal values have equal ids, so the step stutters if `old xor new` is 0 for all columns.
         different: Operand = 0
         for column, value in changes.items():
             old = self.value(make(Kind.VARIABLE, data=column.data))
@@ -278,6 +321,8 @@ class FlatEmitter(Emitter, ShapeWriter):
         changes = {}
         for variable in self.units.variables:
             for column in self.units.partitions.list_columns(make(Kind.NEXT, data=variable)):
+                # `source` is the variable of the current state whose register the column has, if
+                # any.
                 source = self.variables.get(self.known.get(column, 0))
                 if source is None or source.data is not column.data:
                     changes[column] = self.value(column)
@@ -287,7 +332,10 @@ class FlatEmitter(Emitter, ShapeWriter):
         """Emits code that counts a step, and appends its successor to the output buffer.
 
         A stuttering step does not advance the number of rows. If the buffer is full, the successor
-        goes to a spare state, which needs no branch.
+        goes to a spare state, which needs no branch; ROWS still counts it.
+
+        The buffer at OUT has room for CAP *rows*. A row is `key_words` words for a key, which are
+        not written here, and then the state, with a 32-bit id for each column.
         """
         layout = self.units.layout
         # WEIGHT is how often TLC generates this step, and FIRED has a counter for each action.
@@ -333,6 +381,8 @@ class FlatEmitter(Emitter, ShapeWriter):
 
     def recall(self, unit: Unit) -> Operand:
         """Emits the value of a unit: as a constant, once for a whole loop, or else as usual."""
+        # A unit without free names is a constant. If its value is known already, and `embed` can
+        # keep it alive in the heap, its id becomes part of the code.
         if not unit.term.free and unit.keys is not None:
             value = self.shapes.recall_constant(unit.number)
             if value and self.shapes.embed(value):
@@ -366,7 +416,11 @@ class FlatEmitter(Emitter, ShapeWriter):
     def _estimate_saving(self, unit: Unit) -> float:
         """Returns the work below which a unit's code in place is faster than its memo.
 
-        That is the overhead of all lookups and misses so far, divided by the runs that hits saved.
+        Let w be the work of that code. In place, it costs (runs + hits) * w. With the memo, it
+        costs runs * w, plus the overhead of all lookups and misses. So the two are equal where w is
+        that overhead divided by the hits. One more hit is assumed, since there may be none.
+
+        Without a memo, inlining always pays. A constant is never inlined, and gets 0.
         """
         if not unit.keys or unit.skips_memo:
             return float("inf") if unit.term.free else 0
@@ -387,6 +441,8 @@ class FlatEmitter(Emitter, ShapeWriter):
         It is inlined if it runs often, and either starts with a guard or belongs to an ENABLED.
         """
         assert unit.goal
+        # The first conjunct is a guard if it mentions no variable that is still to be assigned.
+        # `share` is how often the unit has run for each run of the root.
         is_guarded = conjuncts(unit.term)[0].free.isdisjoint(unit.goal.missing)
         share = self._count(unit)[0] / (1 + self._count(self._root)[0])
         if share > 1 / 4 and (is_guarded or unit.goal.is_test):
@@ -404,7 +460,11 @@ class FlatEmitter(Emitter, ShapeWriter):
             self.skip_if_stopped()
 
     def _inline(self, unit: Unit, lines: float, work: float) -> Operand | None:
-        """Writes a unit's code in place. Returns None if it may not, or if it exceeds a limit."""
+        """Writes a unit's code in place, and returns its result, which may be the operand 0.
+
+        Returns None, with nothing written, if the unit may not be inlined, or if its code exceeds
+        `lines` or `work`.
+        """
 
         def write() -> Operand:
             outer = self.unit, self.written
@@ -414,7 +474,8 @@ class FlatEmitter(Emitter, ShapeWriter):
             self.inlined.add(unit)
             return result
 
-        # A doubt in its code would leave far more to the reference evaluator.
+        # After a doubt, the reference evaluator evaluates the whole unit in whose function it
+        # arose. Inlining a unit that has had doubts would thus hand it the much larger root.
         is_doubtful = unit.number in self._profile.doubted
         if is_doubtful or unit in self._too_long or unit in self._open or not self._has_room():
             return None

@@ -10,6 +10,11 @@ The solver does better with universal quantifiers, and the negation of the secon
 The connectives here build both terms, with `negation` exchanging them, and fold constants. The end
 of the file has helpers for plain Z3 terms, such as Skolemisation.
 
+Those helpers take the polarity as `asserted`, which is False below an odd number of negations. A
+negated `forall` is existential, so `f.is_exists() == asserted` tests whether a quantifier acts as
+an existential one. A parameter of type `Any` is a Z3 object. For speed, some functions use Z3's C
+interface (../../direct.py), where `term.ast` is the handle of a term, and `.value` its address.
+
 Invariant: in every state of the protocol, at all sizes, `pos` and `neg` are equivalent.
 """
 
@@ -90,6 +95,10 @@ JUNCTORS: dict[int | None, Callable[..., Any]] = {z3.Z3_OP_AND: _and, z3.Z3_OP_O
 
 
 def _map(f: Callable[..., Any], *fs: Formula) -> Formula:
+    """Applies a Z3 operator to the `pos` terms, and to the `neg` terms.
+
+    The operator must keep the polarity of its operands, as `and`, `or` and quantifiers do.
+    """
     pos = f(*(x.pos for x in fs))
     return lift(pos) if all(x.plain for x in fs) else Formula(pos, f(*(x.neg for x in fs)))
 
@@ -133,9 +142,10 @@ def implies(a: Formula, b: Formula) -> Formula:
 
 
 def choose(c: Formula, a: Formula, b: Formula) -> Formula:
-    """a if c else b.
+    """Returns the formula `a if c else b`.
 
-    For `and`, `or` and `implies` the condition is not repeated, so chains of them stay short.
+    In general c occurs twice, once in each polarity. If a or b is a constant, which is how `and`,
+    `or` and `implies` arrive here, it occurs once, so chains of them stay short.
     """
     if is_true(c) or a is b:
         return a
@@ -153,6 +163,8 @@ def choose(c: Formula, a: Formula, b: Formula) -> Formula:
 
 
 def equivalent(a: Formula, b: Formula) -> Formula:
+    # The sides of `==` are in both polarities at once, so it needs plain formulas. Constants go to
+    # `implies` too, which folds them.
     if a.plain and b.plain and not any(f(x) for f in (is_true, is_false) for x in (a, b)):
         return lift(a.pos == b.pos)
     return both(implies(a, b), implies(b, a))
@@ -189,6 +201,7 @@ def bound_sorts(quantifier: Any) -> list[Any]:
 
 def instantiate(quantifier: Any, terms: Sequence[Any]) -> Any:
     """The body of a quantifier, with these terms for its variables."""
+    # Z3 numbers bound variables from the last one: the last has the de Bruijn index 0.
     return z3.substitute_vars(quantifier.body(), *reversed(terms))
 
 
@@ -196,7 +209,11 @@ def instantiate(quantifier: Any, terms: Sequence[Any]) -> Any:
 
 
 def skolem(f: Any, asserted: bool = True) -> Any:
-    """Skolemises the existential quantifiers that are not below a universal one."""
+    """Skolemises the existential quantifiers that are not below a universal one.
+
+    For example, `exists x. P(x)` becomes `P(x!7)`, with a fresh constant. Only `and`, `or`, `not`
+    and `implies` are looked into.
+    """
     if (kind := kind_of(f)) in JUNCTORS:
         return JUNCTORS[kind](*(skolem(c, asserted) for c in operands(f)))
     if kind == z3.Z3_OP_NOT:
@@ -217,7 +234,9 @@ def instantiate_alternations(f: Any, known: dict[str, list[Any]], asserted: bool
     """Adds ground instances to each outer `forall x. exists y`.
 
     In an instance, x is one of the `known` constants (given by the name of their sort), and y is a
-    fresh one.
+    fresh one. With the constant a, `forall x. exists y. R(x, y)` gets the conjunct `R(a, y!7)`.
+    That does not affect satisfiability, but gives y a name, at which the caller can state that maps
+    are total.
     """
     if (kind := kind_of(f)) in JUNCTORS:
         return JUNCTORS[kind](*(instantiate_alternations(c, known, asserted) for c in operands(f)))
@@ -227,6 +246,7 @@ def instantiate_alternations(f: Any, known: dict[str, list[Any]], asserted: bool
         choices = [known.get(sort.name(), []) for sort in bound_sorts(f)]
         if 0 < prod(map(len, choices)) <= MAX_INSTANCES:
             bodies = [instantiate(f, xs) for xs in product(*choices)]
+            # Below a negation the quantifier is an `exists`, whose instances are disjuncts.
             return (_and if asserted else _or)(f, *(skolem(b, asserted) for b in bodies))
     return f
 
@@ -274,7 +294,7 @@ def applications(fs: Iterable[Any], functions: bool = True) -> list[Any]:
 
 def symbols(fs: Iterable[Any]) -> list[Any]:
     """The uninterpreted symbols in formulas."""
-    kept = list(fs)
+    kept = list(fs)  # raw handles hold no reference, so these keep the symbols alive
     used = (z3.Z3_get_app_decl(C_CONTEXT, ast) for ast, _ in _walk_applications(kept))
     distinct = {symbol.value: symbol for symbol in used}
     return [
