@@ -148,6 +148,15 @@ def test_a_choice_is_inferred_from_pairs():
     assert validate([{"ev": "Next", "x": [[1, 70], [2, 0]]}], spec=spec).verdict == "reject"
 
 
+@pytest.mark.parametrize("new", ["Append(x, k)", "<<0, k>>"])
+def test_an_item_is_inferred_from_pairs(new):
+    spec = module(
+        rf"INSTANCE Sequences VARIABLE x Init == x = <<0>> Next == \E k \in Nat : x' = {new}"
+    )
+    assert validate([{"ev": "Next", "x": [[2, 70], [1, 0]]}], spec=spec).verdict == "accept"
+    assert validate([{"ev": "Next", "x": [[1, 70], [2, 0]]}], spec=spec).verdict == "reject"
+
+
 def test_a_node_that_selects_nothing_is_unread():
     take = {"ev": "Take", "node": "b"}
     for cash, is_unread in [({"a": 0, "b": 4}, True), (4, False)]:

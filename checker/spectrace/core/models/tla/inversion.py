@@ -91,7 +91,7 @@ class Inverter:
                 return []
             case Kind.TUPLE | Kind.RECORD, _:
                 keys = term.data or range(1, len(operands) + 1)  # a record's data: its fields
-                known = [(x, reader.find_entry(pattern, key)) for key, x in zip(keys, operands)]
+                known = [(x, self._find_item(pattern, key)) for key, x in zip(keys, operands)]
             # If `f[key]` matches the pattern, then f is a function with that entry.
             case Kind.APPLY, [None, key] if key is not None:
                 known = [(operands[0], Entries({key: pattern}))]
@@ -105,7 +105,7 @@ class Inverter:
                     and type(pattern) is not Exactly
                 ):
                     return []
-                known = [(operands[1], reader.find_entry(pattern, len(old) + 1))]
+                known = [(operands[1], self._find_item(pattern, len(old) + 1))]
             case "TLC!:>", [key, None] if key is not None and not is_sequence(pattern):
                 known = [(operands[1], reader.find_entry(pattern, key))]
             # In `(k :> x) @@ f`, the left entry wins, so the whole has `x` at `k`.
@@ -160,6 +160,12 @@ class Inverter:
             readings.append(pairs)
         known = [[(x, each.get(key, ...)) for key, x in updates.items()] for each in readings]
         return unite([self.invert_all(each, name, env) for each in known])
+
+    def _find_item(self, pattern: Any, key: Value) -> Any:
+        """Returns the pattern at a key. `[[1, 5]]` may have `[1, 5]` at 1 or, as pairs, 5."""
+        entry = self._reader.find_entry(pattern, key)
+        pairs = dict(enumerate(self._reader.read_numbered(pattern), 1))
+        return Alternatives([entry, pairs[key]]) if key in pairs else entry
 
     def _is_scalar(self, pattern: Any) -> bool:
         """Returns whether a pattern can only be a number, a string, a Boolean or a model value."""
