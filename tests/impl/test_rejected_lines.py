@@ -116,6 +116,7 @@ def test_the_undamaged_lines_are_accepted(post: Judge) -> None:
         ({"choices": [["box", "Box1", "Box1"]]}, "the choice of `box` is missing"),
         ({"choices": [["bin", "Box1"]]}, "the choice of `box` is missing"),
         ({"choices": [["box", "Box1"], ["box", "Box2"]]}, "has more choices than Write"),
+        ({"sent": [*WRITE["sent"], "Letter"]}, "`sent` is not a list of messages"),
         ({"state": None}, "the field `state` is missing"),
         ({"state": {"count": 1, "size": 1}}, "Writer has no variable `size`"),
         ({"sent": [WRITE["sent"][0] | {"id": "Box1.1.1"}]}, "is not the id of Writer's next"),

@@ -227,7 +227,9 @@ class LineChecks:
 
         messages: what the spec's step has sent, where a broadcast is one message.
         """
-        items = [x for x in given if isinstance(x, dict)] if isinstance(given, list) else []
+        items = given or []
+        if not isinstance(items, list) or not all(isinstance(x, dict) for x in items):
+            raise LineRejected("behaviour", "the field `sent` is not a list of messages")
         clock = self.sent.pack(line.get("clock")) if items else b""
         expected = [w for message in messages for w in self._copies(message)]
         logged = [(str(x.get("to")), *self._content(x)) for x in items]
