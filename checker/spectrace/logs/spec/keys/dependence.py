@@ -94,9 +94,10 @@ class Scope:
     """The local names that an expression can use, and the context in which it is evaluated.
 
     names: the dependence of each local. One that belongs to another key than that in scope is left
-    out. has_key: one key is in scope. in_action: the expression is part of a step. An evaluation
-    error for another key would then disable this key's step, although the instance of this key
-    alone has no error.
+    out.
+    has_key: one key is in scope.
+    in_action: the expression is part of a step. An evaluation error for another key would then
+    disable this key's step, although the instance of this key alone has no error.
     """
 
     names: dict[str, Dependence] = field(default_factory=dict)
