@@ -10,8 +10,14 @@ variable that the code could have is supplied as "never compared", and those tha
 then taken out. Actions, requests, properties and the members of the driver are entered too.
 
 A *signature* is a kind of step, such as an action or the handlers of a message. A *refused* input
-is one that the code gets although the spec disables it. judging.py adds the doubts about what the
-run did use, and __init__.py defines the other terms.
+is one that the code gets although the spec disables it. A *fault* is a step such as a crash. A
+*replay* follows one given trace, and a `DrivenRecord` is a recorded run that stands in for a spec.
+`graph` has the states of the spec that the run has met, and `graph.methods` says which method of
+the driver takes each signature. judging.py adds the entries for what the run did use, but too
+weakly to trust.
+
+An entry is `NotChecked(kind, subject, reason, remedy, place, intended)`. It is *intended* if the
+user has asked for the omission, as by the driver's `skip`.
 """
 
 from __future__ import annotations
@@ -67,15 +73,17 @@ def list_unused(result: DriveResult, player: Player, has_threads: bool) -> list[
 
 def _enter_steps(account: Account, result: DriveResult, graph: InputGraph, budget: str) -> None:
     """Supplies the kinds of steps that were never taken. budget: the option that allows more."""
-    # The coverage tells the handlers of one message apart, but it has no faults.
+    # There are two sources. `taken_steps` has one signature for all handlers of a message. The
+    # coverage tells these handlers apart, but leaves out faults. So a signature is reported if it
+    # was never taken, or if the coverage has a gap for it, whose source line is `place`.
     gaps = result.coverage.data()["never_taken"]
     places = {x["action"]: f"{x['file']}:{x['line']}" for x in gaps if x["kind"] != "branch"}
     counts = Counter(signature.name for signature in graph.spec.actions)
     for signature in graph.spec.actions:
         name = signature.name
         place = places.get(f"on {name}" if signature.kind == "handler" else name)
-        # Several kinds of processes have this name. Then a gap in the coverage may be another
-        # one's.
+        # If several kinds of process have a step of this name, the gap may belong to another of
+        # them. So only `taken_steps` decides.
         if counts[name] > 1 and signature.process:
             name = f"{signature.process}.{name}"
             place = None if signature in graph.taken_steps else place
@@ -90,7 +98,11 @@ def _enter_steps(account: Account, result: DriveResult, graph: InputGraph, budge
 def _enter_refusals(
     account: Account, result: DriveResult, player: Player, has_threads: bool
 ) -> None:
-    """Supplies the refused inputs that the code never got, including timers that fire late."""
+    """Supplies the refused inputs that the code never got.
+
+    These are the ones that the driver skips, all of them if the run had no phase for them, and the
+    driver's `late_timers` that never fired after the spec had disabled their actions.
+    """
     for name in sorted(signature.name for signature in player.graph.methods.unrefused):
         entry = NotChecked(Unchecked.ACTION, f"{REFUSED} {name}", "in `skip`", "remove it there")
         account.supply(replace(entry, intended=True))
@@ -108,6 +120,8 @@ def _enter_refusals(
 def _enter_requests(account: Account, player: Player, is_replay: bool) -> None:
     """Supplies the requests of clients that were not made, not answered, or not compared."""
     methods = player.graph.methods
+    # A request is a call by a client that the spec declares. `followed` has those for which the
+    # driver has a method, and `list_other_requests` reports the rest.
     service = methods.requests.service if methods.requests else None
     followed = service.requests if service else {}
     how = "add a `@request` method (for a program, `requests` in its answer to `hello`)"
@@ -138,6 +152,7 @@ def _enter_members(account: Account, methods: DriverMethods) -> None:
     hooks = {"crash", *FAULT_HOOKS.values()}
     is_record = isinstance(methods.spec, DrivenRecord)  # it knows only the faults of its own run
     called = set(dir(Driver)) | hooks if is_record else set(dir(Driver)) - hooks
+    # A method with a decorator of `drive` has the attribute MARKS.
     called |= {name for name, member in members if hasattr(member, MARKS)}
     for signature in methods.spec.actions:
         called |= {signature.kind, FAULT_HOOKS.get(signature.kind, "")}
@@ -171,10 +186,13 @@ def _enter_comparisons(account: Account, result: DriveResult, player: Player) ->
         supply(Unchecked.EVENT, name, "give `self.network` to the code", is_ignored)
     if result.compared_messages:
         account.use(Unchecked.EVENT, *graph.spec.messages.keys() - methods.ignored_messages)
-    # The methods of these steps get all parameters as arguments, even one called `result`.
+    # A parameter called `result` is compared only if the method returns it (`returning`), the code
+    # reports the step (`outputs`), or a request takes it (`requested`). The methods of the other
+    # steps get it as an argument, so nothing checks it.
     given = graph.taken_steps - methods.outputs - methods.returning - methods.requested
     for name in sorted(s.name for s in given if s.kind == "action" and RESULT in s.parameters):
         supply(Unchecked.RESULT, name, "let its method return `result` instead of taking it")
+    # These methods have returned a value, but the spec has nothing to compare it with.
     for name in sorted(player.runtime.steps_with_values - {s.name for s in methods.returning}):
         supply(Unchecked.RESULT, name, "give its action a parameter `result`")
 
@@ -182,7 +200,8 @@ def _enter_comparisons(account: Account, result: DriveResult, player: Player) ->
 def _enter_properties(account: Account, graph: InputGraph) -> None:
     """Supplies the properties that fail, or were not evaluated, on the run's transitions.
 
-    Code that follows a faulty spec is accepted, so the report has to name that fault.
+    Code that follows a wrong spec is accepted, so the report has to say that the spec is wrong.
+    The work is limited by a `Meter`, and liveness properties are never evaluated.
     """
     machine = graph.spec.machine
     remedy = f"leave it to `spectrace check`, and {DECLARE}"
@@ -208,7 +227,8 @@ def _enter_properties(account: Account, graph: InputGraph) -> None:
 def _list_steps(graph: InputGraph) -> Iterator[tuple[Key | None, Key]]:
     """Yields the transitions that the code has taken, as pairs of states.
 
-    An initial state in which it has been is paired with None as its source.
+    Each initial state that the run has met comes first, with None as its source. Transitions that
+    leave the instance's state constraint (`is_beyond`) are left out.
     """
     yield from ((None, key) for key in graph.starts if key in graph.nodes)
     for key, node in graph.nodes.items():
@@ -219,6 +239,7 @@ def _list_steps(graph: InputGraph) -> Iterator[tuple[Key | None, Key]]:
 
 def _holds(prop: Property, steps: list[tuple[Key | None, Key]], table: StepTable) -> bool:
     """Does a property hold on these steps? An evaluation error counts as a violation."""
+    # A property of single states is evaluated once for each state, however many steps lead to it.
     if prop.kind in ("invariant", "lemma"):
         steps = list(dict.fromkeys((None, key) for _, key in steps))
     states = {key: table.state(key) for _, key in steps}

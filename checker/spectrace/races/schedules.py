@@ -10,6 +10,10 @@ when thread 1 is at point 3 of call 0.
 
 A point is named within its call, and not by its position in the whole run. So an exception keeps
 its meaning when others are removed, which shrinking and the systematic search rely on.
+
+A *call* is one operation of the test, numbered among all calls of the schedule. A thread outside
+any has NO_CALL. A *choice* is a point at which more than one thread could go on. Time is virtual: a
+*sleeping* thread waits for a timeout, and to choose it lets that time pass.
 """
 
 from __future__ import annotations
@@ -20,14 +24,15 @@ from collections.abc import Collection, Mapping, Sequence
 from enum import IntEnum, auto
 from typing import NamedTuple
 
-# A thread, its call, and how often it could be switched in that call. It is a plain tuple, since
-# each switch makes one. At a site (an instruction that may touch shared memory), the last number is
-# negative, and names the site and the visit to it. So all other points keep their names when a site
-# becomes a switch.
+# A point is a thread, its call, and how many points it has passed in that call. It is a plain
+# tuple, since each switch makes one. A *site* is an instruction that may touch shared memory, and
+# becomes a point only when the tracer asks for that. There the last number is negative, and names
+# the site and the visit to it (`name_visit`). So all other points keep their names when a site
+# becomes a point.
 Point = tuple[int, int, int]
 NO_CALL = -1
 MAX_POINTS = 20_000  # without a call beginning or ending; then the calls count as waiting
-LONG_PAUSE = 2_000  # choices, which are enough for several requests
+LONG_PAUSE = 2_000  # the choices for which `hold_back` pauses: enough for several requests
 MAX_STREAK = 100  # points after which a thread lets the next one run, since it may be spinning
 LONG_STREAK = 5_000  # the same, where a long call has to be able to run without a break
 VISIT_BITS = 24  # the low bits of the name of a point at a site, which count the visits
@@ -101,7 +106,11 @@ class Event(NamedTuple):
 
 
 class Need(IntEnum):
-    """Can a switch at a point give an outcome of its own, if all accesses are traced?"""
+    """Says when the systematic search has to try a switch at a point.
+
+    If all accesses to shared memory are traced, a switch at some points gives no outcome of its
+    own.
+    """
 
     ALWAYS = auto()
     IF_LOCKS_ARE_TRIED = auto()
@@ -127,14 +136,18 @@ class Choice(NamedTuple):
 
 
 class Schedule:
-    """The running thread goes on until it waits, and then the first one that can.
+    """The choices of one run: how they are made, and the record of them.
 
-    `forced` has the exceptions to this rule. With `rng`, they are drawn: with probability `chance`
-    inside a call, and freely elsewhere. A thread that is preempted then stays paused for `pause`
-    choices, if others can run: some races need several whole calls inside one window.
+    There are three ways to make them:
 
-    Such tosses of a coin hardly ever reach the end of a long call. So `targets` can name the
-    preemptions instead, each as a thread, its call, and the number of the choice within that.
+    - Without `rng`, the usual order is followed, except at the points in `forced`, which maps each
+      to the thread to choose. That serves replays and the systematic search.
+    - With `rng`, a thread in the middle of its work is preempted with probability `chance`. At
+      other points, any thread is drawn. The first preempted thread then stays paused for `pause`
+      choices, if others can run: some races need several whole calls inside one window.
+    - Such tosses of a coin hardly ever reach the end of a long call. So with `rng`, `targets` can
+      name the preemptions instead. A target is not a real point: its last number counts, from 1,
+      only the choices at which the call could be preempted, as `lengths` does.
     """
 
     def __init__(
@@ -160,11 +173,13 @@ class Schedule:
 
         Then one exception is enough to run a whole request in its window, with all its threads.
         """
-        self._deferred: set[int] = set()
+        self._deferred: set[int] = set()  # such preempted threads, until they run again
         self.latecomers: Collection[int] = ()
-        """The threads that begin only when nothing else is ready, and no sleep can end."""
+        """The threads that begin only when nothing else is ready, and no sleep can end.
+
+        specless/orders.py sets them, to run calls one after another with a long pause between."""
         self.is_pause_cut = False
-        """Has one of them begun while work was left, and so perhaps in the middle of that?"""
+        """Has a latecomer begun while a timer or outside work was pending? scheduler.py sets it."""
         self.has_delay = False
         """Has time passed although a thread could have gone on?"""
         self.is_partial = False
@@ -180,7 +195,7 @@ class Schedule:
         self.switches = 0
         """How often another thread has run while one was in the middle of its work."""
         self.preemptions = 0
-        """The switches at which that one could have gone on."""
+        """How many of the `switches` have interrupted a thread that could have gone on."""
         self.events: list[Event] = []
 
     def hold_back(self, thread: int) -> None:
@@ -192,7 +207,13 @@ class Schedule:
             self._paused, self._pause = thread, LONG_PAUSE
 
     def toss(self, point: Point) -> bool:
-        """Chooses between two orders without a preemption: True if the point is forced."""
+        """Records a choice between two orders that is no preemption. Returns True for the unusual
+        one.
+
+        An example is whether a new asyncio task runs before or after the callbacks that are ready.
+        The alternative is recorded as if it were thread 1, so that it can be forced like any other
+        exception.
+        """
         if is_forced := point in self.forced:
             self.taken[point] = 1
         self.options.append(Choice(point, [1], False, len(self.events), len(self.options)))
@@ -215,11 +236,15 @@ class Schedule:
         is_inside     is that work unfinished?
         ready         the threads that can go on
         sleeping      the threads that can go on if time passes
+        need          is only recorded, for the systematic search
         is_spinning   is the thread in a loop that only another one can end?
         is_handover   is a framework passing calls between its threads? A call can then go on,
                       although its thread cannot, so an unusual choice counts as a preemption
         """
         can_go_on = current in ready
+        # First find the usual choice. The thread of the point has just run, so it is not deferred.
+        # As False is less than True, `min` gives the first ready thread that is not deferred, if
+        # there is one.
         self._deferred.discard(point[0])
         usual = current if can_go_on else min(ready, key=self._deferred.__contains__)
         possible = [*ready, *sleeping]
@@ -227,6 +252,7 @@ class Schedule:
             self.switches += is_inside and usual != current
             self.first_chosen.setdefault(usual, len(self.options) - 1)
             return usual
+        # A latecomer that has not begun gives way to another thread, even a sleeping one.
         if usual in self.latecomers and usual not in self.first_chosen:
             usual = next(thread for thread in possible if thread != usual)
         self.lengths[point[:2]] += can_go_on and is_inside
@@ -234,8 +260,8 @@ class Schedule:
         must_yield = can_go_on and (is_spinning or self._streak >= self.max_streak)
         if must_yield:
             usual = ready[(ready.index(current) + 1) % len(ready)]
-            # That is a switch which the systematic search has not asked for. It loses no schedule
-            # only if the tracer has seen the thread spin at a site.
+            # The systematic search has not asked for this switch, and so may miss schedules. It
+            # misses none if the tracer has seen the thread spin at a site.
             self.is_partial |= not (is_spinning and find_site_number(point))
             self.max_streak = self.max_streak if is_spinning else MAX_STREAK
         # Replay the exceptions, or else draw them.
@@ -252,7 +278,7 @@ class Schedule:
         else:
             chosen = usual
         if self._targets and must_yield and chosen != current:
-            self._pause = 0  # it may wait for the paused one
+            self._pause = 0  # the thread that gives way may be waiting for the paused one
         # Keep a preempted thread paused for some choices, if another one can run.
         if self._pause and self._paused is not None:
             self._pause -= 1
@@ -282,8 +308,11 @@ class Schedule:
         return chosen
 
     def _draw_preemption(self, rng: random.Random, point: Point) -> bool:
+        """Decides whether a random schedule preempts here. At a target, it also starts a pause."""
         if self._targets is None:
             return rng.random() < self._chance
         if is_target := (*point[:2], self.lengths[point[:2]]) in self._targets:
-            self._paused, self._pause = None, LONG_STREAK  # it gets the lowest priority, as in PCT
+            # `choose` then sets `_paused` to the preempted thread. The long pause gives it the
+            # lowest priority, as in PCT (probabilistic concurrency testing).
+            self._paused, self._pause = None, LONG_STREAK
         return is_target

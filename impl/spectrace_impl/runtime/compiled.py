@@ -93,7 +93,7 @@ class LocalAction:
     """An action or handler of a process."""
 
     action: Transition
-    run: Callable[..., Any]  # as in `CompiledAction`
+    run: Callable[..., Any]  # the generated function, as the module's docstring describes it
     writes: frozenset[str]  # the variables that it may change
     chooses: bool  # it has a `choose` statement
     sites: list[ir.Node] = field(repr=False)  # the statements that can disable it, by number
@@ -183,10 +183,12 @@ class LocalAction:
         return blocked
 
     def is_blocked_at_once(self, state: State, me: Value, params: tuple[Value, ...]) -> bool:
-        """Does a `require` stop this spontaneous action before its first choice?
+        """Does a `require` stop this action, which is no handler, before its first choice?
 
-        This is cheaper than `outcomes`.
+        This is cheaper than `outcomes`. False does not mean that the action is enabled: it may have
+        reached a `choose`, or have an evaluation error.
         """
+        # The action has one parameter more than was given if it takes `self`.
         if len(self.action.params) > len(params):
             params = (me, *params)
         try:

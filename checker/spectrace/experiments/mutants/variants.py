@@ -56,7 +56,7 @@ class VariantFindings:
     false: list[str] = field(default_factory=list)
     """The violated properties, unreached `reachable` ones, "deadlock" and "spec fault"."""
     stopped: StopCause | None = None
-    """The limit that ended it early, if any."""
+    """The limit that ended it early, if any. SIZE means that a value has outgrown its capacity."""
 
 
 class Variant(Exploration):
@@ -94,6 +94,9 @@ class Variant(Exploration):
         if outcome.stopped_by == StopCause.TIME:
             raise TimeLimitExceeded
         overflows = [e for e in outcome.events if self._is_overflow(e)]
+        # An event is what has ended the search: a deadlock, a violated step property, or an
+        # evaluation error ("fault"). An overflow is an error that only says that a size which
+        # spectrace has guessed, a capacity, is too small.
         false = [self._event_name(e) for e in outcome.events if e not in overflows]
         # A predicate has a witness if it is true in some state. That is good for a `reachable`
         # property. Otherwise an invariant is violated there, or ("fault") a property cannot be
@@ -279,6 +282,8 @@ class Variants:
         self, name: str, variant: Variant, rows: Iterable[bytes]
     ) -> Iterator[bytes]:
         """The rows for which the function `name` gives other successors in the variant."""
+        # `expand` counts the steps of each action, and so needs their number. The function of one
+        # action counts nothing.
         actions = len(self.program.actions) if name == "expand" else None
         words = self.compiled.layout.words
         old = Expander(self.compiled.addresses[name], words, actions)

@@ -52,7 +52,9 @@ MAX_CASES = 64  # quantifiers over at most this many values are expanded
 MAX_IDS = 1 << 24  # a `forall` over more cases, up to this many, is checked by id (keyed.py)
 
 Evaluate = Callable[[ir.Expr, dict[str, Value]], Value]  # evaluates an expression in an environment
-# the variables that are read → the binders that index them; None if read in other ways too
+# Maps each variable that is read to the binders that index it: `log[s] == log[t]` gives
+# {"log": {"s", "t"}}, so a change of `log[N1]` affects only the rows in which one of them is N1.
+# A variable that is also read in any other way has None, and its change affects all rows.
 Cells = dict[str, frozenset[str] | None]
 
 
@@ -167,7 +169,8 @@ class PropertyClause:
 
         Raises EvaluationError.
         """
-        # None means that the guard is false. Without a frame, `inputs` is the value of the body.
+        # If `inputs` is None, the guard is false, so the clause holds. Without a frame, `inputs` is
+        # the value of the body.
         if self.frame is None or inputs is None:
             return inputs is None or bool(inputs)
         if self.prefix is not None:
@@ -383,7 +386,11 @@ def _push_let(e: ir.Expr) -> ir.Expr:
 
 
 def _prefix(e: ir.Expr) -> Prefix | None:
-    """The expression as a comparison of prefixes; None if it is not one."""
+    """Returns the expression as a comparison of prefixes, or None if it is not one.
+
+    A `let` around the comparison is copied around each sequence and each length, so that these can
+    be evaluated alone.
+    """
     match e:
         case ir.Apply(op="eq", args=(a, b)) if isinstance(a.type, Seq) and isinstance(b.type, Seq):
             sides = _side(a), _side(b)
@@ -407,6 +414,9 @@ def _side(e: ir.Expr) -> tuple[ir.Expr, ir.Expr | None]:
 
 def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> Iterator[ClauseInput]:
     """Yields what an expression depends on besides the index i.
+
+    `i < commit[t] implies log[s][i] > 0` gives the bound `commit[t]` and the items of `log[s]`.
+    A scan skips the indices that no input affects, so a missing input would hide a violation.
 
     Quantifiers over small types are expanded, and `names` has the values of their variables.
     """

@@ -17,6 +17,24 @@ no identity, so `self` must be null in its lines. If several *kinds* of process 
 only the first gets the name `self`. In two-phase commit, with a single process `TM`, the result is
 
     self = "RM = node if node not in ['tm'] else null"  # ?
+
+A *sort* is a type of interchangeable identities. A process may have a sort of its own name
+(`p in model.sorts`), numbers as identities, or none (`ident is None`). A *handler* is an action
+that receives a message (`action.receive`). A line of [names] has the form
+`name = "Type = expression"`.
+
+`stats` knows each field of the log by its dotted path, such as `msg.term`:
+
+    stats.node, stats.event   the paths that name a line's node and its kind of event, or None
+    stats.count               all paths, each with the number of lines that have it
+    stats.kinds[path]         how often the field has each JSON type: "text", "list", "object", ...
+    stats.words(path)         the distinct strings in the field
+    stats.events()            the kinds of events with their counts, as JSON texts, so with quotes
+
+So a local called `kinds` may hold JSON types or kinds of process. Names are compared after
+`normalize`, which keeps only letters and digits, in lower case.
+`similar_field(name, stats, MESSAGES)` ignores the fields inside messages. `model` is None if the
+user has given no spec.
 """
 
 from __future__ import annotations
@@ -79,7 +97,10 @@ def _head(stats: FieldStatistics, file: str, model: Model | None) -> list[str]:
 
 
 def _crashing(stats: FieldStatistics, model: Model) -> list[str]:
-    """The processes of nodes that restart in the log."""
+    """Returns the processes of the nodes that restart in the log.
+
+    A node that is no single process may be any process with identities, so it gives them all.
+    """
     singles = _single_processes(stats, model)
     other = [n for n, p in model.processes.items() if p.ident is not None]
     nodes = {node for node, event in stats.node_events if RESTART_EVENT.match(event)}
@@ -102,7 +123,9 @@ def _sizes(stats: FieldStatistics, model: Model | None) -> list[str]:
         else:
             needed = f"{name} = {_some_value(param.type)}  # ? the log does not say it"
             out.append(needed if param.default is None else f"# {name} = …")
-    # [names] gives each kind of process a name for the line's node, which is null for other nodes.
+    # [names] gets a name for the node of a line. With several kinds of process (`kinds`), each has
+    # its own name, which is null in the lines of the others. Otherwise there is only `self`, which
+    # is null in the lines of single processes.
     process = _self_process(model)
     node = stats.node or (similar_field(process, stats) if process else None)
     which = f"{node} if {node} not in {_format_list(singles)} else null" if singles else node
@@ -120,7 +143,12 @@ def _sizes(stats: FieldStatistics, model: Model | None) -> list[str]:
 
 
 def _sort_size(sort: str, stats: FieldStatistics, model: Model) -> str:
-    """The line for a sort: its identities are the nodes, or the values of parameters."""
+    """Returns the line of [sizes] that gives the identities of a sort.
+
+    It lists them, as in `RM = ["r1", "r2"]`, if only some of the log's nodes belong to the sort.
+    Otherwise it names the fields whose values they are, as in `Node = { from = "host" }`. Without
+    such a field, the size is 1.
+    """
     singles = _single_processes(stats, model)
     fields = [f for t, f in _parameter_fields(stats, model).values() if f and _is_sort(t, sort)]
     if own := _nodes_by_kind(stats, model).get(sort):
@@ -146,15 +174,21 @@ def _is_sort(t: types.Type, sort: str) -> bool:
 def _parameter_fields(
     stats: FieldStatistics, model: Model
 ) -> dict[str, tuple[types.Type, str | None]]:
-    """The parameters of actions, each with its type and the field that seems to give it."""
+    """Maps the name of each parameter of an action to its type and its likely field, or None.
+
+    Handlers are left out. Of several parameters with one name, the first counts.
+    """
     fields: dict[str, tuple[types.Type, str | None]] = {}
     for action in model.actions:
         for unique_name, t in () if action.receive else action.params:
             name = ir.base_name(unique_name)
             field = _field_of(name, t, stats)
-            # In a process, a similar name is more often that of a variable.
+            # In a process, a field with a merely similar name more often gives a variable. So only
+            # the exact name counts there. `_sizes` writes the line for `self`.
             if not action.process or (field == name != "self"):
                 fields.setdefault(name, (t, field))
+    # All fields for one sort must spell its identities alike. If a line has both the name and the
+    # id of a node, take the one that the other parameters use.
     for name, (t, field) in fields.items():
         if field and isinstance(t, types.Sort):
             others = [f for u, f in fields.values() if f and f != field and _is_sort(u, t.name)]
@@ -172,8 +206,12 @@ def _parameters(stats: FieldStatistics, model: Model) -> list[str]:
 
 
 def _field_of(name: str, t: types.Type, stats: FieldStatistics) -> str | None:
-    """The field for a parameter: one with its name, else with the name of its type, else with a
-    similar name or, for a name of one letter, with that first letter.
+    """Guesses the field for a parameter, among those whose values fit its type.
+
+    For `n: Node`, the order is: the field `n`; one named after the type, such as `node` or
+    `node_id`; one that begins with `n`. The last two change places if the letter is not the initial
+    of the sort, since `c: Node` then stands for a role such as `candidate`. A name of several
+    letters falls back on any similar field, whatever its values.
     """
     # `extract` adds the fields `i`, `at` and `ts` to its lines.
     usable = (p for p in stats.count if p not in ("i", "at", "ts", stats.event))
@@ -206,9 +244,10 @@ def _self_process(model: Model | None) -> str | None:
 
 
 def _single_processes(stats: FieldStatistics, model: Model | None) -> dict[str, str]:
-    """Maps the nodes that seem to be single processes, by their names or actions, to these.
+    """Maps the nodes that seem to be single processes to those processes, as in {"tm": "TM"}.
 
-    Such a process has no identity, so `self` does not apply to it.
+    A node counts if it has the name of the process, or if the actions that its events name all
+    belong to that process alone. If they name none, an abbreviation of the name is enough.
     """
     if model is None or stats.node is None:
         return {}
@@ -243,6 +282,8 @@ def _nodes_by_kind(stats: FieldStatistics, model: Model | None) -> dict[str, lis
         events = [event for who, event in stats.node_events if who == node]
         start = normalize(node).rstrip("0123456789")
 
+        # A kind gets a point for each event of the node that names one of its steps, and two if its
+        # name begins like the node's, as `Acceptor` does for `acc1`.
         def score(kind: str, events: list[str] = events, start: str = start) -> int:
             own = [a.receive.message if a.receive else a.name for a in steps[kind]]
             is_named = bool(start) and normalize(kind).startswith(start)
@@ -263,11 +304,20 @@ def _format_list(words: Collection[str]) -> str:
 
 
 def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
-    """Returns the lines of [after], which pair each variable with a field of a similar name or the
-    same values, and the [values.TYPE] tables for what the log spells differently."""
+    """Returns the lines of [after], and [values.TYPE] tables for what the log spells differently.
+
+    Each variable is paired with a field that has a similar name or, for an enum, its members:
+
+        [after]
+        "role[self]" = "state"  # ?
+
+        [values.Role]
+        "LEADER" = "Leader"
+    """
     out = ["[after]"]
     written = dict[str, dict[str, str]]()  # type → spelling in the log → value in the spec
     # `left` is the spec's side of a line of [after], and `close` the field that is guessed for it.
+    # `left != name` means that the line compares one entry of the variable, and not all of it.
     kinds = _nodes_by_kind(stats, model)
     singles = _single_processes(stats, model)
     for name, v in (model.vars if model else {}).items():
@@ -294,6 +344,7 @@ def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
             close = None
         # An enum may also be found by its members, which the log may spell differently.
         if isinstance(t, types.Enum):
+            # Is `left` itself an enum, and not a whole map of them?
             is_cell = left != name or t is v.type
             if is_cell and not close:
                 close = _field_with_members(stats, t.members)
@@ -309,6 +360,7 @@ def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
         if close and whose and _others_have(stats, close, whose):
             close = f"{close} if {stats.node} == '{whose}' else missing"
         out.append(f'"{left}" = "{close}"  # ?' if close else f'# "{left}" = "…"')
+    # The spec refers to a single process by its name, so the log's name for it is translated.
     for node, process in singles.items():
         if node != process:
             written.setdefault(process, {})[node] = process
@@ -378,7 +430,13 @@ def _messages(stats: FieldStatistics, model: Model | None) -> list[str]:
 
 
 def _sent_and_received(stats: FieldStatistics, model: Model) -> list[str]:
-    """[send] and [receive] for lines that list what they sent, as `EventLog` writes them."""
+    """Returns [send], [receive] and [message.M] for lines that list what they have sent.
+
+    `EventLog` writes such lines. For `{"sent": [{"to": "n2", "msg": {"type": "Vote"}, "mid":
+    7}]}`, `stats.sent` has the `path` "sent", and the names "to", "msg" and "mid" as `to`,
+    `message` and `id`. Its `rows` are the items of all such lists. `id` is set only if the
+    receiving lines repeat it.
+    """
     s = stats.sent
     assert s
     bodies = (
@@ -423,8 +481,11 @@ def _sent_and_received(stats: FieldStatistics, model: Model) -> list[str]:
 
 
 def _message_kinds(messages: list[Any], model: Model) -> tuple[str | None, dict[str, str]]:
-    """Returns the field that names the kind of a message, and a map from its values to the messages
-    of the spec."""
+    """Finds the field by which message objects name their kind.
+
+    Returns it with a map from its values to the spec's messages, such as `("type", {"request_vote":
+    "RequestVote"})`, or `(None, {})`.
+    """
     called = {normalize(n): n for n in model.messages}
     by_field: dict[str, dict[str, str]] = {}
     for m in messages:
@@ -438,7 +499,11 @@ def _message_kinds(messages: list[Any], model: Model) -> tuple[str | None, dict[
 def _message_sections(
     messages: list[dict[str, Any]], kind: str | None, hits: dict[str, str], model: Model
 ) -> list[str]:
-    """A section for each kind of message, with fields of similar names."""
+    """Returns a [message.M] table for each kind of message in the log.
+
+    `kind` and `hits` are the result of `_message_kinds`. A field of the spec's message needs a line
+    only if the log has none of exactly that name.
+    """
     out = []
     for word, name in hits.items():
         out += ["", f"[message.{name}]", f"when = {quote(f'{kind} == {json_text(word)}')}"]
@@ -455,7 +520,11 @@ def _field_guess(name: str, field: str | None) -> str:
 
 
 def _receive_section(stats: FieldStatistics, model: Model) -> list[str]:
-    """[receive] for lines with an object whose field names a message of the spec."""
+    """Returns [receive] and [message.M] for a log whose lines do not list what they have sent.
+
+    It looks for the nested field whose values name the most messages of the spec. If that is
+    `msg.type`, then `where` is "msg", `kind` is "type", and `inside` has the paths within `msg`.
+    """
     called = {normalize(n): n for n in model.messages}
     candidates = [
         (p, hits)
@@ -488,7 +557,10 @@ def _receive_section(stats: FieldStatistics, model: Model) -> list[str]:
 
 
 def _sender(stats: FieldStatistics, where: str, inside: list[str]) -> list[str]:
-    """The field that may name the sender: in the message, or else in the line."""
+    """Returns a commented `from` line, if a field in the message or the line may name the sender.
+
+    In a binding, `_["x"]` is the field `x` of the line.
+    """
     own = best_named(inside, SENDERS)
     if own:
         return [f"# from = '{where}" + "".join(f'["{x}"]' for x in own.split(".")) + "'"]
@@ -500,13 +572,17 @@ def _sender(stats: FieldStatistics, where: str, inside: list[str]) -> list[str]:
 
 
 def _events(stats: FieldStatistics, model: Model | None) -> list[str]:
-    """A rule for each kind of event, with actions and handlers of similar names."""
+    """Returns an [[event]] rule for each kind of event, with the steps of similar names.
+
+    In a rule's `do`, `A | B` allows either action, and `receive` runs a handler for the line's
+    message. `receive?` also allows that no handler accepts it.
+    """
     out: list[str] = []
     steps: dict[str, str] = {}
     arrivals = bool(stats.receiving)
     kinds = _nodes_by_kind(stats, model)
-    # If there are several kinds of process, `self` of [names] is only for the first. These steps
-    # get the node as an argument instead.
+    # If there are several kinds of process, `self` of [names] is only for the first. So the steps
+    # of all these kinds (`own`) get the node as an argument instead.
     own = {a.name for a in model.actions if a.process in kinds} if model else set()
     own |= {"receive", "receive?"} if kinds else set()
     received = "receive?" if not model or model.messages else ""

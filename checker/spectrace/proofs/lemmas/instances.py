@@ -1,15 +1,24 @@
 """A small instance as the lemma search sees it: its atoms as Boolean terms over a state's bits.
 
+The lemma search looks for invariants that make a proof inductive. It tries very many candidates on
+an *instance*, the spec with small finite sizes, so each test has to be cheap.
+
 An *atom* is a condition with *slots* for the variables of a lemma, such as `voted[$0]`. It becomes
 one Z3 term for each *assignment* of values to its slots, so three terms if there are three nodes. A
 clause, which is a quantified disjunction of atoms, is then a conjunction of disjunctions of these.
 
 The same terms serve the solver, and a circuit (circuit.py) that evaluates them in many states at
 once. The result of that is a `Table`, so testing a clause on the sampled states needs no solver.
-States come as `Flags`, a byte for each bit, or `Sliced`, with 64 states in a word.
+States come as `Flags`, a byte for each bit, or `Sliced`, with 64 states in a word. A `Bit` is a
+Boolean term or a Python bool, and a `Sym` is a value of any type that is built from such bits.
 
-The type of a slot is named by its text, often called `kind`. A slot may also range over the
-positions at which a set stores its elements (elements.py).
+The type of a slot is named by its text, often called `kind`. A slot may also range over a *stored
+set*, a set in the state (elements.py). Its values are then the *positions* at which the encoding of
+that set can hold an element. In a given state a position may be empty, and an expression on it is
+then false.
+
+The results only propose lemmas, which are proved afterwards. So where an atom cannot be encoded,
+any value will do: a wrong one can only make the search fail.
 """
 
 from __future__ import annotations
@@ -76,7 +85,9 @@ class SmallInstance:
 
     The value of a slot is given by its index in `domains[kind]`.
 
-    slot_types: the types of all slots, by their text.
+    induction: the instance's encoding for the solver. Its `template.pre` is the state before a
+        step, whose `bits` are the inputs of all terms here.
+    slot_types: the types of all slots, by their text. For a stored set, it is the set's expression.
     end: the deadline, by `perf_counter`.
     """
 
@@ -102,6 +113,10 @@ class SmallInstance:
         self._quorums: dict[Family, list[list[int]]] = {}
 
     def _list_elements(self, kind: str, stored: ir.Expr) -> list[tuple[Bit, Sym]]:
+        """Returns the positions of a stored set, each as (is it in use?, its element).
+
+        It returns none if they are too many. It also enters the type of the elements in `_types`.
+        """
         bound = self._lowering.total(bind_expression(self.instance, stored, {}))
         self._types[kind] = elem(bound)
         positions = self._here.each(bound.type, self._here.value(bound, {}))
@@ -121,7 +136,9 @@ class SmallInstance:
         assert isinstance(atom.meaning, Expression)
         try:
             expr = self._bind(atom)
-            # The conditions under which it is defined. An atom with a guard tests them itself.
+            # The checks are the conditions under which the atom is defined, such as `$0 in
+            # indices(log)` for `log[$0]`. An atom with a guard has them in its own text. An empty
+            # position counts as passing them.
             checks = () if atom.meaning.pattern.guard else self._lowering.uncertain(expr)
             for check in checks:
                 fails = any_of(map(negation, self._instantiate(atom, check.cond, True)))
@@ -138,7 +155,7 @@ class SmallInstance:
         if len(atoms) == len(self._bits):
             return
         for atom in atoms[len(self._bits) :]:
-            seconds_left(self.end)
+            seconds_left(self.end)  # raises an exception after the deadline
             if isinstance(atom.meaning, Quantified):
                 self._bits.append(self._encode_quantified(atom, atom.meaning))
             else:
@@ -158,12 +175,15 @@ class SmallInstance:
         self._circuit.set_outputs(outputs)
 
     def _bind(self, atom: Atom) -> ir.Expr:
+        """Returns an atom's expression with the sizes of this instance. Its slots stay free
+        names."""
         assert isinstance(atom.meaning, Expression)
         slots = zip(atom.meaning.slots, atom.types, strict=True)
         env = {name: self._types[kind] for (name, _), kind in slots}
         return bind_expression(self.instance, atom.meaning.expr, env)
 
     def _encode_expression(self, atom: Atom) -> dict[tuple[int, ...], Sym]:
+        # `total` rewrites the expression in primitive operators, without its checks for errors.
         terms = self._instantiate(atom, self._lowering.total(self._bind(atom)))
         return dict(zip(self.assignments(atom.types), terms, strict=True))
 
@@ -186,6 +206,12 @@ class SmallInstance:
             yield self._here.choose(all_of(is_used for is_used, _ in chosen), term, absent)
 
     def _encode_quantified(self, atom: Atom, meaning: Quantified) -> dict[tuple[int, ...], Bit]:
+        """Returns the terms of an atom that quantifies over earlier atoms, by assignment.
+
+        It says that its literals hold for some values of its bound variables. With a `family`, a
+        set of quorums, it says that they hold for all members of some quorum. There is then one
+        bound variable, so `cases[i]` is the term for member i.
+        """
         join = all_of if meaning.conjunctive else any_of
         bits = {}
         for values in self.assignments(atom.types):
@@ -201,7 +227,7 @@ class SmallInstance:
         return bits
 
     def list_quorums(self, family: Family) -> list[list[int]]:
-        """The members of each minimal quorum."""
+        """Returns the minimal quorums, each as the indices of its members in `domains`."""
         if family not in self._quorums:
             quorums = self._evaluate_family(family)
             index = {member: i for i, member in enumerate(self.domains[family.sort])}
@@ -226,6 +252,11 @@ class SmallInstance:
             return ()
 
     def _literal(self, literal: Literal, values: tuple[int, ...]) -> Bit:
+        """Returns the term of a literal, where variable v has the value with the index `values[v]`.
+
+        The literal `(4, (1, 0), False)` is the negation of atom 4, with variable 1 in its first
+        slot and variable 0 in its second.
+        """
         atom, variables, sign = literal
         bit = self._bits[atom][tuple([values[v] for v in variables])]
         return bit if sign else negation(bit)
@@ -240,7 +271,7 @@ class SmallInstance:
     # states
 
     def to_bits(self, state: State) -> Flags:
-        """An array with one state."""
+        """Encodes a state of the interpreter as an array that has this one state."""
         bits: list[Bit] = []
         for name, t in self.template.program.vars.items():
             bits += self.template.pre.write(name, t, self._here.constant(t, state[name]))
@@ -265,7 +296,8 @@ class SmallInstance:
             terms = self._encode_expression(replace(atom, meaning=operand))
             for row, term in zip(values, terms.values(), strict=True):
                 truth = Circuit(self.template.pre.bits, list(term.cases.values())).evaluate(sliced)
-                # A number has one bit for each of its values, of which one is true.
+                # `term.cases` maps each value that the number can have to the condition under which
+                # it has it. One of these is true in each state, so the product selects that value.
                 row[:] = unslice_states(truth)[: len(states)] @ np.array(list(term.cases))
         return values
 
@@ -296,7 +328,11 @@ def bind_types(instance: Instance, slot_types: dict[str, SlotType]) -> dict[str,
 
 
 def find_int_range(instance: Instance) -> types.Int:
-    """The values of a slot of type `int`: positions, and unbounded numbers inside other values."""
+    """Returns the finite range that stands for `int` as the type of a slot.
+
+    It covers 0, the positions in the state's sequences, and the range that the instance gives to
+    any `int` inside a collection or an optional value.
+    """
     ends = [0]
     for part in (part for var in instance.vars.values() for part in types.walk_type(var.type)):
         if isinstance(part, types.Seq) and isinstance(part.cap, int):

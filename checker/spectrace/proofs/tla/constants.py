@@ -18,7 +18,8 @@ To *open* a constant is to load the module again with a *symbol*, a placeholder 
 value. The result goes to translation/ as a `Problem`. An override such as `Nat <- Few`, which
 only makes an infinite set finite for TLC, is *dropped* from a proof for all sizes. TOP is the
 greatest number in the finite instances that are sampled instead (translation/infinite.py). An
-*atom* is a string or a model value.
+*atom* is a string or a model value. The *configuration* is the `.cfg` file, and an *entry* is one
+of its assignments (`module.assignments`): `C = 3`, or `C <- Def`, whose value is a `Word`.
 """
 
 from __future__ import annotations
@@ -71,9 +72,10 @@ class Constants:
     invariants: expressions to prove besides those of the configuration.
     fixed: constants that must keep their values.
 
-    `values` has the configured value of each constant. `_open_all_but` sets `sorts`, `families`,
-    `intervals` and `frozen`, which list the arbitrary ones by kind, and `model`, the module with
-    symbols for these.
+    `values` has the configured value of each constant, or None if it cannot be evaluated.
+    `_open_all_but` sets `sorts`, `families`, `intervals` and `frozen`, which list the arbitrary
+    ones by kind, and `model`, the module with symbols for these. It also sets `sizes`: the
+    configured size of each sort, value of each number, and greatest element of each interval.
     """
 
     def __init__(
@@ -90,8 +92,9 @@ class Constants:
         """The entries of the configuration that make an infinite set finite."""
         if unbounded:
             self.dropped = self._find_finite_stand_ins()
-        # With symbols for the constants, the `Def` of an entry `C <- Def` shows whether it reads
-        # one.
+        # An entry such as `Quorum <- Majorities` may define a constant in terms of another, and
+        # must then stay as it is. To find these entries, load the module with symbols for the
+        # constants, and see which of the definitions contain one.
         atoms = {name for name, value in self.values.items() if _is_atom(value)}
         symbolic = self.load({name: symbol(name) for name in self.values.keys() - atoms})
         self.defined = [
@@ -102,6 +105,7 @@ class Constants:
             and find_symbols([symbolic.expression(entry.value.text)])
         ]
         """The constants that the configuration defines in terms of others."""
+        # Read the assumptions with symbols too, so that they show how the constants are related.
         symbols = {name: symbol(name) for name in self.values if name not in self.defined}
         clauses = _list_clauses(self._list_assumptions(self.load(symbols))) if unbounded else []
         # For each constant C with `ASSUME C \in S` or `ASSUME C \subseteq S`, the set S.
@@ -179,7 +183,9 @@ class Constants:
         entries = [x for x in module.assignments if not self.name_constant(x)]
         library = [x for x in entries if _is_infinite_set(module.find_replaced(x))]
 
-        # Does the entry replace an infinite set, as defined without it, by what may be a subset?
+        # Does the entry replace an infinite set by what may be a subset of it? The original set is
+        # found by loading the module without this entry, and without those for `Nat`, `Int` and
+        # `Seq`.
         def is_part(entry: Assignment) -> bool:
             namesakes = [x for x in entries if x.name.text == entry.name.text]
             others = [x for x in module.assignments if x not in (*library, *namesakes)]
@@ -242,12 +248,19 @@ class Constants:
         return None
 
     def _open_family(self, name: str, sort: str) -> None:
+        """Enters the term that stands for a set of subsets of `sort`.
+
+        With `--unbounded`, it is a symbol. Otherwise the family must keep its value, and gets a
+        term only if that can be written without naming an element: `{{n1, n2}, {n1, n3}, {n2, n3}}`
+        becomes the subsets of `Node` whose cardinality is in `{2}`. Any other family keeps its
+        entry, so where the spec uses it, it names elements and fixes the sort.
+        """
         family = self.values[name]
         if self.unbounded:
             self.terms[name] = symbol(name)
             self.families[name] = sort
             return
-        # All subsets of certain sizes can be written without naming an element.
+        # Does the family have all subsets of each size that occurs in it?
         sizes = sorted(set(map(len, family)))
         if len(family) == sum(comb(self.sizes[sort], size) for size in sizes):
             allowed = make(Kind.SET, *map(number, sizes))
@@ -274,7 +287,8 @@ class Constants:
     def make_problem(self, lemmas: Collection[str]) -> Problem:
         """Returns the input of the translation, without the constants that nothing depends on."""
         clauses = _list_clauses(self.model.assumptions) if self.unbounded else []
-        # An ASSUME that names an element of a sort is left out, which only claims more.
+        # An ASSUME that names an element of a sort is left out. That is sound, since the theorem
+        # then has fewer premises.
         clauses = [x for x in clauses if not self._find_named_sorts([x.term])]
         used = find_symbols(self._list_roots())
         # A constant is also used if an assumption links it to a used one. One round for each
@@ -295,6 +309,7 @@ class Constants:
             [clause for clause in clauses if find_symbols([clause.term]) & used],
             [x for x in self._list_type_invariants() if find_symbols([x]) <= used],
             lemmas,
+            # These are the numbers whose configured values are not negative.
             [name for name in sizes if type(self.values[name]) is int and sizes[name] >= 0],
         )
 

@@ -2,7 +2,10 @@
 
 A `holds` has no trace to replay, so the *audit* lets the reference interpreter try to refute it
 (../auditing/search.py). `SpecEngine` gives it the stored states and the machine code of the search.
-../auditing/interface.py says what each method does, and what a *flag* is.
+../auditing/interface.py says what each method does. A *flag* is a bit that the machine code sets in
+a state where a property is violated, has an evaluation error, or is reached. A `Path` is a state of
+the interpreter. The *bound* is the instance's constraint on states, and it *cuts* the steps that
+leave it. A *view* is a list of expressions by which alone the search tells states apart.
 
 The interpreter runs the plain instance, but the search stores a *row*: a state that is reduced,
 packed into bits, and made canonical. The test that a row may stand for a state must not rely on the
@@ -67,7 +70,7 @@ def audit_instance(
     seconds = result.transitions * (SECONDS_PER_TRANSITION + SECONDS_PER_WORD * words)
     meter = Meter(budget.units(seconds))
     plain = widening.with_unlimited_capacities(instance)
-    if result.verdict is not Verdict.HOLDS:  # the search has not come to these
+    if result.verdict is not Verdict.HOLDS:  # then the search has not checked these
         plain = replace(plain, temporal=(), refinements=())
     # The reduction drops useless messages, so they do not count against a declared capacity.
     model = make_audited(plain, exploration.deadlock, result.reduced)
@@ -155,6 +158,9 @@ class SpecEngine:
                 if index not in partial:
                     raise Refuted(f"{prop.name} has a spec fault: {value.text}", path)
 
+        # A predicate is set where it has to be reported: that of a `reachable` property where the
+        # property is true, that of an invariant where it is false, and a "fault" where it has an
+        # error.
         def is_set(kind: str, value: bool | EvaluationError) -> bool:
             if isinstance(value, EvaluationError):
                 return kind == "fault"
@@ -167,7 +173,9 @@ class SpecEngine:
 
     def is_equivalent(self, path: Path, stored: Path) -> bool:
         state = self._reduce(path.state)
-        if self.keeps_first:  # the view is compared only by its consequences
+        # Under a view, the stored state may differ in all that the view leaves out. So this only
+        # tests that packing loses nothing of the state.
+        if self.keeps_first:
             return self._uncut | self._layout.unpack(self._layout.pack(state)) == state
         if not self._is_symmetric:
             return bool(state == stored.state)

@@ -8,7 +8,9 @@ with the value `term[n] = 3`.
 
 The reference interpreter evaluates everything again, in the state that an engine found. `env` has
 the values of the bound names, and `world` the state or states. The result is a tree of `Reason`s,
-which quote the source and say nothing about layout.
+which quote the source and say nothing about layout. Bindings and values are `Pair`s of two texts,
+such as `("term[n]", "3")`. In the IR a bound name is made unique, as in "n#3", and `base_name`
+gives the user's name back.
 
 The expressions are in the intermediate representation (IR), so the source's form has to be
 recognised: a call is a chain of `Let`s, `and`, `or` and `implies` are `If`s, `Fit` is an implicit
@@ -95,7 +97,8 @@ class Explainer:
         """Why a condition is false, in a form whose leaves can be listed side by side.
 
         No text in the leaves stands for two things, as a parameter would in two calls of its
-        definition. Where that would happen, calls and quantifiers are not taken apart.
+        definition: `ok(a) or ok(b)` might list both `x = 1` and `x = 2`. Where that would happen,
+        calls and quantifiers are not taken apart.
         """
         reason = Reason(snippet(self.source, e.span), False)
         self._add_parts(reason, e, False, EvaluationContext(env, world))
@@ -124,7 +127,7 @@ class Explainer:
             case ir.Apply(op="not") if e.args[0].span != e.span:  # otherwise it is `x not in S`
                 self._add_parts(reason, e.args[0], not truth, context)
             case ir.If() if e.span is None and any(map(describes_cut, reads(e.cond))):
-                # The binder has added this test of the instance's bound.
+                # This generated test of the instance's state constraint is not shown to the user.
                 branch = e.then if context.evaluate(e.cond) else e.orelse
                 self._add_parts(reason, branch, truth, context)
             case ir.If() if not _is_membership(e):
@@ -283,7 +286,9 @@ def _tokens(text: str) -> list[str]:
 def _deciding_parts(e: ir.If, cond: bool, truth: bool) -> list[tuple[ir.Expr, bool]]:
     """The parts that give `e` the value `truth`, with their values. `cond` is that of `e.cond`.
 
-    The IR writes `and`, `or` and `implies` as conditionals with a constant branch.
+    The IR writes `a and b` as `if a then b else false`, `a or b` as `if a then true else b`, and
+    `a implies b` as `if a then b else true`. One operand explains a false `and`, a true `or`, or an
+    implication whose premise is false. All else needs the condition and the branch that it selects.
     """
     branch = e.then if cond else e.orelse
     if e.orelse == FALSE:  # and

@@ -158,7 +158,9 @@ def with_capacities_of(t: types.Type, a: types.Type) -> types.Type:
     """Returns type t with its capacities replaced by the sizes of type a.
 
     Only the sizes that the spec declares remain as limits. So if a value of a does not fit the
-    result, that is an error in the spec and not an overflow.
+    result, that is an error in the spec and not an overflow. For example, if t is a sequence of
+    `0..3` with a capacity of 16, and a is a sequence of at most 20 of `0..9`, the result has at
+    most 20 of `0..3`.
     """
     match t, a:
         case types.Option(x), types.Option(y):
@@ -193,9 +195,10 @@ def _replace_capacity(bound: types.Bound, replacement: types.Bound) -> types.Bou
 
 
 def exceeded_capacities(v: Value, t: types.Type) -> dict[str, int]:
-    """The capacities of type t that are too small for v, with the sizes needed.
+    """Returns the capacities of type t that are too small for v, with the sizes needed.
 
-    Empty also if v would not fit with any capacities.
+    The result is empty if v fits, but also if v breaks a declared limit, so that no capacity would
+    help.
     """
     needs: dict[str, int] = {}
     if not record_needs(v, t, needs):

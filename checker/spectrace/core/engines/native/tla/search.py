@@ -12,6 +12,12 @@ TLC:
   an *archive* that stores them compactly, so that the heap can be emptied between slices of levels.
 - It has busy code optimised, once it has run long enough to repay that.
 - It obeys `TLCSet("exit", TRUE)`, and ends its counts at the first error, as TLC does.
+
+The base class calls the methods that are overridden here. It advances by *slices*, which one thread
+runs and which may span several levels, and by parallel *rounds* over a part of a level. `machine`
+is the compiled model. Its `fallback` evaluates in Python what the machine code cannot, and its
+`bank`, if it has one, holds the registers of `TLCSet`. `heap.words[h.TOP]` is the heap's size in
+bytes.
 """
 
 from __future__ import annotations
@@ -40,11 +46,11 @@ from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.memory import UNLIMITED, address_space_left
 
 EXIT_SECONDS = 1.0  # for finishing the level in which the spec evaluates `TLCSet("exit", TRUE)`
-OPTIMISING_GROWTH = 1.2  # of a search between two reports, after which busy code is looked for
-UNOPTIMISED_SECONDS = 0.15
-SEARCH_PER_OPTIMISING = 2  # the least ratio of their durations
+OPTIMISING_GROWTH = 1.2  # busy code is looked for when the expanded states grow by this factor
+UNOPTIMISED_SECONDS = 0.15  # a search runs this long before any code is optimised
+SEARCH_PER_OPTIMISING = 2  # the least ratio of the time for searching to that for optimising
 MANY_INITIAL_STATES = 200_000  # these are checked at once, so the code is optimised before
-REHEARSED_STATES = 10_000
+REHEARSED_STATES = 10_000  # the sample of them on which the invariant runs for that purpose
 TRIAL_SECONDS = 1.0  # a search that has taken longer does not start again to split variables
 LATE_FACTOR = 5  # nor one with so many times `split_after` states
 MIN_REMAINING = 0.5  # nor one with less work to do, as a multiple of the work that is done
@@ -74,7 +80,7 @@ class TlaMemorySearch(MemorySearch):
         self.split_after: int | None = None
         """The number of states after which the search stops if it finds variables to split."""
         self.is_trial = False
-        """Does the search stop at `split_after` even if it finds none?"""
+        """Is the search run only to choose the splits? Then it stops at `split_after` anyway."""
         self.partitions: list[Partition] = []
         """The splits with which to start again, if the search has stopped for LAYOUT."""
 
@@ -165,6 +171,10 @@ class TlaMemorySearch(MemorySearch):
         return stopped
 
     def _halt_reason(self) -> StopCause | None:
+        """Returns why the search has to stop, or None.
+
+        It also extends the files of a heap that is paged to disk, and may set `partitions`.
+        """
         machine = self._machine
         if machine.fallback.error:  # the caller raises this exception of a callback
             return StopCause.INTERRUPT
@@ -182,6 +192,7 @@ class TlaMemorySearch(MemorySearch):
 
     def _chooses_partitions(self) -> bool:
         """Decides once, after `split_after` states, whether to stop and split variables."""
+        # `cell[0]` is set if the search is being halted already, as by Ctrl-C or the time limit.
         if self.split_after is None or self._halt.cell[0] or self._distinct < self.split_after:
             return False
         is_early = self._distinct < LATE_FACTOR * max(self.split_after, FIRST_SLICE)
@@ -215,11 +226,14 @@ class TlaMemorySearch(MemorySearch):
         """Runs a parallel round, and takes it back if a thread has found an evaluation error.
 
         The counts must end at the first error, but other threads have gone beyond it. So one thread
-        repeats the round.
+        repeats the round. Returns the status of the search's kernel, or None if the caller is to go
+        on with one thread.
         """
         if self._list_failed():
             return None
         part = self.partition
+        # These are the next state to expand, the number of stored states, and the numbers of
+        # transitions: all, those that are cut, and then those of each action.
         source, count, counters = part.source, part.count, part.counters
         status = super()._run_round()
         failed = self._list_failed()

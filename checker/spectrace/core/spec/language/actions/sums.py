@@ -104,6 +104,8 @@ class Sums:
 
         These are range checks for the intermediate values, then `x += sum(…)`. If the iterations
         add at different keys, the assignment is `m := {k: m[k] + sum(… terms for k) …}`.
+
+        writes: the loop's `+=` and `-=` of one variable, in the order of the text.
         """
         w = writes[0]
         # An update within a nested loop is not hoisted, nor are updates at different depths.
@@ -117,6 +119,7 @@ class Sums:
             len(v.path) != len(w.path) for v in writes
         ):
             raise CannotHoist
+        # These are the names that the loop binds, which may differ between iterations.
         bound = {loop.name} | {getattr(st, "name", "") for st in statements(loop.body)}
         # The length of the part of the path that is the same in all updates. Only the last index
         # may vary, and only if it is the key of a map.
@@ -173,15 +176,19 @@ class Sums:
         """Returns range checks that cover every order of the iterations.
 
         In the worst order all decreasing (or increasing) iterations come first. If an iteration has
-        several updates, they are followed by a prefix of the updates of one more iteration.
+        several updates, they are followed by a prefix of the updates of one more iteration. For
+        example, `n += 2` and then `n -= 2` change nothing in total, but `n + 2` must be in range.
+        So a new loop checks the value after each update of each iteration, assuming that the worst
+        of the other iterations have come before it.
 
-        old: the value before the loop. key: if given, only the updates of the map at this key
-        count.
+        old: the value before the loop.
+        key: if given, only the updates of the map at this key count.
         """
         fitted = writes[0].value
         out = list[ir.Stmt]()
         for op in ("min2", "max2"):
-
+            # This is `min(x, 0)` or `max(x, 0)`: an iteration counts only if it goes in that
+            # direction.
             def part(x: ir.Expr, op: str = op) -> ir.Expr:
                 return ir.Apply(INT, op, (x, ZERO))
 
@@ -225,6 +232,7 @@ class Sums:
         return self._sum(loop.body, writes, key, frozenset()) or ZERO
 
     def _total(self, loop: ir.ForAll, each: ir.Expr) -> ir.Expr:
+        """Returns `sum(each for a in S)`, where the loop is `for a in S`."""
         return self._rename_binders(ir.Fold(INT, "sum", loop.name, loop.domain, TRUE, each), {})
 
     def _sum(

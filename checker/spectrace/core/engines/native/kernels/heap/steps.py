@@ -21,6 +21,16 @@ The search calls `successors`, which expands a state as follows:
 If flat code meets another shape while it takes steps, the general code takes them all again. After
 an error, the reference evaluator does. Invariant: each attempt begins with `restart`, which drops
 the rows and counts of the one before, so no step is counted twice.
+
+All functions here are compiled, and work on raw addresses. `load(p, i)` and `store(p, i, x)` access
+the 64-bit word i at p, and `get32` and `put32` an id. `call_at` calls an address. Capitals are
+words of the context, or of `heap`, which all threads share. While STATUS is not 0, values are
+meaningless and no unit runs. Its bits are:
+
+    DOUBT     the reference evaluator has to evaluate the current unit
+    FAILED    the reference has found an error, or the search was halted
+    STOPPED   no more steps are needed
+    RETRY     the general code has to take all steps of the state again
 """
 
 import numpy as np
@@ -126,7 +136,10 @@ def use_general_code(context):
 
 @kernel("int64(int64, int64, int64)")
 def retry(context, unit, top):
-    """Runs the general code of a unit whose flat code has met another shape."""
+    """Returns the value of a unit by its general code, after its flat code has met another shape.
+
+    top: the height to which the stack of ids is reset, to drop what the flat code has pushed.
+    """
     if not count_retry(context, unit):
         return 0
     store(context, fields.STATUS, 0)
@@ -155,6 +168,7 @@ def compute_constant(context, unit):
         if load(context, fields.STATUS):
             return np.int64(0)
         release(constants, unit, value)
+    # A constant has no memo, so this word of the thread's record for the unit holds its value.
     store(unit_record(context, unit), fields.TABLE, value)
     return value
 
@@ -209,6 +223,7 @@ def remember(context, unit, words, first, second, third, fourth):
         # There was no room for a first table.
         if load(record, fields.TABLE) == 0:
             return value
+    # Only a memo that uses more than one entry has a mask.
     if load(record, fields.MASK):
         sample_miss(context, record, 8 * words, hashed)
     fill_memo_entry(memo_entry(context, record, hashed), words, key, value)
@@ -304,7 +319,8 @@ def draft_row(context, state, source):
     state_words = load(heap, fields.STATE_WORDS)
     rows = load(context, fields.ROWS)
     target = load(context, fields.OUT) + 8 * (rows * (key_words + state_words) + key_words)
-    if rows >= load(context, fields.CAP):  # OUT is full, so the loop only compares
+    # If OUT is full, the state is copied onto itself, so the loop only compares.
+    if rows >= load(context, fields.CAP):
         target = state
     different = np.int64(0)
     for index in range(2 * state_words):
@@ -363,6 +379,7 @@ def handle_state(context, is_cut):
             holds(context, load(heap, fields.STEP_PROPERTY))  # it cannot be false, but it can fail
         return 0
     use_states(context, state, spare)
+    # The constraints on the state, and then those on the step, decide whether it gets a row.
     is_inside = not is_cut and holds(context, load(heap, fields.CONSTRAINT))
     if source and is_inside:
         use_states(context, source, state)
@@ -383,6 +400,7 @@ def handle_state(context, is_cut):
             )
         if not is_correct and load(context, fields.STATUS) == 0:
             store(context, fields.VIOLATED, 1)
+    # The code that has called `emit` goes on afterwards, so its states are put back.
     if source:
         use_states(context, source, state)
         return 0
@@ -417,6 +435,8 @@ def restart(context):
         use_states(context, source, state)
     else:
         use_states(context, state, load(context, fields.SPARE))
+    # If the model reads `TLCGet("level")`, a state has its depth as one more id, after the
+    # variables.
     if load(heap, fields.HAS_LEVEL):
         n = load(heap, fields.VARIABLES)
         put32(state, n, get32(source, n) + ONE_LEVEL if source else from_number(1))
@@ -444,7 +464,11 @@ def sample_state(context, state):
 
 @called
 def generate(context, row, out, cap):
-    """Emits the successors of a row; for 0, the initial states. Returns whether that succeeded."""
+    """Emits the successors of a row; for 0, the initial states. Returns whether that succeeded.
+
+    It writes at most `cap` rows to `out`. ROWS also counts those that did not fit, so the caller
+    can try again with a larger buffer.
+    """
     heap = load(context, fields.HEAP)
     store(context, fields.SOURCE, row + 8 * load(heap, fields.KEY_WORDS) if row else 0)
     store(context, fields.OUT, out)
@@ -471,6 +495,7 @@ def generate(context, row, out, cap):
         return True
     if load(heap, fields.HALT):
         return False
+    # Something has failed, so the reference evaluator takes all steps again.
     restart(context)
     store(context, fields.STATUS, fields.FAILED)  # until the evaluator has the steps
     call_at(load(heap, fields.EXPAND), context)
@@ -497,7 +522,8 @@ def prefetch_values(context, row):
     heap = load(context, fields.HEAP)
     state_bytes = 8 * load(heap, fields.STATE_WORDS)
     following = row + 16 * load(heap, fields.KEY_WORDS) + state_bytes
-    # There may be no next row. Reading it is safe if it ends in the same page as this one.
+    # There may be no next row. Reading it is safe if it ends in the same page as this one, that is,
+    # if the two addresses differ only in their low bits.
     is_readable = (following + state_bytes ^ row) < MIN_PAGE_BYTES
     if is_readable and load(heap, fields.TABLE_BITS) > CACHED_TABLE_BITS:
         for index in range(load(heap, fields.VARIABLES)):
@@ -513,8 +539,11 @@ def successors(row, out, cap, stats, event, memo):
 
     This is `Kernel.successors` of the search. `stats` counts the steps of each action, and `event`
     gets what was found (../event_fields.py), but only the thread's first finding of each kind.
-    `memo` is the thread's words in the search, which name its context. It takes no steps after an
-    error, as errors are slow.
+    `memo` is not the memo of a unit, but a block of words that the search keeps for the thread. It
+    names the context, and gets the number of steps that were not cut but have no row.
+
+    A thread takes no steps after its first error, as errors are slow. The search takes a state
+    without steps for a deadlock, so NO_DEADLOCK is set wherever none is to be reported.
     """
     context = load(memo, fields.MEMO_CONTEXT)
     store(memo, fields.MEMO_EXTRA_STEPS, 0)
@@ -598,6 +627,8 @@ def collect_edges(context, search, buffer, first, ends, targets, arrivals):
         rows = load(context, fields.ROWS)
         if rows > len(buffer) or edges + rows > len(targets):
             return done
+        # The stack of ids is free here, and holds the hashes between the two loops. The first
+        # prefetches the table's entries, and the second looks up the number of each successor.
         hashes = load(context, fields.STACK_START)
         for index in range(rows):
             hashed = hash_row(out + 8 * words * index, compared)
