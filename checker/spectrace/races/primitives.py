@@ -15,6 +15,21 @@ The methods of the lock types themselves are replaced, so it does not matter whe
 Conditions, events, semaphores, barriers, queues and futures are built on them. `SimpleQueue` is
 native and has its own wrappers, as do the start and the end of a thread. `_patch` at the end lists
 which function wraps what.
+
+A test is run many times, each with another *schedule* (order of the threads' steps). A *point* is a
+place where the scheduler may change threads. The wrappers use these methods:
+
+    task.switch(text, place)   a point, followed by the step `text` of the report unless None
+    task.note(text, place)     a step of the report, without a point
+    task.switch_around(f, ..)  a point, the call of f, and another point
+    task.wait_until(...)       returns False if the timeout has passed first
+    scheduler.order(a, b)      what has happened before a also happens before b
+    adopt_waiter(task, x, f)   calls f, and takes control of an unknown thread that waits for x
+
+`findings` is what the scheduler has learnt about the code. `local.task` is None in a thread that is
+not controlled, and within `uncontrolled()`. A wrapper whose first parameter is `task` is called
+only in controlled threads; the others have to test that. Several functions inspect the stack at a
+fixed depth, so moving their calls into a helper changes what they see.
 """
 
 from __future__ import annotations
@@ -51,7 +66,8 @@ LIBRARY = {"threading", "queue", "concurrent.futures._base", "concurrent.futures
 # The modules whose frames `find_site` skips on its way out to the code.
 INNER = {*LIBRARY, __name__, wrapping.__module__, wrapping_builtin.__module__}
 IMPORT_MODULES = ("importlib._bootstrap", "_frozen_importlib")
-# A switch at their locks shows nothing, or would happen only in the first schedule.
+# The locks of these modules are no points: a switch there shows nothing, or would happen only in
+# the first schedule.
 QUIET_MODULES = ("logging", "functools", "tempfile", *IMPORT_MODULES)
 # These methods of `Condition` use locks only as its own mechanism, so they are no switch.
 QUIET_FUNCTIONS = ("wait", "notify", "_is_owned", "_release_save", "_acquire_restore")
@@ -68,7 +84,10 @@ _locked = _thread.LockType.locked
 
 
 def find_site(operation: str) -> tuple[str, Place]:
-    """Returns what the code has called and where, such as `Queue.get` for a lock inside a queue."""
+    """Returns what the code has called and where, such as `Queue.get` for a lock inside a queue.
+
+    `operation` is the name to use if the code has called the wrapped function directly.
+    """
     frame: FrameType = sys._getframe(2)
     module = frame.f_globals.get("__name__")
     while module in INNER and (outer := frame.f_back):
@@ -132,7 +151,12 @@ def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: f
 
 
 def _release(task: Task, original: Callable[..., Any], lock: Any, *exception: object) -> None:
-    """Releases a lock, with a switch after that, and one before if others could not see it held."""
+    """Releases a lock, with a switch after that, and one before if others could not see it held.
+
+    `exception` has the arguments of `__exit__`. `place` is None where no switch is allowed. Code
+    *tries* a lock if it asks whether it is held or may give up waiting for it. A point with
+    `IF_LOCKS_ARE_TRIED` can give an outcome of its own only for such code.
+    """
     text, place = find_site("release") if _may_switch() else ("", None)
     is_holder = task.scheduler.held.get(lock) is task
     try:
@@ -253,6 +277,8 @@ def _start(original: Callable[..., Any], thread: threading.Thread) -> None:
     text, place = find_site("Thread.start")
     started = task.scheduler.start(thread)
     task.scheduler.order(task, started)
+    # A relaying thread belongs to a framework that passes work between threads. A lasting one
+    # outlives the schedule.
     started.is_relaying = task.scheduler.findings.is_relay(place)
     starter = sys._getframe(2).f_globals.get("__name__")
     started.is_lasting = starter in LASTING_WORKERS
@@ -268,6 +294,7 @@ def start_raw_thread(task: Task, original: Any, target: Any, args: Any, kwargs: 
 
 def _find_task(thread: threading.Thread) -> Task | None:
     tasks = local.task.scheduler.tasks.values() if local.task else ()
+    # A task with `deliver` is an event for the thread's loop, and not the thread itself.
     return next((task for task in tasks if task.thread is thread and not task.deliver), None)
 
 
@@ -283,6 +310,7 @@ def _join(original: Callable[..., Any], thread: Any, timeout: float | None = Non
     text, place = find_site("Thread.join")
     with uncontrolled():
         is_over = has_ended()
+    # `Released` means that the test is over but this thread lives on, so it joins for real.
     with suppress(Released):
         if not (is_over or task.wait_until(has_ended, text, timeout, place)):
             return
@@ -300,6 +328,7 @@ def _is_alive(original: Callable[..., Any], thread: threading.Thread) -> bool:
 
 
 def _submit(original: Callable[..., Any], pool: Any, /, *args: Any, **kwargs: Any) -> Any:
+    """Submits a job to a pool, and notes it in `jobs` as one whose outcome nobody has read."""
     if (task := local.task) is None:
         return original(pool, *args, **kwargs)
     task.scheduler.main.cleanups[pool] = partial(_forget_workers, pool)
@@ -356,6 +385,7 @@ def _import(original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
 
 
 def _is_worth_logging(record: logging.LogRecord) -> bool:
+    """Filters out a pool's log of `Stop`, which unwinds threads at the end of a schedule."""
     return not (record.exc_info and record.exc_info[0] is Stop)
 
 
@@ -394,7 +424,7 @@ def _patch() -> ExitStack:
     ]
     with ExitStack() as stack:
         for kind, names, wrapper in builtins:
-            for name in vars(kind).keys() & names:  # the aliases are obsolete
+            for name in vars(kind).keys() & names:  # a version of Python may lack an alias
                 stack.enter_context(wrapping_builtin(kind, name, wrapper))
         for owner, name, wrapper in functions:
             stack.enter_context(wrapping(owner, name, wrapper))

@@ -21,6 +21,12 @@ spec's *own requests*, which its settings file declares (`Replay.own_requests`).
 
 A record may begin in the middle of a run. Each node then begins with a `resume` line that gives its
 state, and `Replay.earlier` tracks the messages from the missing part (partial.py).
+
+A message has the id NODE.START.NUMBER: its sender, a number for the start or restart of that node,
+and a serial number. A "set" network may deliver a message any number of times, while "bag" and
+"fifo" networks are the reliable ones. *Fault* has two senses: a failure that the instance allows,
+such as a lost message, and a *spec fault* (`is_fault`), which is an evaluation error in the spec.
+The first argument of `LineRejected` is the category of the mismatch.
 """
 
 from __future__ import annotations
@@ -83,8 +89,10 @@ OPTIONAL = {"property", "client", "result", "status", "node"}  # those that a li
 
 
 class Replay(LineChecks):
-    """Checks the lines of a record one by one. `LineChecks` describes the attributes that it
-    shares.
+    """Checks the lines of a record one by one: call `line` for each, and then `finish`.
+
+    `LineChecks` describes the attributes that the two classes share. A rejected line may leave the
+    state half updated.
 
     `spectrace mutate` copies and compares replays, so any new mutable attribute belongs in `copy`,
     and in `position` if it decides how later lines are checked.
@@ -128,7 +136,8 @@ class Replay(LineChecks):
         self.budgets = read_budgets(self.instance)
         self.numbers: dict[str, int] = {}  # file → the number `n` of its last line
         self.clients = clients_of(header, self.plain_reader)
-        self.requests: str | None = data.get("clients")  # the action that takes requests of clients
+        # The name of the action that takes the commands of the built-in store, if there is one.
+        self.requests: str | None = data.get("clients")
         self.own_requests = requests_of(header, self.instance, self.nodes)
         # corrects the times of real nodes, for the check of linearizability
         self.clocks = Clocks()
@@ -186,7 +195,7 @@ class Replay(LineChecks):
             self._check_line(e)
         except ClientMismatch as why:
             raise LineRejected("client", str(why)) from None
-        except EvaluationError as fault:  # in `decided`, or in the settings
+        except EvaluationError as fault:  # in the spec's `decided()`, or in the settings
             raise LineRejected("client", fault.text, is_fault=True) from None
 
     def _check_line(self, e: LogEvent) -> None:
@@ -201,6 +210,7 @@ class Replay(LineChecks):
         self._check_number(line)
         self._check_time(line)
         try:
+            # `values` gives the data of long identities, which lines mention only by a digest.
             self.plain_reader.define(data.get("values", {}))
         except READ_ERRORS:
             raise LineRejected("state", "`values` has data that does not match its name") from None
@@ -226,8 +236,8 @@ class Replay(LineChecks):
                     self._take_fault(event, data["id"], message)
             case "resume":
                 self._resume(data, self._find_node(data.get("node")))
-            # The run has ended with what no step shows: a spec fault, or a broken guarantee of
-            # locks. Only the latter names a property.
+            # The run has ended with an error that no step shows: a spec fault, or a broken
+            # guarantee of locks. Only the latter names a property.
             case "failure":
                 name = None if data.get("property") is None else str(data["property"])
                 reason = f"the run has ended here: {data['reason']}"
@@ -292,6 +302,7 @@ class Replay(LineChecks):
         node.clock = clock
         node.running = True
         self.sent.skip(node.name, start, number)
+        # The node may have received these messages before its record begins.
         self.earlier.handled.update(self._in_flight_to(node))
         finding = follower.start(node.name, node.identity, {**own, **logged})
         self.clients.advance(node.process, follower.own(node.process, node.identity))
@@ -403,7 +414,13 @@ class Replay(LineChecks):
             raise LineRejected("behaviour", f"{node.name} restarts without having crashed")
 
     def _step(self, data: dict[str, Any], node: RecordedNode) -> None:
-        """Takes the step of a line in the spec, compares the two, and checks the properties."""
+        """Takes the step of a line in the spec, compares the two, and checks the properties.
+
+        The order matters, since the checks also update the state. `_check_received` may consume the
+        message, and `_take` advances the follower. Then `_check_sent`, `_check_variables` and
+        `_check_clock` compare the outcome with the line, and note it for later lines. `kind` is
+        "action", "handler", "start" or "restart".
+        """
         follower = self.follower
         steps = self.steps.get((node.process, str(data.get("action"))), [])
         kind = steps[0].action.kind if steps else None
@@ -455,6 +472,7 @@ class Replay(LineChecks):
         before: State,
     ) -> None:
         """Tells the checker of the spec's own requests about a step, which may end some of them."""
+        # `bound` has the step's parameters, message fields, sender and choices by name.
         message = (received.payload, self.nodes[received.source].party) if received else ((), None)
         bound = name_values(step.action, self._params(data["params"], step), message, self.chosen)
         after = self.follower.own(node.process, node.identity)
@@ -465,9 +483,11 @@ class Replay(LineChecks):
     def _unrecorded_state(
         self, data: dict[str, Any], node: RecordedNode
     ) -> dict[str, Value] | None:
-        """The variables in the line of a restart, if only durable ones differ from the spec's.
+        """Returns the variables in a restart's line if they show that steps are missing before it.
 
-        In format 0, a node could persist a step and be killed before it recorded it.
+        That is so if some differ from the spec's, and all of these are durable. Otherwise it
+        returns None, and the line is checked as usual. In format 0, a node could persist a step and
+        be killed before it recorded it.
         """
         now = self.follower.own(node.process, node.identity)
         state = data.get("state")
@@ -480,7 +500,12 @@ class Replay(LineChecks):
         )
 
     def _continue_from(self, node: RecordedNode, logged: dict[str, Value]) -> State:
-        """Continues after missing steps of a node, as in a record that begins in mid-run."""
+        """Continues after missing steps of a node, as in a record that begins in mid-run.
+
+        It sets the node's variables to `logged`, and returns the new global state. If the record
+        was complete so far, it replaces `instance`, `follower` and `steps` by ones without the
+        ghost assignments and the properties that depend on the missing steps.
+        """
         old = self.follower
         if self.earlier is None:
             self.earlier = EarlierMessages()
@@ -493,7 +518,8 @@ class Replay(LineChecks):
         self.follower.state = {v: old.state[v] for v in self.follower.state}
         for name, last in self.last_sent.items():
             self.earlier.begins.setdefault(name, last)
-        # The missing steps may have sent any number of messages before the restart.
+        # `begins` has the (START, NUMBER) up to which a node's messages need not be in the record.
+        # The missing steps may have sent any number of them before the restart.
         self.earlier.begins[node.name] = self.last_sent.get(node.name, (0, 0))[0], 1 << 62
         self.earlier.handled.update(self._in_flight_to(node))
         self.follower.start(node.name, node.identity, logged)
@@ -594,7 +620,12 @@ class Replay(LineChecks):
         return tuple(self.value(t, given[n], n) for n, t in wanted)
 
     def _choices(self, given: Any) -> Any:
-        """A function that returns the recorded choices one by one."""
+        """Returns a function that gives the recorded choices one by one, and notes them in
+        `chosen`.
+
+        given: the line's `[name, value]` pairs. The function gets the number of a `choose`
+        statement.
+        """
         rest = iter(given if isinstance(given, list) else ())
         sites = self.follower.compiled.module.sites
         self.chosen = []

@@ -28,7 +28,8 @@ from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Instance, Transition
 from spectrace.core.spec.typed.values import Rec, Value
 
-ActionKey = tuple[str, str | None, Span | None]  # several handlers can have one name
+# The name, process and source span of an action, since several handlers can have one name.
+ActionKey = tuple[str, str | None, Span | None]
 
 
 @dataclass(frozen=True)
@@ -63,6 +64,7 @@ class SpecCoverage:
         written = [action for action in instance.actions if action.kind in WRITTEN_KINDS]
         disabled = find_disabled_actions(instance, {action.name for action in written})
         self._actions = [action for action in written if action.name not in disabled]
+        # For each action that counts, the mask of the branches that it can take.
         self._possible = {_key(a): self._possible_branches(a.body) for a in self._actions}
 
     def add(self, action: Transition, branches: int = 0, steps: int = 1) -> None:
@@ -89,6 +91,8 @@ class SpecCoverage:
         self.steps[key] += 1
         if not self._possible.get(key, 0) & ~self.branches:
             return
+        # The action is run with every value of its `choose` statements. The first successful run
+        # whose choices agree with `arguments` is taken to be the recorded step.
         step = next(s for s in self._compiled.by_name[action.name] if _key(s.action) == key)
         parameters = {ir.base_name(n): arguments[n] for n, _ in action.params if n in arguments}
         for choices, _, result in self._compiled.run_all(step, state, parameters, received):
@@ -109,7 +113,10 @@ class SpecCoverage:
         return branches
 
     def _arms(self, s: ir.Stmt) -> Iterator[tuple[int, tuple[ir.Stmt, ...]]]:
-        """The blocks of a statement that can run, each with its bit, or 0 if it has none."""
+        """Yields the blocks of a statement that can run, each with its bit, or 0 if it has none.
+
+        The body of a `forall` has no bit, nor has the block that a constant condition selects.
+        """
         if isinstance(s, ir.ForAll):
             yield 0, s.body
         elif isinstance(s, ir.IfStmt) and isinstance(s.cond, ir.Const):
@@ -163,6 +170,12 @@ class SpecCoverage:
                     yield from self._branch_gaps(action, block)
 
     def _branch_gap(self, action: Transition, condition: Span, value: bool) -> Gap:
+        """Returns the gap of an `if` whose condition never had this value.
+
+        It quotes the first line of the block that was missed, or the condition if there is no such
+        line. The typed tree has no lines for `else`, so blocks are found by their indentation in
+        the source.
+        """
         source = self._source
         keyword, else_line = _next_arm(source, condition)
         block = range(0)
@@ -254,8 +267,9 @@ def _indentation(source: Source, line: int) -> int:
 
 
 def _block(source: Source, head: int, head_end: int) -> range:
-    """The indented lines after a heading that takes the lines from `head` to `head_end`."""
-    # The lines of imported modules have an offset, `head - local.line`.
+    """Returns the indented lines after a heading that takes the lines `head` to `head_end`."""
+    # The lines of an imported module are numbered from a large offset on, and `place` gives the
+    # module's own file and numbers. The loop ends at the last line of that file.
     file, local = source.place(Span(head, 1, head, 1))
     last = head_end
     for line in range(head_end + 1, head - local.line + len(file.lines) + 1):

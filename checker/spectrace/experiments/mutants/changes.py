@@ -11,6 +11,10 @@ trials.py need compile only those.
 Only the protocol is changed: actions, and the definitions and quorums that they use. Properties
 keep the original definitions, or an invariant that shares a definition with a guard would be
 weakened along with it.
+
+A `quorum` declaration is a definition whose value is a set of sets. A `durable` variable keeps its
+value when its process crashes, unless an instance lists it as `volatile`. `enabled` is the
+expression that asks whether an action can be taken.
 """
 
 from __future__ import annotations
@@ -62,11 +66,12 @@ class SpecMutant:
     where: str
     """The action, definition or process that contains the edit."""
     model: Model
+    """The whole spec with the edit applied."""
     site: Site
     actions: frozenset[int] = frozenset()
     """The indices of the declared actions that may have changed."""
     faults: bool = False
-    """May the crash actions have changed?"""
+    """May the actions that are generated for faults, such as crashes, have changed?"""
     claims: Model | None = None
     """The spec with the quorum changed everywhere, to check that its quorums still intersect."""
     conditions: bool = False
@@ -124,7 +129,7 @@ def with_body(action: Action, body: Block) -> Action:
 
     A handler that begins with `discard c` lets the network drop the messages for which c holds. The
     model has c twice: as the first guard, `require not c`, and in `receive.discard`. So the latter
-    is updated to match the new body.
+    is taken from the `not` in the new body, or is removed if the edit has left that guard out.
     """
     if action.receive is None or action.receive.discard is None:
         return replace(action, body=body)
@@ -159,8 +164,10 @@ class _Mutator:
                     yield self._affect_all_actions(mutant)
 
     def _affect_all_actions(self, change: SpecMutant) -> SpecMutant:
-        """Marks all actions as changed. That is for an edit of a `discard`, as any step may drop
-        the messages that it has made useless."""
+        """Marks all actions as changed, for an edit of a `discard` condition.
+
+        Any step may make that condition true of messages in flight, and then drops them.
+        """
         return replace(change, actions=frozenset(range(len(self.model.actions))), faults=True)
 
     def change_restarts(self) -> Iterator[SpecMutant]:

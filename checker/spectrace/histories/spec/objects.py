@@ -13,6 +13,12 @@ It also helps the search where the state is one variable, as in a register (sing
   responses that the search has processed. For example, a value that a later read needs, and that
   nothing writes again, must not be overwritten before that read. A queue or a stack (`container`)
   has rules of its own.
+
+`Call` is a pair of an action and the values of its parameters by name, among which `result` is the
+logged reply. `action.origin` is the action's typed syntax tree. A *text* is a logged string that
+the spec treats as a sequence of written pieces, as in a register with `append`. A *sort* is a type
+of identities, whose members are collected from the log. The hooks without docstrings are described
+in ../objects/spec_calls.py.
 """
 
 from __future__ import annotations
@@ -59,7 +65,12 @@ MAX_RESULTS = 4096  # values to enumerate for an unknown result
 
 
 class TypedObject(SpecObject):
-    """The object of a model, for the values in some operations. Raises UsageError, BindError."""
+    """The object of a model, for the values in some operations. Raises UsageError, BindError.
+
+    instance: the name of the spec's instance, if one was chosen.
+    initial: the JSON values of `--initial`.
+    members: the values of each sort, if `find_members` has already found them.
+    """
 
     def __init__(
         self,
@@ -74,20 +85,26 @@ class TypedObject(SpecObject):
         self.instance = self.history.instance
         self.decoder = self.history.decoder
         machine = CompiledMachine(self.instance)
-        machine.has_large_maps = False  # whole states are hashed, so layers would not pay
+        # Whole states are hashed here, so it would not pay to store a map as layers of changes.
+        machine.has_large_maps = False
         super().__init__(machine, machine.actions, operations, initial)
         self.compiled = machine.compiled
+        # This has the compiled actions of each name, with the variables that they write.
         sections = self.compiled.by_name
         # the actions that can change a variable
         self.updates = {name for name in sections if any(s.writes for s in sections[name])}
+        # In a user's spec, as opposed to a shipped object, `{"x": 1}` may mean 1 for the parameter
+        # x.
         self.has_named_arguments = model.name not in OBJECTS
         self.plain = JsonEncoder(self.instance)
         # the variables that tell states apart
         self.shown = [n for n, v in self.instance.vars.items() if not v.ghost and not v.hidden]
         # a cache of `_overwrites`, by the name of the action
         self.overwriting: dict[str, bool] = {}
+        # For a single variable, the values that the spec or some operation reads or compares.
         self.named: NamedValues | None = None
-        self.other = -1  # the state for all values that no operation names
+        self.other = -1  # the number of the state for all other values; -1 until one occurs
+        # A parameter of the spec that is an identity may be any member of its sort.
         self.initial = [self._number(s) for s in start_states(with_free_parameters(self.instance))]
         all_values = [x for operation in operations for x in (operation.given, operation.answer)]
         # A bound on the length of any text that the history can build.
@@ -154,6 +171,7 @@ class TypedObject(SpecObject):
         return self._is_structure(t, x)
 
     def _may_stand_in(self, t: types.Type, x: Any) -> bool:
+        # For an optional type, null is a proper value, so only a nonempty x is suspect.
         return isinstance(t.elem if isinstance(t, types.Option) and x else t, types.Sort)
 
     def _overwrites(self, action: Action) -> bool:
@@ -204,9 +222,9 @@ class TypedObject(SpecObject):
     ) -> Callable[[int, int], int] | None:
         """Returns a function that gives the first level at which one state may follow another.
 
-        It is None if no rule applies to this object. States are given by their numbers, and
-        operations by their `classes`, which index `calls`. `since` and `answered` are the levels of
-        their calls and responses, and `first` are the initial states.
+        It is None if no rule applies to this object. States are given by their numbers, and `first`
+        are the initial ones. The other arguments have one entry for each operation: its index in
+        `calls`, the level of its call, and that of its response, or None if it has none.
         """
         calls = [self.calls[c] for c in classes]
         name = self.shown[0]
@@ -215,6 +233,7 @@ class TypedObject(SpecObject):
             # It has the actions of the shipped queue or stack, which call the added item `x`.
             puts = [values["x"] for _, values in calls if "x" in values]
             times = zip(calls, since, answered, strict=True)
+            # For each answered removal of an item: the item, and the levels of call and response.
             taken = [
                 (values["result"], a, b)
                 for (action, values), a, b in times

@@ -25,6 +25,15 @@ clause in all samples, and stores a row in which it fails.
 
 Sets of rows, columns and states are bit sets. The helpers take raw addresses: `load(p, i)` is word
 i at p, and `p + 8 * n` is n words further. cover_fields.py has the layouts.
+
+A *literal* is a column with a sign, 1 if it is not negated, and is stored as LITERAL_FIELDS words.
+`types` has the type of each variable, and `values` its value, both as numbers. `states` is the
+address of the SET_FIELDS words that describe one set of states. Its table has, for each atom and
+each choice of arguments, a bit set of the states in which the atom is true. So a clause is
+evaluated in 64 states at once. `sets` lists the sets of sampled states.
+
+`width` is the number of words in a set of columns, such as a row, and `words` that in a set of
+stored rows. STEPS in `scratch` is an estimate of the work done, by which the search is limited.
 """
 
 import numpy as np
@@ -58,7 +67,10 @@ def set_bit(base, index):
 
 @inlined
 def truth_of(literal, types, states, values):
-    """The address of the truth of a literal's atom in a set of states, for these values."""
+    """Returns the address of the bit set of the states in which a literal's atom is true.
+
+    Its arguments, taken from `values`, are the digits of an index among the atom's bit sets.
+    """
     number = 0
     for slot in range(load(literal, fields.ARITY)):
         variable = load(literal, fields.VARIABLES + slot)
@@ -70,15 +82,18 @@ def truth_of(literal, types, states, values):
 
 @called
 def first_violation(clause, literals, types, variables, states, scratch, marks):
-    """The first state found in which a clause is false, or -1. Leaves the values in `scratch`.
+    """Returns the first state found in which a clause is false, or -1.
 
-    If `marks` is not 0, it instead sets the bits of all such states there.
+    `literals` and `variables` are counts. It tries all values of the variables that the clause
+    uses, and leaves the violating ones in `scratch`. If `marks` is not 0, it is the address of a
+    bit set, to which all violating states are added; the result is then always -1.
     """
     for variable in range(variables):
         store(scratch, fields.VALUES + variable, 0)
         store(scratch, fields.LIMITS + variable, 1)
     for i in range(literals):
         literal = clause + 8 * fields.LITERAL_FIELDS * i
+        # This is all ones for a positive literal, so `truth ^ flip` is where the literal is false.
         store(scratch, fields.FLIPS + i, -load(literal, fields.SIGN))
         for slot in range(load(literal, fields.ARITY)):
             variable = load(literal, fields.VARIABLES + slot)
@@ -234,6 +249,7 @@ def refute_cover(depth, bad, columns, count, types, variables, sets, set_count, 
         for field in range(fields.LITERAL_FIELDS):
             value = load(columns, fields.LITERAL_FIELDS * column + field)
             store(clause, fields.LITERAL_FIELDS * i + field, value)
+        # Each literal gets the sign that makes it false in the bad row.
         store(clause, fields.LITERAL_FIELDS * i + fields.SIGN, 1 - bit_at(bad, column))
     for i in range(set_count):
         states = sets + 8 * fields.SET_FIELDS * i
@@ -253,11 +269,20 @@ def find_covers(
 ):
     """Adds the covers of one bad row to `found`, as numbers 2 * column + sign, ended by -1.
 
-    costs: of each column as a negated and as a positive literal.
-    rows, by_column: the stored rows, and their transpose.
-    agree: for each depth, the rows that are not covered yet.
-    masks: sets of columns. For each depth, those that are allowed and those that are left to try;
-        then, for each cost, those that cost no more.
+    It returns DONE, STOPPED if `found` is full or the work is used up, or ROWS_FULL if the caller
+    has to enlarge the arrays for rows and call it again.
+
+        search      the limits on a cover's literals (DEPTH) and total cost (BUDGET), and counters
+                    that are updated: the stored ROWS, the covers FOUND, and the WORK that is left
+        costs       `costs[sign, column]` is the cost of a literal
+        rows        the stored rows, which remain valid for further bad rows
+        by_column   their transpose: for each column, the rows in which it is true
+        agree       for each depth, the rows that are not covered yet
+        masks       sets of columns: for each depth those that are allowed, then for each depth
+                    those left to try, then for each cost those that cost no more
+        space       the scratch words, with the column CHOSEN and the cost SPENT at each depth
+
+    The recursion is written as a loop, in which `depth` is the number of chosen columns.
     """
     scratch = address(space)
     bad = address(bad_row)
@@ -335,6 +360,7 @@ def find_covers(
             for i in range(width):
                 is_allowed = load(allowed, width * depth + i)
                 store(choices, i, is_allowed & load(affordable, width * left + i))
+            # Only one more column can be added if the depth or the budget is nearly used up.
             if depth == max_depth - 1 or left == 1:
                 narrow_to_common(choices, bad, address(rows), width, agreeing, words, scratch)
             else:

@@ -26,6 +26,11 @@ The terms, most of which come from interface.py:
     spliced     said of a made-up state that has its parts from two stored ones
     hider       a view or a TLA+ SYMMETRY, which may lose states without that being a bug
     unit        the measure of work (base/meter.py), so that each run audits the same states
+
+A *view* is a list of expressions by which alone states are told apart. The search then explores
+only the first state with each view, although the futures of the others may differ
+(`engine.keeps_first`). The *bound* is the model's constraint on states. Each `Refuted` says what is
+really the case, in contradiction to the search.
 """
 
 from __future__ import annotations
@@ -82,7 +87,17 @@ Check = Callable[[float], None]
 
 
 class SearchAudit(ReferenceSearch):
-    """The audit of one search. Call `run` once. The limit of `meter` is the budget."""
+    """The audit of one search. Call `run` once. The limit of `meter` is the budget.
+
+    The base class is the reference's search. Its `search` and `walk` call `check_step`,
+    `check_state` and `list_successors`, which are extended here. It keeps `checked`, `witnessed`
+    (the `reachable` properties seen to be true), `transitions`, and `complete`, which says that it
+    has explored the whole model. `engine` runs the machine code, and `store` has the rows of the
+    finished search.
+
+    Any work may raise WorkLimitExceeded once `meter.spent` passes `meter.limit`. The phases move
+    that limit, while `units` stays the original budget.
+    """
 
     def __init__(self, model: AuditedModel, engine: Engine, result: Result, meter: Meter) -> None:
         super().__init__(model, meter)
@@ -136,6 +151,7 @@ class SearchAudit(ReferenceSearch):
         return result
 
     def _check_within(self, end: float | None, max_memory: int | None) -> None:
+        """Runs all phases but the final comparison. A time or memory limit only ends them early."""
         try:
             with enforce_limits(end, memory_limit(max_memory)), self.meter.running():
                 with self.store.halting_at(end):
@@ -163,7 +179,9 @@ class SearchAudit(ReferenceSearch):
         """Runs the checks that follow the breadth-first search, with the rest of the budget."""
         meter = self.meter
         units = self.units
-        if units == math.inf:  # what has no end of its own takes as long as the search did
+        # The sampled checks and the walks have no end of their own. With an unlimited budget they
+        # get the default one, or as much as the breadth-first search took if that is more.
+        if units == math.inf:
             units = max(Budget().units(), meter.spent)
         if self.complete:
             meter.limit = meter.spent + units * (1 if self.engine.hider else REPRESENTATIVES_SHARE)
@@ -212,6 +230,7 @@ class SearchAudit(ReferenceSearch):
         return is_within
 
     def check_state(self, path: Path) -> bool:
+        """Checks and records the last state. Returns whether the reference continues from it."""
         row = self._record(path)
         if self.engine.keeps_first and not self._is_stored_itself(row):
             return False  # another state was explored in its place
@@ -261,6 +280,7 @@ class SearchAudit(ReferenceSearch):
     # The checks of a large search. Each ends when the meter reads `until`.
 
     def _check_witnesses(self, _until: float) -> None:
+        """Checks with the reference that each witness of the search satisfies its property."""
         for row in self.engine.witnesses:
             self.check_state(self._decode(row))
         self._require_witnesses("in the state that the search gives as its witness")
@@ -345,7 +365,8 @@ class SearchAudit(ReferenceSearch):
             if expected is None:
                 continue
             found = self._evaluate_natively(row[None], wanted)
-            # An error that only the machine code has may be the overflow of a guessed capacity.
+            # The flags must be equal, unless the machine code alone reports an evaluation error:
+            # the made-up state may overflow a collection whose capacity the compiler has guessed.
             if found != expected and not found & ~expected & engine.error_flags:
                 name = engine.flag_names[(found ^ expected).bit_length() - 1]
                 raise Refuted(f"{name} has another value in this state, which is made up", path)
@@ -372,6 +393,7 @@ class SearchAudit(ReferenceSearch):
                 return
 
     def _walk_until(self, until: float, search: ReferenceSearch | None = None) -> None:
+        """Takes random walks with this audit's own checks, or with those of another `search`."""
         max_steps = max(MIN_WALK_STEPS, 2 * self.result.depth)
         while self.meter.spent < until:
             self._walks += 1
@@ -405,6 +427,7 @@ class SearchAudit(ReferenceSearch):
     # At the end
 
     def _compare_totals(self) -> None:
+        """Makes the comparisons that need all that the reference has reached. Raises Refuted."""
         try:
             self._require_stored()
         except TimeLimitExceeded:
@@ -425,6 +448,7 @@ class SearchAudit(ReferenceSearch):
                 raise Refuted(f"{name} is false {where}")
 
     def _compare_counts(self) -> None:
+        """Compares the numbers of states and transitions, where merging leaves them comparable."""
         result = self.result
         if result.reduced:
             return
@@ -435,7 +459,8 @@ class SearchAudit(ReferenceSearch):
             raise Refuted(f"there are {self.transitions:,} transitions, not {result.transitions:,}")
 
     # The stored states and the machine code. Ctrl-C or the time limit makes that code return early
-    # with an incomplete answer, so each call is followed by `check_halt`, which raises then.
+    # with an incomplete answer, so each call is followed by `check_halt`, which raises then. Its
+    # argument True says that the caller has not itself seen a loop being cut short.
 
     @cached_property
     def _sample(self) -> Rows:
@@ -450,6 +475,7 @@ class SearchAudit(ReferenceSearch):
                 return
 
     def _expand_stored(self, row: Rows) -> None:
+        """Checks a stored state and its steps with the reference. Raises Refuted."""
         path = self._decode(row)
         if not super().check_step(path):
             raise Refuted("this stored state is outside the bound", path)
@@ -494,7 +520,11 @@ class SearchAudit(ReferenceSearch):
         return row[: self.store.kernel.compared or None].tobytes()
 
     def _find_stored(self, row: Rows) -> Rows | None:
-        """The stored row that stands for this one. If all words count, it is not looked up."""
+        """Returns the stored row with the same view as this one, or None if there is none.
+
+        If all words of a row are compared, it returns `row` without a lookup, stored or not.
+        `_require_stored` looks those up together at the end.
+        """
         if not self.store.kernel.compared:
             return row
         state_id = self.store.find(row)
@@ -521,12 +551,14 @@ class SearchAudit(ReferenceSearch):
         return path
 
     def _expand_natively(self, row: Rows) -> Rows | None:
+        """Returns a row's successors; None at a violation, a deadlock or an evaluation error."""
         rows = self.engine.expand(row)
         self.store.check_halt(True)
         self.meter.spend(UNITS_PER_ROW * (3 if rows is None else 3 + len(rows)))
         return rows
 
     def _evaluate_natively(self, rows: Rows, wanted: int) -> int:
+        """Returns the flags among `wanted` that the machine code sets in any of the rows."""
         flags = self.engine.evaluate(rows, wanted)
         self.store.check_halt(True)
         return flags

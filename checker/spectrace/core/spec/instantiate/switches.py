@@ -8,6 +8,10 @@ for an *antecedent*: the left side of an implication, or the set of a `forall`, 
 In an instance, parameters are already replaced by their values. So each condition is paired with
 the one as written, by its place in the source: the first shows that it is false, and the second
 names the parameters.
+
+A result is a tuple of the names of such parameters, like `("resend",)`. The empty tuple means that
+no parameter explains the case. In the typed tree, `a and b` is `If(a, b, false)`, and `a implies b`
+is `If(a, b, true)`.
 """
 
 from __future__ import annotations
@@ -72,6 +76,8 @@ def find_disabled_actions(instance: Instance, never: Collection[str]) -> dict[st
             known[a.name] = settings if known.get(a.name, settings) else ()
     handlers = {a.name: senders.get(a.receive.message, {}) for a in actions if a.receive}
 
+    # `handlers` has the senders of each handler's message. For each but the handler itself, this
+    # gives the parameters that disable the send or the whole sender, or () if it may send.
     def reasons(name: str) -> list[tuple[str, ...]]:
         return [
             settings or off.get(sender, ())
@@ -106,7 +112,8 @@ def find_premise_params(
     model = instance.model
     premises = list(_list_premises(instance, antecedent, model))
     # If the premise reads no state, every parameter in it is a cause. Otherwise only those count
-    # that make one of its conjuncts false.
+    # that make one of its conjuncts false. `reads` gives the state variables of an expression, and
+    # `free_names` is empty only if it has neither these nor unbound locals.
     is_constant = not reads(antecedent.condition) or not any(map(free_names, premises))
     for premise in premises:
         for written in _list_premises(model, antecedent, model):
@@ -117,13 +124,15 @@ def find_premise_params(
             if params:
                 return tuple(dict.fromkeys(params))
     # Otherwise look for *frozen* variables, which only disabled actions assign. They explain the
-    # antecedent if its conjuncts about them are never true.
+    # antecedent if its conjuncts about them are never true. `writers` has, for each action that
+    # assigns a variable, the parameters that disable it, or () if none do.
     writers: dict[str, list[tuple[str, ...]]] = {}
     for action in instance.actions:
         for variable in assigned_variables(action.body):
             writers.setdefault(variable, []).append(off.get(action.name, ()))
     frozen = {x for x in reads(antecedent.condition) if x in writers and all(writers[x])}
     awaited = _keep_conjuncts_on(frozen, antecedent.condition)
+    # If no conjunct was dropped, the condition is known to be never true, and needs no test.
     if not frozen or (awaited != antecedent.condition and may_be_true(awaited)):
         return ()
     return writers[min(frozen)][0]
@@ -182,7 +191,10 @@ def _disabling_params(action: Transition, conditions: Conditions) -> tuple[str, 
 def _sent(
     body: tuple[Stmt, ...], conditions: Conditions, off: tuple[str, ...]
 ) -> Iterator[tuple[str, tuple[str, ...]]]:
-    """The messages that the statements send, each with the parameters that disable the send."""
+    """Yields the messages that statements send, each with the parameters that disable the send.
+
+    off: the parameters that already disable all of `body`, by an enclosing `if`.
+    """
     for s in body:
         match s:
             case Send():
@@ -197,9 +209,10 @@ def _sent(
 
 
 def _falsifying_params(bound: Expr, written: Expr | None) -> tuple[str, ...]:
-    """The parameters that make a condition false in all states, if any.
+    """Returns the parameters of the first conjunct that they make false in all states, or ().
 
-    `written`: the condition before binding.
+    bound: the condition in the instance, such as `false and n > 0`.
+    written: the same in the model, such as `resend and n > 0`; None if it is not known.
     """
     if written is None:
         return ()
@@ -210,6 +223,7 @@ def _falsifying_params(bound: Expr, written: Expr | None) -> tuple[str, ...]:
         originals = [written]
     for conjunct, original in zip(actual, originals, strict=True):
         params = _params_in(original)
+        # Without any known facts, this proves the negation for all states.
         if params and KnownFacts().implies(apply("not", conjunct)):
             return params
     return ()

@@ -7,6 +7,18 @@ The rank of a value is its position among all values of its type, from 0. A scal
 rank, and a set that is a bit mask has the bits at the ranks of its elements: `{0, 2}` of
 `set[0..3]` is 0b101. Ranks of compound values are mixed-radix numbers whose first component is the
 lowest digit: `(1, true)` of the type `(0..2, bool)` has the rank 1 + 3 * 1.
+
+`card(t)` is the number of values of a type, and `values(t)` lists them by rank. `layout(t)` gives
+these positions (`Slot`s), which are relative to the start of the value:
+
+    record, tuple       `parts` has one for each field
+    option              `parts` is (flag, value), unless it is stored as its rank (`is_number`)
+    union               `parts` is (index of the variant, its record)
+    map                 `array.at(i)` is the value for the key of rank i
+    other collections   `parts[0]` is the length, and `array.at(i)` element i; a mask has neither
+
+`_write` and `_read` must mirror each other, as must `_rank` and `unrank`. `write`, `read` and
+`rank` add a cache to them.
 """
 
 from __future__ import annotations
@@ -100,6 +112,7 @@ def _rank(t: Type, v: Value) -> int:
         case MapOf(k, x):
             return _mixed_radix([x] * card(k), [v[y] for y in values(k)])
         case _ if is_tabled(t):
+            # Bags and sets with a capacity have no formula. The table is (values, their ranks).
             return rank_table(t)[1][v]
         case Seq(e, _):
             # All shorter sequences come first.
@@ -179,7 +192,8 @@ def _write(words: list[int], word: int, shift: int, t: Type, v: Value) -> None:
         case Set(e, _) | Seq(e, _) | BagOf(e, _):
             assert shape.array
             _write_bits(words, word, shift, shape.parts[0], len(v))
-            # a fast path for long sequences of numbers
+            # A fast path for long sequences of numbers does the work of `array.at` and `write` in
+            # line. `per` elements of `bits` bits share a word; `per` is 0 for wide ones.
             if isinstance(e, Int) and type(v) is tuple and shape.array.per:
                 a = shape.array
                 lo = int(e.lo)  # type: ignore[arg-type]

@@ -18,12 +18,19 @@ operator around it adds its own condition in `_extend_route`.
 
 The formulas are `Term`s (../semantics/terms.py), in which definitions are expanded. The operands
 of a quantifier are its set and its body, and its `data` is the bound name. Those of IF are the
-condition, THEN and ELSE. A term's `free` has the variables and the outer bound names that it reads,
-and its `level` says whether it is a constant, a state predicate, an action or a temporal formula.
+condition, THEN and ELSE. A term's `free` has the variables and the outer bound names that it
+reads, and its `level` says whether it is a constant, a state predicate, an action or a temporal
+formula.
 
 A part is a piece of text. If its definition is used in several places, its route is the
 disjunction of the routes through them, since a helper need not take each of its branches for each
 caller.
+
+A *witness* of a part is a state or step in which its route is true. Terms are interned, so `is`
+compares them. Besides `Level.ACTION`, the level of a formula with primes, there is `Kind.ACTION`:
+a wrapper that only names its first operand. A `Location` is where a term is written. It also says
+where the operands stood before definitions were expanded: in `parts` for AND and OR, and in `arms`
+for IF, CASE, `=>` and `~>`.
 """
 
 from __future__ import annotations
@@ -70,6 +77,7 @@ class Part:
     uses: list[Term] = field(default_factory=list)
     """The term that the part stands for in each use of the definition that contains it."""
     route: Term = FALSE
+    """The route from the whole formula, which `Parts.__init__` fills in."""
 
 
 class Parts(ABC):
@@ -80,12 +88,14 @@ class Parts(ABC):
 
     def __init__(self, root: Term) -> None:
         self.root = root
+        # Uses of one definition share their locations, and so their parts. The kind is that of the
+        # parent.
         self._by_place: dict[tuple[Location, Kind], Part] = {}
         self._routes_within = cache(self._find_routes)
         for part, route in self._routes_within(root).items():
             part.route = route
         self.listed = list(self._by_place.values())
-        """All parts, from left to right."""
+        """All parts, from left to right, each after those within it."""
 
     def list_outermost(self, terms: Sequence[Term]) -> list[Part]:
         """Returns the parts within the given terms that are inside no other part there."""
@@ -109,7 +119,11 @@ class Parts(ABC):
         return list(found)
 
     def _find_routes(self, term: Term) -> dict[Part, Term]:
-        """Returns the route from a term to each part within it, and registers these parts."""
+        """Returns the route from a term to each part within it, and registers these parts.
+
+        It is called through the cache `_routes_within`, so once for each term. A part that is
+        reached through several operands gets the disjunction of these routes.
+        """
         ways: dict[Part, list[Term]] = {}
         for position in self.list_positions(term):
             operand = term.operands[position]
@@ -128,7 +142,7 @@ class Parts(ABC):
 
     @abstractmethod
     def _locate(self, term: Term, position: int) -> Location | None:
-        """Where an operand is written, if it is a part."""
+        """Returns where an operand is written if it is a part, and None if it is no part."""
 
     @abstractmethod
     def _end_route(self, part: Term) -> Term:
@@ -143,8 +157,8 @@ class Branches(Parts):
     """The disjuncts of `Next`, and the actions after THEN, ELSE, `->` and `=>`."""
 
     def __init__(self, model: Model) -> None:
-        # This is `Next` with an ACTION term around each of its actions and each use of a
-        # definition.
+        # This is `Next` with a `Kind.ACTION` term around each use of a definition, and around each
+        # action whose steps the search counts. The `data` of the latter is that action's term.
         relation = model.mark_definitions()
         # No route leads into these operators, so it is unknown which of their branches are taken.
         opaque = [
@@ -152,6 +166,7 @@ class Branches(Parts):
             for term in walk([relation])
             if term.level is Level.ACTION and not self.list_positions(term)
         ]
+        # Their text is no part anywhere, even where the same definition is used outside them.
         self._opaque = {x.location for x in walk(opaque) if x.location and x.level is Level.ACTION}
         location = relation.location or model.actions[0].location
         # A disjunction with one operand makes the whole of `Next` a part, too.
@@ -168,6 +183,7 @@ class Branches(Parts):
         operand = term.operands[position]
         if term.kind not in (Kind.OR, Kind.IF, Kind.IMPLIES) or term.location in self._opaque:
             return None
+        # An operand without primes is only a guard, unless it is marked as an action.
         if operand.level is not Level.ACTION and operand.kind is not Kind.ACTION:
             return None
         if any(map(_is_failure, conjuncts(operand))):
@@ -219,6 +235,7 @@ class Premises(Parts):
         later = [x.operands[0] for x in walk(terms) if x.kind in (Kind.ALWAYS, Kind.EVENTUALLY)]
         self.initial = set(self.listed).difference(*map(self._routes_within, later))
         """The parts that are about initial states, like Q in the property `P => <>Q`."""
+        # Only a route that is a state predicate is evaluated in the initial states.
         self.initial -= {part for part in self.initial if part.route.level is not Level.STATE}
 
     def list_positions(self, term: Term) -> Sequence[int]:
@@ -235,6 +252,7 @@ class Premises(Parts):
         # `P ~> Q` has become `[](P => <>Q)`. The second of its `arms` is where Q is written.
         if _is_goal(term):
             return term.location.arms[1] if term.location and term.location.arms else term.location
+        # The premise of `\A` is that its set is not empty.
         has_premise = term.kind is Kind.FORALL or _is_implication(term) or _is_escapable(term)
         if not has_premise or claim is TRUE:
             return None
@@ -261,8 +279,9 @@ class Premises(Parts):
             return _for_some(term, route)
         if term.kind not in (Kind.IF, Kind.IMPLIES):
             return route
-        # A premise joins the route only if both are about the same state, as in `P => Q` and
-        # `P => <>Q`. In `P => [](Q => R)`, Q may be true in another state than P.
+        # A premise joins the route only if both are about the same state. That is so in `P => Q`,
+        # where the route so far is TRUE, and in `P => <>Q`, where it is ~Q. In `P => [](Q => R)`, Q
+        # may be true in another state than P, so P is left out unless it is a constant.
         is_now = route is TRUE or (_is_goal(operand) and route is make(Kind.NOT, *operand.operands))
         is_later = not is_now and term.level is Level.TEMPORAL
         if is_later and term.operands[0].level is not Level.CONSTANT:
@@ -319,7 +338,8 @@ class Spellings(Parts):
     def _extend_route(self, term: Term, position: int, route: Term) -> Term:
         if term.kind in BINDERS and position:
             return _for_some(term, route)
-        # A constant that makes the comparison irrelevant counts as a witness.
+        # In `Strict => pc # "CS"`, the constant `Strict = FALSE` makes the comparison irrelevant.
+        # That counts as a witness, so the route is `~Strict \/ pc = "CS"`.
         excuses = [x for x in _list_shortcuts(term, position) if not x.free]
         return make(Kind.OR, *excuses, route) if excuses else route
 
@@ -353,8 +373,10 @@ def locate_operands(term: Term) -> Sequence[Location | None]:
     """Where each operand is written, before definitions were expanded, if that is known."""
     location = term.location
     places = (location.parts or location.arms) if location else ()
-    # A CASE has become nested IFs with one location, whose `arms` are each condition and value, and
-    # then OTHER. The IFs from this one on account for the last `count` of them.
+    # A CASE has become nested IFs with one location. `CASE p -> a [] q -> b [] OTHER -> c` has the
+    # `arms` (p, a, q, b, c). The IFs from this one on account for the last `count` of them, and the
+    # first three of those stand for its operands: (p, a, q) for the outer IF, and (q, b, c) for the
+    # inner one.
     if term.kind is Kind.IF:
         count, rest = 1, term
         while rest.kind is Kind.IF and rest.location is location:
@@ -415,7 +437,10 @@ def cut_body(quantifier: str) -> str:
 
 
 def _list_shortcuts(term: Term, position: int) -> list[Term]:
-    """The conditions under which the value of a formula does not depend on one of its operands."""
+    r"""Returns the conditions under which a formula does not depend on its operand `position`.
+
+    For B, that is A in `A \/ B`, and ~A in `A /\ B` or `A => B`.
+    """
     others = [operand for n, operand in enumerate(term.operands) if n != position]
     if term.kind is Kind.OR:
         return others

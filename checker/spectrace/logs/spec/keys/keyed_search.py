@@ -15,6 +15,11 @@ A line may be an OpenTelemetry *span*, whose step happens at some moment between
 end. Spans that overlap have no known order. They wait in the key's timeline
 (../../watching/timeline.py), and are *settled*, that is, tried in all possible orders, once all
 that may come before them have been read.
+
+The *binding* is the user's TOML file that maps lines to steps of the spec. An *event* is a line, or
+a group of lines, and its *rule* (called `kind` here) is the [[event]] section that matches it.
+*Silent* steps are those that the binding allows without a line. A *limit* is the text of the reason
+why a search was cut short, or "" if it was not.
 """
 
 from __future__ import annotations
@@ -67,14 +72,14 @@ class KeyState:
 
 @dataclass
 class Stop:
-    """The event at which the search ended."""
+    """The event at which the search ended. `state` is that of its key before the event."""
 
     key: str
     event: LogEvent
     kind: EventRule
     state: KeyState
-    limit: str = ""  # why this is no rejection
-    overlapping: list[LogEvent] = field(default_factory=list)
+    limit: str = ""  # the limit that leaves the verdict open; "" for a rejection
+    overlapping: list[LogEvent] = field(default_factory=list)  # the key's concurrent spans
 
 
 class KeyedSearch:
@@ -99,6 +104,7 @@ class KeyedSearch:
         self._is_simple = not (binding.agree or binding.group.by or binding.group.begin)
         self.has_spans = has_spans and self._is_simple
         self.automaton = Automaton(self._compute)
+        # While one key takes a step, the others stand still. The step properties must allow that.
         self.stuttering = StutterCheck(self.search.machine, self.sort, binding.skip)
         self.initial = self.make_node(validation.start(self.search), self.search.statistics.cut)
         self.stuttering.check_first_states(config.state for config in self.initial.candidates)
@@ -108,7 +114,9 @@ class KeyedSearch:
         self.events = 0
         self.explained = 0
         self.usage = Counter[Usage]()
-        self.failed_at_limit = ""  # the limit that some edge without a target has reached
+        # The first limit that was reached while computing an edge without a target. Such an edge
+        # has no node to carry its limit, so this one serves for all keys.
+        self.failed_at_limit = ""
 
     @property
     def is_order_open(self) -> bool:
@@ -136,6 +144,7 @@ class KeyedSearch:
             return Edge(None, None)
         self.search.statistics.cut = ""
         self.rules.decoder.keys_read.clear()
+        # `happen` returns the configurations after the event, and sets `cut` if it reaches a limit.
         configs = self.search.happen(list(node.candidates), decoded)
         self.reader.only_key(decoded.event)  # raises if the search has decoded several keys
         cut = self.search.statistics.cut
@@ -186,13 +195,16 @@ class KeyedSearch:
             if kind is None:
                 continue
             self.events += 1
+            # `recall` gets the key from the raw fields, and a signature that is equal for lines
+            # with the same reading. If it cannot, the signature is None, and `read` finds the key.
             key, signature = reader.recall(kind, event.data)
             reading = reader.known_reading(signature)
             if reading is None or event.clock_error or event.conflict:
                 found, reading = reader.read(event, kind, signature)
                 key = key if signature else found
-            # The survey counts the fields of every line, to report those that nothing reads. Lines
-            # with the same reading can usually skip its classification and use the same counters.
+            # The survey counts the fields of every line, to report those that nothing reads. `add`
+            # finds the counters (`shape`) for a line. A later line with the same reading can
+            # usually use them directly, and is kept as a sample only if it has a new kind of field.
             if reading.decoded:
                 if not (reading.shape and self._is_simple) or kind.branches or self.survey.unpacks:
                     reading.shape = self.survey.add(reading.decoded, event)
@@ -209,6 +221,7 @@ class KeyedSearch:
             yield key, state, event, kind, reading
 
     def _list_uses(self, decoded: DecodedEvent) -> Iterator[Getter]:
+        """Yields functions that read all that is used of a line, with its key, for the survey."""
         yield lambda data: self.reader.read_keys(decoded.kind, self.search.list_uses(decoded), data)
         yield from self.search.list_uses(decoded)
 
@@ -226,6 +239,7 @@ class KeyedSearch:
         self.explained += 1
 
     def count(self, state: KeyState, event: LogEvent, kind: EventRule, edge: Edge) -> None:
+        """Notes that an edge has explained an event, in the key's history and in the statistics."""
         line = event.lines[0]
         state.past = (*state.past[1 - HISTORY :], (line.file, line.number, kind))
         kind.seen += 1
@@ -258,8 +272,8 @@ class SpanAgenda:
         self.search = search
         log = search.validation.logs[0]
         self.followed = log if isinstance(log, FollowedLog) else None
-        self._by_end: list[tuple[float, str]] = []  # a heap of the unsettled spans, for files
-        self._by_due = deque[tuple[float, str]]()  # the same for a log that is followed
+        self._by_end: list[tuple[float, str]] = []  # for files, a heap of (end, key) of each span
+        self._by_due = deque[tuple[float, str]]()  # for a followed log, (when it is due, key)
         self._stop: Stop | None = None
 
     def run(self) -> Stop | None:
@@ -295,6 +309,7 @@ class SpanAgenda:
         return self._stop is not None
 
     def _settle_due(self, now: float | None = None) -> bool:
+        """Settles the spans that have waited long enough. Returns whether the search stops."""
         now = time.monotonic() if now is None else now
         while self._by_due and self._by_due[0][0] <= now and self._stop is None:
             self._settle(self._by_due.popleft()[1], inf, now)
@@ -303,7 +318,9 @@ class SpanAgenda:
     def _settle(self, key: str, last_end: float, now: float) -> None:
         """Settles the spans of a key that end by `last_end` and have waited long enough by `now`.
 
-        At a rejection or a limit, it sets `_stop`.
+        Files are limited by `last_end` and followed logs by `now`; the other argument is infinite.
+        `timeline.first()` is the unsettled span that ends first, and `explain` returns the orders
+        in which it can have taken effect. At a rejection or a limit, this sets `_stop`.
         """
         search = self.search
         state = search.keys[key]
@@ -321,10 +338,13 @@ class SpanAgenda:
                 self._stop = self._make_stop(key, first, next(filter(None, limits), ""))
                 return
             edge = timeline.settle(first, orders)
+            # A late span can undo the settling of others, which must not be counted twice.
             if edge is not None and not first.is_counted:
                 first.is_counted = True
                 event, kind = first.origin
                 search.count(state, event, kind, edge)
+        # A timeline is false when it has no unsettled span. In a followed log it is kept even then,
+        # as a late span may still need it.
         if timeline is not None and not timeline and not self.followed:
             state.node = self._merge(timeline.nodes())
             state.timeline = None

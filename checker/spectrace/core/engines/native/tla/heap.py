@@ -133,6 +133,7 @@ class AtomTable:
         self._memory = reserve(capacity * ATOM_BYTES + SLACK_BYTES, huge_pages=False)
         self.address = self._memory.address + 8 * capacity
         words = self._memory.view(np.int64, capacity + h.ATOM_ROOTS)
+        # Reversed, so that `_entries[rank]` is the address of the entry with that rank.
         self._entries = words[:capacity][::-1]
         self._fields = words[capacity:].data
         self._first_entry = self.address + 8 * (h.ATOM_ROOTS + (1 << h.ROOT_BITS))
@@ -156,6 +157,8 @@ class AtomTable:
 
         In a full table the rank is too great for an id, but still orders the atom.
         """
+        # The kernel gets the padded content and its length in words. It returns a negative number
+        # if the table is full.
         rank: int = self._find_rank(self.address, words + bytes(32), len(words) // 4)
         if rank < 0:
             return self._surplus.setdefault(words, h.MAX_RANK + 1 + len(self._surplus))
@@ -174,7 +177,12 @@ class AtomTable:
 
 
 def _share_texts(order: Order) -> AtomTable:
-    """Returns the table of strings that an evaluator's order shares with all heaps that use it."""
+    """Returns the table of strings that an evaluator's order shares with all heaps that use it.
+
+    `Order` is how the reference evaluator sorts values, and it sorts strings by their ranks. The
+    first heap replaces its table by an `AtomTable` with the same strings in the same order, so that
+    Python and machine code agree on the rank of every string that either adds.
+    """
     if not isinstance(order.table, AtomTable):
         table = AtomTable()
         if any(table.rank(text) > h.MAX_RANK for text in order.list_texts()):
@@ -186,20 +194,26 @@ def _share_texts(order: Order) -> AtomTable:
 class Context:
     """What one thread needs to run machine code: its stack, memos and buffers.
 
-    A *unit* is a compiled term, and its *memo* is a cache of its values.
+    A *unit* is a compiled term, and its *memo* is a cache of its values. `_memory` holds, in this
+    order, the 64-bit fields, the values of bound names, a record for each unit (from `h.UNITS`),
+    the caches of operators (from `h.CACHE`), and the tables of memos (from `h.MEMOS`).
 
+    state_words: the 64-bit words of one state.
+    actions: the number of actions, including a pseudo-action 0 for the states in the middle of a
+    composition of actions.
     is_thrifty: it is one of many, and keeps its memory small.
     """
 
     def __init__(
         self, heap: Heap, state_words: int, actions: int, memo_bytes: int, is_thrifty: bool = False
     ) -> None:
-        # Replaced tables are not reused, but they have only a third of the size of the others.
+        # A memo that grows gets a new table, and the space of the old one is not reused. The old
+        # tables add up to only a third of the size of those in use, so twice `memo_bytes` suffices.
         end = h.MEMOS + 2 * memo_bytes
         self._memory = reserve(end, huge_pages=not is_thrifty)
         self._stack = reserve(STACK_BYTES + STACK_SLACK_BYTES)
         self._states = allocate_private(2 * (state_words + 1)).reshape(2, -1)
-        # The first counter is for the states in the middle of compositions. `actions` includes it.
+        # There is a counter for each action. `fired` leaves out that of the pseudo-action 0.
         self._fired = allocate_private(actions + 1)
         self.fired = self._fired[1:actions]
         """The steps of each action from the state that was expanded last."""
@@ -249,10 +263,13 @@ class Context:
         ctypes.memmove(self.words[field], array("I", ids).tobytes(), 4 * len(ids))
 
     def intern(self, operator: str, ids: Sequence[int], argument: int = 0) -> int:
-        """Calls a kernel that builds a value from these ids. Raises MemoryLimitExceeded.
+        """Returns the id of the value that a kernel builds from `ids`. Raises MemoryLimitExceeded.
 
-        argument: for "make_function" the domain; for "make_set", whether incomparable elements are
-        allowed.
+        The ids are pushed on the thread's stack, and the kernel gets the address of the first.
+
+        operator: "make_set", "make_sequence" or "make_function".
+        argument: for "make_function" the id of the domain, in whose order `ids` must be; for
+        "make_set", whether incomparable elements are allowed.
         """
         words = self.words
         first = words[h.STACK]
@@ -318,15 +335,19 @@ class Heap:
         self.words[h.TOP] = h.FIRST_OBJECT
         self.words[h.LIMIT] = limit
         self.make_room()
-        self._atoms: dict[int, Value] = {h.FALSE: FALSE, h.TRUE: TRUE}  # that were encoded
+        # The atoms that Python has encoded, in both directions. They are never forgotten.
+        self._atoms: dict[int, Value] = {h.FALSE: FALSE, h.TRUE: TRUE}
         self._atom_ids: dict[Value, int] = {FALSE: h.FALSE, TRUE: h.TRUE}
-        self._classes = {"": h.MODEL_VALUE}  # of each type of model values
+        # The class in the ids of each type of model values; "" is for untyped ones.
+        self._classes = {"": h.MODEL_VALUE}
+        # Caches of other conversions, which are emptied when they are full.
         self._encoded: dict[Value, int] = {}
         self._decoded: dict[int, Value] = {}
 
     @property
     def used_bytes(self) -> int:
-        # While the shards move, two tables are in use.
+        # The hash table grows shard by shard: each moves from a table of 2**n entries, of 8 bytes
+        # each, to a larger one. So each size that some shard uses counts once.
         return self.words[h.TOP] + sum(8 << bits for bits in set(self._shard_bits.tolist()))
 
     def count_objects(self) -> int:
@@ -364,9 +385,14 @@ class Heap:
         return OPERATORS.close_blocks(self.address)
 
     def truncate(self, end: int, context: Context) -> None:
-        """Drops the objects from an offset on. No thread may be running."""
+        """Drops the objects from the offset `end` on. No thread may be running.
+
+        Their ids will be reused, so the caller must empty the caches of all contexts with
+        `forget_ids`. The hash table is cleared, and built again from the objects that remain.
+        """
         words = self.words
         self._objects.clear(end, self.close_blocks())
+        # The table of 2**n entries is at the offset 8 << n, so it ends at 16 << n.
         self._tables.clear(0, 16 << int(self._shard_bits.max()))
         self._shard_bits[:] = words[h.TABLE_BITS] = h.FIRST_TABLE_BITS
         self._locks[:, 0] = words[h.FULL] = 0
@@ -381,12 +407,15 @@ class Heap:
 
         For a set or function that is the end of its object, since its items were added before it.
         """
+        # Numbers, atoms and the id 0 have no object.
         if value & 3 or not value:
             return h.FIRST_OBJECT
+        # The items take 4 bytes each, rounded up to a multiple of 8.
         return 2 * value + h.ITEMS + (4 * len(self.items(value)) + 7 & -8)
 
     def items(self, value: int) -> Sequence[int]:
         """The ids of the elements of a set, or of the values of a function."""
+        # The object is at byte `2 * value`, so its header is the 32-bit word `value // 2`.
         start = (2 * value + h.ITEMS) // 4
         return self._ids[start : start + (self._ids[value // 2] >> h.LENGTH_SHIFT)]
 
@@ -431,6 +460,7 @@ class Heap:
             atom_class = h.STRING
         elif type(value) is ModelValue:
             rank = self._order.rank(value.name)
+            # Classes are 4 apart, as the two lowest bits of every atom are 10.
             unused_class = h.MODEL_VALUE + 4 * len(self._classes)
             atom_class = self._classes.setdefault(value.type, unused_class)
         else:
@@ -490,6 +520,7 @@ def encode_number(number: int) -> int:
 
 def decode_number(value: int) -> int:
     """The number of a small id."""
+    # The exclusive or and the subtraction extend the sign of the 32-bit id.
     return ((value ^ 1 << 31) - (1 << 31)) >> 1
 
 

@@ -19,6 +19,12 @@ known to be finite, and the other has at most one element outside it.
 
 A `Formula` has two Z3 terms, one for each polarity: `pos` is the one to assert, and `lift` wraps a
 plain term (../terms/formula.py).
+
+`theory.at_least(members, n)` says, by quantifiers alone, that a set has n different members.
+`theory.fits(t, x)` says that x is a value of the type t, such as a number within a range. The
+*alternatives* of a type are the forms of its values, such as the variants of a union. A `Family` is
+a set of quorums, whose `condition` says which sizes they have, or is None if more than the size
+matters.
 """
 
 from __future__ import annotations
@@ -128,12 +134,14 @@ class CountedSets:
         """
         theory = self.theory
         bound = theory.bound_values(self.elem)
-        # `bound` has variables for an arbitrary element, once for each alternative of the type. One
-        # polarity only, so that the axiom is consistent where the set is undefined.
+        # `bound` has a pair (fresh variables, the arbitrary element made of them) for each
+        # alternative of the type. Membership is defined by `pos` alone: where the set is undefined,
+        # the two polarities may differ, and an axiom with both would be inconsistent.
         conditions = [members.has(value).pos for _, value in bound]
         variables = [x for xs, _ in bound for x in xs]
-        # `family` declares the name, as a function of any enclosing bound variables. The same set
-        # gets the same name again, and its definition only the first time (`is_new`).
+        # `family`, which has nothing to do with quorums, declares the name as a function of any
+        # enclosing bound variables. The same set gets the same name again, and its definition only
+        # the first time (`is_new`). The 0 says that the function has no further arguments.
         family = theory.definitions.family(self.name, z3.And(conditions), *variables)
         counted = family.function("set", 0, self.sort)()
         size = self.size(counted)
@@ -153,6 +161,7 @@ class CountedSets:
                 definition = self.members(counted).has(value).pos == condition
                 fitting.append(z3.ForAll(xs, fits) if xs else fits)
                 definitions.append(z3.ForAll(xs, definition) if xs else definition)
+            # The axiom: if all members fit the type (`fitting`), then the `definitions` hold.
             family.axiom([], fitting, *definitions, trigger=counted)
         return Term(size)
 
@@ -181,6 +190,7 @@ class CountedSets:
 
     def axioms(self, constants: list[Any]) -> list[Any]:
         """Returns the axioms about one set, two sets and quorums, given a query's constants."""
+        # The axioms of `symbols` and about sizes are the same for all queries.
         if not self._axioms:
             self._axioms = [*self.symbols.axioms, *self._size_axioms()]
         axioms = [*self._axioms, *self._memberships(constants)]
@@ -189,6 +199,7 @@ class CountedSets:
         for family in families:
             axioms += self._quorum_axioms(family)
         a = fresh_const(self.sort, "a")
+        # Two large quorums have a common member outside any set that is small enough.
         for fact in self.quorums.meet_outside(families, self.members(a), self.size(a)):
             axioms.append(z3.ForAll([a], fact.pos))  # clauses.py finds triggers for the quorums
         return axioms
@@ -211,8 +222,9 @@ class CountedSets:
             of_two.append(self._is_size(in_neither, self._where([], [a, b]), 1))
         yield for_all_sets([a], [size(a)], *of_one)
         if not self.is_finite:
-            # Two sets are related only if b is finite and a nearly within it, so that a is finite
-            # too.
+            # Two sets are related only if b is finite and a has at most one element outside it, so
+            # that a is finite too. The pair may then not be related in the other order, so `back`
+            # adds what that would say about b - a.
             is_near = negation(self.theory.at_least(self._where([a], [b]), 2))
             back = self._is_size(self.outside(b, a), self._where([b], [a]), 2)
             facts = implies(both(lift(self.finite(b)), is_near), all_of([*of_two, back]))
@@ -229,9 +241,10 @@ class CountedSets:
     def _of_three(self, a: Any, b: Any, c: Any) -> list[Formula]:
         """Returns four facts about any three finite sets.
 
-        If a and b share more elements than c has, one of these is outside c. If a has more elements
-        outside b than c has, one of them is outside c too. `outside` obeys the triangle inequality.
-        And the union of b and c is no larger than a plus what each has outside a.
+        |a & b| > |c|       implies that a & b has an element outside c
+        |a - b| > |c - b|   implies that a - b has an element outside c
+        |a - c| <= |a - b| + |b - c|
+        |b union c| <= |a| + |b - a| + |c - a|
         """
         size = self.size
         outside = self.outside

@@ -19,6 +19,12 @@ model value can be compared with everything.
 
 Rare cases go through `call_at` to a kernel whose address is in the context, which keeps the
 inlined code short.
+
+`load` and `store` access 64-bit word i at an address, and `get32` and `put32` 32-bit word i. A
+`@kernel` has the given signature and can be called by name, while an `@inlined` function is a
+helper. `raise_doubt` returns 0, and so do the kernels CHECK_PAIR and CHECK_ABSENT, which raise a
+doubt if their operands are incomparable. So returning one of these means "false, unless that is an
+error".
 """
 
 import numpy as np
@@ -91,6 +97,7 @@ def equal(context, left, right):
 @kernel(BINARY)
 def equal_empty(context, value, empty):
     """`equal` with the empty set or sequence, which has no parts to compare."""
+    # The lowest bits of the ids differ unless both are sets or both are functions.
     if (value ^ empty) & fields.KIND_BITS and not is_untyped(value):
         return raise_doubt(context)
     return np.int64(value == empty)
@@ -170,6 +177,7 @@ def calculate(context, operation, left, right):
 
 @inlined
 def compare_numbers(context, left, right):
+    """Compares any two numbers: the result is negative, 0 or positive as `left - right` is."""
     return call_at(load(context, fields.CALCULATE), context, fields.COMPARE, left, right)
 
 
@@ -177,7 +185,8 @@ def compare_numbers(context, left, right):
 def checked_number(context, operands, number):
     """Returns the id of a result, or raises a doubt unless it and its operands are small.
 
-    `operands` is the bitwise and of the ids that it was computed from.
+    `operands` is the bitwise and of the ids that it was computed from, which has the bit of a small
+    number only if all of them do.
     """
     if not is_small(operands) or number < fields.MIN_NUMBER or number > fields.MAX_NUMBER:
         return raise_doubt(context)
@@ -203,6 +212,7 @@ def multiply(context, left, right):
 def less(context, left, right):
     if not are_small(left, right):
         return np.int64(compare_numbers(context, left, right) < 0)
+    # As signed 32-bit words, the ids of small numbers are in the order of the numbers.
     return np.int64(np.int32(left) < np.int32(right))
 
 
@@ -243,7 +253,8 @@ def find_element(context, elements, value):
     n = length_of(context, elements)
     if n > SCAN_IDS:
         return call_at(load(context, fields.SEARCH), context, elements, value)
-    # The extra bit gives a position beyond the set if nothing matches.
+    # `match_id` compares SCAN_IDS ids at once, even past the end of the set, and gives a bit for
+    # each match. The extra bit gives a position beyond the set if nothing matches.
     position = lowest_bit(match_id(items_of(context, elements), value) | 1 << SCAN_IDS)
     return position if position < n else np.int64(-1)
 
@@ -253,6 +264,7 @@ def find_key(context, function, key):
     """The position of a key in the domain of a function; negative if it is absent."""
     header = get32(address_of(context, function), fields.HEADER)
     if is_small(key) and header & fields.SEQUENCE:  # the keys are 1..n, so none is searched
+        # A negative key reads as a huge position, and the key 0 gives -1, so both are absent.
         position = to_unsigned(key)
         return position - 1 if position <= header >> fields.LENGTH_SHIFT else np.int64(-1)
     return find_element(context, domain_of(context, function), key)
@@ -262,7 +274,8 @@ def find_key(context, function, key):
 def check_absent_value(context, elements, value):
     """Raises a doubt if a value that a set does not have cannot be compared with its elements."""
     if is_object(value) and length_of(context, elements):
-        # CHECK_ABSENT leaves an entry only for a value that it could compare.
+        # An entry in the thread's cache means that CHECK_ABSENT has already found this value
+        # comparable with this set.
         if read_cache(
             quick_entry(context, elements, value, fields.ABSENT), elements, value, fields.ABSENT
         ):
@@ -331,7 +344,7 @@ def locate(context, function, key):
     suit the function, as a string for a sequence or a number for a record.
     """
     if not is_function(function) or (not is_small(key) and is_sequence(context, function)):
-        return raise_doubt(context) - 1
+        return raise_doubt(context) - 1  # that is -1
     position = find_key(context, function, key)
     if position < 0:
         keys = domain_of(context, function)
@@ -454,7 +467,7 @@ def stop(context):
 
 @kernel(NULLARY)
 def resume(context):
-    """The value of an ENABLED whose search has ended."""
+    """Returns the id of the value of an ENABLED whose search has ended, and undoes `stop`."""
     if load(context, fields.STATUS) & fields.STOPPED == 0:
         return fields.FALSE
     store(context, fields.STATUS, 0)
@@ -471,7 +484,12 @@ def has_stopped(context):
 
 # The values of units, through their memos. A memo is a direct-mapped cache from the ids that a unit
 # reads to its value. `recallN` looks up a key of N ids, and runs the unit on a miss. An entry holds
-# two ids in each word: the keys first, and then the value. A unit without keys is a constant.
+# two ids in each word: the keys first, and then the value. For `recall3` that is
+#
+#     word 0: key1 << 32 | key0      word 1: value << 32 | key2
+#
+# A unit without keys is a constant, whose value is kept in place of its table. A unit's `record`
+# in the context says where that table is, and counts hits and runs.
 
 
 @kernel(UNARY)
@@ -482,7 +500,10 @@ def call(context, unit):
 
 @kernel(UNARY)
 def enter(context, unit):
-    """Runs a unit of steps, for which the reference evaluator is no substitute."""
+    """Runs a unit that generates successor states, unless the status says to stop.
+
+    Unlike with `call`, a doubt is not resolved here by evaluating this unit in Python.
+    """
     if load(context, fields.STATUS) == 0:
         record = unit_record(context, unit)
         store(record, fields.RUNS, load(record, fields.RUNS) + 1)
