@@ -1,15 +1,20 @@
 """Plays the schedules of a race test, and tells bugs from failures that have another cause.
 
-A *scenario* says which calls each thread makes, a *schedule* how the threads interleave, and a
-`Run` is the outcome of playing both. The runner, the shrinker and the systematic search all play
-through one `Searcher`, which installs the patches and keeps what earlier runs have shown.
+A race test calls the user's code from several threads, under a scheduler that lets one run at a
+time and skips sleeps by moving the clocks ahead. The user's *driver* class makes the call for each
+action of the spec. A *scenario* says which calls each thread makes: the first `prefix` calls one
+after another, and the rest concurrently. A *schedule* says how the threads interleave, by deciding
+each *choice* of the thread that runs next. A `Run` is the outcome of playing both. It has an
+`error`, or an `order` of the calls in which the spec explains them.
 
-A run that fails is not yet a bug of the code, and two other causes are ruled out first:
+The runner, the shrinker and the systematic search all play through one `Searcher`, which installs
+the patches and keeps what earlier runs have shown. A run that fails is not yet a bug of the code,
+and `play` first rules out two other causes:
 
 - The scheduler may have caused it, by skipping time that a server's clock did not skip, or by
   stopping or not knowing a thread that the code needs. `_confirm` tests these by playing a schedule
-  again under other conditions. Such a failure gets a `Limit` and is *excused*, and the verdict is
-  inconclusive.
+  again under other conditions. Such a failure gets a `Limit`, which has the reason and a remedy for
+  the user. It is *excused*, and the verdict is inconclusive.
 - The calls may have broken a precondition. If the spec disables `Take` on an empty queue, the code
   may have to wait there, or callers may have to avoid it. A *probe* makes that call alone. If it
   returns, the code does not treat the guard as a reason to wait, and the failure proves nothing.
@@ -56,8 +61,10 @@ from spectrace.races.tracing import Tracer
 PATCHES = (PRIMITIVES, ADOPTION, CLOCKS, SOCKETS, LOOPS, FILES, CHILDREN, SQLITE, CLIENTS)
 GRACE_SECONDS = 2.0  # for threads that were running before, to end a wait
 PROFILED_CALLS = 8  # of each action, in which native extensions are looked for
-COUNTED_SCHEDULES = 30  # in which native writes are counted; later only in some
-COUNTED_EVERY = 23  # no divisor of the schedules of a scenario
+# To look for writes that no patch sees is slow. So it is done in the first COUNTED_SCHEDULES
+# schedules, and then in one of COUNTED_EVERY, which does not divide the schedules of a scenario.
+COUNTED_SCHEDULES = 30
+COUNTED_EVERY = 23
 SHORT_PAUSES = 100  # schedules, after which every second one has a long pause
 EVEN_DRAWS = (2, 4, 5)  # of every six random schedules, those whose preemptions are drawn evenly
 MAX_PROBES = 20  # sequences that are tried to see whether a failure breaks a precondition
@@ -74,6 +81,8 @@ class Searcher:
         self._driver = driver = methods.driver
         self._check_driver()
         actions = methods.spec.actions
+        # The driver may declare what a guard means: that the call waits (`blocking`), or that
+        # callers must avoid it (`preconditions`). The other actions are probed.
         self._blocking = methods.select("blocking", actions)
         preconditions = methods.select("preconditions", actions)
         if both := self._blocking & preconditions:
@@ -91,12 +100,14 @@ class Searcher:
         self.excused: Run | None = None
         """The first failure that may be due to a limit. It makes the run inconclusive."""
         self.most_skipped = 0.0
-        """How far the date has been ahead."""
+        """The most seconds by which skipped sleeps have put the date ahead of the real one."""
         self.stays_ahead = False
         """Does the code remember the time, so that the date must not go back?"""
-        self._drawn = self._played = 0
-        self._profiled: Counter[object] = Counter()
-        self._lengths: Counter[object] = Counter()  # the most choices, by action or other thread
+        self._drawn = self._played = 0  # the numbers of random schedules, and of all schedules
+        self._profiled: Counter[object] = Counter()  # action → its calls under the profiler
+        # The most choices at which a call could be preempted in one run, by its key from
+        # `_identify`. For a thread outside any call, the key is the thread's number.
+        self._lengths: Counter[object] = Counter()
         self._has_tried_grace = False
         self.not_waiting: set[str] = set()
         """The actions whose guards may be preconditions, so that a failure proves nothing."""
@@ -113,8 +124,9 @@ class Searcher:
     def find_twins(self, run: Run) -> dict[int, int]:
         """Returns, for each caller with a *twin*, the choice at which that twin first runs.
 
-        A twin is an earlier caller with the same call, which only `race` has. Until it has begun,
-        to choose the later caller would only mirror another schedule.
+        A twin is an earlier caller with the same call. Until it has begun, to choose the later
+        caller would only mirror another schedule. Only `race`, the test without a spec, has twins;
+        its subclass is in specless/orders.py.
         """
         return {}
 
@@ -145,6 +157,7 @@ class Searcher:
 
     @contextmanager
     def patching(self) -> Iterator[None]:
+        """A context in which schedules can be played, since locks, clocks and I/O are patched."""
         runtime = self.player.runtime
         runtime.background.follows_threads = False
         # The aliases come first, since the runtime hides all objects from the garbage collector.
@@ -164,6 +177,10 @@ class Searcher:
             yield
 
     def _release(self) -> None:
+        """Sets the timers of older event loops back to real time, and frees the parked threads.
+
+        A thread is *parked* if it outlives a schedule, as the workers of a pool do.
+        """
         for loop in self.findings.loops:
             shift_timers(loop, -SKIPPED.monotonic)
         release_threads(self.findings.parked)
@@ -186,6 +203,8 @@ class Searcher:
         is_counted = self._played <= COUNTED_SCHEDULES or self._played % COUNTED_EVERY == 0
         kind = AsyncRun if self.is_async else ThreadRun
         run = kind(self.player, scenario, schedule, self.tracer, findings, grace, is_counted)
+        # `SKIPPED.wall` is how far the date is ahead of the real one. It grows as the run skips
+        # sleeps.
         SKIPPED.set_date(self.most_skipped if is_ahead or self.stays_ahead else 0.0)
         try:
             run.play()
@@ -204,8 +223,14 @@ class Searcher:
     def _play_in_real_time(self, failure: Run) -> Run:
         """Replays a failure with real sleeps, since a server's clock may have fallen behind.
 
-        That explains it only if it vanishes in real time, and returns when time is skipped again.
+        The result is one of these:
+
+            the replay, which fails    a bug; but it has a `limit` if sleeps were skipped even so
+            the replay, which passes   skipped time is the cause, as the failure returns with it
+            `failure` with a `limit`   the replay passes, but the failure is sporadic
         """
+        # `statement` is one that depends on a server's clock. Sleeps really pass as long as they
+        # fit into what is left of `real_seconds`.
         statement = self.findings.server_clock
         self.findings.real_seconds = REAL_SECONDS
         run = self._replay(failure)
@@ -213,7 +238,7 @@ class Searcher:
         # If the date is ahead even now, the sleeps did not fit into REAL_SECONDS.
         if run.error is not None and SKIPPED.wall:
             reason = f"sleeps too long for the server's clock in `{statement}`"
-            run.limit = Limit(reason, SHORTER_SLEEPS, True)
+            run.limit = Limit(reason, SHORTER_SLEEPS, True)  # True: it ends the search
         elif run.error is None and not all(self._replay(failure).error for _ in range(REPEATS)):
             reason = f"has failed in a schedule that does not repeat, perhaps for `{statement}`"
             failure.limit = Limit(reason, SHORTER_SLEEPS, True)
@@ -245,10 +270,17 @@ class Searcher:
         return run
 
     def _replay(self, run: Run, grace: float = 0.0) -> Run:
+        """Plays the scenario of a run again, with the same switches between threads."""
         return self._play(run.scenario, Schedule(run.schedule.taken), grace)
 
     def _confirm(self, run: Run) -> Run:
-        """Returns the run that counts. It has a `limit` if the scheduler may be at fault."""
+        """Tests whether the scheduler has caused a failure, and returns the run that counts.
+
+        That is `run` or a replay, and it has a `limit` if the scheduler may be at fault. Four
+        suspicions are tested in turn: a server's clock has missed skipped time; a call that hangs
+        would also hang without concurrency; the code needs a thread that was stopped after an
+        earlier run; it waits for a thread that the scheduler does not control.
+        """
         findings = self.findings
         if findings.server_clock and SKIPPED.wall:
             reason = "skipped time was not applied to the server's clock, which matters in"
@@ -256,18 +288,22 @@ class Searcher:
             findings.omit(Unchecked.CLOCK, "server", reason, SHORTER_SLEEPS)
             if run.error is not None and not run.is_hanging:
                 run = self._play_in_real_time(run)
-        if run.is_hanging and run.limit and not run.limit.is_final:  # it may also hang alone
+        # A hang that recurs when all calls are made one after another is reported in that form.
+        if run.is_hanging and run.limit and not run.limit.is_final:
             alone = self._play(replace(run.scenario, prefix=len(run.scenario.calls)), Schedule())
             return alone if alone.is_hanging else run
         if run.error is None or run.is_hanging or run.limit:
             return run
-        # If a run that has passed fails now, the code may miss a thread that we stopped after it.
+        # The code may miss a thread that was stopped at the end of an earlier run. The sign is that
+        # this earlier run, which passed, fails when it is replayed, and leaves fewer threads to
+        # stop.
         earlier, self._stopping = self._stopping, None
         again = earlier and self._replay(earlier)
         if earlier and again and again.error and len(again.stopped) < len(earlier.stopped):
             reason = f"needs `{earlier.stopped[0]}`, which was stopped after an earlier schedule"
             run.limit = Limit(reason, "start it in each `setup`, or before the run", True)
-        # The code may wait for a thread that could not be adopted, so give those real time once.
+        # The code may wait for a thread that the scheduler could not take over. Once in a test,
+        # such threads get real time to end the wait, which `was_helped` reports.
         if not self._has_tried_grace and list_other_threads(findings.parked):
             self._has_tried_grace = True
             if self._replay(run, GRACE_SECONDS).was_helped:
@@ -276,7 +312,11 @@ class Searcher:
         return run
 
     def repeat(self, scenario: Scenario, forced: Mapping[Point, int]) -> Run:
-        """Plays the schedule that has these exceptions to the usual order, and no random ones."""
+        """Plays the schedule that has these exceptions to the usual order, and no random ones.
+
+        Usually a thread runs until it waits. `forced` maps a choice to the thread that runs
+        instead.
+        """
         return self.play(scenario, Schedule(forced))
 
     def play_random(self, scenario: Scenario, rng: random.Random, count: int) -> Iterator[Run]:
@@ -287,15 +327,17 @@ class Searcher:
         """
         points = 10  # the choices of the previous schedule; at first a guess
         for number in range(count):
-            # Long calls need few switches, at any of their points.
+            # This is the probability of a preemption at each choice. Long calls need few switches,
+            # at any of their points, so two of the values aim at about 4 and 2 in the whole run.
             chance = rng.choice((0.5, 0.2, min(0.5, 4 / points), min(0.2, 2 / points)))
             self._drawn += 1
+            # A preempted thread stays paused for so many choices, which lets whole calls pass it.
             pause = 2 * points if self._drawn > SHORT_PAUSES and self._drawn % 2 else 0
             targets = self._draw_targets(scenario, rng) if number % 6 in EVEN_DRAWS else None
             run = self.play(scenario, Schedule(None, rng, chance, pause, targets))
             yield run
             points = len(run.schedule.options)
-            if not points:
+            if not points:  # without a choice, there is no other schedule
                 return
 
     def _identify(self, scenario: Scenario, call: int) -> object:
@@ -303,13 +345,17 @@ class Searcher:
         return scenario.calls[call][1].signature
 
     def _draw_targets(self, scenario: Scenario, rng: random.Random) -> set[Point]:
-        """Draws up to three preemptions, evenly from the longest runs of the calls so far."""
+        """Draws up to three preemptions, evenly from the longest runs of the calls so far.
+
+        Each is a thread, the position of its call in the scenario (or NO_CALL), and the number of a
+        choice within that call.
+        """
         lengths = {(x, NO_CALL): n for x, n in self._lengths.items() if isinstance(x, int)}
         for call in range(scenario.prefix, len(scenario.calls)):
             lengths[scenario.calls[call][0], call] = self._lengths[self._identify(scenario, call)]
         if not any(lengths.values()):
             return set()
-        # Without any, the schedule shows how long the calls are when nothing cuts them short.
+        # A schedule without preemptions shows how long the calls are when nothing cuts them short.
         count = rng.choice((0, 1, 1, 1, 2, 2, 2, 3, 3, 3))
         workers = rng.choices(list(lengths), list(lengths.values()), k=count)
         return {(*worker, rng.randint(1, lengths[worker])) for worker in workers}
@@ -325,6 +371,10 @@ class Searcher:
         aborted = [position for position, call in run.calls.items() if call.is_aborted]
         unbegun = [i for i in range(len(run.scenario.calls)) if i not in run.calls]
         scenario = run.scenario.without(*aborted, *unbegun)
+        # The spec takes the remaining calls in every order. `is_excluded` says that some order
+        # leaves the spec's bound or breaks a declared precondition. `disabled` has sequences of
+        # calls whose last one the spec disables. Each item of `calls` is a pair of a thread and its
+        # input.
         orders = self.scenarios.explore(scenario, run.starts)
         if orders.is_excluded:
             return True
@@ -332,13 +382,15 @@ class Searcher:
         for sequence in sequences[:MAX_PROBES]:
             probe = self._probe(sequence)
             last = probe.calls.get(len(sequence.calls) - 1)
-            returns = isinstance(probe.error, MissingWait)
+            returns = isinstance(probe.error, MissingWait)  # a disabled call has returned
             if last and (returns or (probe.has_raised and run.has_raised)):
                 self.not_waiting.add(last.input.name)
                 return True
         return False
 
     def _probe(self, sequence: Scenario) -> Run:
+        """Plays a sequence of calls without concurrency, or recalls the run if it has been
+        played."""
         key = (sequence.start, sequence.calls)
         if key not in self._probes:
             self._probes[key] = self._play(sequence, Schedule())

@@ -20,6 +20,10 @@ messages, so old ones are dropped.
 
 A *spontaneous* action is one that receives no message. protocol.py describes the fields of its
 `Timer`, such as `unless` and `backoff`.
+
+A *driver* below is the simulator or the real node. A *process* is the spec's declaration of a kind
+of node. A timer with `per` runs separately for each value of those parameters, which are its
+*arguments* (argument_timers.py).
 """
 
 from __future__ import annotations
@@ -120,7 +124,8 @@ class Core:
         self.state: State = {}
         self.clock: dict[str, int] = {}
         self.inbox: list[Envelope] = []
-        # messages that will never be handled; set by a driver that has them on disk
+        # The messages that will never be handled. A driver that has the inbox on disk sets this to
+        # a list, to learn of them.
         self.dropped: list[Envelope] | None = None
         self.boots = 0  # starts of this node; a message has the id NODE.BOOTS.SENT
         self.sent = 0  # messages since the last start
@@ -142,7 +147,8 @@ class Core:
             if plan.protocol.timer(name).eager and not plan.protocol.needs_client(name)
         ]
         self.idle = 0  # eager steps since the last change of the state
-        self.snapshots: dict[TimerKey, Snapshot] = {}  # what its detector saw at its last expiry
+        # timer → what its failure detector saw when the timer last expired
+        self.snapshots: dict[TimerKey, Snapshot] = {}
         # timer → its attempts in a row, and the delays since the last (see `Timer.backoff`)
         self.retries: dict[TimerKey, tuple[int, int]] = {}
         self.argument_timers = {
@@ -164,6 +170,8 @@ class Core:
         action = self.process.start if stored is None else self.process.restart
         ready = self._run(action, stored, (), None)
         if ready is None and stored is None:
+            # The start is disabled. It is run again to find the statement that blocks it, for the
+            # message.
             blocked = next(
                 w
                 for w in action.outcomes(None, self.address.identity, (), (), None)
@@ -189,7 +197,11 @@ class Core:
         self.inbox.append(envelope)
 
     def poll(self) -> Ready | None:
-        """Handles the first message that a handler accepts; None if there is none."""
+        """Handles the first message that a handler accepts; None if there is none.
+
+        On the way, it drops the messages to which a `discard` applies. If none is accepted, it may
+        drop old ones of a set network.
+        """
         # The first `refused_count` messages need no new attempt. A fifo network scans them all the
         # same, to collect the senders whose later messages they block.
         blocked = set[str]()
@@ -285,6 +297,8 @@ class Core:
                     self.snapshots.pop((name, arguments), None)
                     self.retries.pop((name, arguments), None)
                     yield name, arguments
+            # A step that is listed in `resets` restarts the timers whose arguments agree with its
+            # own values.
             if step.name in timers.timer.resets and timers.timer.resets_if(step.name, self.state):
                 yield from ((name, arguments) for arguments in timers.select(step.name_values()))
 
@@ -304,6 +318,13 @@ class Core:
         """Returns the parameters for each call of `attempt` that is due when a timer expires.
 
         The list is empty if the timer's failure detector (`unless`) or its backoff skips this turn.
+        With backoff, n attempts in a row are followed by n skipped turns, but at most
+        `timer.backoff`. The parameters come from the first of these that the timer has:
+
+            choose   a function of the user, which sees the node's state and the heartbeats
+            given    a function of the user, which sees the node's state
+            each     one attempt for each combination of values
+            (none)   a single attempt, which picks the parameters other than `arguments` itself
 
         pulses: returns the latest heartbeats of the peers, for the detector.
         arguments: those of the timer, if the action has one for each value of some parameters.
@@ -327,8 +348,6 @@ class Core:
                 # The two unions are equal if the detector's choice agrees with the timer's
                 # arguments.
                 return [known | params for params in chosen if known | params == params | known]
-        # The parameters are computed by the settings, listed one by one (`each`), or left to
-        # `attempt`.
         if timer.given:
             params = timer.given(self.state, self.process.identities, self.rng)
             return params if isinstance(params, list) else [params]
@@ -364,7 +383,10 @@ class Core:
         params: tuple[Value, ...],
         e: Envelope | None,
     ) -> Ready | None:
-        """Runs an action once; None if it is not enabled."""
+        """Runs an action, and applies one of its outcomes to the node; None if it is disabled.
+
+        `state` is None at the first start. `e` is the received message, if the action is a handler.
+        """
         fields, sender = (e.fields, e.sender) if e else ((), None)
         try:
             if not action.chooses:

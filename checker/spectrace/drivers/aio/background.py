@@ -20,6 +20,10 @@ Two cases are less clear:
 
 An error is *timely* if the same steps raise it at the same moment. For any other, shrinking has to
 wait for the background after each trial.
+
+A *driver* is the user's class that calls the code for each step of the spec, and a *run* is one
+test with it. A *job* is a function that an executor or a pool runs. *Shrinking* replays a failed
+behaviour with fewer steps, to find a short one.
 """
 
 from __future__ import annotations
@@ -83,7 +87,7 @@ class Background:
         self.warnings: dict[str, str] = {}
         """The text of the first warning for each circumstance."""
         self.running: dict[Work, str | None] = {}
-        """Threads and jobs of executors, with the step that has started each."""
+        """Threads and jobs, each with the step that has started it; None before the first step."""
         self.finished: set[str | None] = set()
         """The steps of which a thread or a job has ended."""
         self.failed_jobs: dict[tuple[str | None, type], _Job] = {}
@@ -113,10 +117,15 @@ class Background:
         """Gives threads, jobs and finalizers a last chance to fail, and fails for unread jobs.
 
         A behaviour may end before the step that would read the exception of a job. So only after
-        the search is it known which ones the code never reads.
+        the search is it known which ones the code never reads. The errors are added to their
+        scopes, and not raised.
+
+        only: the behaviour whose threads and jobs count; None for all.
         """
         began = perf_counter()
         waited = set()
+        # A thread or job may start others, so the list is taken again. All time limits count from
+        # `began`.
         while left := [w for w in list(only.started if only else self.running) if w not in waited]:
             waited.update(left)
             for work in left:
@@ -172,7 +181,7 @@ class Scope:
         self.background = background
         self.list_allowed = list_allowed
         self.errors: list[BaseException] = []
-        self.has_cancelled: Callable[[], bool] = bool
+        self.has_cancelled: Callable[[], bool] = bool  # gives False, until the owner replaces it
         """Was a task cancelled? Then a coroutine may be dropped through no fault of the code."""
         self.failed_jobs: list[_Job] = []
         self.started: list[Work] = []
@@ -185,6 +194,9 @@ class Scope:
 
     def add(self, error: BaseException, is_timely: bool = False) -> bool:
         """Records an error of the code, and returns whether it is a failure.
+
+        The scope is then listed in `Background.failed`. An allowed error is not recorded, nor is
+        one that comes after the end of the run.
 
         is_timely: the same steps raise it at the same time.
         """
@@ -242,12 +254,17 @@ def _find_starter() -> Scope | None:
 
 
 def _is_called_by_executor() -> bool:
+    """Was the wrapped function called from a module in EXECUTORS? Call it directly in a wrapper."""
     caller = sys._getframe(3)  # above this function, the wrapper and `wrapping`
     return str(caller.f_globals.get("__name__")).startswith(EXECUTORS)
 
 
 def _only_prints(hook: Any) -> bool:
-    """Is a hook that of Python or pytest? It would repeat the report for each try at shrinking."""
+    """Is a hook that of Python or pytest, which only prints the exception?
+
+    Such a hook is skipped for a recorded error, as it would repeat the report for each try at
+    shrinking.
+    """
     hook = getattr(hook, "__wrapped__", hook)
     module = getattr(getattr(hook, "func", hook), "__module__", None)
     return str(module).partition(".")[0] in PRINTING_HOOKS
@@ -268,6 +285,8 @@ def _run_in_scope(scope: Scope, run: Callable[[], object], get_hook: Callable[[]
     except BaseException as error:
         if scope.is_over and error.args == ("Event loop is closed",):
             return  # it has answered a behaviour that has ended
+        # Raising passes the error on to the hook. That is left out only if it is recorded as a
+        # failure, and the hook would just print it.
         if not (scope.add(error) and _only_prints(get_hook())):
             raise
 
@@ -456,7 +475,12 @@ def _is_of_coroutine(unraisable: Any) -> bool:
 
 
 def _add_never_awaited(scope: Scope, warning: RuntimeWarning) -> bool:
-    """Records a coroutine that was never awaited, and returns whether that is dealt with."""
+    """Records a coroutine that was never awaited, and returns whether that is dealt with.
+
+    It is ignored if the driver allows it, and left to Python's hook (False) if it may be another
+    thread's garbage. It is a warning if the code might still have awaited it, and otherwise a
+    failure.
+    """
     if scope.allows(warning):
         return True
     if _is_collecting() and not scope.background.is_alone():

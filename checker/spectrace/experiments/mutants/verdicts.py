@@ -60,6 +60,8 @@ EXPECTED_FAILURE = "expected failure"
 # A search goes this far beyond the declared count, in the hope that a property fails, too.
 EXTRA_STATES = 2_000
 MAX_GROWTH = 10  # how much larger than the original a change may always make an instance
+# For an expected verdict that names no property, its key in `Observation.failures`. "fault" is an
+# evaluation error in the spec.
 FAILURE_NAMES = {"deadlock": "deadlock", "fault": "spec fault"}
 
 
@@ -120,6 +122,7 @@ class InstanceJudge:
         return max(self.options.max_states, MAX_GROWTH * self._original_states)
 
     def _outcome(self, mutant: SpecMutant, verdict: str, *by: str) -> MutantOutcome:
+        """Makes an outcome. `by` names what has noticed the change, such as a property or count."""
         return MutantOutcome(mutant, verdict, list(by), instance=self.instance.name)
 
     def _reject_original(self, problem: str) -> UsageError:
@@ -155,6 +158,10 @@ class InstanceJudge:
             yield from (self._outcome(mutant, "same") for mutant in candidates)
             return
         schema = Schema(bound, SELECTOR, self.options.deadlock)
+        # `observe` searches one variant. The `Observation` has the states (`rows`), and `failures`,
+        # which maps the name of each thing that has failed to its depth. Its `stopped_by` is None
+        # after a complete search, EVENT if a failure has ended it, and otherwise the limit that was
+        # hit.
         original = schema.observe(0, self._limits(self.max_states))
         # A guessed capacity is too small even for the original, so start again with larger ones.
         if OVERFLOW in original.failures:
@@ -180,10 +187,13 @@ class InstanceJudge:
                 self._bind_schema(half)
             except BindError:
                 culprits += self._find_unbindable(half)
-        return culprits or mutants
+        return culprits or mutants  # if each half can be bound, only their combination fails
 
     def _widen(self) -> None:
-        """Finds capacities that suffice for the original."""
+        """Gives `self.model` capacities that suffice for the original.
+
+        Raises TooManyStates if the search ends without having enlarged any.
+        """
         limits = self._limits(self.max_states)
         with explore_with(self.instance, limits, self.options.deadlock) as (exploration, _):
             capacities = exploration.instance.model.capacities
@@ -211,7 +221,14 @@ class InstanceJudge:
     def _judge(
         self, schema: Schema, original: Observation, mutant: SpecMutant, n: int, actions: list[int]
     ) -> MutantOutcome:
-        """Judges the variant n of a schema. actions: the indices of those that its edit affects."""
+        """Judges the variant n of a schema.
+
+        actions: the indices of the actions that its edit affects.
+
+        The `Effect` says how their steps differ in the original's states: by more or fewer
+        self-loops, or by other steps. Only a variant with an effect that matters is searched. If
+        nothing notices it, but something that the schema does not check might, it is POSTPONED.
+        """
         effect = schema.find_effect(n, actions, original.rows)
         has_other_steps = Effect.OTHER_STEPS in effect
         needs_check = self._needs_check(original, actions, effect)
@@ -235,7 +252,10 @@ class InstanceJudge:
 
     def _needs_check(self, original: Observation, actions: list[int], effect: Effect) -> bool:
         """Could a scenario, a liveness property or a refinement notice the change?"""
-        if self.instance.scenarios:  # they see self-loops, and go beyond a violation
+        # A scenario, a sequence of steps that the spec gives as a test, sees self-loops too. It may
+        # also go beyond the failure that stopped the original's search, into states where no effect
+        # was looked for.
+        if self.instance.scenarios:
             return bool(effect or (actions and original.stopped_by))
         return self._has_further_properties and Effect.OTHER_STEPS in effect
 
@@ -260,12 +280,20 @@ class InstanceJudge:
             return self._outcome(mutant, "noticed", *(changed.failures or [EXPECTED_FAILURE]))
         if has_length and changed.failures[name] != original.failures[name]:
             return self._outcome(mutant, "noticed", "length")
-        return self._outcome(mutant, POSTPONED)  # which of several failures is reported?
+        # The expected failure is still there, but the failures or their depths differ. Only `check`
+        # can tell which one `spectrace test` would report.
+        return self._outcome(mutant, POSTPONED)
 
     def _compare_states(
         self, schema: Schema, original: Observation, mutant: SpecMutant, n: int
     ) -> MutantOutcome:
-        """Judges by an instance whose states were all found."""
+        """Judges by an instance whose states were all found.
+
+        It searches the variant, and compares first the failures, then the counts that this search
+        gives (`orbits`, `depth`), and last those that may need another one (`states`,
+        `transitions`). A complete search can have failures too: `reachable` properties without a
+        witness.
+        """
         declared = self.counts.get("orbits", self.counts.get("states"))
         changed = schema.observe(n, self._limits(self._max_changed_states(declared)))
         if OVERFLOW in changed.failures:
@@ -280,6 +308,8 @@ class InstanceJudge:
             ):
                 return self._outcome(mutant, POSTPONED)
             return self._outcome(mutant, "noticed", *(changed.failures or [EXPECTED_FAILURE]))
+        # With a declared count, the limit on states lies above that count, so the comparisons below
+        # can notice that it was exceeded.
         if changed.stopped_by and declared is None:
             return self._outcome(mutant, "undecided")
         # A count may notice a change only if the original has it. The search uses symmetry, so its
@@ -292,6 +322,8 @@ class InstanceJudge:
         if "depth" in self.counts and changed.depth != original.depth and not changed.stopped_by:
             return self._outcome(mutant, "noticed", "depth")
         outcome = self._outcome(mutant, "unnoticed")
+        # `more` says that the variant reaches new states, and `less` that it misses some of the
+        # original's.
         outcome.more = has_other_rows(changed.rows, original.rows)
         outcome.less = has_other_rows(original.rows, changed.rows)
         has_other_states = outcome.more or outcome.less
@@ -316,6 +348,7 @@ class InstanceJudge:
         return self._find_wrong_count(changed)
 
     def _find_wrong_count(self, plain: Observation) -> str:
+        """Returns the name of a declared count that a search without symmetry misses, or ""."""
         actual = {"states": len(plain.rows), "transitions": plain.transitions}
         wrong = (name for name, count in actual.items() if self.counts.get(name, count) != count)
         return next(wrong, "")

@@ -12,6 +12,10 @@ part of the premise, here those with `held[b]`, and a changed id is combined onl
 
 A *step property* is about the states before and after a step, and needs more care: see
 `_allows_stuttering`.
+
+An *id* is a value of a binder, and a *guard* is a conjunct of the premise. `Cells` maps each
+variable that an expression reads to the binders that index it, or to None if it is read in other
+ways too. For the example, it is `{"held": {"a", "b"}}`.
 """
 
 from __future__ import annotations
@@ -36,6 +40,7 @@ class KeyedClause:
     def __init__(self, clause: PropertyClause, valuations: Valuations) -> None:
         self.clause = clause
         self.is_step = clause.property.kind == "step"
+        # This is the compiled body. It takes a state, the next state (for primes) and a row.
         self._holds = valuations.function(clause.body)
         self._domains = {name: dict.fromkeys(values(t)) for name, t in clause.binders}
         # A step property also applies to the rows that a step leaves alone. These can be skipped
@@ -83,10 +88,16 @@ class KeyedClause:
             self._allows_stuttering = False
 
     def _rows(self, changed: dict[str, set[Value]] | None, state: State) -> Iterator[Row]:
-        """The rows with a changed id; all rows if `changed` is None."""
+        """Yields the rows with a changed id; all rows if `changed` is None.
+
+        Rows whose guard is false in `state` are left out. A row with several changed ids may come
+        more than once.
+        """
         domains: dict[str, Collection[Value]] = dict(self._domains)
         for name, guard_filter in self._filters.items():
             domains[name] = guard_filter.update(state)
+        # Each part gives every binder its ids, and stands for the product of these. With changes,
+        # there is a part for each binder, in which only that one is narrowed to its changed ids.
         parts = [domains]
         if changed is not None:
             parts = []
@@ -134,7 +145,7 @@ class GuardFilter:
 def changed_ids(cells: Cells, before: State, after: State) -> dict[str, set[Value]] | None:
     """Maps each binder to the ids whose cells differ between two states.
 
-    Returns None if all ids may be affected.
+    The result is empty if no cell has changed, and None if all ids may be affected.
     """
     changed: dict[str, set[Value]] = {}
     for var, binders in cells.items():
@@ -146,6 +157,7 @@ def changed_ids(cells: Cells, before: State, after: State) -> dict[str, set[Valu
         if binders is None or isinstance(new, Sparse):
             return None
         if isinstance(new, Map):
+            # `Map.new` lists the entries that are not the same objects as in the older map.
             ids: Collection[Value] = [key for key, _ in new.new(old)]
         elif isinstance(new, frozenset):
             ids = new ^ old
@@ -157,11 +169,13 @@ def changed_ids(cells: Cells, before: State, after: State) -> dict[str, set[Valu
 
 
 def _leading_guards(body: ir.Expr) -> Iterator[ir.Expr]:
-    """The conjuncts of `guard` in `guard implies …`, up to one that could fault.
+    """Yields the conjuncts of `guard` in `guard implies …`, up to and including one that may fail.
 
-    If one of them is false, the implication is true and nothing before it has faulted.
+    To fail is to raise an evaluation error. If one of these conjuncts is false, the implication is
+    true and nothing before it has failed, so the row can be skipped.
     """
     match body:
+        # The typed tree has `a implies b` as `b if a else true`.
         case ir.If(cond=guard, orelse=ir.Const(value=True)):
             for conjunct in conjuncts(guard):
                 yield conjunct

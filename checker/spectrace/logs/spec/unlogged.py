@@ -7,17 +7,26 @@ the step sent, and the process restarts from what the step stored:
     n1 restarts
     n2 receives the message 7                  (but no line has sent it)
 
-`[unlogged]` of the user's binding says which event follows such a *last step* (`when`), and which
-steps it may have been (`do`). The search takes at most one such step between the last line of a
-process and its restart. Each of its configurations (candidate states) keeps a `KilledProcess`
-record of that, and a message of the last step gets its id when it is received. The record has one
-of two forms:
+The user's *binding*, the file that maps lines to steps of the spec, says in `[unlogged]` which
+event follows such a *last step* (`when`), and which steps it may have been (`do`).
 
-- It lists the messages of the step that have no id yet (`sent`). The receipt takes one of them.
-- It has the states before and after the restart (`state`, `after`). This is needed if the arguments
-  of the step are fields of the line that receives the message, and so are not known earlier. Where
-  an id is received that is not in flight, a step must exist that sends this message in the sender's
-  last state, and after which the sender restarts as its log says.
+Log validation (search.py) keeps a set of *configurations*: states of the spec that the log so far
+can lead to, each with the messages in flight by their ids in the log. It takes at most one last
+step between the last line of a process and its restart. No line gives the ids of that step's
+messages, so a message gets its id here, when it is received. For this, `Config.killed` has
+`KilledProcess` records, in one of two forms:
+
+- The record lists the messages of the last step that have no id yet (`sent`). A receipt takes one
+  of them.
+- `sent` is None, and the record has states, from which the last step is worked out at the receipt.
+  This is needed, for example, if the arguments of the step are fields of the receiving line. The
+  step must start in `state`, send the message, and agree with what the search has assumed since:
+
+    state      the state in which the process was killed, before any last step
+    stepped    the state after the last step that the search has taken; None if it has taken
+               none, or if the restart came directly after it
+    after      the state after the restart; None until the process has restarted
+    sent_ids   the ids that this record has already explained
 
 A sender whose log ends too early, as the receiver's vector clock shows, counts as killed too.
 """
@@ -40,16 +49,22 @@ from spectrace.logs.validation.plan_runner import PlanRunner
 from spectrace.logs.validation.plans import PlanItem
 from spectrace.logs.validation.rules import DecodedEvent
 
+# Runs a plan (a sequence of steps of the spec, here one from `do`) from a configuration, with
+# arguments from the event. Yields each outcome, with its `state` and the messages that it has
+# `sent`.
 RunHidden = Callable[[Config, list[PlanItem], DecodedEvent], Iterator[EventProgress]]
 
 
 def with_restart(config: Config, decoded: DecodedEvent, after: State) -> tuple[KilledProcess, ...]:
-    """Returns the records of killed processes after an event with which a process restarts.
+    """Returns the records of killed processes after the event `decoded`, which restarts a process.
 
-    Messages of its earlier lives can still arrive, so their records stay.
+    It serves the form of records that has states. `config` is the configuration before the restart,
+    and `after` the state after it. Messages of the process's earlier lives can still arrive, so
+    their records stay.
     """
+    # This is the record of the last step before this restart, or None if the search has taken none.
     killed = last_step_before(config, decoded)
-    # `after` is None in a record whose process has not restarted yet. This node's are replaced.
+    # Any other record of this node that still waits for a restart is dropped.
     others = tuple(
         process
         for process in config.killed
@@ -70,7 +85,14 @@ def after_unlogged_send(
     decoded: DecodedEvent,
     network_outside: bool,
 ) -> Iterator[Config]:
-    """The configurations in which the received message was sent by a step that left no line."""
+    """Yields the configurations in which a last step has sent the message that `decoded` receives.
+
+    In each, the message is in flight under the line's id, and the event itself is still to be run.
+    There are none unless the line names an id that is not in flight.
+
+    network_outside: only `Config.in_flight` has the messages, and the network in the state stays
+    empty.
+    """
     line = decoded.received
     if line is None or line.id is MISSING or config.in_flight.get(line.id) is not None:
         return
@@ -82,13 +104,15 @@ def after_unlogged_send(
         return replace(config, state=state, in_flight=in_flight, killed=killed)
 
     for i, sender in enumerate([*config.killed, *_senders_with_truncated_log(config, decoded)]):
-        # the first form of a record, which lists messages
+        # A record that lists messages gives up one that fits what the line says about it.
         if sender.sent is not None:
             for m in dict.fromkeys(m for m in sender.sent if fits_any(line.patterns, m)):
                 rest = list(sender.sent)
                 rest.remove(m)
                 yield send(m, config.state, i, replace(sender, sent=tuple(rest)))
         elif line.id not in sender.sent_ids:
+            # The record has states. Many configurations have equal records, so the event caches the
+            # messages that each can have sent.
             if sender.key not in decoded.last_messages:
                 found = _find_last_messages(runner, run_hidden, config, sender, decoded)
                 decoded.last_messages[sender.key] = found
@@ -107,9 +131,11 @@ def _find_last_messages(
     sender: KilledProcess,
     decoded: DecodedEvent,
 ) -> dict[Rec, State]:
-    """The messages for an event that a last step can have sent, each with the state after it.
+    """Returns the messages that `decoded` may receive and that the sender's last step can have
+    sent.
 
-    After that step, the restart of the process must lead to the same state as it did.
+    Each is mapped to the state after that step. The step must agree with what the search has
+    assumed since the sender was killed.
     """
     assert decoded.received and runner.rules.unlogged
     # the configuration in which the process was killed
@@ -123,9 +149,9 @@ def _find_last_messages(
             sent = [m for m in step.sent if fits_any(decoded.received.patterns, m)]
             if not sent:
                 continue
-            # `stepped` is the state after a last step that the search has already taken; this step
-            # must lead there too. Without one, a restart that has happened is run again after the
-            # step.
+            # There are three cases. If the record has `stepped`, this step must lead there too. If
+            # it has neither `stepped` nor `after`, any step will do. If it has only `after`, the
+            # restart is run again after this step, and must lead to `after`.
             if sender.after is None or sender.stepped is not None:
                 fits = sender.stepped is None or step.state == sender.stepped
             else:
@@ -137,10 +163,15 @@ def _find_last_messages(
 
 
 def _senders_with_truncated_log(config: Config, decoded: DecodedEvent) -> Iterator[KilledProcess]:
-    """Yields a record for the message's sender, if its log ends before the step that the event's
-    clock counts."""
+    """Yields a new record for the sender of the received message, if a log is truncated.
+
+    That is so if the event's vector clock counts an event that no log has. The sender is taken to
+    be killed in `config`, unless it already has a record with states that waits for a restart.
+    """
     assert decoded.received
-    # The sender is the last value of a message.
+    # A pattern has what the line tells about one kind of message; `known` has the values by
+    # position. The sender is the last value of a message, and gives None here if the line does not
+    # name it.
     senders = {
         p.known.get(len(p.message.full.fields) - 1)
         for p in decoded.received.patterns

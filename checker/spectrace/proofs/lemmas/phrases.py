@@ -36,8 +36,8 @@ from spectrace.proofs.lemmas.patterns import (
 
 MAX_SLOTS = 4
 BINDERS = (ir.Quant, ir.SetOf, ir.Fold, ir.Mapping, ir.Let)
-STRICT_LIMIT = re.compile(r"^(len\(.*\)) *<(?!=) *")
-NAME = re.compile(r"(?<![.\w])[^\W\d]\w*")
+STRICT_LIMIT = re.compile(r"^(len\(.*\)) *<(?!=) *")  # the `len(s) < ` of `len(s) < n`
+NAME = re.compile(r"(?<![.\w])[^\W\d]\w*")  # an identifier, unless it follows a dot as a field does
 
 
 def find_phrases(model: Model, elements: Mapping[types.Type, str]) -> list[Pattern]:
@@ -48,14 +48,22 @@ def find_phrases(model: Model, elements: Mapping[types.Type, str]) -> list[Patte
 
 
 def relax_limits(phrases: list[Pattern]) -> Iterator[Pattern]:
-    """Yields `len(s) <= n` for each phrase `len(s) < n`: a set that grows only then keeps that."""
+    """Yields `len(s) <= n` for each phrase `len(s) < n`.
+
+    If s grows by one element only under the guard `len(s) < n`, then `len(s) <= n` stays true.
+    """
     for phrase in phrases:
         if STRICT_LIMIT.match(phrase.text):
             yield Pattern(STRICT_LIMIT.sub(r"\1 <= ", phrase.text), phrase.slots, phrase.cost)
 
 
 def find_constant_conditions(model: Model) -> list[Pattern]:
-    """The quantified conditions on the initial values of variables that no action assigns."""
+    """Returns the quantified conditions on the initial values of variables that no action assigns.
+
+    They are the conjuncts of the `where` in a variable's declaration. The typed model has the
+    possible initial values as a set comprehension with that condition. Variables of processes are
+    left out.
+    """
     steps = (step for action in model.actions for step in statements(action.body))
     assigned = {step.var for step in steps if isinstance(step, ir.Assign)}
     starts = [x.init for x in model.vars.values() if not (x.process or x.name in assigned)]
@@ -119,9 +127,12 @@ def to_pattern(
     """Returns a condition with slots for its free names; None if a lemma cannot quantify over them.
 
     process: the process in which the condition is written, if any.
-    elements: the slot types for the elements of stored sets (elements.py), by the element's type.
+    elements: for a type of elements, the type of a slot that ranges only over those which a
+    variable stores, such as "in messages" (elements.py).
     """
     used = _free(condition, frozenset())
+    # This maps each free name, as it is spelled in the source, to the type of its slot as text.
+    # That is None if no slot can have the type.
     free = {ir.base_name(x.name): elements.get(x.type) or _kind(x.type) for x in used}
     if condition.span is None or None in free.values() or len(free) > MAX_SLOTS:
         return None
@@ -134,21 +145,31 @@ def to_pattern(
         return None
 
     replacements = {name: f"${i}" for i, name in enumerate(free)}
+    # Within a process P, its variable is written `x`. A lemma needs `P.x[$0]`, if $0 stands for
+    # `self`.
     for var in model.vars.values():
         if process is not None and var.process == process:
             cell = f"[{replacements['self']}]" if "self" in free else ""
             replacements[var.name.rsplit(".", 1)[-1]] = var.name + cell
     text = NAME.sub(lambda name: replacements.get(name[0], name[0]), text)
+    # A free name may be absent from the source text, and its slot would then be unused.
     if any(f"${i}" not in text for i in range(len(free))):
         return None
     if isinstance(condition, ir.Quant) and not text.startswith("("):
         text = f"({text})"
     guards = dict.fromkeys(_list_assumed_records(model, condition, replacements))
+    # The 2 is the pattern's cost, by which the search prefers simpler atoms; the default is 1. The
+    # guards are the condition under which the text has a value.
     return Pattern(text, tuple(kind for kind in free.values() if kind), 2, "".join(guards))
 
 
 def _list_assumed_records(model: Model, expr: ir.Expr, slots: dict[str, str]) -> Iterator[str]:
-    """Yields a guard for each slot of which a field is read that only some records have."""
+    """Yields a guard for each slot of which a field is read that only some records have.
+
+    If m has the type `Vote or Ack`, and only Vote has a `term`, then `m.term` needs
+    `$0 in Vote and `. `slots` maps names to their slots. The operator "project" takes a value of a
+    union as one of its records, and "shape_field" reads the field `attr` of such a value.
+    """
     for node in walk_with_definitions(model, expr):
         match node:
             case ir.Apply(op="project", type=types.Record(record), args=(ir.Local(name=name),)):
@@ -161,6 +182,7 @@ def _list_assumed_records(model: Model, expr: ir.Expr, slots: dict[str, str]) ->
 
 
 def _kind(t: types.Type) -> str | None:
+    """Returns the type of a slot for values of t, as text; None if there can be no such slot."""
     return slot_text(t) if is_collection(types.show(t)) else type_text(t)
 
 

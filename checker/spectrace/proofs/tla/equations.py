@@ -16,6 +16,9 @@ position.
 Both rules first flatten the body into the conjuncts that describe a witness of an `exists`, or a
 counterexample to a `forall`. They substitute in these, and build the quantifier again. `s` is the
 syntax tree of the typed language, and `t` has the types of TLA+ values.
+
+For the example above, these conjuncts, called `conditions`, are `i in acked`, `j + 1 == i` and
+`not log[j]`. New nodes have the span `s.NOWHERE`, as they are in no source text.
 """
 
 from __future__ import annotations
@@ -36,22 +39,26 @@ TypeOf = Callable[[s.Expr], t.Type]
 def remove_determined(formula: s.Quantified, names: list[str], type_of: TypeOf) -> s.Expr | None:
     """Returns an equivalent formula without one of the variables `names`.
 
-    Returns None if no equation determines one.
+    `names` are the quantifier's variables whose types are infinite. Returns None if no equation
+    determines one.
     """
     conditions = list(list_conditions(formula.body, formula.kind == "exists"))
     members = [x.left for x in conditions if isinstance(x, s.Binary) and x.op == "in"]
-    # A variable that has a set goes last, since the others are to be computed from it.
+    # A variable that a condition `x in S` confines to a set is tried last, since the others are to
+    # be computed from it.
     names = sorted(names, key=lambda name: name in list_names(members))
     for name, equation in product(names, conditions):
         if not (isinstance(equation, s.Binary) and equation.op == "=="):
             continue
         sides = equation.left, equation.right
         value = _solve(name, *sides) or _solve(name, *sides[::-1])
+        # The variable must not occur in its own value, nor in a set over which a variable ranges.
         if value is None or name in list_names([value, formula.binders]):
             continue
         # The conditions without the variable come first, as they may make its value defined.
         rest = [x for x in conditions if name not in list_names(x)]
-        # A side that is an option must not be `none`, and `the` takes its value.
+        # If a side has an optional type, as `last` may in `j + 1 == last`, the equation implies
+        # that it is not `none`. So `last != none` is added, and j becomes `the(last) - 1`.
         for side in (side for side in sides if layout_of(type_of(side)).none):
             rest.append(s.Binary(s.NOWHERE, "!=", side, s.Literal(s.NOWHERE, "none")))
             value = _substitute(value, side, s.Call(s.NOWHERE, s.Ident(s.NOWHERE, "the"), [side]))
@@ -64,26 +71,32 @@ def remove_determined(formula: s.Quantified, names: list[str], type_of: TypeOf) 
 def range_over_items(
     formula: s.Quantified, names: list[str], type_of: TypeOf, meanings: Mapping[str, Any]
 ) -> s.Expr | None:
-    """Returns an equivalent formula that ranges over the items of a sequence, if a condition such
-    as `Put(i, v) in q` makes one of the variables `names` a field of an item. Otherwise returns
-    None.
+    """Returns an equivalent formula that ranges over the items of a sequence, or None.
 
-    `meanings` says what the names of the translation stand for; a record's name stands for a
-    `Variant`.
+    It needs a condition such as `Put(i, v) in q` that makes one of the variables `names` a field of
+    an item. The variables i and v are replaced by the fields of a new one, which ranges over
+    `elems(q)`.
+
+    meanings: what the names of the translation stand for. A record's name stands for a `Variant`,
+    and a field's name for one of the `fields` of that.
     """
     conditions = list(list_conditions(formula.body, formula.kind == "exists"))
     typed = [name.name for x in formula.binders if x.type for name in x.names]
     item = s.Name(s.NOWHERE, f"m_{len(formula.binders)}_{formula.span.column}")
     for test in (x for x in conditions if isinstance(x, s.Binary) and x.op == "in"):
+        # For `Put(i, v)`, these are the pairs (i, m.at) and (v, m.value), where m is `item`.
         parts = list(_match(test.left, item, meanings))
         # A variable can be replaced only if it ranges over a type, and no set depends on it.
         free = set(typed).difference(list_names([test.right, formula.binders]))
         values = {x.name: field for x, field in parts if isinstance(x, s.Name) and x.name in free}
+        # A type is a set of alternatives, its *cases*. The right side must have only one, a
+        # sequence.
         sequence = t.only_case(type_of(test.right)) if values.keys() & names else None
         if not isinstance(sequence, t.Seq):
             continue
         items: s.Expr = s.Call(s.NOWHERE, s.Ident(s.NOWHERE, "elems"), [test.right])
-        if len(sequence.item) > 1:  # only the records of this kind have the fields
+        # If the items have several cases, only some have the fields: `elems(q) & Put`.
+        if len(sequence.item) > 1:
             if not isinstance(test.left, s.Call):
                 continue
             items = s.Binary(s.NOWHERE, "&", items, s.Name(s.NOWHERE, test.left.name.name))
@@ -105,7 +118,10 @@ def range_over_items(
 def _match(
     pattern: s.Expr, item: s.Expr, meanings: Mapping[str, Any]
 ) -> Iterator[tuple[s.Expr, s.Expr]]:
-    """Pairs the parts of a record or tuple, such as `Put(i, v)`, with those of an item."""
+    """Pairs the parts of a record or tuple, such as `Put(i, v)`, with those of an item.
+
+    It yields nothing for any other expression.
+    """
     if isinstance(pattern, s.TupleOf):
         for n, part in enumerate(pattern.items):
             yield part, s.Index(s.NOWHERE, item, s.Number(s.NOWHERE, n))
@@ -121,6 +137,8 @@ def list_conditions(formula: s.Expr, truth: bool) -> Iterator[s.Expr]:
         case s.Unary(op="not"):
             yield from list_conditions(formula.operand, not truth)
         case s.Binary(op=op) if op in (("and",) if truth else ("or", "implies")):
+            # The cases are a true `and`, a false `or`, and a false `implies`, whose left side is
+            # true.
             yield from list_conditions(formula.left, truth or op == "implies")
             yield from list_conditions(formula.right, truth)
         case s.Binary(op="!=" | "not in") if not truth:
@@ -130,7 +148,10 @@ def list_conditions(formula: s.Expr, truth: bool) -> Iterator[s.Expr]:
 
 
 def _solve(name: str, left: s.Expr, right: s.Expr) -> s.Expr | None:
-    """Solves `left == right` for a variable, if `left` only adds offsets to it. Else gives None."""
+    """Solves `left == right` for a variable, if `left` only adds offsets to it. Else gives None.
+
+    For example, `j + 1 == i` gives `i - 1` for j. The variable must be the leftmost operand.
+    """
     match left:
         case s.Binary(op="+" | "-"):
             inverse = "-" if left.op == "+" else "+"
@@ -139,8 +160,12 @@ def _solve(name: str, left: s.Expr, right: s.Expr) -> s.Expr | None:
 
 
 def _rebuild(formula: s.Quantified, removed: list[str], conditions: list[s.Expr]) -> s.Expr:
-    """Returns the quantifier without the variables `removed`, and with a body that is built from
-    `conditions`, which describe a witness or a counterexample."""
+    """Returns the quantifier without the variables `removed`, and with a body made of `conditions`.
+
+    The conditions a, b, c give `a and b and c` for `exists`. For `forall` they describe a
+    counterexample, and give `a and b implies not c`. If no variable is left, the result is just the
+    body.
+    """
     conjoin = partial(s.Binary, s.NOWHERE, "and")
     conditions = conditions or [s.Literal(s.NOWHERE, "true")]
     *premises, last = conditions

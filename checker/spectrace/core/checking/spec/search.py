@@ -81,12 +81,19 @@ def find_saved_model(model: Model, folder: str | Path) -> Model | None:
 
 
 def run_search(instance: Instance, options: SearchOptions, end: float | None) -> SpecConclusion:
-    """Searches in memory, then on disk, and then in mapped files. `end` is the deadline."""
+    """Searches an instance, with three ways to store its states. `end` is the deadline.
+
+    The search begins in memory. When that is full, the engine itself *spills*: it goes on with its
+    levels in a folder on disk. If memory ends the search even so, it is repeated with paging, which
+    keeps the memory in mapped files.
+    """
     spilled: SearchFolder | None = None
 
     def search(options: SearchOptions) -> SpecConclusion:
         nonlocal spilled
-        if spilled and spilled.file.exists():  # the successors of one state have filled the memory
+        # The first search ran out of memory even on disk, as when the successors of one state fill
+        # it. The search with paging resumes from its checkpoint.
+        if spilled and spilled.file.exists():
             options = replace(options, resume=spilled.path)
         conclusion, folder = _search_once(instance, options, end)
         spilled = spilled or folder
@@ -117,7 +124,7 @@ def _search_once(
 ) -> tuple[SpecConclusion, SearchFolder | None]:
     """Searches with widening. Returns the conclusion, and the search's folder if it has one."""
     _reject_conflicts(instance, options)
-    doubts = []
+    doubts = []  # reasons to distrust the saved search, which the result lists as not checked
     if instance.view:
         options = replace(options, disk=False)
     if options.resume is not None:
@@ -145,7 +152,8 @@ def _search_once(
         # `masks` are capacities that let some sets be stored as bit masks. Not under a view, whose
         # counts depend on the layout.
         masks = None if instance.view or instance.model.capacities else choose_masks(instance)
-        # A search that is not saved may begin with a trial (see `NativeSearch.attempt`).
+        # The fourth argument allows a trial (see `NativeSearch.attempt`), unless the search is
+        # saved.
         instance, result = widening.explore_with_widening(
             instance, limits, attempt, checkpoints is None, masks
         )
@@ -182,6 +190,7 @@ def search_for_lasso(
 
 
 def _describe_settings(instance: Instance, options: SearchOptions) -> dict[str, object]:
+    """Returns the settings that are saved with a search, and must be the same to resume it."""
     from spectrace.core.report.trace import JsonEncoder  # slow to import, and rarely needed
 
     encoder = JsonEncoder(instance)
@@ -263,7 +272,11 @@ class PythonSearch:
 
 
 def _add_vacuous(result: Result, instance: Instance, explorer: ReferenceSearch) -> None:
-    """Lists the properties that hold vacuously in the states of the reference interpreter."""
+    """Records in `result` the properties that hold vacuously in the reference interpreter's states.
+
+    That is so if an *antecedent*, such as the left side of an `implies` or the condition that the
+    set of a `forall` has an element, is true in no state.
+    """
     antecedents = list_antecedents(instance)
     false = [(name, each) for name, each in antecedents if not explorer.may_be_true(each.condition)]
     if not false:
@@ -275,7 +288,8 @@ def _add_vacuous(result: Result, instance: Instance, explorer: ReferenceSearch) 
     def sweep(conditions: list[Expr]) -> set[Expr]:
         return set(filter(explorer.may_be_true, conditions))
 
-    # Machine code skips the premises that may fail, and one declaration must suit both engines.
+    # Machine code skips the antecedents whose evaluation may fail, which are those that have
+    # `checks`. They are skipped here too, since one declaration must suit both engines.
     lowering = Lowering(instance)
     false = [(name, each) for name, each in false if not lowering.checks(each.condition)]
     unused = [name for name, count in result.fired.items() if count == 0]
@@ -293,7 +307,13 @@ class NativeSearch:
         checkpoints: SearchFolder | None,
         spill: Callable[[], SearchFolder] | None,
     ) -> None:
-        """`spill` returns the folder in which the search continues when memory is full."""
+        """Prepares the attempts of one search.
+
+        cluster: the Ray cluster of a distributed search, or None.
+        checkpoints: the folder of `--save` or `--resume`, or None. If an attempt spills to disk,
+        the attribute becomes that folder.
+        spill: returns the folder in which the search continues when memory is full.
+        """
         self.options = options
         self.cluster = cluster
         self.checkpoints = checkpoints
@@ -356,14 +376,16 @@ class NativeSearch:
     def _adapt_folders(
         self, instance: Instance
     ) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
-        """The folders for an attempt with the capacities of this instance."""
+        """Returns `checkpoints` and `spill` for an attempt with the capacities of this instance."""
         from spectrace.core.engines.native.searching.checkpoint import REPLACEMENT
 
         capacities = dict(instance.model.capacities)
         checkpoints = self.checkpoints
         if checkpoints:
             checkpoints = replace(checkpoints, capacities=capacities)
-        if checkpoints and self._has_searched:  # its levels have another layout
+        # The folder has the levels of an earlier attempt, whose states are packed differently. So
+        # this attempt saves into a subfolder, which is to replace them.
+        if checkpoints and self._has_searched:
             checkpoints = replace(
                 checkpoints,
                 path=checkpoints.path / REPLACEMENT,
@@ -396,7 +418,7 @@ class NativeSearch:
         from spectrace.core.engines.native.graph_checks import check_graph
 
         options = self.options
-        # not even the initial states fit
+        # An overflow without a trace means that not even the initial states fit.
         if widening.has_overflowed(result) and result.trace is None:
             return result
         self._is_long = exploration.predicts_long_search()
@@ -421,6 +443,8 @@ class NativeSearch:
         if options.audit and (result.verdict is Verdict.HOLDS or is_unreached):
             from spectrace.core.checking.spec.audit import audit_instance
 
+            # As with the hints, an internal error is noted in the result, and the verdict stays. A
+            # refutation by the audit is raised.
             with recording_bugs(result.internal_errors, "audit"):
                 result = audit_instance(instance, exploration, result, options.audit, limits)
         if options.profile and not widening.has_overflowed(result):
@@ -430,6 +454,7 @@ class NativeSearch:
                 result.profile = measure_profile(exploration, result)
         if options.deepest and result.trace is None and result.distinct_states:
             result.trace = exploration.trace(result.distinct_states - 1)
+        # Another attempt will follow, and can start from these levels.
         if widening.has_overflowed(result) and not options.reduce and not self.cluster:
             self._earlier = exploration.finished_levels()
         return result

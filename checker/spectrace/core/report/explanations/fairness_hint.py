@@ -44,9 +44,11 @@ FAILURE = re.compile(
 REACTION = re.compile(r"detect|handle|notice|suspect|report|recover|repair|heal|restart|over|end")
 
 ActionName = tuple[str | None, str]  # the process, and the action
-# A graph, its fair components, and the sets of states that a violating cycle must visit. An edge of
-# a graph is its target, the fairness conditions that it meets, and whether it is the protocol's
-# `own` step and no fault.
+# The counterexamples of one kind: a graph, its components that are fair under the declared
+# fairness, and the sets of states that a violating cycle must each visit. `steps[state]` of a graph
+# lists the edges from a state. An edge is its target (None if that is not in the graph), the
+# fairness conditions that it meets, and a flag `own`: is it an action or handler of the protocol,
+# and not a fault such as a crash? The flag is only passed on here.
 Cycles = tuple[ReferenceGraph, list[set[int]], list[set[int]]]
 
 
@@ -59,7 +61,11 @@ def is_failure(action: Transition) -> bool:
 
 
 def can_be_fairer(action: Transition) -> bool:
-    """Whether the spec could sensibly declare more fairness for an action than it does."""
+    """Whether the spec could sensibly declare more fairness for an action than it does.
+
+    A *joint* fairness is one condition for all arguments of the action together. It is weaker than
+    one for each combination of arguments, which can still be added.
+    """
     is_declared = action.kind in ("action", "handler")
     is_strongly_fair = any(fairness.strong and not fairness.joint for fairness in action.fair)
     return is_declared and not is_strongly_fair and not is_failure(action)
@@ -68,10 +74,10 @@ def can_be_fairer(action: Transition) -> bool:
 def helpful_actions(
     instance: Instance, name: str, trace: Trace, candidates: Collection[ActionName]
 ) -> set[ActionName]:
-    """Returns the candidates whose fairness helps the property or refinement that `trace` violates.
+    """Returns the candidates whose fairness helps the property or refinement `name`.
 
-    There are none if not even all optional actions together make it hold, or if the explored graph
-    has no counterexample.
+    `trace` is its counterexample. There are none if not even all optional actions together make it
+    hold, or if the explored graph has no counterexample.
     """
     experiment = _Experiment(instance, name, trace)
     minimal = list(experiment.optional)
@@ -81,6 +87,7 @@ def helpful_actions(
         others = [other for other in minimal if other != action]
         if experiment.holds_with(others):
             minimal = others
+    # The property holds without any added fairness, so the explored graph has no counterexample.
     if not minimal:
         return set()
     return {action for action in candidates if action in minimal or experiment.holds_with([action])}
@@ -100,16 +107,20 @@ class _Experiment:
             actions.append(action)
         self.graph = _explore_around(replace(instance, actions=tuple(actions)), trace)
         self.cycles: list[Cycles] = []
+        # A meter counts work, and raises at its limit. The cycles that were found until then are
+        # kept.
         with suppress(WorkLimitExceeded, CapacityExceeded), Meter(MAX_WORK).running():
             self.cycles.extend(self._find_violating_cycles(name))
 
     def _find_violating_cycles(self, name: str) -> Iterator[Cycles]:
         """Yields the cycles that violate a property under the declared fairness."""
         states = range(len(self.graph.steps))
+        # This is the graph without any of the added conditions.
         declared = replace(self.graph, steps=[self._steps(self.graph, s, ()) for s in states])
         for temporal in self.instance.temporal:
             if temporal.name != name:
                 continue
+            # `env` gives values to the quantified variables of the property.
             for env in liveness.quantifier_cases(temporal):
                 # A general temporal formula, in contrast to a fixed form such as `leads_to`.
                 if temporal.kind == "nested":
@@ -122,6 +133,8 @@ class _Experiment:
                     yield declared, components, [visits]
         for refinement in self.instance.refinements:
             if refinement.name == name:
+                # Each is a fairness condition of the abstract spec that can be broken. Its graph
+                # has no target for the steps that meet this condition, so that no cycle takes them.
                 for unfair in fairness_violations(self.instance, refinement, declared):
                     yield unfair.graph, unfair.parts, [unfair.visits]
 
@@ -136,8 +149,9 @@ class _Experiment:
 
         def applies(condition: FairnessCondition) -> bool:
             action = (condition.process, condition.action)
-            # An optional action declares no strong fairness, except perhaps a joint one for all its
-            # arguments together, which has no `given`.
+            # `given` has the arguments that a condition is about, and is None for a joint one. The
+            # only strong fairness that an optional action can declare is joint, so any other strong
+            # condition of it was added.
             is_added = condition.strong and condition.given is not None and action in self.optional
             return not is_added or action in fair
 
@@ -154,6 +168,8 @@ class _Experiment:
             for component in components:
                 for state in component:
                     fairer.steps[state] = self._steps(graph, state, fair)
+                # The last argument is a set that each part must meet. Passing the component makes
+                # that no restriction, since there may be several such sets, which are tested below.
                 for part in liveness.fair_components(component, fairer, component):
                     if all(part & states for states in visits):
                         return False
@@ -167,6 +183,7 @@ def _explore_around(instance: Instance, trace: Trace) -> ReferenceGraph:
     bound. Its action thus still counts as enabled, so every counterexample in the graph is a real
     one.
     """
+    # The trace's states are expanded first, and then other initial states and all successors.
     initial = [trace.initial]
     with suppress(WorkLimitExceeded), Meter(MAX_WORK).running():
         initial.extend(islice(initial_states(instance), MAX_STATES))
@@ -176,6 +193,8 @@ def _explore_around(instance: Instance, trace: Trace) -> ReferenceGraph:
         for state in liveness.expand_graph(instance, graph, initial):
             if state >= len(on_trace) + MAX_STATES:
                 break
+    # States are numbered in the order of their expansion, so those from this number on have no
+    # steps.
     expanded = len(graph.steps)
 
     def cut(target: int | None) -> int | None:

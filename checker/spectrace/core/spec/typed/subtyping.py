@@ -8,6 +8,12 @@ There are two relations. `fits` is what the type checker demands. It ignores ran
 (the most elements that a collection may have), which are checked when a value is stored.
 `is_subtype` respects them, and so tells when that check is not needed. `0..5` fits `0..3`, but is
 not a subtype of it.
+
+A *sort* is a declared set of identities, such as the nodes. A union, `A or B`, has records as its
+*variants*. The ends of a range and the capacity of a collection are *bounds*, annotated as `Any`
+here. A bound is an int, None for no limit, or an expression over the spec's parameters, which has a
+value only in an instance. `types.card` counts the values of a type, and raises `Infinite` if it
+cannot.
 """
 
 from __future__ import annotations
@@ -124,13 +130,15 @@ def _join_sets(a: types.Type, b: types.Type, elem: types.Type) -> types.Type:
     If only one has a capacity, the other's is the number of its possible elements.
     """
     assert isinstance(a, types.Set) and isinstance(b, types.Set)
+    # Either both have a capacity, or neither has one and the element type of one includes the
+    # other's.
     if (a.cap is None) == (b.cap is None) and (a.cap is not None or elem in (a.elem, b.elem)):
         return types.Set(elem, _max_bound(a.cap, b.cap))
     return result_set_type(elem, _max_bound(max_elements(a), max_elements(b)))
 
 
 def _min_bound(a: Any, b: Any) -> Any:
-    """Returns the lesser of two bounds; None (no bound) if they cannot be compared."""
+    """Returns the lesser of two bounds; None (no bound) unless both are ints or they are equal."""
     if isinstance(a, int) and isinstance(b, int):
         return min(a, b)
     return a if a == b else None
@@ -264,7 +272,7 @@ def card_of(t: types.Type) -> int:
 
 
 def is_subtype(a: types.Type, b: types.Type) -> bool:
-    """Is every value of finite type a a value of b (so that a Fit cannot fail)?"""
+    """Is every value of the finite type a also a value of b, so that a conversion cannot fail?"""
     match a, b:
         case _ if a == b:
             return True
@@ -282,7 +290,7 @@ def is_subtype(a: types.Type, b: types.Type) -> bool:
             | (types.BagOf(x, c1), types.BagOf(y, c2))
         ):
             return _has_size_at_most(a, c1, c2) and is_subtype(x, y)
-        case types.Set(types.Unknown(), _), types.BagOf():
+        case types.Set(types.Unknown(), _), types.BagOf():  # `{}` is the empty bag too
             return True
         case types.Tuple(xs), types.Tuple(ys):
             return all(map(is_subtype, xs, ys))
@@ -310,7 +318,7 @@ def check_keys(a: types.Type, b: types.Type, span: Span | None) -> None:
             check_keys(a, y, span)
         case types.Record() | types.Union(), _:
             for own, other in _common_variants(a, b):
-                if own != other:  # as declared by two specs
+                if own != other:  # two specs can declare different records of one name
                     for x, y in zip(types.children(own), types.children(other)):
                         check_keys(x, y, span)
         case _:

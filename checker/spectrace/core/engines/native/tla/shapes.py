@@ -44,9 +44,14 @@ _NUMBERS = frozenset({encode_number(0)})  # stands for the elements of any inter
 class Shapes:
     """What flat code may assume about the values of a model.
 
-    units: the compiled terms of the model (units.py).
-    recall_constant: gives the id of a constant unit's value, or 0 if it has not been needed yet.
-    fold: runs a precompiled operator on constant ids, and gives its result; None if it fails.
+    units: the table of the terms that are compiled to a function each (units.py).
+    recall_constant: gives the id of a constant unit's value, by the unit's number; 0 if it has not
+    been needed yet.
+    fold: runs a precompiled operator on constants, and gives its result; None if it fails. It takes
+    the operator's name, the items of an object to build, and the other arguments. It is only kept
+    here for the code generator (shortcuts.py).
+
+    Callers use `guess_class` and the like, which cache the private methods of the same names.
     """
 
     def __init__(
@@ -73,7 +78,7 @@ class Shapes:
         self.has_found = cache(self._has_found)
 
     def observe(self, states: list[list[int]]) -> None:
-        """Takes the ids of some states as the sample."""
+        """Takes some states as the sample, and forgets all guesses. A state is a list of ids."""
         self._states = states
         for guess in (self.guess_class, self.guess_domain, self.guess_sequence, self.guess_size):
             guess.cache_clear()
@@ -82,6 +87,7 @@ class Shapes:
         self._ranges.clear()
         for term in self._units.uses:
             if term.kind in BINDERS:
+                # In `\E m \in msgs : ...`, `data` is the name m, and the first operand is msgs.
                 self._ranges[term.data].append(term.operands[0])
 
     def embed(self, value: int) -> bool:
@@ -101,7 +107,10 @@ class Shapes:
         return _only(map(class_of, self._list_examples(term)))
 
     def _guess_domain(self, term: Term) -> int | None:
-        """Returns the id of the domain of the examples that are functions, if all have the same."""
+        """Returns the id of the domain of the examples that are functions, if all have the same.
+
+        Returns None otherwise, and also if the domain is empty or cannot be embedded.
+        """
         domain = _only(map(self.heap.domain_of, self._list_functions(term)))
         return domain if domain and self.heap.items(domain) and self.embed(domain) else None
 
@@ -116,7 +125,10 @@ class Shapes:
         return max(sizes, default=None)
 
     def _has_found(self, elements: Term, field: Term, wanted: Term) -> bool:
-        """Has any example of a set an element with the constant `wanted` in this field?"""
+        """Does any example of the set `elements` contain a record whose `field` is `wanted`?
+
+        Both `field` and `wanted` are constants.
+        """
         key, value = map(self._units.encode_constant, (field, wanted))
         records = {item for item in self._list_items(elements) if class_of(item) == h.FUNCTION}
         return value in self._find_entries(records, key)
@@ -142,6 +154,8 @@ class Shapes:
         if term.kind is Kind.BOUND:
             return [item for part in self._ranges[term] for item in self._list_items(part)]
         if term.kind in NAMES and is_in_state(term):
+            # A variable may be split into several parts, or *columns*, each with its own place in a
+            # state.
             places = list(
                 map(self._units.layout.place_of, self._units.partitions.list_columns(term))
             )
@@ -157,6 +171,7 @@ class Shapes:
         return self._list_items(term.operands[0]) if operator in _ITEM_OF_OPERAND else []
 
     def _find_constant(self, term: Term) -> int:
+        """Returns the id of a constant term's value, or 0 if that is not known yet."""
         unit = self._units.find(Mode.VALUE, term)
         return (
             self._units.encode_constant(term) or (unit and self.recall_constant(unit.number)) or 0
@@ -181,6 +196,7 @@ class Shapes:
         return self._find_entries(self._list_functions(function), wanted)
 
     def _find_entries(self, functions: Iterable[int], wanted: int) -> list[int]:
+        """Returns the values that these functions have at the key `wanted`. All are ids."""
         items = self.heap.items
         return [
             entry

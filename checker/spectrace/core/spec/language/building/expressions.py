@@ -44,7 +44,12 @@ def reserved_word_hint(word: str) -> str | None:
 
 
 class ExpressionRules(Children):
-    """The callbacks for types and expressions."""
+    """The callbacks for types and expressions.
+
+    `nodes(c)` gives the children that are not tokens. `self.reject(message, span, expected, hint)`
+    records a syntax error and returns, so a node is built all the same. `self.notes` collects
+    warnings.
+    """
 
     # ── types ──
 
@@ -66,6 +71,7 @@ class ExpressionRules(Children):
         return inner
 
     def collection(self, c: list[Any]) -> s.TypeExpr:
+        """`set[T]` or `set[T, capacity]`, and likewise `seq` and `bag`."""
         return s.Collection(span_over(c), str(c[0]), c[2], c[4] if len(c) > 4 else None)
 
     def option_type(self, c: list[Any]) -> s.TypeExpr:
@@ -86,6 +92,7 @@ class ExpressionRules(Children):
         self.notes += precedence_warnings(c)
         return _PrecedenceClimber(self, c).expression(0)
 
+    # The rules `low` and `high` are the ends of a range type.
     low = high = flat
 
     def quantified(self, c: list[Any]) -> s.Expr:
@@ -100,6 +107,8 @@ class ExpressionRules(Children):
         return build_leads_to(c[0], c[2], self.notes)
 
     def binder(self, c: list[Any]) -> s.Binder:
+        """`x, y: T` or `x, y in S`. The node has either the type or the set, and None for the
+        other."""
         kind = isinstance(c[-1], s.TypeExpr)
         return s.Binder(
             span_over(c), self.idents(c[:-1]), c[-1] if kind else None, None if kind else c[-1]
@@ -109,6 +118,7 @@ class ExpressionRules(Children):
         return s.With(span_over(c), c[0], [x for x in c if isinstance(x, s.Update)])
 
     def update(self, c: list[Any]) -> s.Update:
+        """`field = value` or `[key] = value`, after `with`."""
         key = c[1] if c[0] == "[" else self.ident(c[0])
         return s.Update(span_over(c), key, c[-1])
 
@@ -119,6 +129,7 @@ class ExpressionRules(Children):
         return s.Index(span_over(c), c[0], c[2])
 
     def slice_(self, c: list[Any]) -> s.Expr:
+        """`q[low:high]`. Where an end is left out, its position in `c` holds the `:` token."""
         low, high = (x if isinstance(x, s.Expr) else None for x in (c[2], c[-2]))
         return s.Slice(span_over(c), c[0], low, high)
 
@@ -144,7 +155,7 @@ class ExpressionRules(Children):
         return s.Literal(span_of(c[0]), str(c[0]))
 
     def call(self, c: list[Any]) -> s.Expr:
-        args, generators, end = c[1]
+        args, generators, end = c[1]  # the result of `arguments`
         return s.Call(
             Span(*start_of(c[0]), *end_of(end)), self.ident_of_any_word(c[0]), args, generators
         )
@@ -152,6 +163,7 @@ class ExpressionRules(Children):
     def invoked(self, c: list[Any]) -> s.Expr:
         """A call of a dotted name, such as `queue.put(x)` into an imported module."""
         member, (args, generators, end) = c
+        # The chain is empty unless the expression consists only of names and dots.
         name = ".".join(s.chain(member))
         if not name:
             name = member.name.name
@@ -167,6 +179,7 @@ class ExpressionRules(Children):
         return s.Listed(span_over(c), nodes(c)), None, c[-1]
 
     def generator(self, c: list[Any]) -> s.Generator:
+        """`for x, y in S`, perhaps followed by `if condition`."""
         at = next(i for i, x in enumerate(c) if isinstance(x, Token) and x == "in")
         return s.Generator(
             span_over(c), self.idents(c[1:at]), c[at + 1], c[at + 3] if len(c) > at + 2 else None
@@ -199,6 +212,7 @@ class ExpressionRules(Children):
         return s.ListOf(span_over(c), nodes(c))
 
     def mapping(self, c: list[Any]) -> s.Expr:
+        """`{key: value for …}`, or the literal `{key: value, …}`."""
         if isinstance(c[-2], s.Generator):
             return s.Mapping(span_over(c), c[1], c[3], c[4:-1])
         keys_and_values = nodes(c)  # only in scenarios
@@ -233,8 +247,10 @@ def _has_bracketed_index(e: s.Expr) -> bool:
 def precedence_warnings(items: list[Any]) -> list[Note]:
     """A warning for the first pair of set operators that Python would group differently, if any.
 
-    In Python, `-` and `+` bind tighter than `&`, and `|` binds loosest.
+    In Python, `-` and `+` bind tighter than `&`, and `|` binds loosest. `items` is a flat list of
+    operands and operator tokens.
     """
+    # Each has the two operators, their grouping in a spec, and their grouping in Python.
     conflicts = []
     seen: dict[str, Token] = {}  # operators since the last one of lower precedence
     for i, x in enumerate(items):
@@ -290,6 +306,7 @@ class _PrecedenceClimber:
         left = self.operand(min_precedence)
         # The right operand of the preceding operator, if that was a comparison.
         compared = None
+        # `op` is the operator's text and its number of tokens, which is 2 for `not in`.
         while (op := self.operator())[0] and (level := s.PRECEDENCE[op[0]]) >= min_precedence:
             at = span_over(self.items[self.at : self.at + op[1]])
             self.at += op[1]
@@ -298,6 +315,8 @@ class _PrecedenceClimber:
             span = Span(*start_of(left), *end_of(right))
             if chained := op[0] in s.COMPARISONS and compared is not None:
                 self.report_chain(at)
+            # In the chain `a < b < c`, `left` is `a < b` and `compared` is b, so this builds `b <
+            # c`.
             one = s.Binary(span, op[0], compared if chained and compared else left, right, at)
             left = s.Binary(span, "and", left, one, at) if chained else one
             compared = right if op[0] in s.COMPARISONS else None

@@ -14,6 +14,13 @@ pack_ids(id, hash). The upper bits of the hash choose a *shard* of the table. Th
 each, and move to the next larger table one by one. Readers take no lock. A reader that misses takes
 the lock and looks again, so it does no harm that a replaced table reads as empty. Each thread adds
 objects to a block of the heap of its own.
+
+Numba compiles these functions, and they work on raw addresses. `load(address, i)` and `store`
+access the i-th 64-bit word there, `get32` and `put32` the i-th 32-bit word. `acquire` and `release`
+are a load and a store with that memory order; they are not locks. Throughout, `n` is the number of
+an object's *items* (a set's elements, or a function's values), and `domain` is the id of a
+function's domain, or 0 for a set. The id 0 is no value. A doubt or a failure makes the context's
+STATUS nonzero, and values are meaningless from then on.
 """
 
 import numpy as np
@@ -173,6 +180,7 @@ def grow_shard(heap, shard, bits):
         least = min(least, acquire(load(heap, fields.SHARD_BITS), other))
         greatest = max(greatest, acquire(load(heap, fields.SHARD_BITS), other))
     release(heap, fields.TABLE_BITS, greatest)
+    # No shard uses the old table any more, so `madvise` gives its pages back to the system.
     if least > bits >= MIN_RELEASED_BITS:
         whole = table_address(heap, bits, 0)
         call_at(load(heap, fields.RELEASE), whole, 8 << bits, load(heap, fields.RELEASE_ADVICE))
@@ -188,7 +196,7 @@ def register_object(heap, value, hashed):
     bits = load(load(heap, fields.SHARD_BITS), shard)
     objects = load(shard_record(heap, shard), SHARD_OBJECTS) + 1
     if 2 * objects > 1 << bits - fields.LOG_SHARDS:
-        if 16 << bits > load(heap, fields.LIMIT):
+        if 16 << bits > load(heap, fields.LIMIT):  # the bytes of the next larger table
             return False
         grow_shard(heap, shard, bits)
         bits += 1
@@ -199,9 +207,10 @@ def register_object(heap, value, hashed):
 
 @inlined
 def describe_set(first, n):
-    """Returns the flags of a set's header, and the class of its elements.
+    """Returns the flags of a set's header, and the class of its elements, which may be MIXED.
 
-    Untyped model values do not count for that class, as they can be compared with everything.
+    The flag SEQUENCE marks the set 1..n, and a function with that domain inherits it. Untyped model
+    values do not count for the class, as they can be compared with everything.
     """
     common = np.int64(fields.MODEL_VALUE)
     for position in range(n):
@@ -241,9 +250,15 @@ def take_bytes(heap, size):
 
 @inlined
 def allocate_shared(context, first, n, domain, size):
-    """The offset for an object while other threads add theirs; 0 if the heap is full."""
+    """Returns the offset for an object while other threads add theirs; 0 if the heap is full.
+
+    The object normally goes into the thread's block, whose free part is BLOCK_TOP to BLOCK_END. The
+    thread takes a new block if the object does not fit, or if the heap's EPOCH has risen, which
+    invalidates all blocks. An object gets space of its own at the top of the heap if it is large,
+    or if one of its parts lies above the block.
+    """
     heap = load(context, fields.HEAP)
-    newest = domain
+    newest = domain  # the part with the greatest id, and so the greatest offset
     for position in range(n):
         part = get32(first, position)
         newest = max(newest, part if is_object(part) else 0)
@@ -253,7 +268,7 @@ def allocate_shared(context, first, n, domain, size):
     )
     # An object must follow its parts, so that each prefix of the heap is complete.
     if size > BLOCK_BYTES // 4 or (fits and offset_of(newest) > offset):
-        top = take_bytes(heap, size + 8)
+        top = take_bytes(heap, size + 8)  # `align` may skip 8 bytes
         return align(top, domain) if top else top
     if not fits:
         top = take_bytes(heap, BLOCK_BYTES)
@@ -405,7 +420,7 @@ def compare(context, left, right):
     length, then by domain, and then by their first different item.
     """
     while left != right:
-        if are_small(left, right):
+        if are_small(left, right):  # both are numbers that are stored in their ids
             return to_number(left) - to_number(right)
         left_class = class_of(left)
         right_class = class_of(right)
@@ -416,7 +431,9 @@ def compare(context, left, right):
                 return kind_rank(left_class) - kind_rank(right_class)
             if kind_rank(left_class) == NUMBERS:
                 return any_number(context, left) - any_number(context, right)
-        if is_atom(left):  # so is `right`, and the order of such atoms is that of their ids
+        # An atom is a Boolean, string or model value here. Both values are of one kind by now, and
+        # such atoms are ordered as their ids.
+        if is_atom(left):
             return left - right
         has_other_domain = left_class == fields.FUNCTION and domain_of(context, left) != domain_of(
             context, right
@@ -431,7 +448,7 @@ def compare(context, left, right):
             right = domain_of(context, right)
             continue
         position = first_difference(items_of(context, left), items_of(context, right), n)
-        if position >= n:  # one of them is no value
+        if position >= n:  # different ids with equal content, so one of them is no value
             return left - right
         left = get32(items_of(context, left), position)
         right = get32(items_of(context, right), position)
