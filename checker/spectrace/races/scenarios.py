@@ -10,8 +10,13 @@ the spec. A scenario is played only if none leaves the spec's bound or breaks a 
 the driver declares, and if each call is enabled in at least one.
 
 In the spec's graph (drivers/graph.py), a `Node` is a state, and an *input* is an action with the
-arguments that a caller gives. An *actor* is the process or user who makes a call. All calls of one
-actor come from one thread.
+arguments that a caller gives. `graph.expand(node)` maps each enabled input to its *edges*, pairs of
+a label and the key of the next state. `label.is_beyond` says that the step leaves the bound, the
+spec's constraint on states, and `node.offered` has the inputs that can stay within it. A
+`Signature` identifies an action.
+
+An *actor* is the process or user who makes a call. All calls of one actor come from one thread.
+The *driver* is the user's class that makes the calls on the real code.
 """
 
 from __future__ import annotations
@@ -30,7 +35,7 @@ PREFIX_LENGTHS = (0, 0, 0, 1, 1, 2, 2, 3, 4, 6, 10, 20)
 MAX_OVERLAPPING = 8  # calls, unless there are more threads
 KEPT_ONE_IN = 8  # of the scenarios in which only the prefix changes the state, one in so many
 MAX_DRAWS = 100  # in search of calls that compete
-MAX_CONFIGURATIONS = 20_000  # that the orders of a scenario may lead to
+MAX_CONFIGURATIONS = 20_000  # the most pairs of finished calls and state that `explore` visits
 
 
 @dataclass(frozen=True)
@@ -62,7 +67,10 @@ class Scenario:
 
 @dataclass
 class Orders:
-    """What the spec says about all orders of the calls of a scenario."""
+    """What the spec says about all orders of the calls of a scenario.
+
+    If there are too many to explore, the scenario is neither excluded nor valid.
+    """
 
     is_excluded: bool = False
     """Does some order leave the bound or break a precondition?"""
@@ -73,7 +81,12 @@ class Orders:
 
 
 class Scenarios:
-    """Draws and validates scenarios. callers: the identities that each call from one thread."""
+    """Draws and validates scenarios.
+
+    preconditions: the actions that may be called only where the spec enables them.
+    callers: identities, such as users, that count as the actor of a call that has one as an
+    argument.
+    """
 
     def __init__(
         self,
@@ -87,6 +100,7 @@ class Scenarios:
         self._preconditions = preconditions
         self._callers = callers
         self._arguments: dict[AbstractInput, list[Any]] = {}
+        # If the driver has an `observe` of its own, only every third scenario runs it at the start.
         self.may_skip_observe = graph.methods.driver.observe is not Driver.observe
         self._observes_start = cycle((True, False, False))
 
@@ -111,30 +125,33 @@ class Scenarios:
         most = max(self._threads, min(2 * self._threads, MAX_OVERLAPPING))
         # Uneven weights reach states that need one action many times.
         weights = {signature: rng.choice((1, 1, 5)) for signature in graph.spec.actions}
-        actors: dict[Any, int] = {}
+        actors: dict[Any, int] = {}  # the thread of each actor so far
         calls: list[tuple[int, AbstractInput]] = []
         fork = node  # the state after the prefix
-        last_change = -1
+        last_change = -1  # the position of the last call that has changed the state
         for position in range(prefix + rng.randint(2, most)):
             if position <= prefix:
                 fork = node
             active = sorted({thread for thread, _ in calls[prefix:]})
-            # A call that competes with the earlier ones may be disabled after them.
+            # A call that competes with the earlier ones may be disabled after them, like a second
+            # purchase of the last seat. So some calls are drawn from the state before the overlap.
             offered = self._list_offered(node, actors, active)
             if rng.random() < 0.3 or not offered:
                 offered = self._list_offered(fork, actors, active)
             if not offered:
                 break
             input = self._pick(rng, offered, weights, calls)
+            # Choose the thread. `active` are those that already have a call after the prefix.
             if (actor := self._find_actor(input)) is not None:
                 thread = actors.setdefault(actor, len(actors) + 1)
-            elif 0 < position < prefix and rng.random() < 0.7:  # a switch takes time
+            elif 0 < position < prefix and rng.random() < 0.7:  # changing threads is slow
                 thread = calls[-1][0]
             elif len(active) == self._threads:
                 thread = rng.choice(active)
             else:  # the second call that may overlap gets another thread than the first
                 thread = rng.choice([n for n in range(1, self._threads + 1) if [n] != active])
             calls.append((thread, input))
+            # The walk follows the call if it can, and otherwise stays in its state.
             if edges := [e for e in graph.expand(node).get(input, ()) if not e[0].is_beyond]:
                 before, node = node, graph.node(rng.choice(edges)[1])
                 last_change = last_change if node is before else position
@@ -210,7 +227,12 @@ class Scenarios:
         return next((x for x in self._list_arguments(input) if x in self._callers), None)
 
     def explore(self, scenario: Scenario, starts: Sequence[Node]) -> Orders:
-        """Takes the calls in every order that their threads allow."""
+        """Takes the calls in the spec, in every order that their threads allow, from each of
+        `starts`.
+
+        A call that is disabled at some point is noted in `disabled`, and that order is not
+        continued.
+        """
         graph = self._graph
         predecessors = scenario.list_predecessors()
         orders = Orders()

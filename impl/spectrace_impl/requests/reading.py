@@ -74,6 +74,8 @@ def read_interface(settings: Table, instance: Instance) -> Interface | None:
 
 
 def _read_object(settings: Table) -> SequentialObject | None:
+    """Reads `object`: the spec of the object for which the clients' history is to be
+    linearizable."""
     given = settings.data.get("object")
     if given is None:
         return None
@@ -97,7 +99,17 @@ def _read_workload(settings: Table, requests: list[str]) -> tuple[tuple[str, ...
 
 
 class RequestReader:
-    """Reads one table [requests.NAME]. Raises UsageError."""
+    """Reads one table [requests.NAME]. Raises UsageError.
+
+    A `Table` is a part of the settings whose methods check a key and locate its errors.
+    `table.name(key, choices, what)` returns a value that must be among the choices, or None if the
+    key is absent; `names` does so for a list. `expression` and `condition` compile a text of the
+    spec language for a node of the process.
+
+    `parameters` and `arguments` map names to types, and `steps` has the process's actions and
+    handlers by name. `binder.type` puts the instance's sizes into a type. Local names are made
+    unique in the typed spec, and `ir.base_name` gives the name as the user wrote it.
+    """
 
     def __init__(self, table: Table, instance: Instance) -> None:
         self.table = table
@@ -132,13 +144,19 @@ class RequestReader:
             {argument: self.binder.type(t) for argument, t in self.arguments.items()},
             self._read_given(),
             tuple(ending for key in ENDINGS for ending in self._read_endings(key)),
+            # A request without an action only reads, so by default it may overlap and be repeated.
             table.get("concurrent", bool, self.action is None),
             table.get("idempotent", bool, self.action is None),
             table.get("in_history", bool, True),
         )
 
     def _read_arguments(self) -> dict[str, types.Type]:
-        """The arguments: by default, the parameters that the node does not provide."""
+        """Returns the types of the client's arguments by name.
+
+        By default they are the parameters that the node does not provide. An entry of `arguments`
+        is a parameter, or a new name with a declared type, as in "key: Key"; "Value?" is an
+        optional one.
+        """
         open_parameters = [n for n in self.parameters if n != RESULT and n not in self.given.data]
         declared: dict[str, types.Type] = {"bool": types.BOOL, **self.instance.model.types}
         arguments = {}
@@ -208,6 +226,8 @@ class RequestReader:
 
     def _read_ending(self, table: Table, status: Status, step: str | None) -> Ending:
         names = self._list_names(self.steps[step]) if step else {}
+        # The expressions can use `request.x` for an argument or parameter, `called.x` for a
+        # variable right after the action, and `before.x` for a variable before the step.
         records: dict[str, Fields] = {"request": self.parameters | self.arguments}
         if self.action:
             records["before"] = records["called"] = list_variables(self.instance, self.process)

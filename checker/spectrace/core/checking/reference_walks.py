@@ -27,7 +27,8 @@ from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.models.machine import ModelError, Property, State, StateMachine, Step
 from spectrace.core.models.search import Path
 
-SWARM_FACTORS = (0, 1, 1, 16, 16, 16, 16, 256, 256)  # of which each walk draws one for each action
+# Each walk of a swarm multiplies each action's weight by one of these factors; 0 switches it off.
+SWARM_FACTORS = (0, 1, 1, 16, 16, 16, 16, 256, 256)
 SWARM_LENGTHS = (50, 50, 100, 200, 1000)
 
 
@@ -65,9 +66,12 @@ class RandomWalks:
         self.result = Result(Verdict.UNKNOWN, exhaustive=False, engine="python", fired=fired)
         self._weights = options.weights
         self._depth = options.depth
+        # `result.fired` has these counts, except that it has 1 for an action that has only
+        # stuttered.
         self._taken: Counter[str] = Counter()  # unlike `fired`, without stuttering actions
         self._on_steps = [each for each in machine.properties if each.kind == "step"]
         self._on_states = [each for each in machine.properties if each.kind != "step"]
+        # The `reachable` properties come last, so a state that violates another is no witness.
         self._on_states.sort(key=lambda each: each.kind == "reachable")
         # Conditions need not hold, but must evaluate without an error.
         self._on_states += machine.conditions
@@ -75,7 +79,10 @@ class RandomWalks:
     def run(
         self, starts: Iterator[State], should_end: Callable[[Path], bool] | None = None
     ) -> None:
-        """Walks from each start. `should_end` is asked after each walk. Raises WalkFailure."""
+        """Takes up to `options.traces` walks, each from the next of `starts`. Raises WalkFailure.
+
+        `should_end` gets each finished walk, and ends the simulation by returning true.
+        """
         options = self.options
         for number in islice(count(1), options.traces):
             if options.swarm:
@@ -142,11 +149,16 @@ class RandomWalks:
         self._check(path, self._on_states)
 
     def check_step(self, source: Path, step: Step) -> bool:
-        """Checks the properties of a step, and returns whether a walk may take it."""
+        """Checks the properties of a step, and returns whether a walk may take it.
+
+        It may not if the step leaves the bound or, without a sampler, stutters. A stuttering step
+        is taken only if the model reads the level, the number of states in the walk so far. With a
+        sampler, the next state is checked here too. Raises WalkFailure.
+        """
         machine = self.machine
         try:
             path = source.then(step)
-            if self.sampler:  # in TLC's order, which matters for effects
+            if self.sampler:  # in TLC's order, which matters for side effects such as `TLCSet`
                 self._check(path, self._on_states + self._on_steps)
                 return all(self._holds(bound, path) for bound in machine.bounds)
             is_within = machine.is_within_bound(source.state, path.state, path.level)
@@ -169,7 +181,11 @@ class RandomWalks:
         return formula.holds(path.before, path.state, path.level)
 
     def _check(self, path: Path, properties: list[Property]) -> None:
-        """Checks properties at the end of a path, and records witnesses of `reachable`."""
+        """Checks properties at the end of a path. Raises WalkFailure.
+
+        A `reachable` property need only hold somewhere; `witnesses` gets the least depth at which
+        it did.
+        """
         witnesses = self.result.witnesses
         for each in properties:
             if each.kind == "initial" and path.depth:
@@ -190,5 +206,6 @@ def remove_cycles(machine: StateMachine, path: Path) -> Path:
     short = Path(first)
     earliest = {machine.key(first): short}
     for step in steps[:-1]:
+        # A state that was seen before takes the path back to its first visit.
         short = earliest.setdefault(machine.key(step.require_state()), short.then(step))
     return short.then(steps[-1]) if steps else short

@@ -83,6 +83,11 @@ class TlaShare:
 
     The `counts` that the phases get have, for each level, the number of states in each share
     (levels.py). Their `seconds` are the time that is left.
+
+    A state has a *position* in the file of its share (`_states`), and an *id* among all states, by
+    which `SharedRecords` reads it from any share. `Records` is a list of byte strings, and `Cells`
+    an array of integers. The `Expander` runs the compiled model on a range of states, and passes
+    each resulting batch to `_take`. `list_keys` must be the first phase that is called.
     """
 
     def __init__(
@@ -120,12 +125,14 @@ class TlaShare:
 
     def _begin_level(self) -> None:
         self._spool.truncate()
-        # For each batch, the bounds in the spool of each owner's keys, and then of the successors.
+        # For each batch, offsets in the spool. With two owners, [a, b, c, d] says that the keys for
+        # owner 0 are at a..b, those for owner 1 at b..c, and the successors at c..d.
         self._batches: list[list[int]] = []
         # The transitions, those that a constraint has cut, the states in the middle of composed
         # actions, and then the transitions by action.
         self._counters = np.zeros(3 + len(self._model.actions), np.int64)
-        # For each kind of finding, such as a deadlock, the first state that has it.
+        # For each kind of finding (*event*), such as a deadlock, the first state that has it. The
+        # kinds are numbered as in kernels/fields.py; `k.PREDICATES` is a violated invariant.
         self._events: dict[int, int] = {}
         self._unexpanded = 0
 
@@ -149,6 +156,8 @@ class TlaShare:
         return self._expander
 
     def _run_within(self, seconds: float | None, work: Callable[[], None]) -> StopCause | None:
+        """Runs the work of a phase. Returns the limit that has stopped it, or None if it is
+        done."""
         self._end = math.inf if seconds is None else perf_counter() + seconds
         stopped = catch_limits(work)
         reject_data(self._model)
@@ -169,8 +178,10 @@ class TlaShare:
     ) -> StopCause | None:
         """Rolls back to the levels in `counts`, and spools the keys of this share's own states.
 
-        It takes the place of `expand` at the start and after a loss. The other two phases then fill
-        the sets of keys, which no checkpoint has.
+        It takes the place of `expand` at the start and after the loss of a machine. The other two
+        phases then fill the sets of keys, which no checkpoint has.
+
+        dictionary: the table with which all shares compress values, from `Serialiser.freeze`.
         """
         self._dictionary = dictionary
         self._states.truncate(sum(level[self._me] for level in counts))
@@ -254,15 +265,16 @@ class TlaShare:
         answers = [self._ask(owner, "list_new", self._me) for owner in range(self._owners)]
         for bounds, *new_bits in zip(self._batches, *answers, strict=True):
             self._check_time()
-            # The last piece of a batch is what `_take` has spooled after the keys. `successors` are
-            # the states and their parents.
+            # The last piece of a batch is what `_take` has spooled after the keys. `owners` has the
+            # owner of each key, and `successors` begins with their states and their parents' ids.
             first, owners, successors = pickle.loads(self._spool.read_bytes(*bounds[-2:]).data)
             is_new = np.zeros(len(owners), np.bool_)
             for owner, bits in enumerate(new_bits):
                 owned = np.flatnonzero(owners == owner)
                 is_new[owned] = np.unpackbits(np.frombuffer(bits, np.uint8), count=len(owned))
             new = np.flatnonzero(is_new)
-            # After `list_keys` there are none: the keys are those of the states from `first` on.
+            # Either way, the states of the new keys lie at consecutive positions from `first` on.
+            # After `list_keys` there are no successors, since those states are stored already.
             if successors:
                 first = len(self._states)
                 self._states.add(successors[0].select(new), successors[1][new])
@@ -300,6 +312,8 @@ class TlaShare:
         self._states.add(states, parents)
 
     def find(self, keys: Records) -> Cells:
+        """Returns the number of each of these keys, which this share owns; -1 for an unknown
+        one."""
         return self._keys.find(keys)
 
     def find_position(self, owner: int, serial: int) -> int:
@@ -311,7 +325,10 @@ class TlaShare:
         return list_atoms(self._expander.machine)
 
     def pending_events(self) -> LevelFindings:
-        """The events of a level that a limit interrupted. Its new states have no ids yet."""
+        """Returns the events of a level that a limit interrupted.
+
+        Violated invariants are left out, since they are in new states, which have no ids yet.
+        """
         events = self._events.items()
         return LevelFindings(events={i: (state,) for i, state in events if i != k.PREDICATES})
 

@@ -60,6 +60,8 @@ def merge_mutants(model: Model, mutants: Sequence[SpecMutant]) -> Model:
     """Returns the schema in which the selector value i + 1 activates `mutants[i]`."""
     selector_type = types.Int(0, len(mutants))
     merger = _Merger(ir.Read(selector_type, SELECTOR))
+    # The new bodies by site: ("action", index), ("restart", process), ("definition", name), or
+    # ("variable", name) for one that loses `durable`, and so no longer survives a restart.
     sites: dict[tuple[str, Key], Alternatives] = defaultdict(list)
     for n, mutant in enumerate(mutants, 1):
         sites[mutant.site.kind, mutant.site.key].append((n, mutant.site.body))
@@ -69,6 +71,7 @@ def merge_mutants(model: Model, mutants: Sequence[SpecMutant]) -> Model:
     )
     processes = {}
     for name, process in model.processes.items():
+        # The path of the assignment: a process with several members resets only its own entry.
         me = () if process.ident is None else (ir.Local(process.ident, "self"),)
         resets = [
             ir.IfStmt(merger.is_active(n), (ir.Assign(v.name, me, v.init, span=v.span),), ())

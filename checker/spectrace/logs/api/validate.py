@@ -124,6 +124,7 @@ def validate(
 
 
 def _validate(options: ValidateOptions) -> Validated:
+    """Chooses the checker by the kind of input. A given binding always means a log of events."""
     if options.per:
         options.spec.require_model("--per")
     traces = options.traces
@@ -180,13 +181,20 @@ def _load_binding(options: ValidateOptions) -> Binding:
 
 
 def _has_growing_sizes(binding: Binding) -> bool:
-    """Does the binding derive a size from the log, other than the number of keys of `per`?"""
+    """Does the binding derive a size from the log, other than the number of keys of `per`?
+
+    Such a size is a table in the binding, and so a dict here.
+    """
     sizes = binding.sizes.items()
     return any(isinstance(size, dict) and name != binding.per for name, size in sizes)
 
 
 def _is_decided_early(binding: Binding) -> bool:
-    """Is a rejection final whatever lines follow? Then the end of a pipe need not be awaited."""
+    """Is a rejection final whatever lines follow? Then the end of a pipe need not be awaited.
+
+    It is not if the events may be taken in another order than that of the file, if later lines can
+    enlarge the instance, or if the binding has `unlogged` steps.
+    """
     return binding.order.by == "file" and not (_has_growing_sizes(binding) or binding.unlogged.do)
 
 
@@ -266,9 +274,10 @@ def _validate_whole(binding: Binding, logs: list[Log], options: ValidateOptions)
 def _validate_per_key(
     binding: Binding, logs: list[Log], options: ValidateOptions, has_spans: bool
 ) -> LogReport:
-    """Validates the lines of each key, such as an order, in an instance of its own.
+    """Validates the lines of each key, such as a customer's order, in an instance of its own.
 
-    If that fails and the order of events is open, the logs are validated as a whole.
+    That tries only one order of the lines. If the binding allows others (`is_order_open`) and this
+    one does not do, the logs are validated as a whole.
     """
     log = logs[0]
     model = options.spec.require_model("`per`")
@@ -313,6 +322,9 @@ def _run_with_growing_sizes(
     A line may fail only because it names a node that was unknown when the instance was made. So
     after a failure the sizes are derived again from the lines so far. They may never stop growing,
     so a line that fails twice has failed for good.
+
+    `make` derives the sizes and prepares a validation, and `run` runs it from the first line. The
+    loop ends when the sizes stay the same, which they also do if no new validation is made.
     """
     validation = make()
     failed_at = None
@@ -330,7 +342,7 @@ def _run_with_growing_sizes(
             outcome = error
             failed_at = error.text
         if failed_at is None or failed_at != failed_before_at or log.source.has_ended:
-            log.follow = False
+            log.follow = False  # so that `make` reads the lines so far, and waits for no more
             validation = make()
         if before == validation.sizes:
             if isinstance(outcome, UsageError):

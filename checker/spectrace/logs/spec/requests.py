@@ -19,6 +19,11 @@ A call *waits* until its action is *taken*, and may then be running (`progress`)
 node that got it, and its *endings* are the replies that it may get. A *configuration* is one of the
 search's candidate states.
 
+The *binding* is the TOML file that maps lines to steps of the spec; each of its tables, such as a
+`[[reply]]`, is a *section*. Its `when`, `id` and `value` are texts of expressions over the fields
+of a line, and a `Getter` is such a text, compiled. An `env` has the values of the binding's
+`[names]` for one line, above all `self`, the node that wrote it.
+
 The open calls are one more variable of the search's states. So steps without a line, messages that
 are handled late and other orders of events affect them like any variable, and need no case of their
 own.
@@ -80,7 +85,11 @@ def read_calls(state: State) -> OpenCalls:
 
 
 class RequestRules(SpecRules):
-    """The rules of a binding that has a [[request]]."""
+    """Reads requests and replies from lines, for a binding that has a [[request]].
+
+    The base class finds the rule (`kind`) that says which steps a line stands for, and decodes the
+    line by it. This class adds the line's `Call` and `LoggedReply` items, as `decoded.calls`.
+    """
 
     def __init__(self, machine: CompiledMachine, binding: Binding, reader: FieldCompiler) -> None:
         super().__init__(machine, binding, reader)
@@ -91,6 +100,7 @@ class RequestRules(SpecRules):
                 raise binding.error(what, section.at, suggest_name(section.name, declared))
         names = dict.fromkeys(section.name for section in binding.request)
         self.service: Service = hooks.FollowedService(self.instance, names)
+        # Each [[request]] with the expression for each of its arguments.
         self._requests = [(x, self._list_arguments(x)) for x in binding.request]
         sections: list[RequestSection | ReplySection] = [*binding.request, *binding.reply]
         texts = [text for x in sections for text in (x.when, x.id) if text is not None]
@@ -102,19 +112,27 @@ class RequestRules(SpecRules):
         self._getters = {text: reader.read(text) for text in texts}
         # Rules (`kinds`) for lines that are only a request or a reply, and take no step.
         self._stepless = [self._kind(EventSection(x.title, x.when, at=x.at)) for x in sections]
-        # Lines of one rule differ in which fields are read if only some are requests or replies.
+        # survey.py looks for fields that nothing reads, separately for each outcome of a rule's
+        # `branches`. Being a request or a reply is such a branch, since it decides which fields are
+        # read.
         branches = reader.read_branches([text for text in texts if text in reader.codes])
         branches += [reader.read_leniently(section.when) for section in sections]
         for kind in (*self.kinds, *self._stepless):
             kind.branches += branches
         self._unused_sections = {id(section): section for section in sections}
-        # action → the parameters that all calls have given, which are not reported as left open
+        # For each action, the parameters that every call so far has given to it. The report does
+        # not list them as left open by the log.
         self.supplied: dict[Action, set[str]] = {}
         self.has_unread_value = False  # a reply should have a value, but the binding reads none
         self.replied: set[Hashable] | None = None  # from `find_replied`; None while a log grows
 
     def _list_arguments(self, section: RequestSection) -> dict[str, str]:
-        """The field for each argument of a request; for `self`, only if `args` has it."""
+        """Returns, for each argument of a request, the expression that reads it from a line.
+
+        That is the field of the same name, unless the section's `args` has another. `self` is
+        included only if `args` has it. `request.identity` is the type of `self`, or None for a
+        single process.
+        """
         request = self.service.requests[section.name]
         for name in section.args:
             allowed = [*request.arguments, *(["self"] if request.identity else [])]
@@ -126,6 +144,7 @@ class RequestRules(SpecRules):
         return {name: name for name in request.arguments} | section.args
 
     def _find_other_rule(self, e: LogEvent) -> EventRule:
+        """Returns the rule for a line that no [[event]] matches, if it is a request or a reply."""
         for kind in self._stepless:
             if kind.when(e.data):
                 return kind
@@ -180,6 +199,11 @@ class RequestRules(SpecRules):
         return ids
 
     def _list_items(self, e: LogEvent, section: ReplySection) -> list[Fields]:
+        """Returns the fields of each reply in a line.
+
+        With `each`, the line has a list of replies, and each gets the line's fields and itself as
+        `it`.
+        """
         if section.each is None:
             return [e.data]
         items = self._getters[section.each](e.data)
@@ -197,7 +221,11 @@ class RequestRules(SpecRules):
         return LoggedReply(self._read_id(e, env, section.id), section.status, value)
 
     def _read_id(self, e: LogEvent, env: Env, text: str | None) -> Hashable:
-        """The id of a call, with its node, since each node may count for itself."""
+        """Returns the id of a call: the pair of the line's node and the logged id.
+
+        The node is a part of it since each may count for itself. `key_of` makes 7 and "7" one id;
+        values such as null go by their JSON text.
+        """
         logged = self._getters[text](e.data) if text else None
         if logged is MISSING:
             raise UsageError(f"{e.place}: this line has no `{text}`", "the binding needs it")
@@ -205,7 +233,12 @@ class RequestRules(SpecRules):
         return env.get("self"), json_text(logged) if name is MISSING else name
 
     def has_value(self, logged: Any, ending: Ending) -> bool:
-        """Is this value of the log the one that a reply should have?"""
+        """Is this value of the log the one that a reply should have?
+
+        MISSING, which means that the binding reads no value, fits every ending; `has_unread_value`
+        then records the gap. An ending without a type has no value, so only null or an absent field
+        fits it.
+        """
         if logged is MISSING:
             self.has_unread_value |= ending.type is not None
             return True
@@ -216,12 +249,16 @@ class RequestRules(SpecRules):
         except UnreadableValue:
             return False
 
-    # ── what was used ──
+    # ── for the report on what the validation has not checked ──
 
     def note_taken(self, call: ActionCall, arguments: Iterable[str], e: LogEvent) -> None:
         super().note_taken(call, [*arguments, *sorted(self.supplied.get(call.action, ()))], e)
 
     def list_uses(self, decoded: DecodedEvent) -> Iterator[Getter]:
+        """Yields a function of a line's fields for each thing that was read from them.
+
+        survey.py changes a field, and calls it unread if none of these functions then changes.
+        """
         yield from super().list_uses(decoded)
 
         def read(data: Fields) -> list[Any]:
@@ -265,7 +302,8 @@ class RequestRules(SpecRules):
             reason = f"the log ends without a reply to {format_count(len(calls), 'call')}"
             remedy = "log every reply, or list it in `not_checked`"
             entry = NotChecked(Unchecked.RESULT, f"unanswered {name}", reason, remedy)
-            # Any log can end while a call is under way, but one that could go on may be lost.
+            # Any log can end while a call is under way, so that gap is marked as `intended`. But a
+            # call that the node could have answered or taken, or has passed over, may be lost.
             is_ready = any(call.has_reply or self._can_take(call, last) for call in calls)
             is_lost = is_ready or any(self._is_overtaken(call, left_open) for call in calls)
             yield replace(entry, intended=not is_lost)
@@ -279,10 +317,17 @@ class RequestRules(SpecRules):
 
 
 class RequestSearch(SpecSearch):
-    """The search for a binding that has a [[request]]."""
+    """The search for a binding that has a [[request]]. It keeps CALLS up to date in each state.
+
+    Requests and replies change it in `explain`, and steps of the spec in `_take`. A configuration
+    that contradicts the settings is dropped, and `_note` records why, for the report of a
+    rejection.
+    """
 
     rules: RequestRules
-    # the position of a reply that an earlier pass has found not to be linearizable, and the reason
+    # The position of a reply that makes the clients' history not linearizable, and the reason.
+    # validation.py finds it after a first pass, and sets it so that a second pass rejects that
+    # line.
     wrong_reply: tuple[int, str] | None = None
     last: State | None = None  # the final state, once the whole log is explained
 
@@ -306,6 +351,8 @@ class RequestSearch(SpecSearch):
         return None  # the shortcut of direct.py would not update the open calls
 
     def _key(self, config: Config) -> Hashable:
+        """Returns what identifies a configuration, so that those with different calls stay
+        apart."""
         return super()._key(config), read_calls(config.state)
 
     def happen(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
@@ -327,6 +374,7 @@ class RequestSearch(SpecSearch):
             more, fewer = ({call.id for call in read_calls(x.state).waiting} for x in (a, b))
             return more >= fewer and self.tracker.subsumes(a, b)
 
+        # `distinct` drops a configuration if another with the same `key` subsumes it.
         tracker = replace(self.tracker, key=key, subsumes=subsumes)
         return tracker.distinct(super().happen(configs, decoded))
 
@@ -364,8 +412,12 @@ class RequestSearch(SpecSearch):
     def _run_call(
         self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: Env
     ) -> Iterator[EventProgress]:
-        """Runs a step. The action of a request is run for each waiting call, which supplies the
-        arguments that the line lacks."""
+        """Yields the results of running one step that the binding names, with the line's `args`.
+
+        The action of a request is run once for each waiting call, which supplies the arguments that
+        the line lacks; where both have one, the line's counts. `progress` is the result of the
+        line's earlier steps. Which call the step has served is decided afterwards, in `_follow`.
+        """
         service = self.rules.service
         action = call.action
         # `called` has the actions that are taken only for a request.
@@ -397,12 +449,14 @@ class RequestSearch(SpecSearch):
         steps: Iterator[Step],
         tried: TriedCall,
     ) -> Iterator[EventProgress]:
-        """Continues a run by each of the steps, with its effect on the open calls."""
+        """Continues `run`, the line's steps so far, by each of `steps`, with its effect on the
+        calls."""
         followed = (after for step in steps for after in self._follow(config, run.state, step))
         return super()._take(config, run, call, followed, tried)
 
     def _follow(self, config: Config, before: State, step: Step) -> list[Step]:
         """Returns a copy of the step for each effect that it can have on the open calls."""
+        # A step without a state has an evaluation error, which the base class handles.
         if step.state is None:
             return [step]
         outcomes = self.rules.service.follow(read_calls(before), before, step)
@@ -413,11 +467,16 @@ class RequestSearch(SpecSearch):
 
 
 class RequestFootprints(SpecFootprints):
-    """Adds the calls of a node, which each of its steps, requests and replies can change."""
+    """Adds the open calls to the footprints, the sets of what each event may read and write.
+
+    Events with conflicting footprints are tried in both orders. Every step, request and reply of a
+    node counts as a write to that node's cell of CALLS, and with the key ANY to those of all nodes.
+    """
 
     def list_flows(self) -> Iterator[Flow]:
         yield from super().list_flows()
-        # The settings may read any variable of a node.
+        # The settings may read any variable of a node. A flow without a target says that a
+        # condition reads the variable, so that footprints do not leave it out as irrelevant.
         yield from (Flow(name) for name, x in self.instance.vars.items() if not x.ghost)
 
     def of_event(self, decoded: DecodedEvent) -> Footprint:

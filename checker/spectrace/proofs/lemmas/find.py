@@ -1,16 +1,26 @@
 """Runs `prove --find-lemmas`: tries the proof, searches for lemmas, and explains a failure.
 
-The search (search.py) samples small instances, and finds clauses that complete their proofs. This
-module adds these to the spec as text, and hands that to the prover of written lemmas. So nothing in
-the search is trusted.
+An invariant is often true but not inductive, and then needs further invariants, the *lemmas*. The
+search (search.py) samples the states of small instances, and finds *clauses*, quantified
+disjunctions, that complete their proofs. This module adds these to the spec as text, and hands that
+to the prover of written lemmas. So nothing in the search is trusted.
 
 Clauses that suffice in small instances may fail in a proof for any size (`unbounded`). A series of
 remedies is then tried, such as larger instances, and finally a search without the lemma that
 failed. See `Finder._prove_any_size`.
 
 If there is no proof in the end, the user should still get something to go on with: the lemmas that
-are inductive so far, and a counterexample to induction in spite of them. So parts of the time limit
-are held back for these.
+are inductive so far, and a counterexample to induction (*CTI*) in spite of them. So parts of the
+time limit are held back for these.
+
+A proof consists of *queries* to the solver, such as "does this action preserve that invariant?",
+where the invariant is the query's `target`. Each ends as "proved", "refuted" or "unknown". An
+`Attempt` (../induction.py) makes a `Proof` in two parts: `ask` encodes and answers the queries, and
+`finish` examines the counterexamples. If `proof.stopped` is set, `finish` first asks the unknown
+queries again, so this module clears that flag to save the time. `proof.counterexample` is a real
+violation, from an initial state; `proof.cti` need not be reachable.
+
+Every `end` is a deadline on the clock `perf_counter`.
 """
 
 from __future__ import annotations
@@ -68,11 +78,11 @@ FIRST_PROOF_SHARE = 0.4  # of the time, at most, for a proof without new lemmas
 EXPLAIN_SECONDS = 15.0  # at most, kept for showing what is missing after a failure
 SALVAGE_SHARE = 0.05  # of the time, kept for sorting out the lemmas after a failure
 PATIENT_SHARE = 0.5  # of the remaining time, for a proof with long time-outs
-MAX_EXACT_SIZE = 8  # for the proof of an instance with larger sizes, smaller ones are searched
+MAX_EXACT_SIZE = 8  # an instance with a larger sort is at first searched through smaller ones
 MAX_EXPLORED = 10_000  # states in a search for a violation, if numbers or collections can grow
-MAX_REFUTATIONS = 5  # of proofs for any size with counters; those with long lemmas count more
-MAX_BANS = 4  # of lemmas, after proofs for any size that small instances cannot improve
-MAX_ANNOUNCED = 2  # of the things that no lemma can express, before the search
+MAX_REFUTATIONS = 5  # refuted proofs for any size of a spec with counters, until OVERFITTED
+MAX_BANS = 4  # lemmas that are banned from the search as a last remedy, until UNPROVED
+MAX_ANNOUNCED = 2  # the most gaps (`FoundLemmas.gaps`) that are announced before the search
 INTERRUPTED_SECONDS = 5.0  # after Ctrl-C, for sorting out the lemmas, and again for their proof
 # The reasons why a search ends without a proof, as the report states them.
 INTERRUPTED = "interrupted"
@@ -110,7 +120,7 @@ class FoundLemmas:
     written_to: str | None = None
     """The file to which the lemmas were added."""
     are_assumed: bool = True
-    """False if no time was left to repeat the failed proof with the lemmas."""
+    """Are the lemmas among the hypotheses of the failed proof that is reported?"""
     are_proved: bool = True
     """Do the lemmas hold as long as the invariants do? Otherwise they may be false."""
 
@@ -140,7 +150,9 @@ def prove_with_search(
 ) -> tuple[Proof, FoundLemmas | None]:
     """Tries the proof as it is, and searches for lemmas if that fails.
 
-    If they are not enough, the proof is the failed one with the lemmas found so far.
+    Returns the proof to report, and the result of the search; the latter is None if the spec has no
+    initial state. If the lemmas are not enough, the proof is a failed one: that with the lemmas
+    found so far, or else the first attempt, without any.
     """
     now = perf_counter()
     end = settings.end or now + SECONDS
@@ -170,20 +182,25 @@ def prove_with_search(
     if search.proof is not None:
         return search.proof, search
 
-    # The search has failed. The user sees a second attempt, with the lemmas found so far. The first
-    # one is shown if there is no second, or if that is undecided where the first has a finding.
+    # The search has failed. The user normally sees a second attempt, with the lemmas found so far.
     if search.failure == INTERRUPTED:
         end = min(end, perf_counter() + INTERRUPTED_SECONDS)
     is_explainable = first.is_encoded and search.failure != INTERRUPTED
     if is_explainable and search.is_out_of_time and isinstance(first, UnboundedAttempt):
         # The rest of the time may not suffice to encode the spec again with the lemmas.
         first.secure_counterexample(end)
+    # `has_state`: the first attempt, for any size, has a CTI in a finite instance. That is enough
+    # to show if time is short and there are no lemmas to add.
     has_state = is_explainable and bool(first.proof.confirmed)
     proof = None
     if search.lemmas or not (has_state and search.is_out_of_time):
         proof = finder.explain_failure(end)
-    # The lemmas stay proved even if the first attempt is shown, for the sake of its state.
+    # This is noted before `proof` may be replaced: the lemmas stay proved whichever attempt is
+    # shown.
     are_proved = proof is not None and _are_proved(proof, finder.names)
+    # Fall back on the first attempt if there is no second, or if the second says nothing
+    # (`is_silent`) while the first has a CTI or shows that the user's own sizes are inductive
+    # (`is_helpful`).
     is_silent = proof and proof.verdict is Verdict.UNKNOWN and not proof.is_inductive_as_configured
     is_helpful = has_state or (is_explainable and first.proof.is_inductive_as_configured)
     if proof is None or (is_helpful and is_silent and not proof.interrupted):
@@ -216,7 +233,9 @@ def prove_with_search(
 def _list_settled(proof: Proof) -> set[Query]:
     """Returns the goals that the proof has shown for all actions, and that so need no new lemma.
 
-    A goal is a query without its action.
+    A goal is a query without its action, such as "Safe is preserved". `plan.rest(implied)` lists
+    the queries to prove, without those of the invariants in `implied`, which follow from the
+    others.
     """
     proved = {answer.query for answer in proof.status("proved")}
     unproved = {replace(x, action=None) for x in proof.plan.rest(proof.implied) if x not in proved}
@@ -224,6 +243,7 @@ def _list_settled(proof: Proof) -> set[Query]:
 
 
 def _are_proved(proof: Proof, lemmas: Collection[str]) -> bool:
+    """Has the proof shown all queries about the lemmas with these names?"""
     proved = {answer.query for answer in proof.status("proved")}
     return all(x in proved for x in proof.plan.rest(proof.implied) if x.target in lemmas)
 
@@ -252,6 +272,9 @@ def _ask_until_unproved(attempt: Attempt) -> bool:
     """
 
     def stop_at_failure(answer: Answered) -> None:
+        # POSSIBLE (is an action ever enabled?) and IMPLIED (does an invariant follow from the
+        # others?) need not be proved. START is about errors in initial values, which no lemma can
+        # prevent.
         if answer.status != "proved" and answer.query.kind not in (p.POSSIBLE, p.IMPLIED, p.START):
             raise _Unproved
 
@@ -268,6 +291,15 @@ def _ask_until_unproved(attempt: Attempt) -> bool:
 @dataclass
 class Finder:
     """One search for lemmas, for an instance or (unbounded) for any size.
+
+    `instance` is what the user wants proved. `sizes` chooses the small instances to search, from
+    `sizes.given`, which is `instance` or a simplified copy of it. The first small instance is the
+    *main* one, which decides what conditions a clause can use. Proofs always use the real spec.
+
+    `search.level` numbers the *languages* of clauses, from 0; each allows more complex clauses than
+    the one before. The search raises `Inexpressible` if no clause of its language excludes some
+    CTI, `Swamped` if there are too many CTIs, and `Violated` if a sampled state violates a
+    property.
 
     The search ends at `end`. The time from then until `last_end` is for `_salvage`.
     """
@@ -322,6 +354,9 @@ class Finder:
         """
         if not self.unbounded:
             return self._search_copy()
+        # Each copy is a pair of an instance and its `real_numbers`, the quickest to search first.
+        # If the spec has very many terms (`is_crowded`), the first is also tried with fewer
+        # variables.
         copies = list(list_copies(self.instance, self.sizes.needs_high_limits))
         if self.sizes.is_crowded and (smaller := without_unused(copies[0][0])) is not copies[0][0]:
             copies.insert(0, (smaller, copies[0][1]))
@@ -330,6 +365,8 @@ class Finder:
             if copy is not self.sizes.given:
                 self.sizes = SizeChooser(copy, self.unbounded, bool(numbers))
             failure = self._search_copy()
+            # Only after the other failures is the next copy, which is closer to the real spec,
+            # tried.
             if failure in (None, INEXPRESSIBLE, SWAMPED):
                 break
         return failure
@@ -345,6 +382,8 @@ class Finder:
             self.result.sizes = format_sizes(open_sizes(main))
             if not self.unbounded:
                 return self._prove_instance(search)
+            # Neighbours vary the sizes, to refute clauses that hold only by accident. A large spec
+            # gets them later, after a failed proof.
             if not search.is_large:
                 search.add_instances(self.sizes.neighbours(main))
             return self._prove_any_size(search, main)
@@ -354,7 +393,9 @@ class Finder:
             self.result.violation = self.result.violation or self._explore(violated.instance)
             sizes = format_sizes(open_sizes(violated.instance))
             return f"{VIOLATED} at {sizes}" if sizes else VIOLATED
-        except Inexpressible:  # with a focus, not all lemmas have been tried
+        except Inexpressible:
+            # A search takes a focus after being swamped: its clauses may then mention only what
+            # the failed step reads. So not all lemmas have been tried.
             return SWAMPED if search.has_focus else INEXPRESSIBLE
         except Swamped:
             return SWAMPED
@@ -395,8 +436,9 @@ class Finder:
             try:
                 return search.find()
             except Inexpressible:
-                # The second language of clauses has failed too (search.py).
-                if search.level == 1:  # the walks may have missed a violation
+                # When the second language has failed too, the property may simply be false, in a
+                # state that the random samples have missed.
+                if search.level == 1:
                     main = search.instances[0].small.instance
                     self.result.violation = self._explore(main)
                     if self.result.violation:
@@ -451,6 +493,8 @@ class Finder:
         - the same proof with longer time-outs, if nothing was refuted
         - a ban on the lemma that has failed
         """
+        # `larger` and `configured` (the user's own sizes) are iterators that all rounds share, so
+        # each instance is offered once.
         larger = chain(
             self.sizes.neighbours(main) if search.is_large else (),
             self.sizes.larger(main, 1),
@@ -477,6 +521,8 @@ class Finder:
                     ):
                         return None
                     self._name_lemmas(clauses)
+            # This remedy and the following ones change `search`, and return False if they have
+            # nothing left to offer.
             if search.add_constants() and set(self._find_clauses(search)) != set(clauses):
                 continue
             # With counters, more clauses can always fit one more small instance. So the rounds are
@@ -498,7 +544,7 @@ class Finder:
                 )
                 if proof.verdict is Verdict.HOLDS:
                     return None
-                bans += 1  # that has taken long
+                bans += 1  # the slow proof counts as a further ban, so that fewer rounds follow
             bans += 1
             if not clauses or bans > MAX_BANS:
                 return UNPROVED
@@ -515,7 +561,11 @@ class Finder:
     def _try_larger(
         self, search: ClauseSearch, larger: Iterator[Instance], clauses: list[Clause], proof: Proof
     ) -> bool:
-        """Does a larger instance need other clauses? One is tried, or all if a count may differ."""
+        """Adds the next instance of `larger` to the search. Returns whether the clauses change.
+
+        If the spec has counters or sequences and the proof was refuted, it goes on through `larger`
+        until they do.
+        """
         while search.add_instances(larger, 1):
             if set(self._find_clauses(search)) != set(clauses):
                 return True
@@ -530,10 +580,14 @@ class Finder:
         return self.names.get(target or "") or list(self.names.values())[-1]
 
     def _prove(self, settings: Settings) -> Proof:
-        """Proves the spec with the lemmas, up to the first failure."""
+        """Tries to prove the spec with the lemmas, up to the first failure.
+
+        A successful proof is stored in `result.proof`. Raises TimeLimitExceeded if there is no time
+        to encode it, and KeyboardInterrupt.
+        """
         attempt = _attempt(self._instance_with_lemmas(), settings, self.unbounded)
         if isinstance(attempt, UnboundedAttempt):
-            attempt.refutes_early = False
+            attempt.refutes_early = False  # only success matters here, not a CTI to show
         if not _ask_until_unproved(attempt):
             raise TimeLimitExceeded
         if attempt.proof.interrupted:
@@ -560,6 +614,7 @@ class Finder:
             self.result.failure = INTERRUPTED
             return None
         if isinstance(attempt, UnboundedAttempt):
+            # If the solver ran out of time, look for a CTI before `finish` lets it resume.
             attempt.secure_counterexample(end)
         if attempt.proof.status("refuted"):
             attempt.proof.stopped = False  # the rest of the time is for the counterexample
@@ -589,7 +644,11 @@ class Finder:
     # lemmas
 
     def _name_lemmas(self, clauses: list[Clause]) -> None:
-        """Names and writes the clauses, the simplest first."""
+        """Makes the clauses the current lemmas: replaces `names` and the texts in `result.lemmas`.
+
+        They are named Found1, Found2 and so on, the simplest first, and get the spec's real
+        numbers.
+        """
         assert self.search is not None
         atoms = self.search.atoms
         taken = declared_names(self.model)
@@ -613,6 +672,8 @@ class Finder:
             queries.small.end = self.last_end
         with suppress(TimeLimitExceeded, MemoryLimitExceeded), enforce_deadline(self.last_end):
             only_short = self.sizes.may_overfit or self.result.failure == SWAMPED
+            # Each result is more carefully checked and replaces the one before, so the last to
+            # arrive in time stays.
             for clauses in self.search.salvage(only_short):
                 self._name_lemmas(clauses)
 
@@ -621,9 +682,12 @@ class Finder:
         return bind(self._model_with_lemmas(), self.instance.name, self.instance.sizes)
 
     def _model_with_lemmas(self) -> Model:
-        """The model with the found lemmas, as they are read from their text.
+        """Returns the model with the found lemmas, as they are read from their text.
 
-        Nothing else is read again: the text lacks the faults and capacities of this request."""
+        Only the lemmas are taken from the reloaded spec, whose text lacks the injected faults and
+        the capacities of this run. The type checker rejects a quantifier over `int` or `seq[T]`, so
+        these get a finite *stand-in* size for loading, which is then removed.
+        """
         loaded = load_with_lines(self.model, list(map(with_stand_in, self.result.lemmas)))
         lemmas = [
             replace(prop, expr=without_stand_in(prop.expr))

@@ -5,8 +5,9 @@ allow more than the module does. So the TLA+ evaluator (the interpreter of `chec
 word. `prove_module` takes these steps:
 
 1. `translate` makes an `Attempt`, which is one translation. The first is the easiest to prove: it
-   guesses the ranges of numbers from a type invariant, and may take bags as sets. If one of these
-   may have caused a failure, `_prove` makes another attempt without it.
+   takes the ranges of numbers from a type invariant (*guessed ranges*), and may take a bag
+   (multiset) as the set of its elements. If one of these may have caused a failure, `_prove` makes
+   another attempt without it.
 2. `Attempt.run` calls the prover. A counterexample, or a counterexample to induction (*CTI*),
    counts only after the evaluator has replayed it. Otherwise the result gets a `doubt`: a text that
    says why the verdict is `unknown`.
@@ -19,8 +20,14 @@ word. `prove_module` takes these steps:
    induction.
 
 Throughout, *configured* means with the constants of the `.cfg` file, and *unbounded* means for all
-values of the constants that can be left arbitrary (constants.py). `result.translated` is the
-prover's own result, about the translation.
+values of the constants that can be left arbitrary (constants.py). A *family* is a constant set of
+sets, such as `Quorum`. TOP is the greatest number in the finite instances that stand in for `Nat`.
+
+A `result` is a `TlaProof`, which most methods here change in place. `result.translated` is the
+prover's own result about the translation: `Inductive`, with a `Proof`, or `Bounded`, from bounded
+model checking. `result.verdict` is decided by the first of these that is set: `counterexample` (a
+real violation), `cti`, `doubt`, and the verdict of `translated`. So setting a doubt withdraws a
+`holds`. `result.omissions` are the report's "not checked" entries.
 """
 
 from __future__ import annotations
@@ -107,7 +114,9 @@ from spectrace.proofs.tla.translation.forms import Untranslatable
 from spectrace.proofs.tla.translation.spec import Translation
 from spectrace.proofs.tla.witnesses import Witnesses
 
-Prover = Callable[..., object]  # `prove_and_audit`, with a default for its budget
+# `prove_and_audit`, called as `prover(options, progress)`. The keyword `budget=None` switches its
+# own audit off.
+Prover = Callable[..., object]
 PROVER_SHARE = 0.85  # of a time limit; the rest is for the audit, or for a search at other sizes
 NOT_CONFIRMED = "the TLA+ evaluator does not confirm the prover's counterexample"
 # A quantifier that TLC cannot evaluate. A found lemma with one is not stored.
@@ -122,7 +131,7 @@ class Request:
     module: LoadedSpec
     """The module of `opened`, extended by its file of stored lemmas."""
     lemmas: list[str]
-    """The names of those lemmas."""
+    """The names of those lemmas. `_repeat_proof` adds the formulas of new ones."""
     invariants: Sequence[str]
     """The expressions given with `--invariant`."""
     options: ProveArguments
@@ -177,7 +186,8 @@ class Attempt:
         self.constants = constants
         problem = constants.make_problem(request.lemmas)
         # An ASSUME that quorums intersect is not translated as a formula. It becomes a declaration
-        # on the prover's quorums, in `with_intersections` below.
+        # on the prover's quorums, in `with_intersections` below. `pairs` has the names of the two
+        # families for each such ASSUME, and () for any other.
         pairs = {x: read_intersection(x.term, problem.families) for x in problem.assumptions}
         others = [clause for clause, pair in pairs.items() if not pair]
         guesses = problem.type_invariants if guess_ranges else ()
@@ -191,6 +201,9 @@ class Attempt:
             if not built.isdisjoint(constants.sorts.get(x.name, ())):
                 raise Untranslatable(f"the spec computes an element of {x.name}", x.location)
         self.intersections = list(pairs.values())
+        # A guess has a `pair` if it says that two families intersect, and a `condition` if it
+        # orders two numbers, as in `Low <= High`. One with neither says that a family contains only
+        # subsets of its set.
         self.guesses = list(list_guesses(problem, self.translation, constants.values))
         model = self.translation.load([x.condition for x in self.guesses if x.condition])
         known = [*self.intersections, *(guess.pair for guess in self.guesses)]
@@ -201,7 +214,9 @@ class Attempt:
         self.bridge = Bridge(
             constants, self.translation, request.opened.model.check_deadlock and is_exact
         )
-        # The theorem states the assumptions that the prover really gets.
+        # The theorem states the assumptions that the prover really gets: the translated ones, the
+        # intersections, and those that give a *frozen* constant its values (`ASSUME Leader \in
+        # Node`).
         used = [*self.translation.assumed, *(clause for clause, pair in pairs.items() if pair)]
         used += [clause for clause in others if clause.term in problem.frozen.values()]
         orders = [guess.text for guess in self.guesses if guess.condition]
@@ -282,7 +297,10 @@ class Attempt:
         self.request.progress(replace(progress, note=self.translation.restore_names(progress.note)))
 
     def _replay(self, result: TlaProof) -> None:
-        """Replays the prover's trace, and sets the result's `counterexample`, `cti` or `doubt`."""
+        """Replays the prover's trace, and sets the result's `counterexample`, `cti` or `doubt`.
+
+        A confirmed trace clears an earlier doubt. If the prover has no trace, nothing changes.
+        """
         translated = result.translated
         if isinstance(translated, Bounded):
             report = translated.report
@@ -308,7 +326,9 @@ class Attempt:
     def _confirm_step(self, result: TlaProof, instance: Instance, trace: Trace) -> Counterexample:
         """Replays a counterexample to induction. Raises Unconfirmed.
 
-        Found lemmas are among its hypotheses, and one of them may be what the step breaks."""
+        Found lemmas are among its hypotheses, and one of them may be what the step breaks. If it is
+        not confirmed with them, it is replayed without, and the result notes that they are not
+        assumed. `False` tells `confirm` that the trace does not start in an initial state."""
 
         def load_with_lemmas(terms: Mapping[str, Term]) -> Model:
             found = result.found_lemmas
@@ -344,8 +364,11 @@ class Attempt:
             proof.instance = bind(model, given.name, given.sizes)
             proof.is_inductive_as_configured = False
         proof.settings = replace(proof.settings, end=self.request.options.end)
+        # The search may use half of the remaining time. `run_stage` books it under "explain".
         run_stage(proof, "explain", partial(CtiSearch(proof, [], accepts).ask_configured, 1 / 2))
         if proof.cti is not rejected:
+            # There is a new CTI. `settle` marks exactly the queries that a finite instance refutes
+            # as refuted.
             proof.counterexample = None
             proof.settle()
             self._replay(result)
@@ -355,6 +378,7 @@ class Attempt:
                 run_stage(proof, "explain", partial(examine_counterexample, proof))
             else:
                 proof.reachability = Reachability(None, why_not="the quorums are not majorities")
+            # `examine_counterexample` has found a path to the CTI, so the violation may be real.
             if proof.counterexample:
                 self._replay(result)
 
@@ -388,6 +412,11 @@ class Attempt:
     def complete(self, result: TlaProof, budget: Budget | None) -> None:
         """Checks what a `holds` of the prover leaves open, or seeks a violation after a failure.
 
+        A `holds` gets a doubt if it needs a guess that only an ASSUME can supply, if an expression
+        may be undefined, or if there is no initial state. A guessed order of numbers causes no
+        doubt: if needed, it stays a hypothesis of the theorem. The audit, or the search at other
+        sizes, may then set `result.counterexample`.
+
         `budget` limits the audit, and None switches it off. Raises AuditError.
         """
         translated = result.translated
@@ -400,11 +429,14 @@ class Attempt:
                 result.doubt = "the proof needs an assumption that the module does not make"
             elif unencoded := ", ".join(translated.proof.unencoded):
                 result.doubt = f"{result.restore_names(unencoded)} is not proved to be defined"
-        # Without an initial state, every invariant would hold vacuously.
+        # Without an initial state, every invariant would hold vacuously. The `Meter` limits the
+        # evaluator's work; if that runs out or the evaluation fails, there is no doubt.
         with suppress(EvaluationError, WorkLimitExceeded), Meter(SEARCH_UNITS).running():
             opened = self.request.opened
             inspector = Inspector(opened.model, opened.evaluator)
             where = " within the constraint" * bool(self.theorem.constraints)
+            # `where` is empty if the theorem has no constraint. The 1 is the level of an initial
+            # state.
             if result.verdict is Verdict.HOLDS and not any(
                 not where or inspector.allows_state(x, 1) for x in opened.evaluator.initial_states()
             ):
@@ -441,7 +473,11 @@ class Attempt:
             result.cti = None
 
     def _splice_cti(self, result: TlaProof, proof: Proof) -> None:
-        """Lets the evaluator look for a CTI (splicing.py), if the solver has found none to show."""
+        """Lets the evaluator look for a CTI, if the solver has found none to show.
+
+        It *splices* states from parts of reachable ones (splicing.py). A CTI that it finds replaces
+        the result's doubt and the counterexamples in `proof`.
+        """
         if result.cti or proof.is_inductive_as_configured:
             return
         end = self.request.options.end
@@ -454,7 +490,8 @@ class Attempt:
             return
         result.cti = make_report(found.counterexample)
         result.doubt = ""
-        # What the solver has refuted, the evaluator has not confirmed.
+        # The evaluator has confirmed none of the solver's refutations. So they are dropped, and
+        # `settle` turns their queries into unknown ones.
         proof.cti = proof.cti_report = proof.counterexample = None
         proof.confirmed.clear()
         proof.settle()
@@ -465,6 +502,12 @@ class Attempt:
             search.suspects = found.suspects
 
     def list_audit_gaps(self, result: TlaProof, budget: Budget | None) -> list[NotChecked]:
+        """Returns what the two audits of a `holds` have left unchecked.
+
+        One compares the module with its translation (`result.translation_audit`). The other is the
+        prover's own, of the translation and its encoding for the solver
+        (`result.translated.audit`).
+        """
         if result.verdict is not Verdict.HOLDS:
             return []
         if budget is None:
@@ -478,7 +521,11 @@ class Attempt:
         return [*gaps, *list_audit_gaps(audit)]
 
     def _find_needed_guesses(self, proof: Proof) -> list[Guess]:
-        """Returns the guesses that the proof needs, by repeating it without each in turn."""
+        """Returns the guesses that the proof needs, by repeating it without each in turn.
+
+        A guess stays if the repetition fails for any reason, even a time-out. The last successful
+        repetition becomes `weakest`.
+        """
         needed = list(self.guesses)
         end = self.request.options.end
         # Other guesses are built into the translation, and so always count as needed.
@@ -561,9 +608,11 @@ class Attempt:
             ]
 
     def _repeat_proof(self, lemmas: list[str], prover: Prover) -> str:
-        """Proves the module as a later `prove` will with these lemmas. Returns why that fails.
+        """Proves the module as a later `prove` will with these lemmas.
 
-        Raises one of STOPS if a limit or Ctrl-C leaves that open."""
+        Returns "" if that succeeds, and otherwise the reason. Raises one of STOPS if a limit or
+        Ctrl-C leaves that open.
+        """
         request = self.request
         now = perf_counter()
         seconds = request.options.end - now if request.options.end else SEARCH_SECONDS
@@ -573,7 +622,9 @@ class Attempt:
         try:
             _, again = _prove(translate(repeated), partial(prover, budget=None))
         except (Untranslatable, UnsupportedError) as error:
-            seconds_left(now + PROVER_SHARE * seconds)  # a lack of time to encode is a refusal too
+            # A lack of time to encode is an UnsupportedError too, but says nothing against the
+            # lemmas. In that case this call raises TimeLimitExceeded.
+            seconds_left(now + PROVER_SHARE * seconds)
             return str(error)
         if again.exit == Exit.INTERRUPTED:
             raise KeyboardInterrupt
@@ -581,6 +632,7 @@ class Attempt:
         proof = again.translated.proof
         if proof.stopped and proof.verdict is Verdict.UNKNOWN:
             raise TimeLimitExceeded
+        # The second line of a report is its verdict with the reason.
         return "" if again.verdict is Verdict.HOLDS else again.lines()[1]
 
     def word_queries(self, missing: Sequence[str] = ()) -> Wording:
@@ -624,11 +676,11 @@ class Attempt:
 
 
 def translate(request: Request) -> Attempt:
-    """Returns the first attempt that has a translation. Raises Untranslatable.
+    r"""Returns the first attempt that has a translation. Raises Untranslatable.
 
     It tries with bags as sets, then with their counts, and then with fewer arbitrary constants. In
-    a proof for any size, the intervals and frozen constants (constants.py) then keep their
-    configured values, and otherwise all constants do.
+    a proof for any size, the intervals (`Slot = {1, 2, 3}`) and frozen constants
+    (`ASSUME Leader \in Node`) then keep their configured values, and otherwise all constants do.
     """
     unbounded = request.options.unbounded
     claims = [*request.invariants, *request.lemmas]
@@ -660,7 +712,12 @@ def _prove(first: Attempt, prover: Prover) -> tuple[Attempt, TlaProof]:
 
 
 def _prove_with_guesses(attempt: Attempt, prover: Prover) -> tuple[Attempt, TlaProof]:
-    """Runs an attempt, and another without guessed ranges if one of these may have failed."""
+    """Runs an attempt, and another without guessed ranges if one of these may have failed.
+
+    Returns the attempt to report, with its result. That is the second, unless it is refused, or
+    runs out of time where the first has something to show. Guessed ranges are unrelated to
+    `Attempt.guesses`.
+    """
     if not attempt.translation.types.has_guessed:
         return attempt, attempt.run(prover)
     first = None
@@ -720,6 +777,8 @@ def prove_module(request: Request, prover: Prover, budget: Budget | None) -> Tla
         raise
     translated = result.translated
     if request.options.unbounded and isinstance(translated, Inductive):
+        # The configured constants may give a real CTI if the prover's was rejected, or if queries
+        # are undecided and it has searched with other quorums than the configured ones.
         is_open = result.verdict is Verdict.UNKNOWN and translated.proof.status("unknown")
         if result.doubt or (is_open and not has_only_majorities(attempt.bridge)):
             attempt.retry_as_configured(result, translated.proof)
@@ -767,6 +826,7 @@ def export_module(
 
 
 def _refuse(request: Request, error: Untranslatable) -> UnsupportedError:
+    """Returns the user's error for a module without a translation, with a hint at what works."""
     hint = "`spectrace check` explores this configuration"
     if request.options.unbounded:
         with suppress(Untranslatable, UnsupportedError):

@@ -9,7 +9,9 @@ Each actor has a vertical *lane*, and each step is a *row*; row 0 is the first s
 
 The distance between the lanes is chosen first, then the captions are wrapped to it, and the details
 get the width that remains. All text is monospaced, so its size is known without a browser. A `Line`
-is a list of pieces of text, each with its CSS class (text.py).
+is a list of pairs of a CSS class and a text. The classes are "" (plain), "b" (bold), "d" (dim), "m"
+(a message) and "n" (a new value). *Columns* count characters; the unnamed numbers that are added to
+widths and heights are padding in pixels.
 """
 
 from __future__ import annotations
@@ -74,7 +76,13 @@ class StepRow:
 
 
 class DiagramLayout:
-    """The positions of the lanes and rows of a diagram."""
+    """The positions of the lanes and rows of a diagram.
+
+    From left to right there are the GUTTER, the lanes (`width`), and the details (`columns`
+    characters). `width` consists of the margin `left`, a `gap` between each two lanes, and the
+    margin `right`. `names` has the wrapped name of each lane, and `captions` the caption of each
+    row. `stopped_at` has the number of the step at which a lane's process stops.
+    """
 
     def __init__(self, diagram: Diagram, screen_width: int = SCREEN_WIDTH) -> None:
         self.diagram = diagram
@@ -122,7 +130,12 @@ class DiagramLayout:
         return self.left + self.lane_index[lane] * self.gap
 
     def _choose_caption_sides(self) -> dict[int | None, int]:
-        """Keeps each caption clear of its step's incoming arrow, or else of its outgoing ones."""
+        """Keeps each caption clear of its step's incoming arrow, or else of its outgoing ones.
+
+        Returns LEFT or RIGHT by the number of a step; one without an entry has its caption on the
+        right. `start` and `end` of an arrow are the steps that send and receive it, or None if
+        there is none.
+        """
         outgoing: dict[int | None, set[int]] = {}
         incoming: dict[int | None, int] = {}
         for arrow in self.diagram.arrows:

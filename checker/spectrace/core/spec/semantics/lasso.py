@@ -66,9 +66,10 @@ class CycleProgress(NamedTuple):
     state: int
     lacks_visit: bool
     lacks_begin: bool
-    # not taken, and enabled in all states (weak) or in some state (strong)
+    # The fairness conditions that the path has not met, although they are enabled in all its states
+    # (weak) or in some (strong).
     owed: Conditions
-    taken: Conditions  # only the strong ones: a weak one is never owed again
+    taken: Conditions  # the strong conditions met so far; a weak one is never owed again anyway
 
     @property
     def is_complete(self) -> bool:
@@ -231,7 +232,7 @@ class CycleSearch:
     def find_shortest(
         self, max_length: int, max_steps: int, begins: Callable[[int], bool] | None = None
     ) -> bool:
-        """Sets `path` to a shortest fair cycle.
+        """Sets `path` to a shortest fair cycle. Call it on a new search, whose `path` is empty.
 
         Returns False if none has at most `max_length` steps, or if the search examined `max_steps`
         steps. If `begins` is given, the cycle must also have a state for which it is true.
@@ -244,6 +245,7 @@ class CycleSearch:
             self._possible(self.start),
             frozenset(),
         )
+        # Stuttering in the start state is fair and a violation already, so the cycle stays empty.
         if first.is_complete:
             return True
         before: dict[CycleProgress, tuple[CycleProgress, Conditions]] = {}

@@ -15,6 +15,13 @@ errors, so a rewrite must not drop an operand that may fail.
 
 On the way, the rewriter notes what the model needs from the search, such as the level. A
 *register* is what `TLCGet` and `TLCSet` name by their first argument.
+
+A `Term` has a `kind`, `operands`, and `data` that depends on the kind: the operator's name for
+BUILTIN and for EFFECT (a built-in with side effects), the bound name for a quantifier, the
+`Function` for a CALL. `free` has the variables and bound names that it depends on. `make` returns
+one object for equal terms, so `is` compares them. An ACTION wraps a formula that traces show by
+name. The *reference* evaluator and search are those in plain Python; NotCompilable leaves the
+model to them.
 """
 
 from __future__ import annotations
@@ -107,7 +114,11 @@ class Rewriter:
         return {new: old for old, new in reversed(self._done.items()) if old.location}
 
     def number_actions(self, term: Term, numbers: Iterator[int] | None = None) -> Term:
-        """Rewrites a next-state relation. The data of each ACTION becomes its position."""
+        """Rewrites a next-state relation, and wraps each of its actions in a numbered ACTION.
+
+        The actions are the formulas below the outer disjunctions and existential quantifiers. Their
+        `data` counts from 0, in the order of the text.
+        """
         numbers = numbers or count()
         if term.kind is Kind.OR:
             return make(Kind.OR, *[self.number_actions(part, numbers) for part in term.operands])
@@ -169,9 +180,11 @@ class Rewriter:
         if term.kind is Kind.DIFFERENCE:
             condition = make(Kind.NOT, condition)
         filtered = make(Kind.FILTER, left, condition, data=name)
+        # The filter evaluates `right` only if `left` has an element, but the original always does,
+        # and may fail there. Unless `right` is constant, `{} \subseteq right`, which is true,
+        # forces that.
         if not right.free:
             return filtered
-        # This is true, but it evaluates `right`, which may fail even if `left` is empty.
         return make(Kind.IF, make(Kind.SUBSETEQ, make(Kind.SET), right), filtered, left)
 
     def _simplify_effect(self, term: Term) -> Term:
@@ -187,6 +200,7 @@ class Rewriter:
         # called only for the exit.
         if _has_register(term, SET, EXIT) and operator_of(term.operands[1]) in _BOOLEAN_FORMS:
             return make(Kind.IF, term.operands[1], with_operands(term, (EXIT, TRUE)), TRUE)
+        # For the elapsed time, a value from a moment ago will do (GET_RECENT).
         if _has_register(term, GET, string("duration")):
             return make(Kind.EFFECT, register, data=GET_RECENT)
         if register.kind is not Kind.STRING:
@@ -238,14 +252,16 @@ def _is_string(term: Term) -> bool:
 def _merge_updates(term: Term) -> Term:
     """Lets an EXCEPT with several clauses do without the functions in between.
 
-    Each clause is an EXCEPT term around the earlier ones, and its `@` is an entry of their result.
-    That `@` reads the first function instead if the earlier keys are other literals. And
-    `![k].a = x, ![k].b = y` replaces the entry for k once.
+    Each clause is a term EXCEPT(function, key, value) around the earlier ones, and its `@` is an
+    entry of their result. There are two rewrites:
+
+        [f EXCEPT ![k].a = x, ![k].b = y]    becomes [f EXCEPT ![k] = [@ EXCEPT !.a = x, !.b = y]]
+        [f EXCEPT ![1] = x, ![2] = @ + 1]    reads f[2] for `@`, as 1 and 2 are distinct literals
     """
     earlier, key, value = term.operands
     if earlier.kind is not Kind.EXCEPT:
         return term
-    old = make(Kind.APPLY, earlier, key)
+    old = make(Kind.APPLY, earlier, key)  # the `@` of the last clause
     function, earlier_key, earlier_value = earlier.operands
     if key is earlier_key and value.kind is Kind.EXCEPT and list_updates(value)[0] is old:
         merged = replace_part(value, old, earlier_value)

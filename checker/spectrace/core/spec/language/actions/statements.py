@@ -44,7 +44,17 @@ from spectrace.core.spec.typed.types import (
 
 
 class Statements:
-    """Types the statements of one action. `infer` has the action's scope."""
+    """Types the statements of one action, and returns them in the IR, the typed tree (`ir`).
+
+    `infer` types expressions, and has the action's `scope`: its process, its local names, and its
+    `footprint`, which records what it reads. `infer.fit` and `infer.expr_as` convert a value to a
+    type or report a mismatch. `names` has the spec's declarations, and `names.uses` records for
+    editors what each place in the text refers to.
+
+    `report.error` takes a code, a text, a span, what was expected, and a hint. After an error, a
+    method returns None, a placeholder or the type `Unknown`. The remaining expressions are still
+    typed, with the result dropped, so that their errors are reported too.
+    """
 
     def __init__(self, infer: Infer, running: tuple[Procedure, ...] = ()) -> None:
         """`running`: the stack of definitions that are being inlined."""
@@ -96,6 +106,8 @@ class Statements:
                 out += inline_procedure(self.infer, stmt.call, self.running, self.block)
 
     def _choose(self, stmt: s.Choose, out: list[ir.Stmt]) -> None:
+        """Appends one `ir.Choose` for each name. The last gets the condition, which may use them
+        all."""
         for c in stmt.choices:
             domain = check_elements(self.infer, c.domain)
             local = self.infer.declare(c.name, element(domain.type), "the chosen value")
@@ -107,6 +119,7 @@ class Statements:
             out[-1] = ir.Choose(last.name, last.type, last.domain, where, span=stmt.span)
 
     def _branch(self, stmt: s.If, arm: int) -> ir.IfStmt:
+        """Translates the arms of an `if` from the index `arm` on, as nested two-way branches."""
         cond, body = stmt.arms[arm]
         test = self.infer.boolean(cond, "the condition")
         then = self.block(body)
@@ -181,12 +194,17 @@ class Statements:
         return value
 
     def _root(self, e: s.Expr) -> tuple[Variable, list[s.Expr]] | None:
-        """The variable that is assigned, and the indices and fields below it, outermost first."""
+        """Returns the variable that a target assigns, and the accesses below it; None after an
+        error.
+
+        For `log[i].term`, these are the variable `log` and the nodes `log[i]` and `log[i].term`.
+        """
         steps: list[s.Expr] = []
         while isinstance(e, s.Member | s.Index) and not is_process_member(self.infer, e):
             steps.insert(0, e)
             e = e.base
-        # If a module is imported as q, `q.f` has become one name, even where it is a field of q.
+        # If a module is imported as q, every `q.f` has been rewritten to one dotted name. Where q
+        # is also a variable with the field f, that is undone here.
         if member := as_member(self.infer, e):
             root = self._root(member)
             return root and (root[0], [*root[1], *steps])
@@ -295,7 +313,7 @@ class Statements:
             assert v.process is not None and v.process.ident is not None
             self.scope.footprint.uses_self = True
             path = [ir.Local(v.process.ident, "self")]
-            t = v.cell
+            t = v.cell  # the declared type, of one member's value
         for e in steps:
             step, t = self._step(t, e)
             if step is not None:
@@ -371,6 +389,7 @@ class Statements:
             out.append(ir.Send(m.name, args, to, sender, span=stmt.span))
 
     def _addressee(self, e: s.Expr) -> ir.Expr:
+        """Types the `to` of a `send`. It may not name a single process, which has no identities."""
         single = (
             self.names.processes.get(e.name)
             if isinstance(e, s.Name) and e.name not in self.scope.locals
@@ -390,6 +409,8 @@ class Statements:
         return self.infer.placeholder(e.span)
 
     def _fields(self, stmt: s.Send, m: Message | None) -> tuple[ir.Expr, ...] | None:
+        """Types the arguments of a `send`; None if the message is unknown or their number is
+        wrong."""
         given = stmt.args or []
         if m is None or len(given) != len(m.fields):
             for a in given:

@@ -22,6 +22,13 @@ another part.
 `compare` (store.py) *raises a doubt*, a flag in the thread's status, where TLC cannot compare two
 values. `choose_part` uses that flag as a test. `equal_parts` leaves it set, so that the reference
 evaluator reports the error.
+
+These functions are compiled to machine code, so all arguments are integers. `context` is the
+address of the thread's fields. An *object* is a set or function in the heap; its *items* are its
+elements, or its values. To build one, code pushes ids on the thread's stack and calls `intern`,
+which pops them from the address `first` on and returns the object's id. The id 0 is no value: it
+results after a failure, which the status records. A `@kernel` can be called from outside; `@called`
+and `@inlined` functions only from other compiled code.
 """
 
 import numpy as np
@@ -48,7 +55,7 @@ from .values import (
     to_number,
 )
 
-NO_DOMAIN = np.int64(0)
+NO_DOMAIN = np.int64(0)  # makes `intern` build a set instead of a function
 
 
 @inlined
@@ -101,11 +108,14 @@ def compare_prefix(context, pivot, element):
 @called
 def choose_part(context, pivots, by_prefix, element):
     """Returns an element's part: the number of pivots up to it, or -1 if it does not fit."""
+    # The thread caches the answer by pivots and element. The tag tells the two modes apart, and
+    # from other operations that use the cache.
     tag = fields.PART + 4 * by_prefix
     entry = cache_entry(context, pivots, element, tag)
     known = read_cache(entry, pivots, element, tag)
     if known:
         return to_number(known)
+    # The status is cleared and later restored, so that a doubt here only means "does not fit".
     status = load(context, fields.STATUS)
     store(context, fields.STATUS, 0)
     part = np.int64(0)
@@ -150,6 +160,7 @@ def write_parts(context, pivots, by_prefix, value, columns):
             end += 1
         put32(columns, part, cut_out(context, value, start, end))
         start = end
+    # An element that does not fit is in no part, so `end` has stopped at it.
     return end == length_of(context, value)
 
 
@@ -205,6 +216,7 @@ def join(context, columns, count):
 
 @kernel("int64(int64, int64, int64)")
 def join_pushed(context, first, count):
+    """Pops `count` columns from the stack, where they begin at `first`, and returns their value."""
     value = join_parts(context, first, count)
     store(context, fields.STACK, first)
     return value
@@ -292,12 +304,14 @@ def equal_parts(context, left, right, count):
 
 @kernel("int64(int64, int64, int64)")
 def list_parts(context, first, buffer):
-    """Lays out the elements or values of the parts on the stack like those of one set.
+    """Pops the parts from the address `first` on, and lays out their items like those of one set.
 
-    It is in a buffer for LISTED_ITEMS, and not in the heap. So the result is no value, but the
-    operators `item` and `count_elements` can read it like one. It is 0 if the buffer is too small.
+    The copy is made in `buffer`, which has room for LISTED_ITEMS, and not in the heap. So the
+    result is no value, but the operators `item` and `count_elements` can read it like one. It is 0
+    if the buffer is too small.
     """
     top = load(context, fields.STACK)
+    # The stack pointer is moved into the buffer for a while, so that `push_items` writes there.
     store(context, fields.STACK, buffer + fields.ITEMS)
     total = np.int64(0)
     for address in range(first, top, fields.ID_BYTES):
