@@ -2,8 +2,9 @@
 
 The *plan* lists the *queries*, which each ask the solver whether something bad can happen: an
 invariant is false initially, an action breaks it, or has an evaluation error. The answer is
-"proved", "refuted" or "unknown". A proof has three stages: `encode` builds the formulas (smt/),
-`solve` asks the queries in parallel, and `explain` examines the first refuted one.
+"proved" if it cannot, "refuted" if it can, or "unknown". A proof has three stages: `encode` builds
+the formulas (smt/), `solve` asks the queries in parallel, and `explain` examines the first refuted
+one.
 
 That gives a *counterexample to induction* (CTI), which starts in a state that need not be
 reachable. The explicit-state search looks for that state, to tell a bug in the spec from a missing
@@ -92,12 +93,13 @@ class Attempt:
     def finish(self, end: float | None) -> Proof:
         """Answers the remaining queries, then examines counterexamples.
 
-        Raises UnsupportedError, TooLarge and Disagreement (a bug).
+        `end` replaces the deadline in the settings. It is a value of `perf_counter`, or None for no
+        limit. Raises UnsupportedError, TooLarge, and Disagreement, which means a bug in spectrace.
         """
         if self.is_encoded:
             proof = self.proof
             proof.settings = replace(proof.settings, end=end)
-            if proof.stopped:
+            if proof.stopped:  # a limit has made the open queries unknown, so they are asked again
                 proof.answered = [answer for answer in proof.answered if answer.status != "unknown"]
                 proof.stopped = False
                 run_stage(proof, "solve", self.solve)
@@ -110,9 +112,10 @@ class Attempt:
         return self.proof
 
     def ask_start(self, ask: Ask) -> None:
-        """Asks whether initial values have errors.
+        """Asks whether an initial value has an evaluation error, if any can and it is not known
+        yet.
 
-        This comes first, as an error may leave no state.
+        This comes first, as such an error may leave no initial state.
         """
         query = Query(p.START)
         settings = self.proof.settings
@@ -147,7 +150,10 @@ class Attempt:
         _find_counterexample(self.proof, self.induction)
 
     def settle(self) -> None:
-        """Adjusts the answers at the end."""
+        """Is a hook to adjust the final answers. The proof of one instance needs none.
+
+        A proof for any size keeps "refuted" only for what a finite instance confirms.
+        """
 
 
 def prove(instance: Instance, settings: Settings) -> Proof:
@@ -166,7 +172,11 @@ def start_timeout(settings: Settings) -> float:
 
 
 def widen_for_initial_values(instance: Instance, timeout: float | None) -> Instance:
-    """The instance with capacities that hold all initial values. Raises NoInitialValue."""
+    """Returns the instance with capacities that hold all initial values. Raises NoInitialValue.
+
+    A *capacity* is the limit on a collection or number that makes its encoding finite. One that was
+    inferred, and not declared, can be *widened*.
+    """
     while True:
         try:
             check_initial_values(lower(instance), timeout)
@@ -235,11 +245,13 @@ def ask_all(
     attempts: int = 1,
     on_undecided: Callable[[Query], None] = lambda _: None,
 ) -> None:
-    """Answers every query of the plan that has no answer yet.
+    """Answers every query of the plan that has no answer yet, and adds them to `proof.answered`.
 
     The IMPLIED ones come first: an invariant that follows from the others needs no further queries.
+    The rest are asked in parallel, in one or two rounds (`_round_timeouts`). After a round with a
+    refuted query, the undecided ones stay unknown.
 
-    attempts: how many time-outs a query may take.
+    attempts: how many times `ask` may use up its time-out for one query.
     on_undecided: is called at once for each query that a round leaves undecided.
     """
 
@@ -257,6 +269,7 @@ def ask_all(
             record(ask(query, cap_timeout(settings.end, settings.timeout)))
     queries = plan.rest(proof.implied)
     todo = [q for q in queries if q not in answered]
+    # A POSSIBLE query asks whether an action can be enabled at all. The proof does not need it.
     todo = [q for q in todo if q.kind != p.POSSIBLE or settings.finds_dead_actions]
     for seconds in _round_timeouts(settings.timeout):
         ask_now = partial(_ask_within, ask, seconds, settings.end)
@@ -281,7 +294,9 @@ def ask_all(
     order = {q: i for i, q in enumerate(queries)}
     proof.answered.sort(key=lambda answer: order.get(answer.query, -1))
     if proof.status("unknown"):
-        seconds_left(settings.end)  # if the time limit is to blame, the proof can be resumed
+        # This raises TimeLimitExceeded if the time is up. `run_stage` then marks the proof as
+        # stopped, so that `finish` can resume it.
+        seconds_left(settings.end)
 
 
 def _ask_within(ask: Ask, seconds: float | None, end: float | None, query: Query) -> Answered:

@@ -10,7 +10,11 @@ another begins, the order that judge.py looks for must keep them so. A web reque
 served after its response counts as ended with that response, unless the driver does more.
 
 A call *aborts* if it raises one of the driver's `aborts`, such as a serialisation failure. It must
-then have had no effect. Any other exception is a failure. __init__.py defines the other terms.
+then have had no effect. Any other exception is a failure.
+
+A subclass's `_play` calls `_set_up`, then `_begin` and `_end` around each call, and last `_judge`.
+`graph` is the spec's state graph, whose states are `Node`s, and `player.observer` compares what the
+driver's `observe` returns with such a state. __init__.py defines the other terms.
 """
 
 from __future__ import annotations
@@ -52,14 +56,16 @@ class Run(ABC):
         self.scenario = scenario
         self.schedule = schedule
         self.starts: Sequence[Node] = [self.graph.node(self.graph.starts[scenario.start])]
+        """The initial states of the spec that the code may be in. `_set_up` revises them."""
         self.calls: dict[int, Call] = {}
         """The calls that have begun, by their positions in the scenario."""
         self.error: BaseException | None = None
         self.has_raised = False
         """Is the error an exception in a call?"""
         self.order: Link | None = None
-        """The end of an order that explains the calls."""
+        """The last link of a path through the spec that explains the calls in some order."""
         self.has_overlap = False
+        """Has a call begun before all earlier ones had ended?"""
         self.has_threads = False
         """Has work been done outside the event loop of async actions?"""
         self.has_parallel_jobs = False
@@ -94,7 +100,7 @@ class Run(ABC):
         token = TRANSACTIONS.set(self.transactions)
         try:
             self._play()
-        except SpecSideError as carrier:
+        except SpecSideError as carrier:  # it wraps an error of spectrace, and not of the code
             assert carrier.__cause__
             raise carrier.__cause__ from None
         finally:
@@ -129,8 +135,11 @@ class Run(ABC):
         finally:
             self.transactions.end_setup()
         self._refuse_network()
+        # The code may choose its initial state, except for hidden variables and the `dictated`
+        # ones, whose initial values the driver has read. The scenario's own state comes first.
         starts = player.list_starts(self.starts[0].key, driver._session.dictated)
         observation = self._observe() if self.scenario.observes_start else {}
+        # A difference is a `Mismatch` or None. `True` says that no step has been taken yet.
         differences = [player.observer.compare(observation, node.key, True) for node in starts]
         self.starts = [node for node, difference in zip(starts, differences) if not difference]
         if not self.starts and differences[0]:
@@ -148,10 +157,15 @@ class Run(ABC):
         return observation
 
     def _judge(self, observation: Mapping[str, Any]) -> None:
+        """Sets `order` to an order of the calls that fits their results and the final observation.
+
+        Raises Mismatch if the spec has none.
+        """
         self._refuse_network()
         observer = self.player.observer
         judge = OrderJudge(self.graph, self.starts, list(self.calls.values()))
         self.order = judge.explain(observer, observation)
+        # `learn` returns how many of the observed values are blank.
         self.was_observed = observer.learn() < len(observation)
 
     # calls
@@ -165,6 +179,7 @@ class Run(ABC):
         return any(event.kind is Kind.REQUEST for event in self.schedule.events)
 
     def describe_waiting(self) -> str:
+        # The dict removes duplicates, and keeps the order.
         return " and ".join({f"`{call.input.text}`": 0 for call in self.waiting}) or "the driver"
 
     def _list_positions(self) -> dict[int, list[int]]:
@@ -201,7 +216,7 @@ class Run(ABC):
             call.is_aborted = is_caused_by(error, self.driver.aborts)
             self.has_raised |= not call.is_aborted
             text = f"{'aborts with' if call.is_aborted else 'raises'} {describe_exception(error)}"
-        elif call.input.signature in self.graph.methods.returning:
+        elif call.input.signature in self.graph.methods.returning:  # the action has a `result`
             call.result = snapshot(result)
             text = f"returns {show_plain(call.result)}"
         elif result is not None and not self.driver.checks_itself:

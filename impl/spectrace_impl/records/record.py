@@ -6,6 +6,11 @@ in the spec and raises `LineRejected` at the first difference or violated proper
 the verdict, the coverage of the spec, and a list of what an acceptance does not cover.
 
 A record uses the spec's own names, so it needs no binding (a file that maps log lines to steps).
+
+The first line is the *header*, which describes the run (header.py). Its `part` is true if the
+record begins in the middle of the run. Clients may be served in two ways: by the key-value *store*
+on top of a consensus spec (`replay.clients`), or by the spec's *own requests*, which its settings
+file declares (`replay.own_requests`, else None). `replay.follower` takes the steps in the spec.
 """
 
 from __future__ import annotations
@@ -41,7 +46,7 @@ class RecordResult:
     """The result for a record."""
 
     instance: Instance
-    verdict: str = "accept"
+    verdict: str = "accept"  # or "reject"
     lines: int = 0
     steps: int = 0
     place: str = ""  # the location of the rejected line
@@ -53,10 +58,11 @@ class RecordResult:
     sampled: list[str] = field(default_factory=list)  # those that were checked in only some states
     # properties that depend on what happened before the record
     unknown: list[str] = field(default_factory=list)
-    not_checked: list[NotChecked] = field(default_factory=list)  # all of these, and more
+    # what an acceptance does not cover: the three lists above, and `_list_omissions`
+    not_checked: list[NotChecked] = field(default_factory=list)
     coverage: SpecCoverage | None = None
     served: bool = False  # the record says how clients are served, so their answers were checked
-    has_store: bool = False
+    has_store: bool = False  # they are served by the key-value store
     is_partial: bool = False  # the record does not begin with the run
     answered: dict[str, bool] = field(default_factory=dict)  # request name → did one get a reply?
     trace: Trace | None = None  # the last steps before a rejection
@@ -124,6 +130,7 @@ def validate_record(
         result.verdict = "reject"
         result.rejected = why
         follower = replay.follower
+        # The `culprit` is a request whose reply is not linearizable. That reply is reported.
         if (requests := replay.own_requests) and requests.history.culprit:
             last, follower = _find_reply(model, logs, requests.history.culprit)
         result.trace = follower.make_trace()
@@ -142,6 +149,7 @@ def validate_record(
     result.sampled = sorted(replay.follower.sampled)
     result.unchecked = replay.follower.unchecked()
     if not result.rejected:
+        # PARTIAL is the reason and the remedy for a record that does not begin with the run.
         result.not_checked = list_unchecked_properties(replay.instance, replay.follower, *PARTIAL)
         omissions = _list_omissions(model, replay, result)
         result.not_checked += mark_intended(omissions, replay.instance.intended)
@@ -157,12 +165,15 @@ def _list_omissions(model: Model, replay: Replay, result: RecordResult) -> Itera
         remedy = "validate it with a copy of the spec's file"
         yield NotChecked(Unchecked.CONFIGURATION, model.name, reason, remedy)
     requests = replay.own_requests
+    # `has_history` says that the replies are to be checked for linearizability, which needs the
+    # records of all nodes.
     has_history = requests.interface.object if requests else result.has_store
     absent = [name for name in replay.nodes if name not in replay.follower.started]
     if has_history and absent:
         yield omit(f"there is no record of {', '.join(absent)}", "give the records of all nodes")
     elif requests:
         yield from requests.omissions
+    # An early reply answers a request from before the record begins.
     if (replay.own_requests or replay.clients).has_early_replies:
         yield NotChecked(Unchecked.RESULT, "answers", *PARTIAL)
     elif result.counts["return"] and not result.served:

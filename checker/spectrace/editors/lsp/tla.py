@@ -5,6 +5,9 @@ translated again in memory, and names lead to the PlusCal text where possible.
 
 While the text has a syntax error, the names of the last good one still serve. Their places may have
 shifted, so each is moved to the nearest line that begins in the same way.
+
+A PlusCal algorithm stands in a comment of its module. Its *translation* is the TLA+ text after
+`BEGIN TRANSLATION`. Lines and columns of a `Span` count from 1.
 """
 
 from __future__ import annotations
@@ -69,6 +72,8 @@ class TlaDocument:
         # A `root` of None means that the text could not be parsed.
         resolved = written = resolve_module(self.source, folders, None, texts)
         own = [x for x in written.algorithms if x.location.source.name == self.path]
+        # "--" is a cheap test for `--algorithm`. The third argument says when to translate anew:
+        # here in every case, and with None only if the file has no translation.
         if "--" in self.source.text and markers.BEGIN.search(self.source.text):
             resolved = resolve_module(self.source, folders, ("matches", "stale", "missing"), texts)
         for error in dict.fromkeys([*resolved.errors, *written.errors]):
@@ -94,6 +99,7 @@ class TlaDocument:
             self.diagnostics.append(diagnostic)
 
     def _warn(self, text: str) -> None:
+        """Adds a warning of the form `path:line[:column]: text`, if it is about this file."""
         if match := re.match(rf"{re.escape(self.path)}:(\d+)(?::\d+)?: (.*)", text, re.S):
             extent = to_range(self, self._span_line(int(match[1])))
             severity = lsp.DiagnosticSeverity.Warning
@@ -120,6 +126,8 @@ class TlaDocument:
     def find_definition(self, position: lsp.Position) -> Location | None:
         """Where the name at a position is defined; None for what is built in."""
         line, column = self.places.parsed(to_place(position))
+        # A word is a name, or a run of symbols such as `\` or `=>` without brackets, `,`, `!` or
+        # `'`. It also touches a cursor that stands directly behind it.
         words = re.finditer(r"\w+|[^\w\s(),\[\]{}!']+", self.source.line(line))
         touching = [x for x in words if x.start() < column <= x.end() + 1]
         # Between a name and an operator, the name is tried first. The sources of built-in modules
@@ -131,15 +139,19 @@ class TlaDocument:
         return None
 
     def _list_definitions(self, word: str, line: int, column: int) -> Iterator[Location | None]:
-        """Where a word may be defined: by the reference at its place, or else by its name."""
+        """Yields the places where a word may be defined, the best first. Any of them may be None.
+
+        They come from the resolved reference at the word's position, a symbol of this name, a
+        module of this name, and a PlusCal `macro` or `procedure` of this name.
+        """
         resolved = self._resolved
         if resolved is None or resolved.root is None:
             return
         for node in walk_syntax(resolved.root):
             if isinstance(node, syntax.Reference) and not node.location.generated:
-                last = node.selectors[-1] if node.selectors else node
+                last = node.selectors[-1] if node.selectors else node  # the `Op` of `M!Op`
                 start = (last.location.span.line, last.location.span.column)
-                with suppress(AttributeError):  # an error has come before it
+                with suppress(AttributeError):  # after an error, a reference may lack its `symbol`
                     if (last.name, start) == (word, (line, column)):
                         yield self._locate(node.symbol)
         own = {symbol.name: symbol for symbol, _ in resolved.list_symbols()}
@@ -160,9 +172,11 @@ class TlaDocument:
         source, span = location.source, location.span
         name, written = re.escape(symbol.name), source.line(span.line)[span.column - 1 :]
         if location.generated and isinstance(symbol, syntax.Declaration):
-            # A translation does not say where the algorithm declares a variable.
+            # A translation does not say where the algorithm declares a variable. The pattern finds
+            # the first occurrence of the name that is not in a `\*` comment.
             location = _search(source, rf"^(?:(?!\\\*).)*?\b({name})\b", span.line) or location
         elif location.generated and not written.startswith(symbol.name):  # such as `Next`
+            # The pattern matches `Name ==` or `Name(self) ==` at the start of a line.
             location = _search(source, rf"^({name})(\(.*\))? ==", span.line) or location
         is_outdated = source.name == self.path and source.text != self.source.text
         return self._move(location) if is_outdated else location

@@ -64,7 +64,11 @@ Members = Mapping[str, set[str]]  # the values of each sort, as `identity_name` 
 
 
 class _HistoryDecoder(Decoder):
-    """Reads the values of a history, and notes of which sorts they are."""
+    """Converts the JSON values of a history to the spec's, and notes of which sorts they are.
+
+    `of(t)` returns the converter for a type. `members` collects the values that were read as each
+    sort.
+    """
 
     reads_logs = False  # a result of null is no empty collection
 
@@ -108,7 +112,10 @@ class _HistoryDecoder(Decoder):
 class HistoryInstance:
     """The instance of a model for the values in some operations. Raises UsageError, BindError.
 
-    Without `members`, every value is in every sort.
+    instance: the name of the spec's instance that the user has chosen, if any.
+    initial: the JSON values of `--initial`, with which the object may start.
+    members: what an earlier `decoder` has read as each sort. Without it, every value is in every
+    sort.
     """
 
     def __init__(
@@ -169,6 +176,7 @@ class HistoryInstance:
         pieces = sorted(self.written_texts)
         if not self.has_sequences:
             pieces = []
+        # The pieces are sorted, so if one is a prefix of any other, it is a prefix of the next.
         if any(b.startswith(a) for a, b in pairwise(pieces)):
             self.written_texts = set()
             return re.compile(".", re.DOTALL)
@@ -190,6 +198,8 @@ class HistoryInstance:
         else:
             hint = suggest_name(name, model.instances)
             raise UsageError(f"{model.name} has no instance `{name}`", hint)
+        # `declared` has the sizes that the spec itself gives. They count only in the second
+        # instantiation, the one with `members`.
         declared = {}
         if members is not None:
             with suppress(BindError):  # the spec may leave all sizes to the history
@@ -218,6 +228,7 @@ class HistoryInstance:
         unseen = [
             f"<another {var.name}>"
             for var in self.model.vars.values()
+            # A `param` of a sort is kept as a constant variable.
             if var.constant and any(t.name == sort for t in types.sorts_in(var.type))
         ]
         unseen += [f"<{sort}{n + 1}>" for n in range(len(seen) + len(unseen), least)]
@@ -227,6 +238,7 @@ class HistoryInstance:
         """Gives identities to a value, its parts, and the pieces that its texts may yield."""
         for x in parts_of(value):
             self.ids.setdefault(identity_name(x), len(self.ids))
+            # A number may turn out to be a piece of a string.
             if self.has_sequences and is_text(x):
                 self.ids.setdefault(identity_name(str(x)), len(self.ids))
             # Only the pattern that splits into characters has this flag.

@@ -42,10 +42,14 @@ class ReferenceSearch:
         self.transitions = 0  # from the states that were expanded
         self.complete = False  # has the breadth-first search checked every state?
         self.witnessed: set[str] = set()  # the `reachable` properties that were true somewhere
+        # The properties, by where they are evaluated. "state" gets all other kinds, and the
+        # `conditions`, which may be false but must not have an evaluation error.
         self._properties: dict[str, list[Property]] = {"initial": [], "step": [], "state": []}
         for prop in (*self.machine.properties, *self.machine.conditions):
             self._properties.get(prop.kind, self._properties["state"]).append(prop)
         self._initial = self.initial_paths()
+        # These are the keys that the breadth-first search has reached. `checked` cannot serve for
+        # that, as random walks add to it too.
         self._queued: set[Hashable] = set()
         self._queue: deque[Path] = deque()
 
@@ -96,10 +100,14 @@ class ReferenceSearch:
         return list(filter(self.check_step, steps))
 
     def check_step(self, path: Path) -> bool:
-        """Checks the last step, or else the start. Returns whether it is within the bound."""
+        """Checks the last step of a path, or its initial state if it has no step.
+
+        Returns whether the last state is within the bound. Step properties apply even to a step
+        that leaves the bound, but refinements do not.
+        """
         machine = self.machine
-        # A state from the engine's store has no step and need not be initial: only the bound
-        # applies to it.
+        # A path may also consist of one state that the engine has stored (`from_start` is false).
+        # That has no step and need not be initial, so only the bound applies to it.
         is_step = path.previous or path.from_start
         for prop in self._properties["step" if path.previous else "initial"] if is_step else ():
             if not self._holds(prop, path):
@@ -166,6 +174,7 @@ class ReferenceSearch:
                 is_stuck = False
                 if not step.error:
                     paths.append(path.then(step))
+                # `excuses` tells the errors that the verdict allows. Such a step is dropped.
                 elif not (self.model.excuses and self.model.excuses(step.error)):
                     raise self._blame(step.action.name, step.error, path)
             yield paths
@@ -181,7 +190,8 @@ class ReferenceSearch:
     def _take_random_step(self, path: Path, random: Random) -> Path | None:
         """Takes a step of the first action, in random order, that changes the state.
 
-        That is cheaper than trying all.
+        That is cheaper than trying all. One step of each action is drawn, and if it leaves the
+        bound the next action is tried. The result is None if no action is left.
         """
         for steps in self._shuffle_actions(path, random):
             if changes := [step for step in steps if step.state != path.state]:
@@ -191,6 +201,10 @@ class ReferenceSearch:
         return None
 
     def _shuffle_actions(self, path: Path, random: Random) -> Iterable[list[Path]]:
+        """Returns the steps from a state as one list for each action, in random order.
+
+        They are computed lazily, unless one action costs as much as all (`lists_all_steps`).
+        """
         actions = self.machine.actions
         if not self.model.lists_all_steps:
             return self._list_steps(path, random.sample(actions, len(actions)))

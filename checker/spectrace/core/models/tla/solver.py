@@ -20,10 +20,16 @@ large to list, `TooManyOpenValues` is raised.
 satisfy the formula, and a `Test` is the shortcut for a formula with at most one solution. Further
 terms:
 
+    given    said of a parameter or choice for which the query has a pattern; `...` matches all
     choice   a name bound by `\E`, for which the log may give a value as for a parameter
     wide     said of a set that is lazy, or has more than SMALL_SET elements
     miss     the place where an attempt fails. Those that got furthest, the `nearest`, explain
-             to the user why there is no step
+             to the user why there is no step. Without `nearest`, no misses are recorded
+
+The base class builds the solver for a kind of term in `_solve_<kind>`, and `term.free` has the
+variables and bound names in a term. None is no TLA+ value: `read_argument(term, env)` returns it if
+the term cannot be evaluated there. `Patterns` has three meanings: None if nothing is known about a
+name, `[]` if no value is possible, and else a list of which every possible value matches one.
 """
 
 from __future__ import annotations
@@ -64,8 +70,10 @@ QUERY = "query"  # the `Query`
 ARGUMENTS = "arguments"  # the values of the parameters and choices met so far, by name
 # A set up to this size is listed even if the result is logged, so that a report has both values.
 SMALL_SET = 32
-MAX_FAILURES = 20  # to narrow a finite set, in a row; after that it is simply listed
-TARGET_PROGRESS = 1000  # a miss inside the definition is nearer than any before it
+MAX_FAILURES = 20  # after more failures in a row to narrow a finite set, it is simply listed
+# `env[PROGRESS]` counts the conditions that an attempt has passed, and so ranks its miss. It jumps
+# to this number at the target, so that a miss inside that is nearer than any before it.
+TARGET_PROGRESS = 1000
 
 
 class Query(NamedTuple):
@@ -74,7 +82,7 @@ class Query(NamedTuple):
     arguments: Mapping[str, Any]
     """Patterns for parameters and choices."""
     list_expected: Callable[[], Iterable[tuple[Term, Any]]]
-    """Gives terms over the assigned variables, each with a pattern for its value."""
+    """Gives terms over the assigned variables, such as `store'`, each with its logged pattern."""
     condition: Callable[[Mapping[str, Value]], tuple[Term, Environment]] | None = None
     """Gives for the arguments a formula that must hold, and the values of its names."""
     on_assertion: Callable[[AssertionFailed], None] | None = None
@@ -108,8 +116,11 @@ class RouteSolver(TracedActions):
         for name, binder, value in route.list_choices():
             if name in given:
                 self._choices.setdefault(binder, {})[name] = value
+        # These two are cached by term. The query's `condition` is needed at every attempt that
+        # reaches the target, but is translated only once.
         self._has_checks = cache(self._find_checks)
-        self._translate_where = cache(self._condition)  # it is tested for every argument
+        self._translate_where = cache(self._condition)
+        # The shortcut skips the quantifiers, so it could not record the misses there.
         self._entry = None if nearest else self._find_entry(given)
 
     def _find_entry(self, given: Collection[str]) -> tuple[Environment, Solver] | None:
@@ -129,6 +140,7 @@ class RouteSolver(TracedActions):
                 )
             elif not is_definition(term):
                 return None
+            # This descends into the body. `list_subactions` gives pairs (position, operand).
             term = list_subactions(term)[0][1]
         is_simple = collections.keys() == set(given) == self._route.arguments.keys()
         if is_simple and None not in collections.values():
@@ -154,7 +166,7 @@ class RouteSolver(TracedActions):
                 case _:
                     return self._search(env)
         solutions = body(inner)
-        is_listed = type(solutions) is tuple
+        is_listed = type(solutions) is tuple  # only a lazy result needs the limit
         return solutions if is_listed else _limit(solutions, self._route.formula, "the step")
 
     def _search(self, env: Environment) -> Iterator[Environment]:
@@ -181,6 +193,7 @@ class RouteSolver(TracedActions):
         return is_chosen or any(self._has_checks(part) for _, part in list_subactions(term))
 
     def _translate_step(self, term: Term) -> Test | None:
+        """Returns the `Test` for a formula that cannot branch, or None if it needs a `Solver`."""
         step = None if self._has_checks(term) else super()._translate_step(term)
         return step and _catch_assertions(term, step)
 
@@ -188,6 +201,7 @@ class RouteSolver(TracedActions):
         return _catch_assertions(term, super()._condition(term))
 
     def _unless_complete(self, term: Term, solver: Solver) -> Solver:
+        """Lets a formula be merely tested once all variables are assigned, unless it has checks."""
         return solver if self._has_checks(term) else super()._unless_complete(term, solver)
 
     def _solve_action(self, term: Term) -> Solver:
@@ -214,7 +228,9 @@ class RouteSolver(TracedActions):
     def _compare(self, term: Term, arguments: Mapping[str, Term], env: Environment) -> bool:
         """Records the values of some arguments in `env`, and returns whether they match the query.
 
-        Of two choices with one name, the first counts.
+        `env[ARGUMENTS]` is replaced by a copy, since other attempts share the old one. An argument
+        that cannot be evaluated yet is skipped. Of two choices with one name, the first counts. A
+        mismatch is noted as a miss at `term`.
         """
         given = env[QUERY].arguments
         values = env[ARGUMENTS] = env[ARGUMENTS].copy()
@@ -222,6 +238,7 @@ class RouteSolver(TracedActions):
             value = None if name in values else self._evaluator.read_argument(argument, env)
             if value is None:  # as `Head(queue)` before the guard that excludes an empty one
                 continue
+            # `True` lets the pattern omit fields of records.
             if name in given and not self._reader.matches(given[name], value, True):
                 self._note_far(Miss(term, env, Mismatch(name, given[name], value)))
                 return False
@@ -239,6 +256,7 @@ class RouteSolver(TracedActions):
             super()._note(miss)
 
     def _solve_body(self, quantifier: Term) -> Solver:
+        """Returns the solver of a quantifier's body, which first compares the given choices."""
         body = super()._solve_body(quantifier)
         choices = self._choices.get(quantifier.data)
         if not choices:
@@ -265,6 +283,7 @@ class RouteSolver(TracedActions):
 
         def solve(env: Environment) -> Iterator[Environment]:
             query = env[QUERY]
+            # `tuple` serves as a function that returns no expected values.
             for solved in both(env | {QUERY: query._replace(list_expected=tuple)}):
                 yield solved | {QUERY: query}
 
@@ -276,7 +295,10 @@ class RouteSolver(TracedActions):
         return collection is not None and _is_wide(collection) and not self._list_given(quantifier)
 
     def _list_given(self, quantifier: Term) -> list[tuple[str, Term]]:
-        """The given arguments that depend on a bound name."""
+        """Returns (name, term) for each given argument whose term uses a quantifier's bound name.
+
+        The list is empty if no argument is compared at or inside the quantifier.
+        """
         arguments = self._choices.get(quantifier.data, {}) | self._arguments
         pairs = [pair for pair in arguments.items() if quantifier.data in pair[1].free]
         return pairs if self._has_checks(quantifier) else []
@@ -291,14 +313,16 @@ class RouteSolver(TracedActions):
         list_all = super()._elements(term, collection)
         if term.kind is Kind.FORALL:
             return list_all
+        # `name` is the x or x' to find values for, and `label` is what messages call it.
         name = term.data if term.kind is Kind.EXISTS else term.operands[0]
         given = self._list_given(term)
         code = self._expressions.value(collection)
         label = next((key for key, argument in given if argument is name), repr(name))
-        failures = 0  # to infer the value, in a row
+        failures = 0  # how often in a row `_infer` has found no patterns
 
         def narrow(env: Environment) -> Iterable[Value]:
             nonlocal failures
+            # `x' \subseteq S` comes here too, and means `x' \in SUBSET S`.
             whole = sets.PowerSet(code(env)) if term.kind is Kind.SUBSETEQ else code(env)
             patterns = self._read_given(given, name, env) if given else None
             is_futile = failures > MAX_FAILURES and type(whole) is frozenset
@@ -332,6 +356,8 @@ class RouteSolver(TracedActions):
     def _read_given(self, given: list[tuple[str, Term]], name: Term, env: Environment) -> Patterns:
         """Returns the patterns for a bound name that follow from the given arguments."""
         known = [(x, env[QUERY].arguments[key]) for key, x in given if key not in env[ARGUMENTS]]
+        # `known` pairs the term of each argument that is not compared yet with its pattern. If the
+        # first term is the bound name itself, there is nothing to invert.
         if known and known[0][0] is name and known[0][1] is not ...:
             return [known[0][1]]
         # An earlier conjunct may have left values for names that are bound again further in.
@@ -345,9 +371,11 @@ class RouteSolver(TracedActions):
         to narrow the name, but of a disjunction every branch must.
         """
         operands = formula.operands
-        if formula.kind is Kind.EXISTS:
+        if formula.kind is Kind.EXISTS:  # `env` may have a stale value for the name that it binds
             env = {key: value for key, value in env.items() if key is not formula.data}
         if name not in formula.free and name is not formula.data:
+            # A guard is a formula of too low a TLA+ level to assign anything: in an action, one
+            # without primes.
             is_guard = formula.level < self._level
             if is_guard and self._evaluator.read_argument(formula, env) is FALSE:
                 self._note(Miss(formula, env | {PROGRESS: env.get(PROGRESS, 0) + 1}))

@@ -3,6 +3,9 @@
 A value comes from an override such as `-D Node=3`, else from the `instance` declaration, else from
 a parameter's default. Values may depend on one another. They must fit their types and satisfy the
 spec's `assume` declarations, and quorums that are declared to meet must intersect at these sizes.
+
+A *sort* is a type of identities, such as `Node`, and its value here is their number. A `Binder`
+(binder.py) evaluates expressions and types for given sizes.
 """
 
 from __future__ import annotations
@@ -23,7 +26,7 @@ from spectrace.core.spec.typed.values import Value
 
 def find_declaration(model: Model, name: str | None) -> InstanceDecl:
     """The declaration of an instance; without a name the first. Raises BindError."""
-    # a spec without instances has this one
+    # A spec that declares no instance has an empty one that is named "default".
     if name is None or (name == "default" and not model.instances):
         return next(iter(model.instances.values()), InstanceDecl("default"))
     if name not in model.instances:
@@ -41,6 +44,7 @@ def find_declaration(model: Model, name: str | None) -> InstanceDecl:
 def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> dict[str, Value]:
     """The value of every sort and parameter. Raises BindError."""
     sizes: dict[str, Value] = {}
+    # An override of a parameter that only earlier versions of the spec had is ignored.
     overrides = {name: v for name, v in overrides.items() if name not in removed_sizes(model)}
     for name in overrides:
         if name not in model.sorts and name not in model.params:
@@ -52,7 +56,7 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
         name: p.default for name, p in model.params.items() if p.default is not None
     }
     declared |= decl.sizes
-    for name in model.sorts:
+    for name in model.sorts:  # an instance may list the names of a sort's identities instead
         if name not in declared and name not in overrides and name in decl.names:
             sizes[name] = len(decl.names[name])
     sizes |= overrides
@@ -86,8 +90,9 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
 def used_sizes(e: Any, unvisited: dict[str, Def] | None = None) -> set[str]:
     """Returns the parameters and sorts that an expression without free names depends on.
 
-    unvisited: the definitions, to follow calls into. Each is removed when it is visited. If this is
-        given, the sorts in the types of the expression count too.
+    e: an expression, a type, or a tuple of these. Anything else depends on nothing.
+    unvisited: the definitions, to follow calls into. Each is removed when it is visited, so pass a
+    copy. If this is given, the sorts in the types of the expression count too.
     """
     if isinstance(e, ir.Param):
         return {e.name}
@@ -106,6 +111,11 @@ def used_sizes(e: Any, unvisited: dict[str, Def] | None = None) -> set[str]:
 
 
 def _check_size(model: Model, name: str, v: Value, given: ir.Expr | None) -> None:
+    """Raises BindError unless a value is a size of at least 1, or has the parameter's type.
+
+    `given` is its expression in the instance, which locates the error. It is None for an override
+    or a default.
+    """
     span = given.span if given else None
     if name in model.sorts:
         if isinstance(v, bool) or not isinstance(v, int) or v < 1:
@@ -161,6 +171,7 @@ def _smallest_quorums(binder: Binder, one: str, other: str) -> list[list[frozens
 
 
 def _check_meeting(binder: Binder, one: str, other: str, span: Span | None) -> None:
+    # `sets` has two lists: the quorums to test of the family `one`, and those of `other`.
     sets = _smallest_quorums(binder, one, other) or [
         _all_quorums(binder, one),
         _all_quorums(binder, other),

@@ -17,6 +17,12 @@ The type of a network variable tells the kind of network:
 
 A variable that holds several types of message has a Union of them as its element type. "inject"
 wraps a message in it, "is" tests for a type, and "project" unwraps it.
+
+Two inherited methods do the work on expressions: `checks(e)` returns the Checks under which e has a
+value, and `total(e)` returns e in primitive operators. A failed Check is an evaluation error,
+whereas a failed Require only disables the step. `apply(op, *args, attr=...)` builds an operator
+node, where `attr` is a static argument such as a field's name. `apply("all", attr=t)` is the set of
+all values of type t.
 """
 
 from __future__ import annotations
@@ -53,7 +59,11 @@ __all__ = ["Lowering", "Program", "ProgramAction", "lower"]
 
 
 class Lowering(TotalExpressions):
-    """Lowers the statements and actions of one instance. See TotalExpressions for the options."""
+    """Lowers the statements and actions of one instance.
+
+    expand: replace derived operators by primitive ones.
+    certain: leave out the checks that provably cannot fail.
+    """
 
     def __init__(self, instance: Instance, expand: bool = True, certain: bool = True) -> None:
         super().__init__(instance, expand, certain)
@@ -63,7 +73,10 @@ class Lowering(TotalExpressions):
     def block(
         self, body: tuple[ir.Stmt, ...], known: KnownFacts | None = None
     ) -> tuple[ir.Stmt, ...]:
-        """Lowers statements, omitting checks that `known` and the block itself prove."""
+        """Lowers statements, omitting checks that `known` and the block itself prove.
+
+        `known` has the facts that hold before the block, and is updated to those after it.
+        """
         known = known or KnownFacts()
         out: list[ir.Stmt] = []
         for x in (x for s in body for x in self.stmt(s)):
@@ -123,6 +136,7 @@ class Lowering(TotalExpressions):
                 yield from self.checks(s.domain)
                 yield replace(s, domain=self.total(s.domain))
             case ir.Choose():
+                # `where` becomes a Require, so that its checks can follow the choice that they use.
                 yield from self.checks(s.domain)
                 yield replace(s, domain=self.total(s.domain), where=TRUE)
                 yield from self.checks(s.where)
@@ -155,6 +169,7 @@ class Lowering(TotalExpressions):
                 continue
             yield from self.checks(p)
             path.append(self.total(p))
+            # Only the index of a sequence can be out of range, since maps are total.
             if isinstance(at.type, Seq):
                 element = ir.Apply(at.type.elem, "index", (at, self.total(p)))
                 yield from (replace(check, span=s.span) for check in self.own_checks(element))
@@ -207,6 +222,8 @@ class Lowering(TotalExpressions):
         else:
             assert isinstance(t, Set)
             new = apply("union", net, apply("set", _inject(message, t.elem)))
+        # `fit` converts the grown collection back to its declared type. The check of that
+        # conversion is the one for room.
         assign = ir.Assign(m.var, path, fit(new, t, ir.NETWORK_CAPACITY, s.span), span=s.span)
         yield from self.checks(assign.value)
         yield replace(assign, value=self.total(assign.value))
@@ -234,6 +251,7 @@ class Lowering(TotalExpressions):
         assert a.receive
         m = self.instance.messages[a.receive.message]
         net = self.read(m.var)
+        # The parameters are chosen in `_receive_from_fifo`, or else in `_bind_fields`.
         if isinstance(net.type, MapOf):
             return self._receive_from_fifo(a, m, net)
         x = ir.Local(elem(net), fresh_name("message"))
@@ -250,7 +268,8 @@ class Lowering(TotalExpressions):
     def _bind_fields(self, a: Transition, m: MessageType, message: ir.Expr) -> list[ir.Stmt]:
         """Returns the statements that name the fields, the sender and the receiver of a message.
 
-        Without an addressee the receiver is a choice.
+        The receiver is the parameter `self`. It is bound to the message's `to` if that is stored.
+        Otherwise it becomes a choice, like all other parameters of the action.
         """
         assert a.receive
         names = m.bound_fields(a.receive).items()
@@ -341,8 +360,10 @@ def _definedness(lowering: Lowering, e: ir.Expr) -> tuple[ir.Expr, ErrorSite | N
 def _predicates(lowering: Lowering, instance: Instance) -> Iterator[StateCheck]:
     """Yields the conditions that the search evaluates in every state, and reports if true.
 
-    A property that can have an evaluation error first gets a "fault" condition for that. The bound,
-    `terminal` and temporal properties get no other, as their being false is no violation.
+    An invariant gives its negation, and a `reachable` property itself. A property that can have an
+    evaluation error first gets a "fault" condition for that. The bound, `terminal` and temporal
+    properties get only the "fault" condition, as their being false is no violation. `index` is a
+    rank: of several reports at one depth, the lowest wins.
     """
     for p, index in instance.asked():
         kind = "reachable" if p.kind == "reachable" else "invariant"

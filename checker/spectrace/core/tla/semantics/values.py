@@ -7,6 +7,7 @@
 | model value | `ModelValue` |
 | function with the domain `1..n`, such as a sequence | `tuple` |
 | any other function, such as a record | `Function` |
+| function whose values are computed on demand | `LazyFunction` |
 | set | `frozenset`, or a `LazySet` while its elements have not been listed |
 
 Every value is immutable and hashable, and two values are the same exactly if they are `==`.
@@ -47,7 +48,7 @@ class Boolean:
         return "TRUE" if self.truth else "FALSE"
 
     def __reduce__(self) -> str:
-        return repr(self)
+        return repr(self)  # pickles it as the global of this name, so that `is` keeps working
 
 
 TRUE: Final = Boolean(True)
@@ -115,7 +116,7 @@ class LazySet:
     """A set that is given by its form, such as `Nat` or `[S -> T]`. See `sets.py`."""
 
     has_unique_form: ClassVar[bool] = False
-    """Are two sets of this class different if their parts are?"""
+    """Are two sets of this class certainly different if their `parts()` are?"""
     has_condition = False
     """Does its form leave out a condition, so that only its elements describe it?"""
     _expanded: frozenset[Value] | None = None
@@ -154,6 +155,7 @@ class LazySet:
             )
 
     def expand(self) -> frozenset[Value]:
+        """Returns the elements, which are listed once. Raises NotComputable or SetTooLarge."""
         if self._expanded is None:
             self.require_finite()
             self._expanded = self.collect(self.members())
@@ -199,7 +201,10 @@ class LazySet:
         return self.size() == other.size() and self.expand() == other.expand()
 
     def parts(self) -> object:
-        """What it is made of. Sets of one class with equal parts are equal."""
+        """Returns the operands of the set's form, such as S and T for `[S -> T]`.
+
+        Sets of one class with equal parts are equal. By default no two objects have equal parts.
+        """
         return id(self)
 
     def __repr__(self) -> str:

@@ -10,6 +10,11 @@ Apart from its key, one line is much like another. A *reading* is what a line sa
 out: `{"ev": "pay", "order": "a"}` and `{"ev": "pay", "order": "b"}` have the same one. It is
 decoded once for all lines with the same *signature*, which consists of the line's rule and the
 values of the other fields that the rule uses. keyed_search.py caches its results by reading.
+
+A binding is a TOML file. Each of its [[event]] *rules* matches some lines. The rule's *plans* are
+the sequences of action *calls* that such a line may stand for, and `before` and `after` compare its
+fields with the spec's state. [[silent]] rules allow steps that are not logged. *Faults* are the
+crashes, lost messages and the like that an instance permits, each up to its *budget*.
 """
 
 from __future__ import annotations
@@ -42,7 +47,7 @@ from spectrace.logs.validation.rules import DecodedEvent, EventRule, calls_in
 from spectrace.logs.validation.survey import Shape
 
 PLACEHOLDER = "\0"  # the name of the key in the instance; no log has it
-MAX_READINGS = 20_000  # that are remembered
+MAX_READINGS = 20_000  # the cache of readings is emptied when it has this many
 
 
 def validation_of_one_key(
@@ -55,6 +60,7 @@ def validation_of_one_key(
     sort = binding.per
     assert sort is not None
     declared = model.instances.get(instance or binding.instance or "")
+    # An instance may change the kind of network. `carried` is the model with that change.
     carried = model.carried(declared) if declared else model
     independence.check_independence(carried, sort, binding.skip)
     if declared:
@@ -63,8 +69,8 @@ def validation_of_one_key(
     one_key = replace(binding, sizes={**binding.sizes, sort: [key]})
     model = independence.without_assumed_size(model, sort)
     validation = SpecValidation(model, one_key, logs, instance)
-    validation.outside = False  # messages in flight are kept in the states
-    bound = validation.instance
+    validation.outside = False  # messages in flight are kept in the states, not outside them
+    bound = validation.instance  # it also has the faults that the binding declares
     analysis = independence.IndependenceAnalysis(carried, sort)
     for fault in bound.model.instances[bound.name].faults:
         analysis.check_fault(fault)
@@ -76,6 +82,7 @@ def validation_of_one_key(
 
 
 def _refusal(binding: Binding, why: str, near: Any, hint: str | None = None) -> SharedStateError:
+    """Returns the error for coupled keys. `near` is a line number or a text in the binding."""
     error = binding.error(f"cannot check per {binding.per}: {why}", near)
     return SharedStateError(error.text, hint or independence.WHOLE_HINT)
 
@@ -98,6 +105,8 @@ def check_comparisons(rules: SpecRules, sort: str) -> None:
     """Raises SharedStateError if the binding compares something that several keys determine."""
     reader = rules.phrase_reader
     classifier = Classifier(rules.instance.model, sort)
+    # The values that [names] takes from a line count as belonging to that line's key (OWN). `plain`
+    # refuses an expression unless it depends on that key alone, or on none.
     scope = Scope(dict.fromkeys(reader.names, OWN), has_key=True)
     for text in dict.fromkeys(x.text for kind in rules.kinds for x in (*kind.before, *kind.after)):
         phrase = rules.machine.phrases.read(
@@ -113,7 +122,7 @@ def check_comparisons(rules: SpecRules, sort: str) -> None:
 class Reading:
     """What a line says about its key. Lines that say the same share one."""
 
-    decoded: DecodedEvent | None  # None: the line contradicts the types of the spec
+    decoded: DecodedEvent | None  # None: it contradicts the spec's types, its clock or other lines
     is_shared: bool = False  # it is cached, so other lines may have it too
     shape: Shape | None = None  # counts the fields of such lines, to report the unread ones
 
@@ -138,8 +147,10 @@ class KeyedReader:
         assert binding.per is not None
         self.rules = rules
         self.sort = binding.per
+        # This maps a key as the log writes it to the name that the binding gives it.
         self.renamed = binding.values.get(self.sort, {})
         rules.decoder.read_as_keys(self.sort)
+        # An entry of `[sizes]` may be a table whose `from` names one field or a list of them.
         size = binding.sizes.get(self.sort)
         listed = size.get("from", []) if isinstance(size, dict) else []
         # The fields that may hold a key, as the binding writes them. Those from `[sizes]` come
@@ -147,7 +158,7 @@ class KeyedReader:
         self.key_texts: list[Any] = list(listed) if isinstance(listed, list) else [listed]
         self._size_fields = [rules.reader.read(text) for text in self.key_texts]
         self._fields = {id(kind): self._find_fields(kind) for kind in rules.kinds}
-        self._readings: dict[tuple[Any, ...], Reading] = {}
+        self._readings: dict[tuple[Any, ...], Reading] = {}  # by signature; see `recall`
 
     def _typed_fields(self, kind: EventRule) -> Iterator[tuple[types.Type, Getter, str]]:
         """Yields the type, the getter and the text of each field that a rule may decode."""
@@ -160,6 +171,12 @@ class KeyedReader:
             yield from call.args.values()
 
     def _find_fields(self, kind: EventRule) -> RuleFields:
+        """Sorts the fields of a rule into those for the key and the others. Extends `key_texts`.
+
+        The others include the conditions of silent steps and the counts of repeated steps. Whatever
+        else decoding reads from a line must be among them, or different lines would share a
+        reading.
+        """
         rules = self.rules
         plans = [*kind.plans, *(rule.plan for rule in rules.silent_rules)]
         has_messages = rules.messages.sends or rules.binding.receive.when != "false"
@@ -183,11 +200,13 @@ class KeyedReader:
     def recall(self, kind: EventRule, data: Fields) -> tuple[str, tuple[Any, ...] | None]:
         """Returns the key of a line and the signature of its reading, without decoding the line.
 
-        The signature is None if the fields alone do not tell them, so that `read` has to.
+        The signature is (id of the rule, absent key fields, repr of the other fields' values). The
+        result is `("", None)` if `read` has to decide: no field has a key, the fields disagree on
+        it, one is no string or integer, or the rule has no list of `others`.
         """
         fields = self._fields[id(kind)]
         key = None
-        absent: tuple[Any, ...] = ()  # which fields for the key are missing or null
+        absent: tuple[Any, ...] = ()  # position, then MISSING or None, of each absent key field
         for position, getter in enumerate(fields.keys):
             value = getter(data)
             if type(value) is int:
@@ -215,7 +234,7 @@ class KeyedReader:
         """
         rules = self.rules
         rules.decoder.keys_read.clear()
-        decoded = None
+        decoded = None  # it stays None if a field has a value that no state of the spec can have
         with suppress(ForeignValue):
             decoded = rules.decode(event, kind)
         # Arguments are otherwise decoded only during the search, but one may be the key.
@@ -226,6 +245,8 @@ class KeyedReader:
         key = self.only_key(event)
         if key is None:
             key = self._key_from_sizes(event.data)
+        # A line that contradicts its vector clock or another line has no explanation. That does not
+        # follow from its signature, so it is not cached.
         if event.clock_error or event.conflict:
             return key, Reading(None)
         reading = Reading(decoded, is_shared=signature is not None)

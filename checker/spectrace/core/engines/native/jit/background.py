@@ -1,5 +1,8 @@
 """Optimises a spec's machine code in subprocesses, while a search runs the code that it has.
 
+The code consists of one or more LLVM *modules*. Each is replaced on its own, and a *step* is one
+rebuild of a module with more effort.
+
 For most instances LLVM would take longer than the search, so the first build has no optimisation,
 no memos (caches for guards and properties), and only short loops unrolled. A search that lasts gets
 better code step by step. All versions compute the same functions. The *efforts* after the first
@@ -38,15 +41,16 @@ from spectrace.core.system.cores import count_cores
 START_SECONDS = 0.1  # to start a subprocess
 IN_PLACE_SECONDS = 0.02  # shorter work is done without one
 FULL_FACTOR = 3  # light effort is skipped unless full effort takes this many times as long
-# A step starts when the search has spent, and has left, these multiples of the step's duration,
+# These three are multiples of a step's cost in seconds. A step that costs 10 seconds starts when
+# the search has run for 1.5 and has 8 left, or in any case when it has run for 30.
 MIN_SPENT = 0.15
 MIN_REMAINING = 0.8
-MAX_SPENT = 3  # or when it has spent this multiple.
-# Without a spare core, a step delays the search, so it needs this much more. So does light
-# effort, which gains least for its time.
+MAX_SPENT = 3
+# The cost is the step's duration, times this factor if no core is spare, as the step then delays
+# the search. The factor also applies to light effort, which gains least for its time.
 BUSY_FACTOR = 3
-QUICK_FACTOR = 1.5  # the same for the first step, which gains more
-MAX_WAIT_SECONDS = 1.0
+QUICK_FACTOR = 1.5  # takes its place for the first step, which always delays but gains more
+MAX_WAIT_SECONDS = 1.0  # the longest that `wait` blocks
 MIN_NOTED_SECONDS = 0.5  # a shorter search that has started no build leaves no note
 
 
@@ -59,10 +63,12 @@ class BackgroundOptimiser:
         self.threads = threads
         self._running: dict[int, Compilation] = {}  # by the index of the module
         self._reported = list(code.efforts)  # as of the last call of `poll`
-        self._spent = 0.0
-        self._has_failed = False
+        self._spent = 0.0  # the seconds of search, as of the last call of `poll`
+        self._has_failed = False  # a subprocess gave no code, so no more steps are planned
         self._steps: dict[int, Effort] = {}  # the next effort for each module that can improve
-        self._note: float | None = None  # the seconds before which the steps should not start
+        # The cache's note for these steps. None: there is none, and the estimates decide. 0: start
+        # at once. Otherwise the estimates decide, but not before this many seconds of search.
+        self._note: float | None = None
         self._plan_steps()
 
     def poll(self, spent: float, remaining: float) -> bool:
@@ -93,7 +99,12 @@ class BackgroundOptimiser:
                 job.wait(end - perf_counter())
 
     def close(self) -> None:
-        """Caches the code that is finished, and ends the other subprocesses."""
+        """Caches the code that is finished, ends the other subprocesses, and may leave a note.
+
+        - If a build was cut off, the note is 0 the first time, and later twice this search's time.
+        - If planned steps never started, there is no note yet, and the search was long enough for
+          them, the note is 0.
+        """
         was_idle = bool(self._steps) and not self._running
         is_late = False  # the search has ended before a build
         for module, job in self._running.items():
@@ -106,7 +117,8 @@ class BackgroundOptimiser:
             seconds = 0.0 if self._note is None else 2 * self._spent
             self._write_note(seconds)
         elif was_idle and self._note is None:
-            # A first build pays sooner: it gains more, and the next search waits for it.
+            # The steps up to the first subprocess pay sooner: they gain more, and the next search
+            # gives that subprocess time to finish (`wait`).
             share = 0.4 if self._least <= Effort.QUICK else 1.0
             if self._spent > max(share * self._estimate_steps(), MIN_NOTED_SECONDS):
                 self._write_note(0.0)
@@ -145,6 +157,7 @@ class BackgroundOptimiser:
 
     @property
     def _lines(self) -> list[int]:
+        """The length of each module's IR; an estimate until the IR has been generated."""
         return [ir.count("\n") for ir in self.code.ir] or list(self.code.lines)
 
     @property
@@ -169,8 +182,7 @@ class BackgroundOptimiser:
         return seconds
 
     def _is_due(self, spent: float, remaining: float) -> bool:
-        """Should the next steps start now? A note of 0 means at once, and None that there is
-        none."""
+        """Should the planned steps start now?"""
         if self._note == 0:
             return True
         if self._note and spent < self._note:
@@ -185,7 +197,7 @@ class BackgroundOptimiser:
 
     def _start(self) -> None:
         """Starts the planned steps: long ones in subprocesses, and the others in this process."""
-        note = self._note
+        note = self._note  # `_plan_steps` overwrites it
         is_first = self._least is Effort.NONE
         if not self.code.ir:
             self.code.ir = self._read_ir() or self.code.generate_ir()
@@ -197,7 +209,7 @@ class BackgroundOptimiser:
             if effort.level and estimate_seconds(ir.count("\n"), effort) >= IN_PLACE_SECONDS:
                 with suppress(OSError), suspend_limits():
                     self._running[module] = Compilation(ir, effort)
-            if module not in self._running:
+            if module not in self._running:  # also if no subprocess could be started
                 self._compile_in_place(module)
         if not self._running:
             self._plan_steps()

@@ -1,10 +1,11 @@
 r"""Specialised TLA+ code that works on the parts of split variables, so that it need not join them.
 
 Values are interned, and a state holds their ids. A variable with very many values, such as a set
-of messages, is *split*: the state has one id for each range of its elements or keys
-(partition.py). Each of these *parts* has few values. Joining them would intern the whole value in
-every state, which is what splitting is meant to avoid. So this emitter extends that of *flat* code
-(flat.py), the optimised code for hot terms, with rules for the parts:
+of messages, is *split*: the state has one id for each range of its elements or keys. With the
+*pivots* 3 and 8, the set {1, 4, 7, 9} has the *parts* {1}, {4, 7} and {9}. Each part has few
+values. Joining them would intern the whole value in every state, which is what splitting is meant
+to avoid. So this emitter extends that of *flat* code (flat.py), the optimised code for hot terms,
+with rules for the parts:
 
     msgs' = msgs \cup {m}    finds the part for m, inserts m there, and copies the other ids
     m \in msgs               looks only into that part
@@ -12,16 +13,27 @@ every state, which is what splitting is meant to avoid. So this emitter extends 
     \A m \in msgs : P(m)     tests each part by itself, so that its result can be cached
     other loops              copy the items of all parts to a buffer, a *list*, which has no id
 
-Any other operator gets the joined value. A *selection* is the subset with a given field, such as
-the messages with `m.type = "vote"` (analysis.py); it is taken from each part, and then joined.
+Any other operator gets the joined value. Further terms:
 
-The methods write LLVM IR, and `Parts` are the operands with the ids. `require` emits the test of
-an assumption, for example that a value *fits*: that it is a set or function which can be split. If
-a test fails, the unspecialised code runs instead. An operand that is an int is known at compile
-time, and `known` has the operands of the terms that are evaluated already. The *pivots* of a
-`Partition` are the keys at which its ranges begin, and a *column* is the name for one part of a
-variable. A *binder*, such as a quantifier, has its bound name as `data`. The kernels that are
-called by name are in ../kernels/heap/, mostly in parts.py.
+    partition   the pivots of one variable; its `width` is the number of parts (partition.py)
+    column      the term that names one part of a variable
+    to fit      to be a set or function that can be split at the pivots
+    selection   the subset with a given field, such as the messages with `m.type = "vote"`. Its
+                operands are (set, field, wanted value), and the set may be a selection too
+    path        a term for a piece of a variable, such as `log[n]`, `DOMAIN log` or a selection.
+                The result of a term is cached under the values of the paths that it reads
+    binder      a term such as a quantifier, with the operands (set, body) and its name as `data`
+    sample      some states of the search, from which `self.shapes` guesses what values look like
+
+The methods write LLVM IR. An `Operand` is a register, or an int that is known at compile time.
+These members are inherited:
+
+    value(term), test(term)   emit a term, and return its id or its truth
+    known                     the operands of the terms that are evaluated already
+    require(condition)        tests an assumption; if it fails, the unspecialised code runs instead
+    call(name, ...)           calls a kernel of ../kernels/heap/, often one in parts.py
+    _peek(path)               emits a path as a cache key: where it is undefined, 0 and no error
+    units.origins             maps a made-up term to the one it serves, for reports of slow terms
 """
 
 from __future__ import annotations
@@ -51,7 +63,8 @@ class PartsEmitter(FlatEmitter):
     _buffers = 0  # for lists, at the bottom of this function's stack
 
     def write_body(self) -> Operand:
-        self._hoisted: dict[tuple[Term, str], Parts] = {}
+        """Writes the function's code, and reserves room for its lists on the stack of ids."""
+        self._hoisted: dict[tuple[Term, str], Parts] = {}  # by the term and purpose of `_hoist`
         self._lists: set[Operand] = set()  # the registers that hold a list, and no id
         self._listed_domains: dict[Operand, Term] = {}  # for a list of keys, their function
         result = super().write_body()
@@ -72,10 +85,11 @@ class PartsEmitter(FlatEmitter):
         return None if term in self.known else self.units.partitions.find(term)
 
     def _keep(self, term: Term, purpose: Hashable, write: Callable[[], Parts], count: int) -> Parts:
-        """Calls `write` once for a term and purpose, and reuses its operands from then on.
+        """Calls `write` once for a term and purpose, and reuses its `count` operands from then on.
 
-        They are entered in `known` under alias terms with the same free names, so they are
-        forgotten exactly when the value of the term would be.
+        Each is entered in `known` under an alias: a dummy ACTION term around `term`, which is never
+        evaluated. It has the same free names, so it is forgotten exactly when the term's value
+        would be.
         """
         aliases = [make(Kind.ACTION, term, data=(purpose, index)) for index in range(count)]
         if aliases[0] not in self.known:
@@ -101,6 +115,8 @@ class PartsEmitter(FlatEmitter):
             # A value that does not fit is whole in the first column, and the others are UNSPLIT.
             self.require(self.compare("ne", columns[1], h.UNSPLIT))
             return columns
+        # A filter of a split set and a function constructor are built part by part even if `find`
+        # gives them no partition. A term with side effects is always computed as a whole.
         is_filter = operator is Kind.FILTER and partitions.find(term.operands[0]) is partition
         if term.has_effects or not (
             is_filter or operator is Kind.FUNCTION or partitions.find(term) is partition
@@ -108,14 +124,19 @@ class PartsEmitter(FlatEmitter):
             return self._split_value(self.value(term), partition)
         if operator is Kind.IF:
             return self._split_if(term, partition)
+        # Of `<<a, b>>[2]` or `[f |-> a, g |-> b].g` only b is split, but a may have an error too.
         if written := find_written_part(term):
-            for operand in term.operands[0].operands:  # any may fail
+            for operand in term.operands[0].operands:
                 self.probe(operand)
             return self.split(written, partition)
         if operator in POINTWISE:
             return self._split_pointwise(term, partition)
+        # Any other operator of a standard module is split by way of its definition.
         if term.kind is Kind.BUILTIN and operator not in DOMAINS:
             return self.split(self.expand(term), partition)
+        # DOMAIN, EXCEPT, filters and constructors remain. They map the parts of their first
+        # operand. `fix_domain` gives a constant if the whole sample has had one domain, and else
+        # None.
         parts = self.split(term.operands[0], partition)
         if operator in DOMAINS:
             self.require(self.has_class(parts[0], h.FUNCTION))
@@ -127,6 +148,8 @@ class PartsEmitter(FlatEmitter):
     def _split_value(self, value: Operand, partition: Partition) -> Parts:
         """Emits the parts of a value that was computed as a whole."""
         pivots = self.units.partitions.pivot_ids[partition]
+        # `take_part` gets the index and the flag `by_prefix` packed into one argument. It gives
+        # UNSPLIT for a value that does not fit.
         parts = [
             self.call("take_part", pivots, 2 * index + partition.by_prefix, value)
             for index in range(partition.width)
@@ -138,6 +161,7 @@ class PartsEmitter(FlatEmitter):
         condition = self.test(term.operands[0])
         if isinstance(condition, int):
             return self.split(term.operands[2 - condition], partition)  # 1 is THEN, 2 is ELSE
+        # `choose` merges only one result of its branches, so the parts go through local variables.
         cells = [self.cell(0) for _ in range(partition.width)]
 
         def fill(branch: Term) -> Operand:
@@ -155,6 +179,7 @@ class PartsEmitter(FlatEmitter):
         """
         kernel = POINTWISE[operator_of(term)]
         left, right = term.operands
+        # Either operand may be the `single` one. `is_first` says that it is the left one.
         for is_first, single, other in ((False, right, left), (True, left, right)):
             key = _find_only_key(single)
             if key and self.units.partitions.find(other) is partition:
@@ -166,6 +191,7 @@ class PartsEmitter(FlatEmitter):
                     if change == "insert" or not is_first:  # `{x} \ S` is no removal from S
                         return self._put(parts, index, self.call(change, part, self.value(key)))
                 elif single.kind is not Kind.SET and kernel == "override":
+                    # `@@` prefers its left operand, so the order of the source is restored.
                     operands = [part, self.value(single)][:: -1 if is_first else 1]
                     return self._put(parts, index, self.call(kernel, *operands))
         pairs = zip(self.split(left, partition), self.split(right, partition), strict=True)
@@ -243,11 +269,14 @@ class PartsEmitter(FlatEmitter):
         whole = len(domains) == len(parts) and self.fold("join_pushed", [*domains], [len(parts)])
         if not whole:
             return None
+        # `whole` is the id of the guessed domain, which `fold` has joined at compile time.
+        # `is_inside` equals 0 only if the key is a constant that is missing from it.
         position, is_inside = self.find_key(whole, key)
         if is_inside == 0:
             return None
         self.require(is_inside)
-        # The position in the whole domain gives the part, and the position within that.
+        # The position in the whole domain gives the part, and the position within that. Parts with
+        # 2 and 3 keys have the `starts` [0, 2, 5], so position 3 is position 1 of part 1.
         starts = list(accumulate(map(len, map(self.shapes.heap.items, domains)), initial=0))
         if starts[-1] == len(parts):  # each part has one key
             index, position = position, 0
@@ -302,6 +331,7 @@ class PartsEmitter(FlatEmitter):
                 self.known.pop(column, None)
 
     def assign_term(self, name: Term, term: Term) -> None:
+        """Assigns a term to a variable; to a split one column by column, without a joined value."""
         partitions = self.units.partitions
         partition = partitions.of_name(name)
         if not partition or partitions.of_name(term) is partition:
@@ -314,6 +344,7 @@ class PartsEmitter(FlatEmitter):
     # reading
 
     def probe(self, term: Term) -> None:
+        """Evaluates a term only because it may have an error, and so does not join its parts."""
         if partition := self._find(term):
             self.split(term, partition)
         else:
@@ -333,8 +364,8 @@ class PartsEmitter(FlatEmitter):
     ) -> Operand:
         """Emits `function[key]` from the part with that key. `kernel` is "apply" or "peek".
 
-        "peek" is for the key of a cache: it gives 0 for a missing entry, and does not fail. Such a
-        result is in `self.partial`.
+        "peek" is for the key of a cache: it gives 0 for a missing entry, and does not fail.
+        Registers that may hold such a 0 are in `self.partial`, and `key` may be one of them.
         """
         parts = self.split(function, partition)
         if key not in self.partial and (slot := self._find_slot(parts, key, partition)):
@@ -353,6 +384,8 @@ class PartsEmitter(FlatEmitter):
             # have none of these, so one test of their bitwise or serves for all parts.
             flags = reduce(lambda left, right: self.compute(f"or i64 {left}, {right}"), parts)
             is_decided = self.has_bits(flags, h.KIND_BITS, h.SET)
+            # For a constant wanted value, every element is assumed to be testable. Otherwise the
+            # fallback is to select from the joined set.
             if not path.operands[2].free:
                 self.require(is_decided)
                 return self._join(parts)
@@ -372,12 +405,14 @@ class PartsEmitter(FlatEmitter):
         return self._hoist(path, "select", partial(self._select_anew, path, partition))
 
     def _select_anew(self, path: Term, partition: Partition) -> Parts:
-        """Emits the selection from each part.
+        """Emits the selection from each part. The result may have fewer parts than the partition.
 
-        A part in which the sample never had the wanted constant is left out, and required to be
-        empty of it.
+        If the wanted value is a constant, a part in which the sample never had it is left out, and
+        its selection is required to be empty.
         """
         elements, field, wanted = path.operands
+        # The last argument tells the kernel that its set is itself the result of `select`, which
+        # may have the low bit for an untestable element.
         operands = self._peek(field), self._peek(wanted), int(operator_of(elements) == SELECTION)
         parts = [self.call("select", part, *operands) for part in self._select(elements, partition)]
         is_domain = elements.kind is Kind.DOMAIN
@@ -416,7 +451,9 @@ class PartsEmitter(FlatEmitter):
     ) -> tuple[Operand, Operand]:
         """Lists a binder's elements, and computes the selections in its formula before the loop.
 
-        They would be costly inside it, as each takes a lookup for every part.
+        They would be costly inside it, as each takes a lookup for every part. The result is the
+        elements and their number. `missing` has the variables that have no value yet; if there are
+        any, nothing is computed ahead. `passes` is only handed on.
         """
         candidates = super().list_candidates(binder, missing, passes)
         for path in () if missing else sort_terms(self.analysis.reads(binder)):
@@ -433,7 +470,8 @@ class PartsEmitter(FlatEmitter):
 
     def list_elements(self, term: Term) -> Operand:
         partition = self._find(term)
-        if partition is None or self._root.mode is Mode.VIEW:  # its result is on the stack
+        # The code for a VIEW leaves its result on the stack, where the buffers would be.
+        if partition is None or self._root.mode is Mode.VIEW:
             return super().list_elements(term)
         parts = self.split(term, partition)
         if all(isinstance(part, int) for part in parts):
@@ -451,6 +489,10 @@ class PartsEmitter(FlatEmitter):
         return values, self.read_length(values)
 
     def _find_entries(self, collection: Operand, name: Term) -> tuple[Term, Operand] | None:
+        """Returns f and its values, if a loop of `name` is over `DOMAIN f` and `f[name]` is used.
+
+        The result is None otherwise. `collection` is the set or list that the loop runs over.
+        """
         function = self._listed_domains.get(collection)
         if function is None or name in function.free:
             return super()._find_entries(collection, name)
@@ -459,7 +501,11 @@ class PartsEmitter(FlatEmitter):
         return function, self.list_entries(function)[0]
 
     def _list(self, term: Term, partition: Partition, kind: int) -> Operand:
-        """Emits code that copies the items of all parts to a buffer, and returns that list."""
+        """Emits code that copies the items of all parts to a buffer, and returns that list.
+
+        `kind` is `h.SET` to list elements, or `h.FUNCTION` to list values. They are required to fit
+        into the buffer.
+        """
 
         def write() -> Parts:
             parts = self.split(term, partition)
@@ -489,11 +535,14 @@ class PartsEmitter(FlatEmitter):
         if binder.kind is not Kind.FILTER and self.analysis.narrow(binder) is not elements:
             return []
         name = self.units.name_for(("part", partition))
+        # `whole` is the f above, and `name` is p. `entries` are `f[k]` and its replacement `p[k]`.
         entries = [make(Kind.APPLY, function, binder.data) for function in (whole, name)]
         own = name if elements is whole else make(Kind.DOMAIN, name)
         divided = make(binder.kind, own, replace_part(formula, *entries), data=binder.data)
+        # These are the paths under which the result is cached, or None if it cannot be cached.
         keys = self.units.list_keys(divided)
-        # The name is taken if an enclosing binder was divided too. `keys` are those of the cache.
+        # p is in use if an enclosing binder was divided too. f remains if the formula reads it
+        # other than as `f[k]`.
         if name in formula.free or whole in divided.free or keys is None:
             return []
         if any(key.kind in (Kind.VARIABLE, Kind.NEXT) for key in keys):
@@ -518,6 +567,7 @@ class PartsEmitter(FlatEmitter):
             return super().apply_test(term)
         left, right = term.operands
         if term.kind is Kind.IN and (partition := self._find(right)):
+            # A lazy set, such as `Nat` or `SUBSET S`, is tested by its form without being built.
             if not self.analysis.is_lazy(right):
                 return self._test_member(self.value(left), right, partition)
         elif partition := self._find(left):

@@ -13,6 +13,21 @@ parts of the values, down to formulas.
 `decompose` splits a value into the scalars that a relation can take as arguments, once for each
 *alternative* of its type, such as `none` or a value for an option. A collection is one scalar, its
 *box*: a term that stands for it as a whole (boxes.py).
+
+A `Formula` has two equivalent Z3 terms: `pos` to use where it is asserted, and `neg` where it is
+negated. It is `plain` if they are the same. The other classes of `Value` (shapes.py) are:
+
+    Term, Numeral      a Z3 term; a number literal, whose sort depends on its use
+    Cut, Pick          `ge(x)` is "x <= v" and `gt(x)` is "x < v"; `at(x)` is "x == v"
+    Opt                an option: the formula `present`, and a `value`, None if certainly absent
+    Parts              a record with its `name`, or a tuple
+    SymbolicUnion      an Opt for each kind of record that it may be
+    Members, Multiset  a set, as the predicate `has`; a bag, which also has `count`
+    SymbolicMap        the function `at` from keys to values
+    SymbolicSequence   a `length`, and the function `items`, None if certainly empty
+
+With `self.numbers`, ranges are encoded as integers. Otherwise they are sorts with only a total
+order, and arithmetic raises NeedsIntegers, upon which the encoding starts over with integers.
 """
 
 from __future__ import annotations
@@ -68,7 +83,7 @@ class Decomposition(NamedTuple):
     """A value, split into the scalars of one alternative of its type."""
 
     condition: Formula  # that the value has this alternative
-    tag: str  # of the alternative
+    tag: str  # names the alternative: "none" or "some" for an option, "" if it is the only one
     scalars: list[Value]
 
 
@@ -84,7 +99,8 @@ class ValueOperations(Comparisons):
         if isinstance(a, Numeral) and isinstance(b, Numeral):
             return Numeral(a.n - b.n)
         if isinstance(a, Cut) and isinstance(b, Numeral) and a.sort == z3.IntSort():
-            # The solver cannot prove that a maximum exists, so it must not need a term for it.
+            # The cut is shifted: x <= a - n is x + n <= a. `with_integers` would need a term for a,
+            # but a may be a maximum, and the solver cannot prove that one exists.
             return Cut(a.sort, lambda x: a.ge(x + b.n), lambda x: a.gt(x + b.n))
         return self.with_integers([a, b], lambda xs: Term(xs[0] - xs[1]))
 
@@ -132,7 +148,7 @@ class ValueOperations(Comparisons):
             case Parts(), Parts() if a.name == b.name:
                 pairs = zip(a.values, b.values, strict=True)
                 return Parts(tuple(self.merge(c, x, y) for x, y in pairs), a.name)
-            case Parts() | SymbolicUnion(), _:
+            case Parts() | SymbolicUnion(), _:  # records of different kinds give a union
                 names = [*cases_of(a), *cases_of(b)]
                 return SymbolicUnion(
                     LazyCases(names, lambda name: self.merge(c, case_of(a, name), case_of(b, name)))
@@ -209,7 +225,11 @@ class ValueOperations(Comparisons):
         """Implements `with_term` for a cut or pick, which has no term to pass to `body`.
 
         A formula becomes "`body(x)` for the x that equals `scalar`". Other results are taken apart
-        until formulas remain. `sample` is any result of `body`; only its shape is used.
+        until formulas remain: if `body` gives a set, the result is the set whose `has(y)` is the
+        formula "`body(x).has(y)` for that x". A scalar becomes a cut or pick in the same way.
+
+        `sample` is any result of `body`; only its shape is used. `part(select, part_sample)`
+        recurses into the component that `select` takes from a result.
         """
 
         def part(select: Callable[[Value], Value], part_sample: Value) -> Value:
@@ -222,7 +242,9 @@ class ValueOperations(Comparisons):
                 result = body(x)
                 universal = every([x], implies(is_value, result))
                 existential = some([x], both(is_value, result))
-                # No axiom says that a box with these contents exists, so the formula has to say it.
+                # No axiom says that a box with these contents exists, and without one `universal`
+                # is vacuously true and `existential` false. So the formula says that it exists,
+                # both where it is asserted (`both`) and where it is negated (`either`).
                 if isinstance(scalar, Pick) and scalar.is_box:
                     return Formula(
                         both(universal, existential).pos, either(universal, existential).neg
@@ -271,7 +293,11 @@ class ValueOperations(Comparisons):
         )
 
     def decompose(self, t: types.Type, value: Value) -> list[Decomposition]:
-        """Splits a value into scalars, once for each alternative of type t that it may have."""
+        """Splits a value into scalars, once for each alternative of type t that it may have.
+
+        An optional pair o of scalars gives (o is absent, "none", []) and (o is present, "some",
+        [its first, its second]). A record has every combination of the alternatives of its fields.
+        """
         if isinstance(t, types.Option):
             option = as_option(value)
             forms = [Decomposition(negation(option.present), "none", [])]
@@ -306,10 +332,14 @@ class ValueOperations(Comparisons):
             return value
         if types.is_scalar(t):
             return self.to_sort(value, self.sort(t))
+        # `make` gives the collection that a box stands for. `value.term` is the value's own box, if
+        # it has one. Otherwise the result is "the box whose contents equal the value".
         sort, make = self.boxes(t)
         if value.term is not None and value.term.sort() == sort:
             return Term(value.term)
         is_sequence = isinstance(value, SymbolicSequence)
+        # The flags are `is_box`, with which `_eliminate` says that the box exists, and
+        # `is_sequence`.
         return Pick(sort, lambda x: self.equal(make(x), value), not is_sequence, is_sequence)
 
 
