@@ -3,7 +3,8 @@
 Each worker has one *share*: a hash partition of the states (share.py). `ShareWorker` is the actor,
 and `Workers` is the coordinator's handle on all of them (search.py). A worker sends states directly
 to the workers that own them. These receive them on separate threads, since they are busy with the
-same phase.
+same phase. The search goes by *levels*, the states at one depth. For each, the coordinator calls a
+few *phases* on all shares, and waits for them. A `step` here is one such call, not one of the spec.
 
 A share keeps its checkpoints in a temporary folder on its machine. If a worker dies, a new one
 opens that folder or, if it is gone, the copy that `--save` has made (copies.py). All others roll
@@ -109,6 +110,7 @@ class ShareWorker:
         self.task = task
         self.me = me
         self.threads = place.threads
+        # What Ray's object store leaves is divided among the workers on this machine.
         free = available_memory() - place.store
         self.memory = task.max_memory or max(MIN_MEMORY, choose_budget(free // place.sharing))
         self.share: Share | None = None
@@ -127,8 +129,15 @@ class ShareWorker:
     def open(self, path: str | None, levels: int, old_owners: int) -> str:
         """Opens the share with its first `levels` levels, and returns the path of its folder.
 
-        If `path` is gone, the levels come from the copies that `old_owners` shares saved. Raises
-        CheckpointError, OSError.
+        There are four cases:
+
+        - A new search has no `path` and no levels, and gets an empty temporary folder.
+        - A worker that has survived rolls back in the folder that it has.
+        - A replacement on the same machine takes over the dead worker's folder at `path`.
+        - A replacement that finds no folder, or a worker of a resumed search, reads the levels from
+          the copies that `old_owners` shares have saved.
+
+        Raises CheckpointError, OSError.
         """
         task = self.task
         exists = path is not None and Path(path).exists()
@@ -141,6 +150,7 @@ class ShareWorker:
             raise CheckpointError(f"there is no folder {path}")
         if self.folder is None:
             if path is not None and exists:
+                # The empty arguments are the settings, input hashes and version.
                 self.folder = SearchFolder(Path(path), False, {}, {}, "", owns_folder=True)
             else:
                 self.folder = make_temporary_folder(task.name, {}, {}, "")
@@ -149,9 +159,10 @@ class ShareWorker:
         return str(self.folder.path)
 
     def _open_share(self, folder: SearchFolder, levels: int, old_owners: int) -> Any:
-        """Opens this machine's share of the states.
+        """Opens this worker's share of the states in `folder`, and returns it.
 
-        `old_owners` is 0 if the levels are in the folder.
+        old_owners: the number of shares that have saved the copies from which the levels must be
+        read, or 0 if the levels are in the folder.
         """
         raise NotImplementedError
 
@@ -183,7 +194,7 @@ class ShareWorker:
     def _wait(self, max_packets: int) -> None:
         """Waits until at most `max_packets` packets are in flight. Thread-safe."""
         while len(self.sent) > max_packets:
-            with suppress(IndexError):
+            with suppress(IndexError):  # another thread has taken the last one
                 self.ray.get(self.sent.popleft())
 
     def receive(self, packet: Packet, epoch: int) -> None:
@@ -192,6 +203,7 @@ class ShareWorker:
             self.share.receive(packet)
 
     def load(self) -> Any:
+        """Returns the share's progress and resource usage, or None before it is open."""
         return self.share.load() if self.share else None
 
     def halt(self) -> None:
@@ -303,7 +315,10 @@ class Workers:
         self._gather([actor.set_peers.remote(self.actors, self.epochs) for actor in self.actors])
 
     def _gather(self, calls: list[Any], meanwhile: Callable[[], None] | None = None) -> list[Any]:
-        """Waits for the results of remote calls. Raises ShareLost as soon as a worker has died."""
+        """Waits for the results of remote calls. Raises ShareLost as soon as a worker has died.
+
+        An exception in a worker is raised here as itself. `meanwhile` is called between polls.
+        """
         ray = self.cluster.ray
         waiting = list(calls)
         try:
@@ -314,13 +329,15 @@ class Workers:
                     meanwhile()
             return list(ray.get(calls))
         except ray.exceptions.RayTaskError as error:
-            if isinstance(error.cause, _loss_errors(ray)):
+            if isinstance(error.cause, _loss_errors(ray)):  # a worker has sent to a dead peer
                 raise ShareLost from None
             raise error.cause from None
         except _loss_errors(ray):
             raise ShareLost from None
 
     def all(self, step: str, *args: Any, meanwhile: Callable[[], None] | None = None) -> list[Any]:
+        """Calls the method `step` of every share, and returns the results in the order of the
+        shares."""
         # Progress is asked for while a phase runs, so that call must not queue behind it.
         if step == "load":
             return self._gather(
@@ -347,6 +364,7 @@ class Workers:
         self._start_epoch()
 
     def _reopen(self, me: int, path: str, levels: int) -> str:
+        """Rolls worker `me` back, after replacing it if it is dead. Returns its folder's path."""
         name = self.cluster.places[me].name
         for _ in range(ATTEMPTS):
             try:
@@ -354,8 +372,8 @@ class Workers:
                 return str(self._gather([call])[0])
             except ShareLost:
                 self.cluster.ray.kill(self.actors[me])
-                # It reserves no processors, as it may have to run where another worker has them
-                # all.
+                # The replacement reserves 0 processors, as it may have to run on a machine where
+                # another worker has them all.
                 self.actors[me] = self._start_actor(me, 0)
             except (CheckpointError, OSError) as error:
                 raise StatesLost(

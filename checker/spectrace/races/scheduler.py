@@ -9,6 +9,10 @@ on the earlier choices. So a thread keeps its turn until a server has answered i
 make it wait, and time is virtual. It passes when no thread can run, or when one is chosen that
 sleeps or has a timeout shorter than the patience.
 
+This is the core of the race tests, `drive --threads` and `spectrace.race`. It finds out which tasks
+can go on, and `Schedule.choose` (schedules.py) picks one. There is no scheduler thread: the thread
+that has the turn runs this code, in `hand_over` and `_pick`.
+
 An event loop is a thread that waits in its selector. This is a request to FastAPI's test client:
 
     caller 1   posts the request to a loop, and waits for a future     ready: the future is done
@@ -16,15 +20,21 @@ An event loop is a thread that waits in its selector. This is a request to FastA
     worker     runs the endpoint, and switches before its UPDATE       ready: always
     caller 2   is chosen, so its request reads the row first
 
-Besides the terms in __init__.py, this module uses these:
+Terms (__init__.py has more):
 
-    caller     a thread that makes the test's calls of the code
+    schedule   one interleaving of the test, from `setup` to `teardown`
+    task       what can be chosen: a thread or an event. `Task` (tasks.py) explains its flags
+    call       one use of the code under test, such as `shop.buy()` or a web request
+    caller     a thread that makes the test's calls. Threads that the code starts are *helpers*
+    progress   the beginning or end of a call. Limits on points and time count from the last one
     point      a moment at which the running thread lets the scheduler choose
-    settle     to let the threads run until all have ended or wait
+    settle     to let the threads run until all have ended or wait. `setup`, `observe` and
+               `teardown` run on the main thread outside of this phase
     patience   the virtual seconds after which a wait counts as lasting for good
     main       the thread that calls `drive`. It gets the turn when nothing else can or may run
     event      a task without a thread, such as a timer. To choose it is to make it happen
-    due        the virtual time at which a wait times out
+    due        the virtual time at which a wait times out. A task that has one is *timed*
+    impatient  said of a wait that may time out while other threads can still run
     outside    what may end a wait in real time, such as a server. Time is not skipped past it
     relaying   said of a thread that waits where a framework passes calls on, as the idle worker
     lasting    said of a thread that outlives the schedule. It is *parked* until it has work again
@@ -74,11 +84,13 @@ from spectrace.races.tasks import (
 )
 
 FIRST_EVENT = 1_000_000  # the number of the first event for a loop
-MAX_SLEEPS = 20  # of one thread, that end whatever their length, until a call begins or ends
+# How often time is skipped to end the sleeps of one thread, between two moments of progress. The
+# second limit applies where cutting a wait short would be a failure.
+MAX_SLEEPS = 20
 MAX_PERSISTENT_SLEEPS = 500
 SPIN_POINTS = 1_000  # after which a sleep ends although other threads can still run
 OUTSIDE_SECONDS = 0.2  # for a server to end a wait, before the spec is asked whether it has to
-DEFAULT_TIMEOUT = 10.0  # for that, if it has to, and there is no `step_timeout`
+DEFAULT_TIMEOUT = 10.0  # seconds for a server that has to end a wait, without a `step_timeout`
 STOP_SECONDS = 2.0  # for a thread to unwind
 
 # The originals, since these are patched during a run.
@@ -90,8 +102,12 @@ _is_alive = threading.Thread.is_alive
 class Scheduler:
     """The threads of one schedule.
 
+    findings: what the test has learnt in all schedules so far. It also has the parked threads.
     patience: the virtual seconds after which a call that waits counts as staying so.
     grace: the real seconds that threads outside the scheduler get to end a wait.
+
+    Many attributes are only kept here, for the patches and for threads.py, which makes the calls
+    and sets the flags of the phases, such as `has_calls`, `is_persistent` and `is_ending`.
     """
 
     def __init__(
@@ -106,11 +122,13 @@ class Scheduler:
         self.schedule = schedule
         self.findings = findings
         self.main = self.running = Task(self, MAIN, threading.current_thread(), is_inside=False)
+        # The tasks by number: MAIN, then the callers, helpers from FIRST_BACKGROUND on, and events
+        # from FIRST_EVENT on. The main thread is always the first entry.
         self.tasks = {MAIN: self.main}
         self.loops = Loops()
         self.sockets = Sockets()
         self.other_threads = list_other_threads(findings.parked)
-        self.now = 0.0
+        self.now = 0.0  # the virtual time, in seconds
         self.moves = 0
         """Grows whenever a thread may have done something that another one waits for."""
         self.scope = scope
@@ -126,7 +144,7 @@ class Scheduler:
         self.database_waits: dict[Any, dict[int, set[int]]] = {}
         """For each client of PostgreSQL, what its backends were last seen to wait for."""
         self.children = Children()
-        self.counts_writes = False
+        self.counts_writes = False  # to find I/O that no patch sees (native_writes.py)
         self.excuse: Limit | None = None
         """Why a failure of this schedule would prove nothing."""
         self.tracer: Any = None
@@ -186,7 +204,8 @@ class Scheduler:
         self._points -= 1
 
     def order(self, source: object, target: object) -> None:
-        """Notes that a thread hands something over, through a lock or a queue, or directly."""
+        """Tells the recording of accesses that all that `source` has seen precedes what `target`
+        does next. Each is a task, a lock or a queue."""
         if self.recording:
             with uncontrolled():  # or its use of `Counter` would be traced
                 self.recording.order(source, target)
@@ -202,7 +221,11 @@ class Scheduler:
         return task
 
     def add_event(self, owner: Task, happen: Callable[[], object], **state: Any) -> Task:
-        """Lets the schedule decide when something happens to the loop that `owner` runs.
+        """Adds an event for the loop that `owner` runs, so that the schedule decides when it
+        happens.
+
+        When it is chosen, it is removed, time advances to its `due` if it has one, and `happen` is
+        called.
 
         state: the fields of the event's `Task` that say when it can be chosen.
         """
@@ -232,12 +255,15 @@ class Scheduler:
 
         number: that of a caller; None for a thread of the code.
         """
+        # For a thread of the code, MAIN is only a placeholder until `add` gives it a number.
         task = Task(self, number or MAIN, thread, is_stopped=self._is_over, is_started=not number)
         task.is_of_call = bool(number) or self.has_calls
         vars(thread).update(run=partial(_run, task, thread.run), _daemonic=True)
         if number:
             self.tasks[number] = task
-            vars(thread)["_started"].wait = bool  # waiting for it would cost two more switches
+            # `Thread.start` waits until the thread runs, which would cost two more switches.
+            # `bool` stands for a function that returns at once.
+            vars(thread)["_started"].wait = bool
             return task
         with uncontrolled():
             _start(thread)
@@ -301,11 +327,17 @@ class Scheduler:
     def hand_over(self, task: Task) -> None:
         """Lets the schedule choose who runs, and returns when it is the turn of `task` again.
 
-        For a lasting thread, that may be in a later schedule.
+        A lasting thread may get that turn in a later schedule, so `task.scheduler` can change
+        meanwhile. If it was woken only for an errand, it does that and hands over again. A
+        *released* task, whose test is over, returns without a choice.
+
+        Raises Stop to unwind a stopped thread. In the main thread, it raises Stuck after
+        `MAX_POINTS` points without progress, and Interrupted if the watchdog has found a hang.
         """
         if task is self.main and self.late_call != self._watchdog.late_call:
             raise Interrupted  # an event loop has swallowed the first one
-        local.task = None  # conditions and finalizers may use locks
+        # Conditions and finalizers may use locks. Without a `local.task`, these are no points.
+        local.task = None
         try:
             while not task.is_released:
                 scheduler = task.scheduler
@@ -336,7 +368,11 @@ class Scheduler:
             unpin_thread(cpus)
 
     def _pick_or_fail(self, last: Task) -> Task:
-        """Returns the next thread, after any chosen events; the main one after an error."""
+        """Returns the thread that gets the turn, after making any chosen events happen.
+
+        That is the main thread if `_pick` finds none, or raises an exception, which goes to
+        `errors`. `is_at_rest` is then set.
+        """
         try:
             while (chosen := self._pick(last)) and chosen.deliver:
                 last = chosen.deliver()
@@ -347,12 +383,26 @@ class Scheduler:
         return chosen or self.main
 
     def _pick(self, last: Task) -> Task | None:
-        """Returns the task that goes on after a point of `last`; None for the main thread."""
+        """Returns the task that goes on after a point of `last`, or None to give the main thread
+        the turn because nothing else can or may run.
+
+        The cases, in order:
+
+        1. There were too many points, or settling is over or has met an error: None.
+        2. Only `last` can go on, and nothing is timed: `last`.
+        3. No task can go on: `_wait_for_any` lets time pass.
+        4. The schedule chooses among those that can, and perhaps the one whose wait times out
+           first.
+
+        A timed task may be returned before it is due. It then moves the time itself, by `advance`.
+        """
         self._watchdog.call += 1
         self._points += 1
+        # `last` has left two facts about this point, which are used up here. `visit` is its name if
+        # it is at a traced instruction, and else 0. `need` says whether a switch here can matter.
         visit, need = last.visit, last.need
         last.visit, last.need, last.has_stepped = 0, Need.ALWAYS, True
-        last.points += not visit  # a point at a site has a name of its own (schedules.py)
+        last.points += not visit  # other points are named by their number within the call
         if self._points > MAX_POINTS:
             self.is_spinning = True
             return None
@@ -377,8 +427,9 @@ class Scheduler:
             horizon = max(self.patience, self.findings.longest_wait)
             if is_call or _get_due(first) <= self._progress_at + horizon:
                 sleeping.append(first.number)
-        # A framework that passes a call to another thread has not ended its work. So that thread
-        # counts as the current one, and choosing it is no switch.
+        # A framework that passes a call to another thread has not ended its work. So a relaying
+        # thread that `last` has just woken becomes its `successor`. Once `last` waits in a relay
+        # itself, the successor counts as the current thread, and choosing it is no switch.
         for number in ready:
             if number not in self._ready and self.tasks[number].is_relaying:
                 last.successor = last.successor if number == last.number else number
@@ -393,7 +444,8 @@ class Scheduler:
         chosen = self.schedule.choose(
             point, current, ready, sleeping, is_inside, need, last.is_spinning, is_handover
         )
-        # A latecomer should begin after all timers (specless/orders.py). Note if some are left.
+        # A latecomer is a caller that should begin only after all timers and answers
+        # (specless/orders.py). If it begins while some are left, the schedule is marked.
         if chosen in self.schedule.latecomers and self.tasks[chosen].call == NO_CALL:
             self.schedule.is_pause_cut |= bool(timed or self._find_outside())
         return self.tasks[chosen]
@@ -405,7 +457,10 @@ class Scheduler:
         return self.has_calls and has_workers and has_relay
 
     def _list_ready(self) -> tuple[list[int], list[Task]]:
-        """Returns the numbers of the tasks that can go on, and the tasks with a timeout."""
+        """Returns the numbers of the tasks that can go on, and the tasks with a timeout.
+
+        First, it adds the parked threads that have work or a timer to this schedule.
+        """
         parked = self.findings.parked
         for task in parked[:]:
             if task.is_done or task.is_stopped:
@@ -431,6 +486,7 @@ class Scheduler:
     # time
 
     def _find_outside(self) -> str | None:
+        """Returns a description of something outside that a task waits for, or None."""
         for channel in self.sockets.readers.values():
             if channel and channel.is_asking:  # a call may wait for the thread that reads
                 return f"an answer from {channel.peer}"
@@ -445,12 +501,17 @@ class Scheduler:
         return self.is_persistent or is_in_callback or not self.is_settling
 
     def _wait_for_any(self, first: Task | None, timed: list[Task]) -> Task | None:
-        """The task that wakes first when none can run; None if all stay waiting.
+        """Returns the task that wakes first when none can run, or None if all stay waiting.
 
-        Time is skipped, unless something outside may end a wait first.
+        first: the task in `timed` that is due first, if there is one.
+
+        Time is skipped, unless something outside may end a wait first. In that case this waits in
+        real time, and sets `unanswered` if an answer that was needed has not come.
         """
         self._ready = []
-        if self.loops.futures and (woken := self._poll(0)):  # some conditions look closer then
+        # Ask all conditions once more with `is_idle` set. Some give a remembered answer otherwise
+        # (clients/postgresql.py).
+        if self.loops.futures and (woken := self._poll(0)):
             return woken
         # With no call to be judged, nothing outside is worth real time.
         if self.is_ending or (self.is_settling and not self.has_calls):
@@ -467,11 +528,14 @@ class Scheduler:
             self.now = max(self.now, end)
             self.unanswered = outside if is_needed and not first else None
             return first
+        # Threads outside the scheduler get their grace, until it has once passed in vain.
         if self._has_grace and (woken := self._poll(self._grace)):
             self.was_helped = True
             return woken
         self._has_grace = False
         woken = self._pass_time(timed, is_awaited=True)
+        # If a call has waited beyond the patience for a helper's sleep, `note_wait` may raise the
+        # horizon of `_pick`, so that such a sleep can also end while others run.
         waited = _get_due(woken) - self._progress_at if woken and not woken.is_call_asleep else 0
         if self.has_calls and waited > self.patience:
             self.findings.note_wait(waited)
@@ -515,7 +579,8 @@ class Scheduler:
             wakes = is_delay and task.sleeps < most and matters
             is_in_setup = task.thread is self.main.thread and not self.is_settling
             if wakes or (is_soon and is_awaited) or is_in_setup:
-                # A thread that polls through a very long sleep of another one oversleeps.
+                # A thread that polls through a very long sleep of another one is passed over after
+                # SPIN_POINTS sleeps, so that time can jump past its short ones.
                 rested = (each for each in timed if each.sleeps < SPIN_POINTS or each is task)
                 first = min(rested, key=_get_due)
                 # A helper's sleep, such as a heartbeat, must not carry the time past a call's long
@@ -544,7 +609,11 @@ class Scheduler:
     # ending
 
     def settle(self, run_loop: Callable[[], object] | None = None) -> None:
-        """Lets the threads run until all have ended or wait, or one has failed."""
+        """Lets the threads run until all have ended or wait, or one has failed.
+
+        The main thread calls this. It waits for a condition that is never true, or in `run_loop` if
+        it has an event loop to run. Stuck ends that wait when nothing else can run.
+        """
         self.is_settling = True
         self.is_at_rest = False
         self.main.is_inside = run_loop is not None
@@ -561,7 +630,11 @@ class Scheduler:
         return [task for task in tasks if not (task.deliver or task.is_done or task.is_released)]
 
     def stop(self, tasks: list[Task]) -> None:
-        """Unwinds threads, one at a time."""
+        """Unwinds threads by raising Stop in them, one at a time. The main thread calls this.
+
+        If it does not have the turn, the watchdog has interrupted it. Then `tasks` is ignored, and
+        the running thread is stopped first, followed by all that are not lasting.
+        """
         if self.running is not self.main:  # it was interrupted, so no thread can be scheduled
             tasks = [x for x in self.list_threads() if x is self.running or not x.is_lasting]
         fresh = [task for task in tasks if not task.is_stopped]
@@ -575,7 +648,7 @@ class Scheduler:
             finally:
                 unpin_thread(cpus)
             self.running = self.main
-            acquire(self.main.gate, False)
+            acquire(self.main.gate, False)  # closes the gate, in case a thread has opened it
 
     def _unwind(self, task: Task) -> None:
         """Wakes a stopped thread, so that it raises `Stop`. If it does not end, injects that."""
@@ -631,7 +704,11 @@ def _run(task: Task, body: Callable[[], object]) -> None:
 
 
 def _await_end(task: Task, seconds: float) -> bool:
-    """Waits for a thread to end; False at the timeout. One that swallows `Stop` is given up."""
+    """Waits for a thread to end, and returns False at the timeout.
+
+    It also returns True for a thread that never started, or that has swallowed Stop more than
+    MAX_STOPS times, and so blocks for good.
+    """
     end = perf_counter() + seconds
     while task.is_started and task.stops <= MAX_STOPS:
         _join(task.thread, POLL_SECONDS)

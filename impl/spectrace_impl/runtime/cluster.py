@@ -5,7 +5,11 @@ node, and waits until the time is up. It then stops them, and checks the logs of
 *records*, against the spec (checking.py).
 
 A node that was killed is started again. A node with a disk error stays down; the others continue. A
-*spec fault*, which is an evaluation error in the spec, ends the run.
+*spec fault*, which is an evaluation error in the spec, ends the run. The *plan* (`ClusterPlan`) is
+the spec prepared for running, and the keys of its `addresses` are the names of the nodes.
+
+With `--node` (`options.only`), only some nodes run here, from a folder that was written before and
+copied to each machine. Their records alone cannot be checked.
 
 Each node prints *reports* for the `Supervisor`, one JSON object a line. A key tells their kind:
 
@@ -124,8 +128,8 @@ class Supervisor:
         self.listening: set[str] = set()  # nodes that have listened at least once
         self.restarts: dict[str, float] = {}  # node → when to start it again
         self.down: dict[str, str] = {}  # node that stays down → the reason
-        self.ended: set[subprocess.Popen[bytes]] = set()
-        self.leaders: dict[str, bool] = {}
+        self.ended: set[subprocess.Popen[bytes]] = set()  # processes whose end was handled
+        self.leaders: dict[str, bool] = {}  # node → whether it last said that it leads
         self.leader_changes = 0  # in this period
         self.period_end = time.monotonic() + LEADER_PERIOD
         self.started = False  # every node has listened
@@ -172,9 +176,9 @@ class Supervisor:
         self.period_end = now + LEADER_PERIOD
 
     def _handle_next_report(self, timeout: float | None) -> str | None:
-        """Handles the next report.
+        """Handles the next report, for which it waits up to `timeout` seconds (None: forever).
 
-        Returns the node's name if it has just started listening or has ended.
+        Returns the node's name if it has just started listening or has ended, and otherwise None.
         """
         try:
             name, process, report = self.reports.get(timeout=timeout)
@@ -236,6 +240,8 @@ class Supervisor:
                 process.wait(max(0.0, end - time.monotonic()))
             except subprocess.TimeoutExpired:
                 process.kill()
+        # Read the rest of each node's output, whose last report should be its summary. The queue
+        # may also have the end of an earlier process of the same node.
         unfinished = {name for name, process in self.running.items() if process not in self.ended}
         while unfinished:
             name, process, report = self.reports.get()
@@ -384,8 +390,11 @@ def run_cluster(
         if not options.only:
             stack.enter_context(lock_folder(folder))
         config = write_folder(plan, folder, options, report)
+        # The nodes of a cluster share a secret. If all are on this machine and none has run yet
+        # (each leaves a home file), it is renewed.
         if not options.only and is_local(config.endpoints.values()) and not list_homes(folder):
-            write_secret(folder)  # no other machine needs it, and copies made so far are left out
+            # No other machine needs it, and earlier copies of the folder then stay outside.
+            write_secret(folder)
         # The folder keeps the text of a shipped spec, even if this release has another one.
         if config.text != plan.nodes.instance.model.source.packed:
             plan = load_cluster_plan(config)
@@ -396,7 +405,8 @@ def run_cluster(
             request_replacement(folder, name, options.force)
         cluster = Supervisor(folder, plan, report, options.only)
         started = time.monotonic()
-        # The time limit for checking the records. It is lifted below, unless a signal ends the run.
+        # The time limit for checking the records. A signal or Ctrl-C leaves the `with` block at
+        # once, and so skips the line that lifts the limit.
         patience: float | None = CHECK_AFTER_SIGNAL
         with end_on_signal():
             cluster.start()
@@ -415,6 +425,8 @@ def run_cluster(
                 else:
                     file.writelines(lines)
         check = _check_run(cluster, options, patience)
+    # If the records tell which actions were taken, list those that were not, and the faults of the
+    # instance that did not happen. This run injects none, hence the empty arguments.
     if check.taken is not None:
         check.not_checked.extend(
             list_untried_actions(plan, check.taken, check.answered, seconds, check.not_checked)
@@ -438,6 +450,7 @@ def _check_run(cluster: Supervisor, options: ClusterOptions, seconds: float | No
 
 
 def _find_fault(reports: dict[str, dict[str, Any]]) -> dict[str, Any]:
+    """Returns the first summary with a spec fault, or {} if there is none."""
     return next((report for report in reports.values() if report.get("fault")), {})
 
 
@@ -484,7 +497,9 @@ def _summarize(
         problems.append(f"{', '.join(silent)} did not stop properly")
 
     verdict = "ran" if cluster.started else "interrupted"
-    if check.verdict:  # it happened first, as a spec fault of a node ends the run
+    # What the check has found in the records comes first. It happened before any spec fault of a
+    # node, as that ends the run.
+    if check.verdict:
         verdict = check.verdict
         message = "; ".join([str(check.message), *problems])
         code = VERDICTS[verdict]

@@ -2,7 +2,8 @@
 
 A *scenario* is a list of steps as traces print them, such as `RM1: Prepare`, with `...` for any
 steps in between. The user passes one, perhaps by pasting a printed trace, or the spec declares some
-as possible or impossible.
+as possible or impossible. An outcome is `expected` if it is the declared one. A line `expect EXPR`
+is a condition on the state at that point.
 
 The search for a matching behaviour is done by the model's `Presenter`, which reads and prints the
 steps of its language, and returns a `ScenarioOutcome`. This module has the library function and the
@@ -35,7 +36,8 @@ from spectrace.core.system.clocks import perf_counter
 if TYPE_CHECKING:
     from spectrace.core.spec.typed.model import Model
 
-# a step of a printed trace; its changes are on the lines below
+# Matches a step of a printed trace, such as `  3  RM1: Prepare`, and captures the text after its
+# number. The step's changes are on the lines below it.
 NUMBERED = re.compile(r"\s*\d+  +(?=[^\W\d])(.*)")
 
 
@@ -86,6 +88,8 @@ class Scenarios(CommandResult):
         reason = "it has no number, as the steps of a printed trace do"
         entries = [NotChecked(Unchecked.EVENT, x, reason, "give it one") for x in self.dropped]
         entries += [entry for presenter in self.presenters for entry in presenter.omissions]
+        # `cut` says that the instance's bound has excluded states. The user has asked for that, so
+        # `intend` makes an entry for an intended omission.
         if any(outcome.cut for outcome in self.found):
             entries.append(intend(Unchecked.STATES, "states", "beyond the bound", "raise it"))
         return list(dict.fromkeys(entries))
@@ -176,6 +180,7 @@ def _format_trace(presenter: Presenter, outcome: ScenarioOutcome) -> report.Line
     lines = [Text(""), *presenter.show(outcome.trace).lines()]
     if outcome.status == "impossible":
         lines += [Text(""), Text(outcome.message)]
+        # `loose` says that other steps may come before the blocked line already.
         if not outcome.loose and not outcome.text.startswith("expect "):
             lines.append(Text("Put `...` before it to let other steps come first.", report.DIM))
     return lines
@@ -238,6 +243,8 @@ def scenario(
     limits = Limits(max_states, None, max_memory, time_limit)
     text = join_steps(steps)
     loader = choose_loader(spec, LoadOptions(instance, sizes, faults, **tla))
+    # The text may be the name of a scenario of the spec, or empty for all of them. Only if that
+    # gives no result is it read as steps.
     results = loader.follow_declared(text.strip(), limits)
     if not results and not text:
         hint = 'for example: spectrace scenario SPEC "A1: Act" ... "B2: Other"'
@@ -254,7 +261,14 @@ def scenario(
 
 
 def _list_dropped(steps: str | Sequence[str], kept: str) -> list[str]:
-    """Returns the lines that `join_steps` has dropped, but that may be meant as steps."""
+    """Returns the lines that `join_steps` has dropped, but that may be meant as steps.
+
+    These are the unindented lines that begin with a letter, in a paragraph with numbered steps,
+    such as a step that the user has added to a pasted trace without a number. The trace's own
+    headings are excepted.
+
+    kept: the result of `join_steps`.
+    """
     paragraphs = re.split(r"\n\s*\n", steps if isinstance(steps, str) else "\n".join(steps))
     blocks = [paragraph.split("\n") for paragraph in paragraphs]
     lines = [line for block in blocks if any(map(NUMBERED.fullmatch, block)) for line in block]
@@ -263,7 +277,11 @@ def _list_dropped(steps: str | Sequence[str], kept: str) -> list[str]:
 
 
 def join_steps(steps: str | Sequence[str]) -> str:
-    """The steps as one text. If they are a printed trace, its other lines are dropped."""
+    """Returns the steps as one text, with one on each line.
+
+    If any line is numbered, the input is taken for a printed trace. Then only the numbered lines
+    stay, without their numbers, and those that begin with `...` or `expect`.
+    """
     text = steps if isinstance(steps, str) else "\n".join(steps)
     nonblank = [line for line in text.split("\n") if line.strip()]
     if any(NUMBERED.fullmatch(line) for line in nonblank):

@@ -7,6 +7,9 @@ Messages appear where they are sent and received.
 
 An *identity* is a member of a sort, such as `RM2`. A step's `binders` are the values of its
 parameters and choices, by names that the checker has made unique; `base_name` restores the user's.
+`chosen` has the same values by the user's names. Among them, `self` is the process that takes the
+step. A *kind* of process is a declaration such as `RM`. A `single` kind, such as `TM`, has one
+process and no identities, so its `ident` is None. A *handler* is an action that receives a message.
 """
 
 from __future__ import annotations
@@ -44,7 +47,8 @@ class Display:
             for var in instance.vars.values()
             if not var.hidden or var.name.startswith("byzantine ")
         ]
-        # The kinds of processes that send and receive each kind of message.
+        # The kinds of processes that send and receive each kind of message. None stands for a
+        # global action, which belongs to no process.
         self.senders: dict[str, set[str | None]] = {name: set() for name in instance.messages}
         self.receivers: dict[str, set[str | None]] = {name: set() for name in instance.messages}
         for action in instance.actions:
@@ -94,7 +98,11 @@ class Display:
         return repr(identity) if plain is None else data.to_text(plain)
 
     def data(self, identity: Id) -> Any:
-        """The JSON value that an identity carries in a cluster; None if it carries none."""
+        """Returns the JSON value that an identity carries, or None if it carries none.
+
+        When a spec runs as a real cluster, a sort for the application's data is made huge, and the
+        index of an identity encodes the data (spec/typed/data.py).
+        """
         is_huge = self.instance.sizes.get(identity.sort, 0) >= data.MIN_SORT_SIZE
         return data.read_data(identity) if is_huge else None
 
@@ -108,7 +116,7 @@ class Display:
         entries = [
             f"{self.value(k, key_type)}: {self.value(v, value_type)}" for k, v in value.items()
         ]
-        if isinstance(value, Sparse):
+        if isinstance(value, Sparse):  # it lists only the entries that differ from `rest`
             entries.append(f"else: {self.value(value.rest, value_type)}")
         return "{" + ", ".join(entries) + "}"
 
@@ -202,6 +210,10 @@ class Display:
         return self._endpoint(message.values[-1], self.senders[message.name])
 
     def _endpoint(self, identity: Value, kinds: Collection[str | None]) -> str:
+        """Returns the name of a message's sender or receiver, which is a process of one of `kinds`.
+
+        If the kind is not certain, that is only the identity.
+        """
         return self.process(_only(kinds), identity) or self.value(identity)
 
     def _single_process(self, kinds: Collection[str | None]) -> str | None:
@@ -212,7 +224,10 @@ class Display:
     # ── processes ──
 
     def process(self, kind: str | None, identity: Value) -> str | None:
-        """The name of a process: `TM` if it is single, else `RM2` or `Node 3`."""
+        """Returns the name of a process: `TM` if it is single, else `RM2` or `Node 3`.
+
+        The identity of a single process is None. Without a kind, the result is None.
+        """
         if identity is None or kind is None:
             return kind
         if isinstance(identity, int):
@@ -255,6 +270,8 @@ class Display:
                 return f"{actor} crashes and restarts{self._choices(step)}"
             case "stop":
                 return f"{actor} stops for good"
+            # In a set network, a Byzantine step only sends a forged message. In the other networks
+            # it is received in the same step, so the actor is the receiver.
             case "byzantine" if self.instance.network != "set":
                 return self._byzantine_receipt_label(step)
             case "byzantine" if step.sent:
@@ -304,6 +321,7 @@ class Display:
         The last parameters of the step are the fields of the message. The one before them is the
         sender, unless that is a single process.
         """
+        # The action has a name such as `byzantine General Order` (spec/instantiate/faults.py).
         _, sender_kind, message_name = step.action.split()
         values = dict(step.binders)
         params = self._parameter_names(step)
@@ -334,13 +352,15 @@ class Display:
         return candidates[0] if candidates else None
 
     def lost(self, step: Step, before: State | None) -> Rec | None:
-        """The message that the network loses or duplicates in a step."""
+        """Returns the message that the network loses or duplicates in a step, or None if that is
+        not known. A FIFO network needs the state `before` the step to tell."""
         chosen = step.chosen
         if isinstance(message := chosen.get("message"), Rec):
             return message
         if before is None:
             return None
-        # In a FIFO network, the step has chosen only a channel and a position in it.
+        # In a FIFO network, the step has chosen only a channel and a position in it. The network's
+        # variable maps each sender to a map from receivers to queues.
         for channels in self._network_values(before):
             queue: tuple[Rec, ...] = channels.get(chosen["sender"], {}).get(chosen["receiver"], ())
             if chosen["at"] < len(queue):

@@ -19,7 +19,8 @@ nothing is a guard, and `=` becomes `<=` only if its operands look like numbers.
 standard modules, and the handling of `pc` and `stack` in translated PlusCal are left alone.
 
 Among the kinds of terms, `Kind.NEXT` is a primed variable, and `Kind.ACTION` a named action whose
-first operand is its body.
+first operand is its body. A term has `Level.ACTION` if it has primes, and `term.data` is what else
+its kind needs, such as the variable, or an operator's name like "Naturals!+".
 """
 
 from __future__ import annotations
@@ -125,7 +126,9 @@ class _Mutator:
     def visit(self, term: Term, is_required: bool) -> None:
         """Collects the changes of a term and of its operands.
 
-        is_required: the term is an action, or a conjunct of the guard of one.
+        is_required: the term is an action, or a conjunct of one. A guard that is dropped from such
+        a conjunction is a change of the kind "require", and is also negated. In a deeper one, such
+        as the condition of an IF, it is of the kind "condition".
         """
         location = term.location
         if term in self._seen or _is_assertion(term) or self._is_control_flow(term):
@@ -144,6 +147,7 @@ class _Mutator:
         """Adds the changes of this one term. In their descriptions, `{}` stands for its text."""
 
         def add(kind: str, text: str, rewrite: Rewrite, at: Location = location) -> None:
+            """Adds a mutant, unless another use of the text has. `kind` is a key of KINDS."""
             is_statement = at is location and self._assigns(term)
             edit = Edit(kind, text.replace("{}", f"`{_quote(at, is_statement)}`"), at.span)
             mutant = TlaMutant(edit, at.definition, at.source.name, term, rewrite)
@@ -162,7 +166,7 @@ class _Mutator:
             add("reversal", "the condition of {} negated", partial(_negate, 0))
         elif is_required and self._is_assignment(term):
             old = make(Kind.VARIABLE, data=term.operands[0].data)
-            if term.operands[1] is not old:
+            if term.operands[1] is not old:  # or it is `x' = x` already
                 add("assignment", f"{old.data.name} unchanged by {{}}", partial(self._keep, old))
         elif name := self._name_comparison(term):
             for other in OTHER_COMPARISONS[name]:
@@ -210,12 +214,15 @@ class _Mutator:
         if term.kind is not Kind.EQUAL or self._is_assignment(term):
             return None
         has_number = any(x.kind is Kind.NUMBER or _is_arithmetic(x) for x in term.operands)
+        # An `=` compares numbers if one operand is a number or arithmetic, or if both are stored
+        # under names that are used as numbers elsewhere.
         return "eq" if has_number or self._numeric >= set(map(_find_root, term.operands)) else None
 
     def _keep(self, old: Term, assignment: Term) -> Term:
         """Rewrites an assignment to the variable `old` as `old' = old`."""
         new = assignment.operands[0]
-        # `Set(v) == v' = 0` may also be used for other variables. But the ENABLED of an
+        # The same text may assign other variables, as `Set(v) == v' = 0` does, and those uses stay
+        # as they are. A variable that is not the model's does change: the ENABLED of an
         # instantiated module has variables of its own, which stand for those of the model.
         if new.kind is not Kind.NEXT or (new.data in self.model.variables and new.data != old.data):
             return assignment
@@ -225,7 +232,9 @@ class _Mutator:
 def _quote(location: Location, is_statement: bool) -> str:
     """Returns the user's text at a location, which for PlusCal is that of the algorithm.
 
-    If only the line of an expression is known there, its translation tells which one is meant.
+    For an expression in PlusCal, only the whole line may be known, which does not show which part
+    is meant. The result is then `location.text`, its translation to TLA+. A statement
+    (`is_statement`) is always quoted from the algorithm.
     """
     text = location.source.snippet(location.span)
     is_line = text == location.source.line(location.span.line).strip()
@@ -252,7 +261,8 @@ def _find_tests(model: Model) -> set[Term]:
 
     @cache
     def follow(term: Term, assigned: frozenset[Term]) -> frozenset[Term]:
-        """The variables that are surely assigned after the term."""
+        """Returns the primed variables that are surely assigned after the term, given those that
+        are `assigned` before it. On the way, it fills `tests` and `assignments`."""
         operands = term.operands
         if _may_assign(term):
             (tests if operands[0] in assigned else assignments).add(term)
@@ -288,7 +298,12 @@ def _find_numeric(model: Model) -> Iterator[str]:
 
 
 def _find_root(term: Term) -> str | None:
-    """Returns the name that a value is stored under: `term` for `term[i]` and `message.term`."""
+    """Returns the name that a value is stored under, or None if it is not read from a variable or
+    field.
+
+    That is `ballot` for `ballot[i]` and for `message.ballot`. In `pc["main"]`, the string is a
+    process rather than a field, so the name is `pc`.
+    """
     if term.kind is Kind.APPLY:
         function, key = term.operands
         is_field = key.kind is Kind.STRING and _find_root(function) != "pc"

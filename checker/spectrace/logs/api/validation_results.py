@@ -4,10 +4,17 @@
 `Unfinished` one that a limit or Ctrl-C has stopped. The reports use these terms:
 
     binding        the TOML file that maps the lines of a log to steps of the spec
+    event          a line that is not ignored, as the binding reads it
+    diagnosis      why the spec does not allow the rejected event, and what it would allow
     explanation    a state of the spec that the lines so far can lead to, also called a candidate
     silent step    a step that the binding allows without a line in the log
     not checked    what a pass does not cover, such as unread fields and ignored lines
     scope          lines of text about the model that was used
+    guesses        lines of text about how fields were read that could have had another meaning
+    totals         how many of the log's values were compared, and how many lines were dropped
+
+A `LogResult` has the counts of the search, and in `stopped` the event at which it got stuck, if
+any. Its `validation` supplies the parts that differ between `.spec` files and TLA+.
 """
 
 from __future__ import annotations
@@ -65,7 +72,7 @@ class Validated(ReportedResult):
         return self._require_coverage().never_taken
 
     def coverage_html(self) -> str:
-        """A page with the source of the spec, in which these are marked."""
+        """A page with the source of the spec, in which the parts in `never_taken` are marked."""
         return self._require_coverage().draw()
 
     def _require_coverage(self) -> SpecCoverage:
@@ -80,7 +87,8 @@ class Validated(ReportedResult):
         if excess > 0 and not verbose:
             del report.body[-excess:]
         lines = report.lines()
-        end = len(lines) - 2 if report.place else len(lines)  # a rejection ends with its location
+        # A rejection ends with an empty line and its location. The coverage goes before these.
+        end = len(lines) - 2 if report.place else len(lines)
         return [*lines[:end], *(self._list_coverage() if coverage else ()), *lines[end:]]
 
     def data(self) -> dict[str, Any]:
@@ -163,6 +171,7 @@ class LogReport(Validated):
 
     @property
     def verdict_exit(self) -> int:
+        # If the search had got stuck at an event before Ctrl-C, its verdict decides.
         is_interrupted = self.result.interrupted and not self.result.stopped
         return Exit.INTERRUPTED if is_interrupted else super().verdict_exit
 
@@ -179,7 +188,7 @@ class LogReport(Validated):
                 f"{self.result.explanations:,} traces match the preceding events; "
                 "the values shown are from one of them"
             )
-        why = _explain(self.diagnosis)[1:]
+        why = _explain(self.diagnosis)[1:]  # without the empty first line
         return self.result.validation.draw(
             self.result, title=self._title(), claim=claim, facts=facts, why=why
         )
@@ -215,7 +224,8 @@ class LogReport(Validated):
         return [*self.result.warnings, *super().warnings()]
 
     def silent(self) -> tuple[int, ...]:
-        """The number of steps of each [[silent]], in the explanation with the fewest."""
+        """Returns the number of steps of each [[silent]] rule of the binding, in the explanation
+        that has the fewest in all."""
         used = (config.used for config in self.result.search.frontier)
         return min(used, key=sum, default=(0,) * len(self.result.rules.silent_rules))
 
@@ -234,7 +244,9 @@ class LogReport(Validated):
         details = self._list_details(verbose)
         files = ", ".join(self.traces)
         warnings = self.result.warnings
-        if self.diagnosis and not verbose:  # it needs the room; ignored lines may be the cause
+        # A diagnosis needs the room, so what the user has meant to leave unchecked is not listed.
+        # Ignored lines (EVENT) are, as they may be the cause of the rejection.
+        if self.diagnosis and not verbose:
             entries = [x for x in self.not_checked if not x.intended or x.kind is Unchecked.EVENT]
             account = [truncate(line, COLUMNS - 2) for line in format_groups(entries)]
         else:
@@ -242,7 +254,8 @@ class LogReport(Validated):
         report = Report(
             spec, files, self.verdict, self._claim(), details, warnings, body, self.place, account
         )
-        if not verbose and self.result.validation.list_scope():  # the scope takes room
+        # The scope takes room. `shorten` makes up for it, first by removing these two sections.
+        if not verbose and self.result.validation.list_scope():
             report.shorten(MAX_LINES - 1, ["possible instead:", "before it:"])
         return report
 

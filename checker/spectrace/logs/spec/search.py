@@ -2,28 +2,35 @@
 
 The general search (../validation/) keeps *configurations*, the states of the spec that the log so
 far allows. It explains each *event* of the log by a *run* (`EventProgress`): a few steps of the
-spec, in the order that a *plan* such as `receive; Apply*` gives. Plans come from the user's
-binding. `SpecSearch` overrides the hooks of that search, and delivery.py keeps track of the
-messages.
+spec, in the order that a *plan* such as `receive; Apply*` gives. Plans come from the *binding*, the
+user's TOML file that maps lines to steps. A *call* is one action named in a plan, and a *handler*
+is an action that receives a message. `SpecSearch` overrides the hooks of that search, and
+delivery.py keeps track of the messages. A cheap search comes first, and if it fails, a complete
+(`thorough`) one may follow.
 
 With a `.spec` file, a configuration also has the messages in flight. If a line says that n2
 received message 7 and sent an `Ack`, a run fits only if a handler of n2 takes the message that an
 earlier line sent as 7, and sends such an `Ack`. A run is `taken` once it has received the event's
-message.
+message. In a *set network* a message stays after it is received, so copies do not count. A
+handler's `discard` lets its process drop a message without a step.
 
 Two kinds of steps have no line of their own, and are called *hidden*:
 
 - A node may receive a message that no handler accepts yet, *keep* it, and handle it *late*, during
   another event (refused.py).
 - A process may be killed after it has sent a message, but before it has logged that. The receipt
-  then has an *unsent* id, which is explained by a last step before the restart (unlogged.py).
+  then has an *unsent* id, which is explained by a *last step* before the restart (unlogged.py). The
+  binding's `[unlogged]` says which steps that may be.
 
 Both multiply the configurations, so they are tried first only where nothing else fits. If a log
 with kept messages is rejected, the search is repeated, and tries them for all events from the
 position `kept_from` on, shortly before the rejection.
 
 An `Attempt` is one event in one configuration, and `decoded` is that event with its fields read as
-values of the spec. `notes` collects mismatches for a diagnosis, except those of hidden steps.
+values of the spec. `decoded.received` and `decoded.sent` are what the line says about messages, or
+None if it says nothing, and `decoded.env["self"]` is its node. `notes` collects mismatches for a
+diagnosis; it is set to None while hidden steps are tried. `_take` of the base class extends a run
+by each of some steps that has no error and violates no property.
 """
 
 from __future__ import annotations
@@ -75,10 +82,11 @@ class SpecSearch(LogSearch):
         self.direct = DirectSteps(self.delivery, self.machine.checker, self.statistics)
         self.refused = RefusedMessages(self.delivery)
         self._handles_kept = False  # True within `_run_with_kept`
-        self._late_runs = 0  # those that it has made so far
-        # a receipt may need the last step of a killed process
+        self._late_runs = 0  # the runs with a kept message that its current call has made
+        # May a receipt need the last step of a killed process? That can only be noticed if ids pair
+        # receipts with sends.
         self.expects_unsent_ids = rules.messages.paired
-        self.max_unsent = 1  # how many receipts may do so; the cheap search only guesses
+        self.max_unsent = 1  # how many receipts may need one; a guess until `look_ahead` counts
 
     def make_footprints(self, exact: bool) -> Footprints:
         """Returns the read and write sets by which orders of independent events are skipped.
@@ -90,11 +98,15 @@ class SpecSearch(LogSearch):
         plans += [self.rules.unlogged.plans] if self.rules.unlogged else []
         guarded = [x for each in plans for plan in each for x in plan if x.kind == IF_ENABLED]
         if any(call.action.origin.receive for item in guarded for call in item.calls):
-            return super().make_footprints(exact)  # a send can then not always happen earlier
+            return super().make_footprints(exact)  # all events conflict
         return SpecFootprints(self.rules, exact, self.refusals)
 
     def look_ahead(self, lookahead: Lookahead, growing: bool, unexplained: set[int]) -> None:
-        """Also learns from the whole log how many receipts have an id that no line has sent."""
+        """Prepares the complete search, and counts the receipts whose id no line of the log has
+        sent.
+
+        If the log is `growing`, more such receipts may still come.
+        """
         super().look_ahead(lookahead, growing, unexplained)
         unsent = lookahead.count_unsent(has_copies=not self.delivery.set_network)
         self.max_unsent = max(unsent, 1)
@@ -108,10 +120,11 @@ class SpecSearch(LogSearch):
     def _leave_out(
         self, attempt: Attempt, progress: EventProgress, item: PlanItem
     ) -> Iterable[EventProgress]:
-        """Returns the runs that skip an optional step.
+        """Returns the runs that skip an optional item of a plan, such as `receive?`.
 
-        If the line has received a message, `receive?` may be skipped only if its handlers refuse
-        it.
+        While the line's message is still to be received, there are two ways. The run goes on
+        unchanged, and a later item has to receive the message. Or all handlers refuse the message,
+        and the run is `taken` without a step, normally with the message as kept.
         """
         if attempt.received is None or progress.taken:
             # A receiving line that no [[event]] matches gets the implicit rule `receive?`. That
@@ -124,6 +137,8 @@ class SpecSearch(LogSearch):
                 if call.action.origin.receive and self.rules.handles(call, attempt.decoded):
                     args = self._read_arguments(attempt.decoded, call, 0)
                     runs += self.refused.ignore(attempt, progress, call, args.get("self"))
+        # ../validation/validate.py reads `refusals` to decide whether to search again with larger
+        # footprints, or with `kept_from`.
         kept = (x for run in runs for x in run.kept)
         self.refusals.update(RefusedMessage(x.node, x.receiver, x.name) for x in kept)
         return runs
@@ -141,8 +156,12 @@ class SpecSearch(LogSearch):
         return iter(successors)
 
     def _run_with_kept(self, config: Config, decoded: DecodedEvent) -> list[Config]:
-        """Returns the configurations after an event if its node also handles kept messages, either
-        during the event or in hidden steps before it."""
+        """Returns the configurations after an event if its node also handles kept messages.
+
+        It may do so in two places. The loop here tries hidden steps before the event. While
+        `_handles_kept` is set, `_run_whole_plan` tries them within the event, before and after its
+        plan, where what they send counts as sent by the line.
+        """
         notes, self.notes = self.notes, None
         self._handles_kept = True
         self._late_runs = 0
@@ -169,6 +188,7 @@ class SpecSearch(LogSearch):
         """Returns `start` and its continuations by handlers of kept messages, shortest first."""
         runs = [start]
         seen = {self._identify(attempt, start)}
+        # This is a breadth-first search: `runs` grows while it is read.
         for run in runs:
             longer = []
             for kept, call, message, state in self.refused.list_kept(attempt, run):
@@ -179,7 +199,8 @@ class SpecSearch(LogSearch):
                 afters = self._take(attempt.config, before, call, steps, TriedCall(args, message))
                 # A kept message is not that of the event, so it does not make the run `taken`.
                 longer += [replace(after, taken=run.taken) for after in afters]
-            if attempt.is_hidden and self.rules.messages.sends:  # a line would have listed them
+            # If the log reports sends, a step that has sent something would have left a line.
+            if attempt.is_hidden and self.rules.messages.sends:
                 longer = [after for after in longer if not after.sent]
             for after in self._without_unreported(attempt, longer):
                 if (key := self._identify(attempt, after)) not in seen:
@@ -187,8 +208,10 @@ class SpecSearch(LogSearch):
                     runs.append(after)
             self._late_runs += len(longer)
             if self._late_runs > MAX_LATE_RUNS:
+                # `cut` makes a rejection inconclusive. So only an acceptance counts, and later
+                # events try kept messages only if nothing else fits.
                 self.statistics.cut = "too many ways to handle the messages that a node has kept"
-                self.kept_from = inf  # only an acceptance counts now
+                self.kept_from = inf
                 break
         return runs
 
@@ -200,11 +223,17 @@ class SpecSearch(LogSearch):
     def _list_in_flight(
         self, config: Config, decoded: DecodedEvent, progress: EventProgress
     ) -> Iterator[MessagesInFlight]:
+        """Yields the messages in flight after a run, for each way to give the line's ids to the
+        messages that it has sent. Yields nothing if they are not those that the line lists."""
         for in_flight in self.delivery.after(config, decoded, progress):
             yield self.delivery.with_traffic(in_flight, progress)
 
     def _identify(self, attempt: Attempt, run: EventProgress) -> Hashable:
-        """Returns a key that is equal for runs that continue alike, so that only one is kept."""
+        """Returns a key that is equal for runs that continue alike, so that only one is pursued.
+
+        The order of the messages never matters. How often one was sent matters only if the network
+        has copies and the line lists its sends, or in hidden steps.
+        """
         has_copies = not self.delivery.set_network
         counts_matter = has_copies and attempt.decoded.sent is not None
         sent = frozenset(run.sent.items() if counts_matter else run.sent)
@@ -217,7 +246,11 @@ class SpecSearch(LogSearch):
     def _without_unreported(
         self, attempt: Attempt, runs: list[EventProgress]
     ) -> list[EventProgress]:
-        """Drops the runs that have sent messages which the line does not list."""
+        """Drops the runs that have sent a message which the line does not list, or more copies of
+        it.
+
+        That applies only if the binding says that the lists of sent messages are complete.
+        """
         lines = attempt.decoded.sent
         if attempt.is_hidden or lines is None or not self.binding.send.complete:
             return runs
@@ -245,7 +278,12 @@ class SpecSearch(LogSearch):
         args: Env,
         wanted: WantedMessage,
     ) -> Iterator[EventProgress]:
-        """The runs in which a handler receives a message, or has discarded that of the event."""
+        """Yields the runs in which the handler `call` receives a message that fits `wanted`.
+
+        If the line names no received message, any that fits will do. If it names one, a run can
+        receive it only once. It may also get it without a step, if the handler discards that
+        message.
+        """
         delivery = self.delivery
         config = attempt.config
         line = attempt.received
@@ -259,7 +297,9 @@ class SpecSearch(LogSearch):
                 for after in self._take(config, before, call, steps, TriedCall(given, message)):
                     is_handled = True
                     yield after
-        # In another order of the events, a discarded message might still be there.
+        # The handler might want a message that was discarded, and that another order of the events
+        # would have left in the network. The complete search has to know that the order matters
+        # here.
         may_be_gone = self.lookahead and self.machine.discarding
         if may_be_gone and delivery.wants_discarded(attempt, progress.state, call, args, wanted):
             self._note_order_sensitivity()
@@ -295,6 +335,8 @@ class SpecSearch(LogSearch):
     def _after_restart(
         self, config: Config, decoded: DecodedEvent, after: State
     ) -> tuple[KilledProcess, ...]:
+        """Returns the records of killed processes for the configuration after a restart event,
+        which has led to the state `after`."""
         if self._keeps_last_states():
             return with_restart(config, decoded, after)
         return super()._after_restart(config, decoded, after)
@@ -302,8 +344,10 @@ class SpecSearch(LogSearch):
     def _after_last_step(
         self, config: Config, restart: DecodedEvent, progress: EventProgress
     ) -> Config:
-        """Returns the configuration after the unlogged last step of a killed process, with a record
-        from which later receipts can take its messages."""
+        """Returns the configuration after the unlogged last step of a killed process.
+
+        It has a new `KilledProcess` record, from which later receipts can take the step's messages.
+        """
         if self._keeps_last_states():
             killed = KilledProcess.at(config, restart, stepped=progress.state)
         else:  # only its messages, as the states would keep more configurations apart
@@ -311,6 +355,8 @@ class SpecSearch(LogSearch):
             killed = KilledProcess.without_states(restart, sent)
         after = self._after_hidden_step(config, progress)
         after.killed += (killed,)
+        # `network_outside` says that the messages are only in `in_flight`, by id, and not in the
+        # state.
         if self.machine.network_outside and not self.delivery.set_network:
             # No line says under which id the step received a message, so its content is noted.
             after.consumed += progress.received
@@ -338,11 +384,15 @@ class SpecSearch(LogSearch):
         return tuple(copies.elements())
 
     def _lacks_message(self, configs: list[Config], decoded: DecodedEvent) -> bool:
+        """Does the event receive an id that is not in flight in some configuration, and that a
+        killed process may have sent?"""
         message_id = decoded.received.id if decoded.received else MISSING
         may_be_unsent = self.expects_unsent_ids and message_id is not MISSING
         return may_be_unsent and any(c.in_flight.get(message_id) is None for c in configs)
 
     def _after_unlogged_sends(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
+        """Returns the configurations in which the last step of a killed process has put the id that
+        the event receives in flight. The event itself is not run yet."""
         if self.rules.unlogged is None or decoded.received is None or not self.expects_unsent_ids:
             return []
         notes = self.notes

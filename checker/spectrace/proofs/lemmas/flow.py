@@ -1,5 +1,8 @@
 """Narrows the lemma search in large specs, by following the flow of data.
 
+The search builds lemmas from *atoms*, which are simple conditions such as `term[$0] <= $1`. These
+are `Pattern`s: texts with *slots* (`$0`, `$1`) for the quantified variables of a lemma.
+
 A spec with terms, positions and amounts has far more pairs of numbers than a search can try. So it
 compares only those that the spec assigns to each other or compares, directly or not. `Flow` finds
 these, much like a union-find. A *place* is anything that holds a number: a variable, a field, a
@@ -32,7 +35,7 @@ from spectrace.core.interface.spec import (
 from spectrace.proofs.lemmas.patterns import ANY_INT, Pattern, type_text
 
 LENGTH = "#length"  # the place of all positions and sizes
-INDEX = re.compile(r"\[[^][]*\]")
+INDEX = re.compile(r"\[[^][]*\]")  # an innermost pair of brackets, with its content
 # Matches `len(`, or the last name of a dotted path, such as `term` in `m.term`.
 LAST_NAME = re.compile(r"(len\(|[^\W\d]\w*(?=[^.\w(]|$))")
 
@@ -42,7 +45,7 @@ class Flow:
 
     def __init__(self, model: Model) -> None:
         self.model = model
-        self._classes: dict[str, set[str]] = {}
+        self._classes: dict[str, set[str]] = {}  # place → all places of its class
         for name, definition in model.defs.items():
             self._link([name, self._place(definition.body)])
         for var in model.vars.values():
@@ -61,7 +64,8 @@ class Flow:
         return first == second or second in self._classes.get(first, ())
 
     def _link(self, places: Iterable[str | None]) -> str | None:
-        """Joins the classes, and returns one of the places."""
+        """Joins the classes of some places, ignoring None. Returns the first place, or None if
+        there is none."""
         names = [place for place in places if place]
         joined = set(names).union(*(self._classes.get(name, ()) for name in names))
         self._classes.update(dict.fromkeys(joined, joined))
@@ -73,8 +77,10 @@ class Flow:
             self._link([name, place])
 
     def _follow(self, statement: ir.Stmt) -> None:
+        """Links the places between which a statement moves numbers, and those in its conditions."""
         match statement:
             case ir.Assign(var, path, value):
+                # The place of `log[i].term := …` is its last field. Without one it is the variable.
                 fields = [step for step in path if isinstance(step, str)]
                 self._link([(fields or var.split("."))[-1], self._place(value)])
             case ir.LetStmt(name, value) | ir.Choose(name, domain=value) | ir.ForAll(name, value):
@@ -108,25 +114,30 @@ class Flow:
             case ir.Apply(op="len" | "indices" | "count") | ir.Size():
                 inner = [LENGTH]
             case ir.Apply(op="index" | "slice"):
+                # The indices flow into each other, and in a sequence they are positions. Only the
+                # collection, which is the first operand, flows into the result.
                 is_position = isinstance(e.args[0].type, types.Seq)
                 self._link([*inner[1:], LENGTH if is_position else None])
                 del inner[1:]
-            case ir.Mapping():
+            case ir.Mapping():  # it binds a name too, but its only part is its body
                 pass
             case _ if isinstance(e, BINDERS):
+                # The bound name gets its numbers from the first part: its domain or value.
                 self._link([e.name, inner.pop(0)])
         # Numbers of the same named range are of one class, too.
         kind = type_text(e.type) if isinstance(e.type, types.Int) else None
         is_declared = isinstance(e, ir.Read | ir.Local | ir.Apply) and kind in self.model.types
+        # This also links the operands of a comparison, although no number flows out of it.
         place = self._link([*inner, kind if is_declared else None])
         return None if isinstance(e.type, types.Bool) else place
 
 
 def _name_place(term: Pattern) -> str:
-    """Returns the place of a term, as read from its text without the keys in brackets.
+    """Returns the place of a pattern, as read from its text without the keys in brackets.
 
     That is its first variable or the field of it, so `term` for `log[$0].term`. A bare slot has its
-    type as its place, and a constant the empty text.
+    type as its place, and a constant the empty text. Lengths and slots of the type `int` have
+    LENGTH.
     """
     text, count = term.text, 1
     while count:
@@ -144,6 +155,8 @@ def without_unused(given: Instance) -> Instance:
     # A variable is used if a root reads it. The roots are all that can affect a verdict directly,
     # and then the assignments to used variables.
     roots: list[ir.Node | None] = [*model.properties, *model.defs.values(), model.terminal]
+    # An assignment is no root yet. Of an `if` or a loop, which may contain assignments, only the
+    # condition or the domain is one.
     roots += [x for x in steps if not isinstance(x, ir.Assign | ir.IfStmt | ir.ForAll)]
     roots += [getattr(x, part, None) for x in steps for part in ("cond", "domain")]
     roots += [decl.bound, decl.steps] if decl else []

@@ -15,7 +15,19 @@ devices appear here. A *frozen* constant is a variable that never changes, and T
 which `Nat` is cut off. The module is loaded in two ways that are independent of the translation
 (witnesses.py): as configured, and from the printed theorem.
 
-A `Meter` limits each comparison by counting units of the interpreters' work.
+Further terms:
+
+    configured   with the values that the `.cfg` file gives to the constants
+    unbounded    said of a proof for all values of the constants (`--unbounded`)
+    theorem      the statement that the report prints: what was proved, and for which constants
+    bridge       the module together with its translation
+    instance     the translation with a value for each size, such as the number of nodes
+    family       a constant set of sets, such as the quorums. The proof may take the majorities
+    symbol       the placeholder term for a constant that the translation leaves open
+
+Names of the typed language (`Model`, `Instance`, `machine`) belong to the translation, and `State`,
+`Term` and `tla` to the module. A `Meter` limits each comparison by counting units of the
+interpreters' work, and raises WorkLimitExceeded at its `limit`.
 """
 
 from __future__ import annotations
@@ -108,7 +120,10 @@ def audit_translation(
     all_actions = {action.name for action in bridge.constants.model.actions}
 
     def compare(instance: Instance, load: Loader | None, is_configured: bool = False) -> bool:
-        """Compares one instance, and adds to `audit`. Returns whether any state was compared."""
+        """Compares one instance, and adds to `audit`. Returns whether any state was compared.
+
+        load: loads the module to compare with. None loads it as it was for the prover.
+        """
         meter = Meter(units * FIRST_STATE_FACTOR)
         comparison = _Comparison(Decoder(bridge, instance), load, meter, is_configured)
         limit = enforce_deadline(deadline(meter.limit, end))
@@ -128,6 +143,9 @@ def audit_translation(
 
     unbounded = bridge.constants.unbounded
     given, *others = usual = _list_instances(bridge, model)
+    # `given` has the configured sizes. It is compared with the module as `check` loads it, and then
+    # as the theorem states it. The other sizes follow.
+    #
     # If the proof drops an override such as `Nat <- Few`, then `check` explores another spec, as
     # the verdict says, and only the theorem can be compared.
     if bridge.constants.dropped:
@@ -144,7 +162,11 @@ def audit_translation(
 
 
 def _list_instances(bridge: Bridge, model: Model) -> list[Instance]:
-    """Returns the configured instance with its own quorums, the smallest other, and one more."""
+    """Returns the instances that are usually compared, at most three.
+
+    The first has the configured sizes and families. The others are the first and the last of the
+    LEVELS smallest instances, among those whose sizes differ from it.
+    """
     model = replace(model, capacities=UNLIMITED_CAPACITIES)
     given = bind(with_configured_families(bridge, model), "configured", {})
     others = []
@@ -186,7 +208,7 @@ class _Comparison:
         self.translation = decoder.translation
         self.is_configured = is_configured
         self.machine = SpecMachine(decoder.instance)
-        self.random = Random(is_configured)
+        self.random = Random(is_configured)  # a fixed seed, 0 or 1
         self.states = 0
         self.actions: set[str] = set()
         values = decoder.bridge.constants.values
@@ -219,17 +241,21 @@ class _Comparison:
                 self._compare({name: self.random.choice(visited)[name] for name in path[-1]})
 
     def _find_initial(self, values: Mapping[Term, Value]) -> TypedState | None:
-        """A random initial state of the translation in which some variables have given values."""
+        """Returns a random initial state of the translation in which the TLA+ variables in `values`
+        have those values, or None if there is none."""
 
         def pick(var: Var, _process: object, options: list[Any]) -> Iterator[Any]:
-            variable = self.translation.declared.meanings[var.name]
+            """Yields the initial values to try for a typed variable, in random order."""
+            variable = self.translation.declared.meanings[var.name]  # the TLA+ one
             options = self.random.sample(options, len(options))
+            # The configured value of a frozen constant goes last if it is first, since another one
+            # says more about an arbitrary constant.
             is_constant = options and variable in self.configured
             if (
                 is_constant
                 and self.decoder.value(options[0], variable) == self.configured[variable]
             ):
-                options.reverse()  # another value says more about an arbitrary constant
+                options.reverse()
             for option in options:
                 if (
                     variable not in values
@@ -257,7 +283,9 @@ class _Comparison:
         self.is_claimed = self.is_configured or translation.problem.unbounded
         if not self.tla.satisfies_assumptions():
             self.is_claimed = False
-            if "lemma ASSUME" in translation.text:  # they are part of its initial condition
+            # If assumptions are part of the translation's initial condition, it may rightly have no
+            # initial state with these constants.
+            if "lemma ASSUME" in translation.text:
                 return []
         evaluator = self.tla.evaluator
         # The values that the evaluator gives to the frozen constants, and to each constant CHOOSE.
@@ -277,6 +305,7 @@ class _Comparison:
             starts |= {state: same, self.decoder.state(other): other}
             if self.meter.spent > INITIAL_UNITS:
                 break
+        # The converse is required only if the translation of the initial states is exact.
         for state in () if translation.loosened_initially or translation.bags else starts:
             assert self.tla.model.init
             if not evaluator.holds(self.tla.model.init, state):
@@ -284,7 +313,12 @@ class _Comparison:
         return list(starts.values())
 
     def _compare_reached(self, path: list[TypedState]) -> dict[State, TypedState]:
-        """Compares the last state of a path. Raises RealFailure for an error of the module."""
+        """Compares the last state of a path, and returns its successors as `_compare` does.
+
+        After an evaluation error of the module, the path is replayed in the module alone. If that
+        fails too, and the theorem covers these constants, this raises RealFailure. Otherwise the
+        path just ends.
+        """
         try:
             return self._compare(path[-1])
         except EvaluationError:
@@ -297,7 +331,8 @@ class _Comparison:
         """Compares the properties and steps of a state, and returns the module's successors.
 
         Each is mapped to its typed form. Where the translation has an error, it claims nothing, and
-        no successors are returned.
+        no successors are returned. Raises AuditError at a difference, and EvaluationError if the
+        module has an error.
         """
         state = self._draw_counts(self.decoder.state(typed))
         self._compare_properties(None, typed)
@@ -306,10 +341,14 @@ class _Comparison:
             return {}
         self.meter.spend(UNITS_PER_VALUE * (len(steps) + 1) * len(typed))
         successors = {self.decoder.state(step.state): step.state for step in steps if step.state}
-        # The name of the variable which says that an ACTION_CONSTRAINT has rejected the last step.
+        # The translation takes a step that violates an ACTION_CONSTRAINT, but sets the variable
+        # with this name, and stops there. The name is "" without such a constraint.
         cut_off = self.translation.cut_off
         inspector = self.tla.inspector
         expected = {}
+        # `expected` gets the module's successors, each with its action. A state that is cut off or
+        # violates a CONSTRAINT has none. The argument 1 is the state's level, for `TLCGet`.
+        # `forget_counts` undoes `_draw_counts`, so that the states of both sides can be equal.
         if not typed.get(cut_off) and inspector.allows_state(state, 1):
             real_steps = inspector.list_steps(state, 1)
             expected = {self.tla.forget_counts(step.state): step.action for step in real_steps}
@@ -337,7 +376,11 @@ class _Comparison:
 
     def _compare_properties(self, before: TypedState | None, typed: TypedState) -> None:
         """Compares the invariants in a state, or, given the state `before`, the properties of that
-        step. One that cannot be evaluated is skipped."""
+        step.
+
+        The translation may split a property into several clauses, whose conjunction must have the
+        value of the module's formulas of that name. A property that cannot be evaluated is skipped.
+        """
         model = self.tla.model
         formulas = model.invariants if before is None else model.action_properties
         for name in dict.fromkeys(formula.name for formula in formulas):

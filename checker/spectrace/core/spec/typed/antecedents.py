@@ -11,7 +11,7 @@ If either is true in no state, the premise is true in no step. Primed conjuncts 
 gives A. A second pass, with primed and unprimed variables exchanged, gives B.
 
 In the typed tree, `a implies b` is `If(a, b, true)`, `a and b` is `If(a, b, false)`, and `a or b`
-is `If(a, true, b)`.
+is `If(a, true, b)`. `Read` reads a variable and `Sent` the network; either may be `primed`.
 """
 
 from __future__ import annotations
@@ -37,7 +37,7 @@ class Antecedent(NamedTuple):
     span: Span | None
     condition: Expr
     is_whole: bool = True
-    """Does the property claim nothing else?"""
+    """Does the property claim nothing else? False below an `and` or `or`."""
     outer: tuple[tuple[str, Span | None], ...] = ()
     """The operator and the span of each antecedent around it."""
 
@@ -50,8 +50,9 @@ def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
     formulas |= {prop.name: _as_formula(prop) for prop in instance.temporal}
     # A lemma is written for a proof, and its parts may be needed only at larger sizes.
     lemmas = {prop.name for prop in instance.properties if prop.kind == "lemma"}
-    # An antecedent that does not read the state is examined only in the properties of states and
-    # steps that do. Only there can it be traced to the parameter that switches it off.
+    # An antecedent may be constant, because a parameter switches it off. That is examined only in
+    # the properties of states and steps that read the state, since only there can it be traced to
+    # the parameter.
     safety = {prop.name for prop in instance.properties if reads(prop.expr)}
     for name, formula in (*formulas.items(), *_reverse_steps(instance)):
         # An inlined definition need not say something for each of its callers. So the antecedents
@@ -61,7 +62,8 @@ def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
             uses.setdefault((found.operator, found.span), []).append(found)
         for same in uses.values():
             conditions = [each.condition for each in same]
-            # A condition has no free locals, so `free_names` is empty unless it reads the state.
+            # `free_names` has "" for an expression that reads the state. A condition has no free
+            # locals, so the set is empty exactly if it is constant.
             is_examined = name in safety or all(map(free_names, conditions))
             if is_examined and (same[0].is_whole or name not in lemmas):
                 either = reduce(lambda left, right: If(BOOL, left, TRUE, right), conditions)
@@ -69,9 +71,10 @@ def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
 
 
 def _reverse_steps(instance: Instance) -> list[tuple[str, Expr]]:
-    """Returns the step properties with their two states exchanged.
+    """Returns the step properties with their two states exchanged, by name.
 
-    With a bound or a view there are none, since the state after a step may then not be stored.
+    If the instance has a bound, or a view that merges states, there are none, since the state after
+    a step may then not be stored.
     """
     if instance.bound is not None or instance.view:
         return []
@@ -98,7 +101,12 @@ def _as_formula(prop: Temporal) -> TemporalExpr:
 
 
 def _extract(e: TemporalExpr) -> Iterator[Antecedent]:
-    """Yields the antecedents of a formula, each with the quantifiers and premises around it."""
+    """Yields the antecedents of a formula, each with the quantifiers and premises around it.
+
+    A condition is built from the inside out. For `forall n in S. A implies B`, the `implies` starts
+    with `true` and adds its premise, which gives `A`. The `forall` then makes that
+    `exists n in S. A`.
+    """
     match e:
         case Quant(kind="forall") | TemporalQuant(kind="forall") if not _is_primed(e.domain):
             # `forall a, b` is two nodes with one span, and has one antecedent.
@@ -116,17 +124,18 @@ def _extract(e: TemporalExpr) -> Iterator[Antecedent]:
                     yield each._replace(condition=TRUE)
                 else:
                     yield each._replace(condition=Let(BOOL, e.name, e.value, each.condition))
-        case If() if e.orelse == TRUE and e.then != TRUE:  # not `A or flag`, with a true flag
+        # `A implies B`. `If(A, true, true)` is excluded: it may be `A or flag` with a true flag.
+        case If() if e.orelse == TRUE and e.then != TRUE:
             for each in _enter("implies", e.span, e.then):
                 yield each._replace(condition=_require(e.cond, each.condition))
-        case If() if e.orelse == FALSE:
+        case If() if e.orelse == FALSE:  # `and`
             yield from _extract_from_each(*conjuncts(e))
-        case If() if e.then == TRUE:
+        case If() if e.then == TRUE:  # `or`
             yield from _extract_from_each(e.cond, e.orelse)
         case TemporalOp(op="implies" | "leads_to", operands=(Expr() as trigger, goal)):
             # The antecedents within the goal are about later states, so the trigger is not added to
             # them. Only the operator's own, which has no `outer` yet, gets it.
-            for each in _enter(e.op, e.span, goal):  # the goal is about other states
+            for each in _enter(e.op, e.span, goal):
                 yield each if each.outer else each._replace(condition=trigger)
         case TemporalOp(op="always" | "eventually" | "implies" | "leads_to"):
             yield from _extract(e.operands[-1])

@@ -13,6 +13,19 @@ a *heap*, and drives the general search (../searching/) through these stages:
 
 The machine code says only where something is wrong, as an *event* with the path to its state. The
 caller has the reference evaluator in Python find out what.
+
+The base class (../search_runner.py) runs the stages in `_run_search`, calls the methods under "for
+SearchRunner", and keeps the current search in `self.search`. Further terms:
+
+    level      the states at one depth
+    kernel     the addresses of the machine code, as the general search needs them
+    layout     how the variables are spread over a row; `partitions` lists those that are split
+    effects    operators such as `Print` and `TLCSet`, for which it matters how often they run
+    registers  the values that `TLCSet` stores
+    atoms      strings and big numbers; in `build_graph`, the conditions of temporal formulas
+
+`heap.words` has the fields that Python shares with the machine code. HALT tells that code to stop
+at once, LIMIT is the most bytes that the heap may take, and FULL says that it has reached them.
 """
 
 from __future__ import annotations
@@ -127,7 +140,8 @@ class TlaExploration(SearchRunner):
         self._is_compiled = False
         self._serialised: TlaDiskSearch | None = None  # the search over serialised states, if any
         self.disk_folder: SearchFolder | None = None  # once the search has run there
-        self._split_after: int | None = None  # while the layout may still change
+        # After how many states the search considers splitting. None once the layout is final.
+        self._split_after: int | None = None
         self._is_trial = False
         self._is_saved = False
         self._reported = 0  # the states last reported before a restart; progress never goes back
@@ -196,9 +210,14 @@ class TlaExploration(SearchRunner):
         folder: SearchFolder | None,
         disk: Callable[[], SearchFolder] | None,
     ) -> SearchOutcome | None:
-        """Begins a search that may stop to split variables. Returns None if it has to start again.
+        """Runs a search that may stop to split variables.
 
-        With a folder it is only a trial, so it always starts again, except after Ctrl-C.
+        Returns its outcome if that is final. Otherwise it closes the search and returns None, and
+        `run` searches again from the start, with a new `self.machine` if variables are split or the
+        old one was halted.
+
+        Without a folder, this is the real search, and it is final unless it stops with LAYOUT. With
+        a folder it is only a trial that saves nothing, and is final only after Ctrl-C.
         """
         if folder:
             searched = self._search_briefly(limits, threads)
@@ -241,11 +260,13 @@ class TlaExploration(SearchRunner):
         saved = FolderWithHeap.of(folder, machine) if folder else None
 
         def find_disk() -> SearchFolder:
+            """Returns the folder for the move to disk. If it is `folder`, `saved` is reused."""
             assert disk
             found = disk()
             return saved if saved and found is folder else FolderWithHeap.of(found, machine)
 
         def report(snapshot: Progress) -> None:
+            """Passes the progress on, and uses the occasion to optimise busy machine code."""
             if not isinstance(self.search, TlaMemorySearch) or self.search.may_optimise:
                 machine.optimise()
             if snapshot.distinct < self._reported:  # the search has started again
@@ -260,6 +281,7 @@ class TlaExploration(SearchRunner):
                 progress(replace(snapshot, memory=snapshot.memory + machine.used_bytes))
 
         with machine.share_registers():
+            # The last argument would be levels carried over from an earlier search.
             searched = self._run_search(
                 limits, threads, report, saved, find_disk if disk else None, None
             )
@@ -274,7 +296,8 @@ class TlaExploration(SearchRunner):
         """Returns the usual machine, or the sequential one if the options or the spec need that."""
         start = self.model, self.evaluator, self._memory
         if not (self.depth_first or self.continues):
-            with suppress(NotCompilable):  # the spec may need exact statistics
+            # `Machine` refuses a spec that needs exact statistics, which it reads by `TLCGet`.
+            with suppress(NotCompilable):
                 return Machine(*start, threads, self._tuning, bool(self.on_actions), partitions)
         return SequentialMachine(*start, 1, self._tuning, bool(self.on_actions))
 
@@ -283,6 +306,7 @@ class TlaExploration(SearchRunner):
         return isinstance(self.machine, SequentialMachine)
 
     def _update_statistics(self, progress: Progress) -> None:
+        """Gives the reference evaluator the counts of the search so far, for `TLCGet`."""
         count = self.search.count_to_level if self.search else lambda _: 0
         statistics = self.evaluator.statistics
         statistics.initial = self.machine.initial_generated or 0
@@ -327,6 +351,7 @@ class TlaExploration(SearchRunner):
         return self.machine.make_kernel(self.deadlock)
 
     def _make_search(self, *settings: Any) -> MemorySearch:
+        # `settings` are the arguments of `MemorySearch`.
         kernel, limits, *others = settings
         limits = replace(limits, max_memory=self._memory, time_limit=seconds_until(self.end))
         if self.is_sequential:
@@ -376,9 +401,11 @@ class TlaExploration(SearchRunner):
         limits, threads, progress, _, clock = self._disk_settings
         data = saved[1] if saved else None
         start = counters, SearchClock(*clock), progress
-        # With a key, the order decides which of several equivalent states is stored. And without
-        # parents a path is found by taking steps again, which effects may change.
+        # `kernel.compared` is not 0 if only the first words of a row identify its state. The order
+        # then decides which of several equivalent rows is stored. And sorted levels have no
+        # parents, so a path is found by taking steps again, which effects may change.
         needs_order = kernel.compared or self.machine.has_effects
+        # A checkpoint has decided already. Otherwise the heap and the need for order decide.
         if saved[0] == SORTED if saved else is_small and not needs_order:
             sorted_levels = DiskLevels(folder, kernel.words, self._hash_layout(), data)
             memory = self._memory // 2
@@ -391,7 +418,9 @@ class TlaExploration(SearchRunner):
     def _run_from_disk(self, search: SpilledSearch) -> SearchOutcome:
         """Continues the search on disk.
 
-        If the heap fills up beside sorted levels, they are serialised.
+        A search over sorted levels (a `DiskSearch`) keeps the heap in memory. If that fills up, the
+        search moves once more, to serialised states: `_open_disk_search` chooses those for a full
+        heap.
         """
         from spectrace.core.engines.native.searching.external import DiskSearch
 
@@ -408,6 +437,12 @@ class TlaExploration(SearchRunner):
     # the outcome
 
     def _conclude(self, searched: SearchOutcome, threads: int) -> TlaOutcome:
+        """Turns the outcome of the general search into a `TlaOutcome`.
+
+        It raises any exception of the reference evaluator that has halted the machine code. The
+        general search does not know the heap, so this adds its memory, and reports a full one as a
+        memory limit.
+        """
         machine = self.machine
         assert self.search
         if machine.fallback.error:
@@ -415,7 +450,8 @@ class TlaExploration(SearchRunner):
         if machine.heap.words[h.FULL]:
             searched = replace(searched, stopped_by=StopCause.MEMORY, exhausted=False)
         machine.heap.words[h.HALT] = 0
-        if machine.initial_generated is None and searched.distinct:  # an earlier release saved it
+        # A checkpoint of an earlier release lacks this count, so list the initial states again.
+        if machine.initial_generated is None and searched.distinct:
             TlaMemorySearch(machine, self._make_kernel(), Limits()).initial_states()
         initial = machine.initial_generated or 0
         self._searched = searched
@@ -443,7 +479,11 @@ class TlaExploration(SearchRunner):
     def _rank(self, event: SearchEvent) -> tuple[int, int]:
         """Returns a key that sorts events in the order in which TLC would find them.
 
-        TLC checks a new state while it expands the parent.
+        TLC checks the invariants of a new state (a "predicate" event) while it expands the parent,
+        and finds all other events while it expands the state itself. So the key is the id of the
+        state that is being expanded, or -1 before the first, and then 0 for a predicate and 1 for
+        the rest. If the ids are not in TLC's order, it is the depth of that state, and then the
+        position in `_KINDS`.
         """
         search = self.ordered_search
         is_predicate = event.kind == "predicate"
@@ -472,7 +512,11 @@ class TlaExploration(SearchRunner):
             yield from map(self.machine.decode_row, block)
 
     def list_deepest(self, count: int) -> list[tuple[State, int]]:
-        """The last states of a search in memory, with their levels."""
+        """Returns up to `count` of the deepest states of a search in memory, the deepest first.
+
+        Each comes with its level as TLC counts it, which is 1 for an initial state. The list is
+        empty after a search on disk.
+        """
         search = self.search
         if not isinstance(search, TlaMemorySearch):
             return []
@@ -488,9 +532,11 @@ class TlaExploration(SearchRunner):
         """
         words = self.machine.words
         if archive := self.machine.archive:
-            ((row,),) = archive.restore(row[None])
+            ((row,),) = archive.restore(row[None])  # one block with one row
         count = FIRST_SUCCESSORS
         out = np.zeros((0, words), np.uint64)
+        # `list_steps` returns the number of successors, or -1 after an error. If there was too
+        # little room for them, it is called again with enough.
         while count > len(out):
             out = np.zeros((count, words), np.uint64)
             count = STEPS.list_steps(context.address, address_of(row), address_of(out), count)
@@ -501,7 +547,10 @@ class TlaExploration(SearchRunner):
 
     @with_deep_stack
     def build_graph(self, state_atoms: Sequence[Term], action_atoms: Sequence[Term]) -> TlaGraph:
-        """The graph of a search in memory."""
+        """Returns the graph of a search in memory, on which temporal properties are checked.
+
+        The atoms are the conditions on states and on steps that the graph has to evaluate.
+        """
         assert isinstance(self.search, TlaMemorySearch)
         assert not self.machine.archive
         return TlaGraph(self.machine, self.search, state_atoms, action_atoms, self._searched)

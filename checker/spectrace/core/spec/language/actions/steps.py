@@ -134,7 +134,7 @@ class Steps:
         self.process = process
         self.taken = taken
         self.report = report
-        self.here = empty_span_after(d.name.span)
+        self.here = empty_span_after(d.name.span)  # the span of generated nodes
         self.labels: dict[int, str] = {}  # by id() of a step or an `either`
         self.members: list[s.Ident] = []  # of the enum of labels
         self.end = ""  # the label after the last step, once it is needed
@@ -143,7 +143,11 @@ class Steps:
         self.jumps: dict[int, LazyTarget] = {}  # the target of each `break` and `continue`, by id()
 
     def declarations(self) -> Iterator[s.Decl]:
-        """The enum of the labels, then the program counter, the actions and the handlers."""
+        """Yields the enum of the labels, then the program counter, the actions and the handlers.
+
+        `_label` names the steps, `_walk` pairs each with its lazy target, and `_step` generates its
+        code. Computing the targets may add `Done` to the enum, so that is made last.
+        """
         d = self.d
         self._check_conditions(d)
         self._label(d.body)
@@ -181,7 +185,12 @@ class Steps:
         yield from self.generated
 
     def _check_conditions(self, d: s.StepsDecl) -> None:
-        """Reports conditions between steps that use a step's local names."""
+        """Reports conditions between steps that use a step's local names.
+
+        Those are the names that a handler, `let` or `choose` binds, and parameters. One is accepted
+        if it also names a declaration, or is bound within a condition. `report.unparsed_names` has
+        the names about which no further error is reported.
+        """
         inside = list(nodes(d.body))
         bound = {
             f.name
@@ -192,7 +201,7 @@ class Steps:
         bound |= {x.name.name for x in inside if isinstance(x, s.Field | s.Let | s.Choice)}
         conditions = [c for x in inside if isinstance(x, s.StepIf) for c, _ in x.arms]
         conditions += [x.cond for x in inside if isinstance(x, s.StepWhile)]
-        # bound in the condition, as by a quantifier
+        # An `Ident` in an expression binds a name, as in a quantifier, whereas a `Name` uses one.
         own = {x.name for x in nodes(conditions) if isinstance(x, s.Ident)}
         for x in nodes(conditions):
             if (
@@ -273,6 +282,7 @@ class Steps:
         match x:
             case s.StepIf():
                 follow = partial(self._enter, stages, i + 1, after)
+                # The arms are the `if` and each `elif`. Their chain is built from the `else` up.
                 target = self._enter(x.orelse or [], 0, follow)
                 for cond, body in reversed(x.arms):
                     target = Branch(cond, self._enter(body, 0, follow), target)
@@ -286,7 +296,11 @@ class Steps:
         return self.labels[id(x)]
 
     def _loop(self, x: s.StepWhile, stages: list[s.Stage], i: int, after: LazyTarget) -> Target:
-        """Returns the jump target on entering a `while`, which is stage i."""
+        """Returns the jump target on entering a `while`, which is stage i.
+
+        `_enter` stops at the first step. So if it comes back to a loop that it is still entering,
+        some path through the body has no step, which is an error.
+        """
         if any(x is y for y in self.looping):
             text = "this `while` can loop without taking a step"
             self.report.error("E422", text, x.span, "an `action` or `on` on every path through it")
@@ -301,11 +315,13 @@ class Steps:
     def _walk(
         self, stages: list[s.Stage], after: LazyTarget, loop: dict[str, LazyTarget]
     ) -> Iterator[tuple[s.ActionDecl | s.Handler, LazyTarget]]:
-        """The steps of a block, each with the jump target after it.
+        """Yields the steps of a block, each with the jump target after it, and fills `jumps`.
 
-        loop: where `break` and `continue` lead.
+        after: the target past the end of the block.
+        loop: the targets for "break" and "continue". It is empty outside a loop.
         """
         for i, x in enumerate(stages):
+            # The targets on entering this stage once more, and on entering the next one.
             again, follow = (partial(self._enter, stages, at, after) for at in (i, i + 1))
             match x:
                 case s.ActionDecl() | s.Handler():

@@ -9,6 +9,11 @@ The conventions are those of access.py: a value is a 32-bit id, and `context` is
 thread's data. A kernel that meets an error or a hard case *raises a doubt*, which has the reference
 evaluator evaluate the term again. A *big* number is one that needs all 32 bits, so that it does not
 fit into an id.
+
+`raise_doubt` is no exception: it sets a bit in the context's STATUS and returns 0, and the kernel
+goes on. So `range(count if ... else raise_doubt(context))` is an empty loop after a doubt. The
+field STACK is the address of the top of the stack. A kernel notes it as `first` before it pushes,
+and pops by storing it back. A *plain* number is an integer itself rather than its id.
 """
 
 import numpy as np
@@ -59,7 +64,8 @@ QUOTE, BACKSLASH, MINUS, UNDERSCORE, ZERO, NINE, LOWER_A, LOWER_Z = pack(*'"\\-_
 NEWLINE, SPACE = pack(*"\n ")
 JSON_ARRAY, JSON_OBJECT = pack("[", ",", "", "]"), pack("{", ",", ":", "}")
 BOOLEANS = pack("FALSE", "TRUE", "false", "true")
-TLA, JSON = np.int64(0), np.int64(1)
+TLA, JSON = np.int64(0), np.int64(1)  # the values of `is_json`
+# Within quotes, the character ESCAPED[i] is written as a backslash and ESCAPES[i].
 ESCAPED = pack(*'"\\\n\t\r\f')
 ESCAPES = pack(*'"\\ntrf')
 MAX_ASCII = 127
@@ -69,6 +75,10 @@ CRC_POLYNOMIAL = 0xEDB88320  # that of zlib.crc32
 
 @kernel("int64(int64, int64, int64)")
 def rank_atom(table, words, count):
+    """Returns the number of an entry in a table of strings or big numbers, given its `count` words.
+
+    A new entry is added. The result is -1 if the table is full.
+    """
     return find_rank(table, words, count)
 
 
@@ -90,9 +100,11 @@ def calculate_any(context, flagged, left_id, right_id):
     result = operate(operation, left, right)
     if operation == fields.DIVIDE and right < 0:
         result = left // right
-    elif operation == fields.POWER and right >= 0 and left | right:
+    elif operation == fields.POWER and right >= 0 and left | right:  # all but 0^0
         result = np.int64(1)
-        for _ in range(min(right, 32 + (right & 1))):  # only -1, 0 and 1 have higher powers
+        # Only powers of -1, 0 and 1 fit into 32 bits beyond the 32nd. So the exponent is cut to 32
+        # or 33, which keeps its parity. Multiplying stops once the result is too large anyway.
+        for _ in range(min(right, 32 + (right & 1))):
             if abs(result) <= 1 << 31:
                 result *= left
     if result != np.int32(result):
@@ -131,6 +143,8 @@ def push_name(context, atom, quote):
 
 @called
 def push_characters(context, characters, count, quote):
+    """Pushes the `count` characters at an address. Unless `quote` is 0, it is put around them, and
+    they are escaped."""
     push_packed(context, quote)
     for position in range(count if count <= fields.MAX_ITEMS else raise_doubt(context)):
         character = get32(characters, position)
@@ -147,7 +161,7 @@ def is_identifier(context, string):
     """May a string be written as the name of a record's field? `WF_` and `SF_` begin no name."""
     characters, count = content_of(context, fields.TEXTS, string)
     has_letter = False
-    start = np.int64(0)
+    start = np.int64(0)  # the first three characters, as `pack` has them
     for position in range(count):
         character = get32(characters, position)
         if LOWER_A <= character | LOWER_CASE_BIT <= LOWER_Z:
@@ -161,6 +175,7 @@ def is_identifier(context, string):
 
 @inlined
 def choose_notation(context, value, is_json):
+    """Returns the punctuation for a set or function, as a tuple such as SET or RECORD."""
     if is_json:
         return JSON_OBJECT if is_function(value) and not is_sequence(context, value) else JSON_ARRAY
     if not is_function(value):
@@ -188,6 +203,7 @@ def quote_text(context, first):
 @njit("void(int64, int64, int64)", **CALLED)
 def push_text(context, value, is_json):
     """Pushes the text of a value, in the notation of TLA+ or of JSON."""
+    # This recurses on the processor's stack, and pushes to the stack of ids. Either may run out.
     is_deep = frame_address() < load(context, fields.FRAME_LIMIT)
     if is_deep or load(context, fields.STACK) > load(context, fields.STACK_END):
         raise_doubt(context)
@@ -204,7 +220,7 @@ def push_text(context, value, is_json):
             if load(context, fields.STATUS):
                 break
             push_packed(context, separator if position else 0)
-            if arrow:
+            if arrow:  # only the notations with keys have one
                 keys = items_of(context, domain_of(context, value))
                 key, first = get32(keys, position), load(context, fields.STACK)
                 if opening == RECORD[0]:
@@ -237,7 +253,7 @@ def hash_value(context, value):
         if get32(first, position) > MAX_ASCII:
             raise_doubt(context)
         checksum ^= get32(first, position)
-        for _ in range(8):
+        for _ in range(8):  # for each bit, shift, and xor the polynomial if a 1 fell out
             checksum = checksum >> 1 ^ CRC_POLYNOMIAL & -(checksum & 1)
     store(context, fields.STACK, first)
     return intern_number(context, ~checksum & fields.ID_MASK >> 1)
@@ -292,7 +308,10 @@ def write_lines(context, ids, count):
 
 @kernel("int64(int64, int64, int64)")
 def print_line(context, output, result):
-    """`Print`, or `PrintT` if the result is 0."""
+    """Prints for `Print(output, result)`, or for `PrintT(output)` if `result` is 0, which is no id.
+
+    Returns the value of that operator. The field PRINT has the function that gets the text.
+    """
     first = load(context, fields.STACK)
     push_text(context, output, TLA)
     if result:
