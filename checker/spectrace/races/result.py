@@ -7,6 +7,16 @@ A schedule may have thousands of events, of which the reader needs those near a 
 So the events inside a library are *folded* into the line of the application that has called it, and
 further steps on one line are merged. Of a long *stretch*, in which one thread runs without a
 switch, the middle is left out.
+
+A *schedule* is one interleaving of the threads, and an `Event` (schedules.py) is something that a
+thread does in it. The *application* is the user's own code. Events differ in how they say where
+they happen:
+
+    a lock, a traced line    `place` is its file and line, which may be in a library
+    a *statement*            an SQL statement or other I/O. It has no `place`; `text` is the SQL.
+    a *request*              a web request that the test sends. It has no `place` either.
+
+The `origin` of an event is the stack of the application's lines that led to it, outermost first.
 """
 
 from __future__ import annotations
@@ -32,12 +42,12 @@ TEXT_WIDTH = 100
 MIN_LANE_WIDTH = 30
 MAX_STRETCH = 16  # lines of one thread in a row; of more, the middle is left out
 MAX_LINES = 400
-# The list of columns in a SELECT.
+# The list of columns in a SELECT, such as `t.a AS x, t.b` in `SELECT t.a AS x, t.b FROM t`.
 COLUMNS = re.compile(r'(?<=SELECT )(?:[\w".]+(?: AS [\w"]+)?, )+[\w".]+(?: AS [\w"]+)?(?= FROM )')
-GAP = re.compile(r"… ([\d,]+) more")
-MAX_COLUMNS_WIDTH = 40
+GAP = re.compile(r"… ([\d,]+) more")  # the entry that `_abridge` leaves, such as "… 1,200 more"
+MAX_COLUMNS_WIDTH = 40  # a longer list of SQL columns is shown as "…"
 LANE_KINDS = {Kind.CALL: "call", Kind.END: "end"}
-TABLE_PREFIX = re.compile(r'"\w+"\.(?=")')
+TABLE_PREFIX = re.compile(r'"\w+"\.(?=")')  # the `"users".` of `"users"."id"`
 
 
 @dataclass(frozen=True)
@@ -47,10 +57,12 @@ class LaneEntry:
     """"call", "step", "wait" or "end"."""
     text: str
     source: str | None = None
-    """For a statement, the lines of the application that have sent it."""
+    """For an event without a place, such as a statement, the lines of the application that have
+    led to it. They are shown in a row above `text`."""
 
 
 def describe_events(events: Sequence[Event]) -> list[LaneEntry]:
+    """Returns the entries of the lanes for a schedule's events, folded, merged and abridged."""
     entries = []
     events = [event for event in events if event.thread != HIDDEN and not _is_chore(event)]
     for number, stretch in groupby(_fold_libraries(events), key=lambda event: event.thread):
@@ -62,6 +74,7 @@ def describe_events(events: Sequence[Event]) -> list[LaneEntry]:
 
 
 def name_lane(number: int) -> str:
+    """Returns the heading of a lane. A background thread is one that the code under test starts."""
     if number < FIRST_BACKGROUND:
         return f"thread {number}"
     return f"background {number - FIRST_BACKGROUND + 1}"
@@ -75,13 +88,19 @@ def find_source(file: str) -> str:
 
 
 def choose_frames(events: Sequence[Event]) -> Callable[[str], bool]:
-    """Returns a test for the files that a traceback shows: with requests, no frameworks."""
+    """Returns a test of whether a traceback shows the frames of a file.
+
+    If the schedule has web requests, those of frameworks, Python and spectrace are hidden.
+    """
     has_requests = any(event.kind is Kind.REQUEST for event in events)
     return lambda file: not has_requests or classify_file(file) != "framework"
 
 
 def _is_chore(event: Event) -> bool:
-    """Does a worker only fetch or finish a job? Then all its frames are in `threading`."""
+    """Is this an event in which a worker thread only fetches or finishes a job?
+
+    All its frames are then in the module `threading`, and so is its `place`.
+    """
     return event.place is not None and event.place.file == threading.__file__
 
 
@@ -94,8 +113,10 @@ def _fold_libraries(events: Sequence[Event]) -> Iterator[Event]:
 
     If there is no request and no statement, a library is itself under test, and nothing is folded.
     """
-    # A library's event is dropped if its origin, the application's lines that led to it, is shown
-    # anyway: with a statement (`explained`), or with the thread's previous event (`latest`).
+    # An event stays as it is if nothing is folded, if it has no place, or if its file is the
+    # application's or has traced lines. Any other event is a library's. It is dropped if it has no
+    # origin, or if that is shown anyway: with a statement (`explained`), or with the thread's
+    # previous event (`latest`). Otherwise it becomes the innermost line of its origin.
     explained = {event.origin for event in events if _is_statement(event)}
     traced = {event.place.file for event in events if event.place and event.kind is Kind.LINE}
     latest: dict[int, Origin] = {}
@@ -112,14 +133,22 @@ def _fold_libraries(events: Sequence[Event]) -> Iterator[Event]:
 
 
 def _find_series(event: Event) -> object:
-    """Returns a key that is equal for steps which may be abridged: locks, or one line's SELECTs."""
+    """Returns the key by which neighbouring events form a series, whose middle may be left out.
+
+    All events with a place have one key, and SELECTs have their origin. For other events, such as
+    calls and writes to a database, the key is None, and a stretch keeps them all.
+    """
     if event.place:
         return "locks and lines"
     return event.origin if event.text.upper().startswith("SELECT") else None
 
 
 def _merge(events: list[Event]) -> Iterator[Event]:
-    """Drops a thread's further steps on one line, and each `RETURN` that no switch precedes."""
+    """Drops the events of one stretch that tell the reader nothing.
+
+    These are further steps on the same line, unless they wait, and steps that only return to native
+    code (`RETURN`). The first event always stays, since it shows where the thread goes on.
+    """
     events = events[:1] + [event for event in events[1:] if event.text != RETURN]
     for previous, event in zip([None, *events], events):
         is_same_line = previous and event.place and previous.place == event.place
@@ -139,6 +168,11 @@ def _abridge(entries: list[LaneEntry], most: int) -> list[LaneEntry]:
 
 
 def _make_entry(thread: str, event: Event) -> LaneEntry:
+    """Returns the entry for an event.
+
+    An event with a place shows that line of source code. One without has its origin in `source`, as
+    in "app.py:8 in pay → db.py:20 in save".
+    """
     if event.kind is Kind.REQUEST:
         return LaneEntry(thread, "step", event.text)
     kind = "wait" if event.is_wait else LANE_KINDS.get(event.kind, "step")
@@ -185,6 +219,7 @@ def format_lanes(entries: Sequence[LaneEntry]) -> list[str]:
     width = max(MIN_LANE_WIDTH, TEXT_WIDTH // max(len(lanes), 1))
     rows = [lanes]
     for thread, indent, text in _list_rows(entries):
+        # The separator takes 3 of a lane's columns. Continuation lines are indented by 2 more.
         for line in textwrap.TextWrapper(width - 3, indent, f"{indent}  ").wrap(text):
             rows.append([line if lane == thread else "" for lane in lanes])
     return [" │ ".join(cell.ljust(width - 3) for cell in row).rstrip() for row in rows]
@@ -208,6 +243,7 @@ def cut_middle(lines: list[str], height: int) -> list[str]:
 
 
 def _list_lanes(entries: Sequence[LaneEntry]) -> list[str]:
+    """Returns the names of the lanes in the order of their numbers, background threads last."""
     threads = {entry.thread for entry in entries}
     return sorted(threads, key=lambda name: (name.startswith("background"), len(name), name))
 
@@ -227,19 +263,22 @@ class ConcurrentResult(DriveResult):
     switches: int = 0
     """How often another thread has run in the middle of a call."""
     lacks_lines: bool = False
-    """Did threads run without `switch_in`?"""
+    """Did threads run without a tracer, so that they could not switch at lines of Python?"""
     switched_at: dict[str, list[str]] = field(default_factory=dict)
     """For each kind of switch, such as "locks", the files and packages that have reached one."""
     extensions: list[str] = field(default_factory=list)
     """The native extensions that calls have used. No thread switches inside them."""
     aborted_calls: int = 0
+    """How many calls raised an exception that the driver lists in `aborts`."""
     lanes: list[LaneEntry] = field(default_factory=list)
     """What the threads do in the failure, in this order."""
     failure_switches: int = 0
+    """How many switches the failing schedule has."""
     observes_start: bool = True
     """Has `observe` run before the first call of the failure?"""
     excused: Failure | None = None
-    """In an inconclusive run, a failure that may be due to `reason`. `lanes` has its schedule."""
+    """In an inconclusive run, a failure that the scheduler itself may have caused, as the inherited
+    field `reason` explains (searching.py). `lanes` has its schedule."""
 
     def _format_claim(self) -> str:
         if self.verdict == "accept":

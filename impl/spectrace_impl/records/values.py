@@ -50,6 +50,7 @@ class NotAValue(Exception):
 
 
 def _fail() -> Any:
+    """Rejects a value from within an expression, where `raise` cannot stand."""
     raise ValueError
 
 
@@ -76,22 +77,29 @@ class JsonDecoder:
         self.instance = instance
         self.encoder = JsonEncoder(instance)
         self.display = self.encoder.display
-        # sort → name → index
+        # For the identities that the instance gives names of their own: sort → name → index.
         self.numbers = {
             s: {n: i for i, n in enumerate(names)} for s, names in instance.names.items()
         }
-        self.long: dict[str, Id] = {}  # the identities that lines have defined
-        self.tables: dict[types.Type, dict[str, Value]] = {}
+        self.long: dict[str, Id] = {}  # the very long identities by short name; see `define`
+        self.tables: dict[types.Type, dict[str, Value]] = {}  # a cache of `keys`
         # id of a type → the type, which keeps that id in use, and its reader
         self.readers: dict[int, tuple[types.Type, Read]] = {}
 
     def type(self, var: str) -> types.Type:
-        """The type of a variable as its process sees it."""
+        """Returns the type of a variable as its process sees it.
+
+        A `keyed` variable is a map with a cell for each process, which sees only its own cell.
+        """
         v = self.instance.vars[var]
         return v.type.val if v.keyed and isinstance(v.type, types.MapOf) else v.type
 
     def define(self, values: Any) -> None:
-        """Learns the identities in the key `values` of a line. Raises one of READ_ERRORS."""
+        """Learns the identities in the key `values` of a line. Raises one of READ_ERRORS.
+
+        `values` maps each short name to the identity's index, as big-endian bytes in base 64. The
+        name must be the digest of that identity.
+        """
         for name, encoded in values.items():
             index = int.from_bytes(b64decode(encoded, validate=True), "big")
             identity = Id(name.partition("~")[0], index)
@@ -130,7 +138,7 @@ class JsonDecoder:
             case types.Sort(s, int(size)) if size <= MAX_TABLE:
                 return {self.display.identity(Id(s, i)): Id(s, i) for i in range(size)}.__getitem__
             case types.Sort():
-                # Cached: a value that is new to one node soon reaches the others
+                # Names are cached, since a value that is new to one node soon reaches the others.
                 read_name = lru_cache(MAX_TABLE)(partial(self._identity, t))
                 is_name = partial(self.encoder.is_name, t.name)
                 return lambda x: read_name(x) if is_name(x) else self._read_data(t, x)
@@ -142,6 +150,7 @@ class JsonDecoder:
                     else _fail()
                 )
             case types.Union(variants):
+                # A field that is itself called "record" is written as "fields.record".
                 named = {r.name: self.reader(r) for r in variants}
                 return lambda encoded: named[encoded["record"]](
                     {n.removeprefix("fields."): x for n, x in encoded.items() if n != "record"}
@@ -177,7 +186,10 @@ class JsonDecoder:
         return lambda encoded: _fail()
 
     def _identity(self, t: types.Sort, name: str) -> Id:
-        """Reads an identity by its short name, its name in the instance, or as in "Server2"."""
+        """Reads an identity by its short name, its name in the instance, or as in "Server2".
+
+        "Server2" has the index 1. Other spellings of the number, such as "Server02", are refused.
+        """
         if long := self.long.get(name):
             return long if long.sort == t.name and long.index < (t.size or 0) else _fail()
         i = self.numbers.get(t.name, {}).get(name)
@@ -189,6 +201,7 @@ class JsonDecoder:
         return identity if name in (repr(identity), self.display.identity(identity)) else _fail()
 
     def _read_data(self, t: types.Sort, plain: Any) -> Id:
+        """Returns the identity that carries the client's data `plain`, if the sort has it."""
         identity = data.make_identity(t.name, plain)
         is_valid = types.is_member(identity, t) and self.display.data(identity) is not None
         return identity if is_valid else _fail()
@@ -209,6 +222,11 @@ class JsonDecoder:
         return bag if types.is_member(bag, t) else _fail()
 
     def _large_map(self, t: types.MapOf, encoded: dict[str, Any]) -> Map:
+        """Reads a map with more than MAX_TABLE keys.
+
+        A sparse one has its default under the key REST ("else"), and no listed value may equal
+        that.
+        """
         keys = self.keys(t.key)
         value = self.reader(t.val)
         sparse = types.is_sparse(t)

@@ -50,19 +50,19 @@ if TYPE_CHECKING:
 SWITCH_VARIABLE = "SPECTRACE_SWARM"  # "off" acts like --no-swarm
 START_SECONDS = 2.0  # of the search before the walks start, in both CPU time and real time
 SETUP_SECONDS = 1.0  # of CPU time, to start and to compile
-# The share of the walks in the time of the search, until they have had FIRST_SECONDS and
-# after that. It is less if the search may end within ENDLESS_SECONDS.
+# The walks may use FIRST_SHARE of the search's time until they have had FIRST_SECONDS, and
+# LATER_SHARE of its time after that. Both shrink if the search may end within ENDLESS_SECONDS.
 FIRST_SHARE = 0.2
 LATER_SHARE = 0.05
 FIRST_SECONDS = 7.0
 ENDLESS_SECONDS = 30.0  # by an estimate that is often several times too low
-ENDING_FACTOR = 0.3  # scales the share then
+ENDING_FACTOR = 0.3  # scales the search's time in that case, before the shares are taken
 NEAR_END_SECONDS = 15.0  # a search that may take less in all needs no walks
 NARROW_LEVEL = 8  # with so few states in a level, as in a trace spec, the search outruns the walks
 HOPELESS_SECONDS = 300.0  # a depth that takes longer is out of reach
 # After a limit other than time, the walks still get this much CPU time in all.
 LEAST_SECONDS = 4.0
-WAIT_SECONDS = 20.0  # for that, at most
+WAIT_SECONDS = 20.0  # the most real time that `conclude` waits for them to use it
 PROCESS_BYTES = 192 << 20  # that the walks need to start
 # The limits other than time.
 LIMITS = (StopCause.STATES, StopCause.DEPTH, StopCause.MEMORY, StopCause.DISK, StopCause.SIZE)
@@ -86,11 +86,15 @@ class Message:
     """"found", "minimised", "waiting" (for a larger allowance) or "ended"."""
     summary: SwarmSummary | None = None
     content: Any = None
-    """A failure, or the allowance that is used up."""
+    """For "found" and "minimised", the failure in the form that the model's `confirm_walk` reads.
+    For "waiting", the allowance that is used up, in seconds."""
 
 
 class BackgroundWalks:
-    """A context manager around one search, which must use `search_options`."""
+    """A context manager around one search, which must use `search_options`.
+
+    end: the deadline of the check, on the clock `perf_counter`; None if there is none.
+    """
 
     def __init__(self, model: CheckedModel[Any], options: SearchOptions, end: float | None) -> None:
         self.model = model
@@ -144,6 +148,7 @@ class BackgroundWalks:
             self._receive(self._messages.get())
         if self.options.progress:
             self.options.progress(replace(progress, found=self._announcement))
+        # The test is made twice, since the minimised trace may be short enough for the search.
         if self._is_hopeless(progress):
             self._wait_for_minimisation()
         if self._has_ended and self._is_hopeless(progress):
@@ -172,7 +177,8 @@ class BackgroundWalks:
             return
         if self._process is None and _measure_spare_memory(progress) < PROCESS_BYTES:
             return
-        # Half of the threads count, so that the walks leave most of their gain to the search.
+        # A parallel search earns the walks more time. Only half of its threads count, so that most
+        # of what the threads gain is left to the search.
         work = seconds * max(1, min(self.options.threads, count_cores()) / 2)
         if remaining < ENDLESS_SECONDS:
             work *= ENDING_FACTOR
@@ -191,9 +197,11 @@ class BackgroundWalks:
         return seconds is not None and seconds > max(HOPELESS_SECONDS, 10 * progress.seconds)
 
     def _receive(self, message: Message) -> None:
+        """Takes note of a message from the process. A confirmed failure becomes `discovery`."""
         if message.kind == "waiting":
             self._used_up = message.content
             return
+        # After "minimised", as after "ended", no further failure will come.
         self._has_ended |= message.kind != "found"
         if message.kind == "ended" or not (discovery := self.model.confirm_walk(message.content)):
             return
@@ -206,6 +214,7 @@ class BackgroundWalks:
     # the process
 
     def _allow(self, seconds: float) -> None:
+        """Sets the allowance and sends it to the process, which the first call starts."""
         self._allowance = seconds
         if self._process is None:
             self._start()
@@ -220,6 +229,8 @@ class BackgroundWalks:
         from spectrace.core.checking.walk_options import WalkOptions
         from spectrace.core.system.processes import ProcessTree
 
+        # `load` is a picklable function that loads the model in the other process. It is None if
+        # walks there might not be valid here.
         load = self.model.pack()
         options = self.options
         walks = WalkOptions(
@@ -229,7 +240,7 @@ class BackgroundWalks:
             threads=min(options.threads, max(2, options.threads // 4)),
         )
         if load is not None:
-            with suppress(OSError):  # the search needs no walks
+            with suppress(OSError):  # the search can go on without walks
                 self._process = ProcessTree(
                     python_command(CHILD_SCRIPT),
                     stdin=subprocess.PIPE,

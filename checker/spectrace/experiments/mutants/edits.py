@@ -41,7 +41,11 @@ Arguments = tuple[ir.Expr, ...]
 
 @dataclass(frozen=True)
 class Edit:
-    """The description of a change. kind: a key of `changes.KINDS`. text: shown to the user."""
+    """The description of a change.
+
+    kind: its category, such as "require" or "quorum"; a key of `KINDS` in changes.py.
+    text: what the user is shown, such as "without `x < y`".
+    """
 
     kind: str
     text: str
@@ -131,7 +135,10 @@ class EditEnumerator:
             yield from ((_with_part(e, i, new), edit) for new, edit in changes(part))
 
     def _opposites(self, e: ir.Expr) -> Iterator[tuple[ir.Expr, Edit]]:
-        """Yields only the edits that reverse a comparison, or swap `min` and `max`."""
+        """Yields only the edits that reverse a comparison, or swap `min` and `max`.
+
+        Arguments, and the sets that `choose` and `for` range over, get no other edits.
+        """
         for new, edit in self._inside(e):
             if edit.kind in ("reversal", "extremum"):
                 yield new, edit
@@ -152,7 +159,8 @@ class EditEnumerator:
         else:
             return
         written = snippet(self.source, e.span)
-        # Other constructs expand to these operators, too.
+        # Other constructs expand to these operators, too. So the source must begin with the word
+        # that is replaced, which is the opposite of the new `name`.
         if e.span and written.startswith(OPPOSITE_FOLDS[name]):
             yield new, Edit("extremum", f"`{name}` instead of `{written}`", e.span)
 

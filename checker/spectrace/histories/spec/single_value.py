@@ -38,16 +38,17 @@ class SingleValue:
     text: bool  # it is a sequence that can grow
     # the values that the spec itself assigns to it or compares it with
     constants: set[Value] = field(default_factory=set)
-    # action → its parameters that become the value or a part of it
+    # the name of an action → its parameters that become the value or a part of it
     sets: dict[str, set[str]] = field(default_factory=dict)
     reads: set[str] = field(default_factory=set)  # the actions that only return the value
 
     @staticmethod
     def of(instance: Instance, shown: list[str], longest: int) -> SingleValue | None:
-        """Recognises an object that is a single value; None for any other.
+        """Recognises an object that is a single value; returns None for any other.
 
-        `shown`: its variables.
-        `longest`: a bound on the length of the value.
+        shown: the variables that tell its states apart, which are those that are not ghost or
+        hidden.
+        longest: a bound on the length of any text that the history can build.
         """
         if len(shown) != 1:
             return None
@@ -66,9 +67,13 @@ class SingleValue:
         return variable
 
     def _only_compares(self, s: ir.Node, action: str, longest: int) -> bool:
-        """Is a statement of the allowed forms? Also collects `constants` and `sets`."""
+        """Does a statement only compare the value, set it or append to it?
+
+        As a side effect, it adds to `constants`, and to `sets` for this action.
+        """
         match s:
-            # A guard on the length of a text is harmless if the history cannot reach its limit.
+            # A guard such as `require len(value) + len(x) <= 100` is harmless if the history cannot
+            # reach that limit.
             case ir.Require(cond=ir.Apply(op="le", args=(left, ir.Const(value=int(most))))) if (
                 self.text and _is_length(left)
             ):
@@ -89,7 +94,11 @@ class SingleValue:
         return False
 
     def _record_assignment(self, e: ir.Expr, action: str) -> bool:
-        """Notes what is assigned to the value. Is it a constant, a parameter, or one appended?"""
+        """Is e, which is assigned to the value, a constant, a parameter x, or the value with x
+        appended?
+
+        If so, the constant is added to `constants`, or x to `sets`.
+        """
         match e:
             case ir.Const(value=v):
                 self.constants.add(v)
@@ -108,6 +117,7 @@ class SingleValue:
         Such an expression cannot cause an evaluation error either.
         """
         match e:
+            # `value == x` or `value != x`, in either order, for a parameter or constant x
             case ir.Apply(
                 op="eq" | "ne",
                 args=(ir.Read(var=self.name), ir.Local() | ir.Const() as x)
@@ -118,7 +128,7 @@ class SingleValue:
                 return True
             case ir.Apply(op="eq" | "ne" | "not", args=args):
                 return all(map(self._compares, args))
-            case ir.If():
+            case ir.If():  # this also represents `and` and `or`
                 return all(map(self._compares, (e.cond, e.then, e.orelse)))
             case ir.Read(var=var):
                 return var != self.name
@@ -146,7 +156,8 @@ def _is_length(e: ir.Expr) -> bool:
 class NamedValues:
     """The values that the spec or the operations name, and all prefixes of named texts.
 
-    The values of the actions in `overwriting` do not count, since these compare nothing.
+    overwriting: the names of the actions that set the value without reading it, like a register's
+    write. Their parameters do not count, since they are compared with nothing.
     """
 
     def __init__(self, variable: SingleValue, calls: Iterable[Call], overwriting: set[str]) -> None:
@@ -174,10 +185,14 @@ class NamedValues:
 class Overwriting:
     """Says from which level on a value may be overwritten.
 
+    Suppose that only one operation writes 3, and that reads which return 3 are called at the levels
+    4 and 9. To overwrite 3 before level 9 would leave the second read without its result.
+
     since: for each of `calls`, the level at which it is called.
     first: the possible initial values.
 
-    The first item of a text, its *origin*, identifies the operation that wrote it.
+    The *origin* of a value identifies the operation that wrote it. For a text it is the first item,
+    which appending does not change. Any other value is its own origin.
     """
 
     def __init__(

@@ -13,6 +13,18 @@ message.
 
 Several of the messages that a step sent may fit one pattern. So `find_matchings` enumerates the
 ways to pair them with the logged ones.
+
+Terms in this file:
+
+    line       a `SentLine` or `ReceivedLine`: what the log says about one message. An event that
+               sends three messages has three of them.
+    kind       a type of message in the spec, such as `Vote`
+    identity   the value that names a process in the spec; a `single process` has none
+    getter     an expression of the binding, compiled to a function of a log line's fields
+    MISSING    what a getter returns if the log has no such field; unlike None, which is null
+
+The expression `missing` gives MISSING. A binding says `message = "missing"` if the log has only the
+ids of messages, and not their content.
 """
 
 from __future__ import annotations
@@ -87,7 +99,8 @@ class WantedMessage:
         return self.patterns[0].whole() if len(self.patterns) == 1 else None
 
 
-# the identities that a name may stand for; None: no constraint
+# The identities that a name in the log may stand for: several, if it can be read as a value of
+# several types of process. None means no constraint, and `{None}` a `single process`.
 Identities = frozenset[Value] | None
 
 
@@ -112,7 +125,8 @@ class ReceivedLine:
     """What an event says about the message it received.
 
     `patterns`: one for each kind that it may be.
-    `open`: it may come from outside the log.
+    `id`: the log's id of the message, or MISSING.
+    `open`: it may come from outside the log, so it need not have been sent.
     `sender`: set only where the spec's message has no sender.
     """
 
@@ -126,8 +140,9 @@ class ReceivedLine:
 class SentLine:
     """What an event says about a message it sent.
 
+    `patterns`, `id`: as in `ReceivedLine`.
     `lost`: the sender knows that it did not arrive.
-    `to`: only where the spec's message has no receiver.
+    `to`: its receiver; set only where the spec's message has no receiver.
     """
 
     patterns: list[MessagePattern]
@@ -141,7 +156,11 @@ class SentLine:
 
 
 class MessageReader:
-    """Reads messages as the binding describes them."""
+    """Reads messages as the binding describes them.
+
+    reader: compiles the binding's expressions to getters.
+    decoder: converts what they return, the *raw* values of the log, to values of the spec.
+    """
 
     def __init__(
         self, binding: Binding, instance: Instance, reader: FieldCompiler, decoder: Decoder
@@ -163,15 +182,16 @@ class MessageReader:
         # Getters for the keys of [send] and [receive], which ../events/binding.py explains.
         s = binding.send
         r = binding.receive
-        self.each = self.reader.read_value(s.each)
+        self.each = self.reader.read_value(s.each)  # the list of an event's sent messages
         self.sent_message = self.reader.read_value(s.message, only_warns=True)
         self.lost = self.reader.read(s.lost)
         self.sent_id = self._optional(s.id)
         self.sent_to = self._optional(s.to)
-        self.when = self.reader.read(r.when)
+        self.when = self.reader.read(r.when)  # has the event received a message?
         self.message = self.reader.read_value(r.message, only_warns=True)
         self.id = self._optional(r.id)
         self.sender = self._optional(r.sender)
+        # For each kind that has a receiver, the function that converts a raw one.
         self._receiver_readers = {
             name: decoder.field_reader(m.to, str(s.to))
             for name, m in instance.messages.items()
@@ -225,9 +245,12 @@ class MessageReader:
     # ── reading ──
 
     def read_compared(self, e: LogEvent, sends: bool) -> list[Any]:
-        """Returns all that is compared of the messages of an event, to tell which fields are read.
+        """Returns everything about an event's messages that is compared with the spec.
 
-        Some parts matter only with ids.
+        It serves the report of the log's unread fields (rules.py). Ids, losses, and addresses that
+        the spec's message lacks count only if ids link receipts to sends.
+
+        sends: whether to include the messages that the event sent.
         """
         sent = self.sent(e) if sends else None
         compared: list[Any] = [sent is None]  # an empty list says that nothing was sent
@@ -265,7 +288,11 @@ class MessageReader:
         return ReceivedLine(patterns, message_id, self.binding.receive.open, sender)
 
     def _read_origin(self, e: LogEvent, raw_sender: Any) -> tuple[list[MessagePattern], Identities]:
-        """Returns the patterns of a received message, and its sender if they cannot hold it."""
+        """Returns the patterns of a received message, and the identities of its logged sender.
+
+        A sender is written into the patterns of the kinds that have one, as their last value. The
+        second result is then None, as it is if the log gives no sender or an unknown one.
+        """
         patterns = self._patterns(e, self.message(e.data), self.binding.receive.message)
         if raw_sender is MISSING:
             return patterns, None
@@ -307,7 +334,11 @@ class MessageReader:
         return lines
 
     def _read_receiver(self, e: LogEvent, patterns: list[MessagePattern], raw: Any) -> Identities:
-        """Adds the receiver to the patterns that have one. If none has, it is returned."""
+        """Writes the logged receiver `raw` into the patterns of the kinds that have a receiver.
+
+        If no kind has one, it returns the identities that `raw` may stand for, for `SentLine.to`.
+        In all other cases it returns None.
+        """
         if raw is MISSING:
             return None
         has_receiver = False
@@ -326,6 +357,7 @@ class MessageReader:
 
     def _receiver_types(self, message: str | None) -> set[types.Type]:
         """The types of the processes that receive a message (None: of all processes)."""
+        # The first parameter of an action of a process with identities is `("self", its type)`.
         actions = [a for a in self.instance.actions if a.params and a.params[0][0] == "self"]
         return {
             a.params[0][1]
@@ -359,12 +391,20 @@ class MessageReader:
         )
 
     def _warn(self, e: LogEvent, raw: Any, text: str, expected: str) -> None:
-        """Warns of a field that is there, but cannot be read. A binding may itself give null."""
+        """Warns that the expression `text` has given a value `raw` that is not what is `expected`.
+
+        There is no warning for MISSING, or for the null that an expression like `x if c else null`
+        gives on purpose.
+        """
         if raw is not MISSING and not (raw is None and text.endswith("else null")):
             self.reader.note_skipped(e.data, text, f"it is not {expected}")
 
     def _patterns(self, e: LogEvent, data: Any, text: str) -> list[MessagePattern]:
-        """Returns a pattern for each kind of message that the logged object `data` may be."""
+        """Returns a pattern for each kind of message that the logged object `data` may be.
+
+        text: the expression of the binding that has given `data`.
+        An object of no known kind is counted in `unknown`.
+        """
         if text == "missing":  # only the id identifies the message
             return [MessagePattern(m, {}) for m in self.instance.messages.values()]
         if not isinstance(data, dict):
@@ -391,11 +431,14 @@ def _title(data: Fields) -> str:
 def find_matchings(
     lines: list[SentLine], sent: dict[Rec, int], complete: bool, shared: bool
 ) -> Iterator[MessagesById]:
-    """All assignments of messages to lines, each as id → message.
+    """Yields each way to give every line a sent message that fits it, as a dict id → message.
+
+    If a step sent Vote(1) and Vote(2), and the lines with the ids a and b say only "Vote", there
+    are two ways. Lines that are lost or have no id need a message too, but are not in the dict.
 
     `sent`: message → how often it was sent.
     `complete`: each message must have a line.
-    `shared`: one message to several receivers may have several lines.
+    `shared`: one message to several receivers may have several lines, as in a set network.
     """
     seen: set[Any] = set()
     for assignment, left in _assign(lines, sent, shared):
@@ -434,9 +477,13 @@ def _assign(
         if len(chosen) == len(ways):
             m, first = chosen.pop()
             used[m] -= 1
+            # The message is free again: always if copies are counted, else if this was its last
+            # line.
             free += not shared or not used[m]
             if first:
                 del named[named_at]
+        # Take the next message that is available and agrees with the id. If there is none, go back
+        # to the previous line.
         for m in ways[-1]:
             if (shared or used[m] < sent[m]) and named.get(named_at, m) == m:
                 break

@@ -16,6 +16,17 @@ given up at once. If the target is a goal, or these states violate a property, t
 at all (`Inexpressible`).
 
 In the end, the clauses that the proofs can do without are dropped, the costliest first.
+
+`instances` and `queries` are `InstanceQueries` (queries.py), each a solver for one instance:
+
+    prove(target, given)   returns the *core*, the clauses of `given` that the proof has used, or
+                           None if a step breaks the target. An empty core is a success.
+    counterexample()       returns the step that the last failed `prove` has found
+    small                  the instance itself, which can sample states and evaluate *atoms*,
+                           the conditions of which clauses are made
+
+`Flags` is an array with a row of bits for each state, even for a single one. A `Table` has the
+truth values of all atoms in some states. An *obligation* is a pair of a target and an instance.
 """
 
 from __future__ import annotations
@@ -36,9 +47,9 @@ from spectrace.proofs.lemmas.queries import InstanceQueries, Target
 from spectrace.proofs.smt.cti import Cti
 
 RECENT_COUNTEREXAMPLES = 256  # a new clause should exclude many of these
-MAX_UNUSED = 20  # clauses that are tried after a failure although no proof has used them
-MAX_SHRINKS = 12  # small counterexamples that are tried for one that cannot be excluded
-FOLLOWED_STATES = 1000  # are sampled from a state that cannot be excluded
+MAX_UNUSED = 20  # `salvage` tries so many of the simplest clauses, even if no proof has used them
+MAX_SHRINKS = 12  # `find_obstacle` looks at so many small counterexamples at most
+FOLLOWED_STATES = 1000  # so many states are sampled, starting from one that cannot be excluded
 
 
 class Inexpressible(Exception):
@@ -87,6 +98,7 @@ class Backward:
         self.proofs: dict[tuple[Target, InstanceQueries], frozenset[Clause]] = {}
         # Where the search was stuck last: states that lead to a violation, and cannot be excluded.
         self._obstacle: tuple[InstanceQueries, Flags] | None = None
+        # The first states of each instance's recent counterexamples, the latest first.
         self._counterexamples: dict[InstanceQueries, list[Flags]] = {}
 
     def run(self, instances: Sequence[InstanceQueries]) -> list[Clause]:
@@ -99,6 +111,8 @@ class Backward:
         if self.wanted or self.focus:
             self._close(instances)
             return self._needed(instances)
+        # Minimise on the first instance alone, so that the others have fewer clauses to prove.
+        # That is repeated only if they need other clauses.
         self._close(instances[:1])
         self._minimise(instances[:1])
         minimal = set(self._needed(instances[:1]))
@@ -110,7 +124,9 @@ class Backward:
     def _close(self, instances: Sequence[InstanceQueries]) -> None:
         """Proves the goals and every clause that a proof uses, beginning with the first instance.
 
-        In the other instances, the clauses that sufficed in the first one are tried first.
+        Each round takes one unproved obligation. A clause that is false in an initial state is
+        given up, by adding that state to the samples. Otherwise the clauses that sufficed in the
+        first instance (`hint`) are tried, and then `_discharge` looks for others.
         """
         while True:
             needed = self._needed(instances)
@@ -135,7 +151,7 @@ class Backward:
         targets: list[Target] = [goal for queries in instances for goal in queries.goals]
         needed = dict.fromkeys(self.wanted)
         targets += needed
-        for target in targets:
+        for target in targets:  # a work list, which grows meanwhile
             for queries in instances:
                 for clause in sorted(self.proofs.get((target, queries), ())):
                     if clause not in needed:
@@ -144,8 +160,15 @@ class Backward:
         return list(needed)
 
     def _discharge(self, target: Target, queries: InstanceQueries, needed: list[Clause]) -> None:
-        """Proves a target, preferably from the clauses that are needed anyway, or gives it up."""
-        if self.focus:  # the others are mostly false, and slow the solver down
+        """Proves a target, preferably from the clauses that are needed anyway, or gives it up.
+
+        This is steps 1 to 3 above. It adds a clause against each counterexample, and records the
+        core in `proofs`. If the pool has no such clause, a target that is a clause is given up
+        through `_admit`, and a goal raises Inexpressible.
+        """
+        # With a focus, unneeded clauses of several literals are dropped. They are mostly false, and
+        # slow the solver down.
+        if self.focus:
             self.clauses = [x for x in self.clauses if x in needed or len(x.literals) == 1]
         core = queries.prove(target, needed)
         if core is None:
@@ -204,6 +227,7 @@ class Backward:
             raise Inexpressible
 
     def _add_samples(self, table: Table) -> None:
+        """Adds states to the samples, and gives up the clauses that are false in one of them."""
         self.pool.samples.add(table)
         self.keep_true(StateSets([table]))
 
@@ -233,7 +257,8 @@ class Backward:
 
     def keep_true(self, states: StateSets) -> None:
         """Gives up the clauses that are false in one of these states."""
-        known = set(self.clauses).union(*self.proofs.values())  # with a focus, proofs have more
+        # With a focus, cores may have clauses that `_discharge` has dropped from `clauses`.
+        known = set(self.clauses).union(*self.proofs.values())
         self.give_up({clause for clause in known if not self.pool.holds(clause, states)})
 
     def give_up(self, clauses: Collection[Clause]) -> None:
@@ -255,7 +280,10 @@ class Backward:
     def _shrink(
         self, target: Target, queries: InstanceQueries, core: frozenset[Clause], free: list[Clause]
     ) -> frozenset[Clause]:
-        """Shrinks the core of a target's proof until its clauses besides `free` are minimal."""
+        """Returns a core for the target from which no clause outside `free` can be left out.
+
+        free: the clauses that cost nothing to use, since other proofs need them anyway.
+        """
         for clause in self._costliest_first(core.difference(free)):
             if clause in core:
                 others = sorted(core.difference(free, [clause]))
@@ -326,7 +354,7 @@ class Backward:
             for queries, clause in product(instances, kept):
                 if clause in kept and not self._is_inductive(clause, queries, kept):
                     kept.remove(clause)
-        yield kept[::-1]
+        yield kept[::-1]  # the simplest first
         for clause in list(kept):
             others = [other for other in kept if other != clause]
             if all(queries.follows(clause, others) for queries in instances):

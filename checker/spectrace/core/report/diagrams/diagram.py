@@ -35,7 +35,8 @@ from spectrace.core.spec.typed.instance import Instance
 
 MAX_IDLE_LANES = 8  # with more actors than this, only those that take part get a lane
 
-# The labels of steps in ITF files that have no event metadata.
+# The labels of steps in ITF files that have no event metadata, such as "N2 receives Vote(1) from
+# N1" and "N1: Timeout".
 RECEIVE_LABEL = re.compile(r"([\w .-]+) receives (.+?)(?: from ([\w .-]+))?")
 ACTION_LABEL = re.compile(r"([\w .-]+): (.+)")
 
@@ -93,7 +94,10 @@ class Diagram:
     processes: Sequence[str] = ()
     """All actors, in declared order."""
     owners: dict[str, str] = field(default_factory=dict)
-    """For each variable that belongs to actors, the name of their process or type."""
+    """For each variable that belongs to actors, the name of their process or type.
+
+    It is empty if a trace file does not tell; `owner` then goes by the keys of maps alone.
+    """
     first: Sequence[tuple[str, str]] = ()
     """Each location of the first state, with its value."""
     steps: Sequence[DrawnStep] = ()
@@ -132,13 +136,16 @@ class Diagram:
         variable, bracket, rest = path.partition("[")
         kind = self.owners.get(variable, "")
         actors = dict.fromkeys([*self.processes, *self.lanes])
+        # A variable without keys can only belong to a single actor, which is named like its kind.
         if not bracket:
             return (kind if kind in actors else ""), path
+        # An actor's name may be its kind and its key, as in "Node 1", or just the key.
         prefix = f"{kind} " if kind else ""
         actor_of_key = {actor.removeprefix(prefix): actor for actor in actors}
         # Take the longest match, since a name can contain brackets.
         key = max((k for k in actor_of_key if rest.startswith(f"{k}]")), key=len, default=None)
-        # A number may be a term as well as a node, so the variable must be known to have owners.
+        # A numeric key may be a Raft term, say, as well as a node. So if `owners` is known, it must
+        # list the variable.
         if key is None or (key.isdigit() and self.owners and not kind):
             return "", path
         return actor_of_key[key], variable + rest[len(key) + 1 :]
@@ -166,7 +173,7 @@ class Diagram:
 
 def _find_arrows(events: list[TraceEvent]) -> Iterator[Arrow]:
     """Yields the messages that are received or lost, and then those still in the network."""
-    taken = set()
+    taken = set()  # the number of the sending step and the text, for each message with an arrow
     for number, event in enumerate(events, 1):
         message = event.message
         if message and event.kind != "duplication":

@@ -10,6 +10,11 @@ statement. For an expression e:
 - `total(e)` has the value of e wherever the checks hold. It uses only primitive operators: a
   derived one, such as `last(q)`, is replaced by its expansion from the operator table
   (typed/operators/), and `sent M(…)` becomes a test of the variable that holds the network.
+
+A check is an `ir.Check`: a condition, and the text of the error if it is false. An `ir.Fit`
+converts a value to another type, such as a narrower range, and may fail too. The entry of an
+operator in `TABLE` has its expansion (`expand`), the condition under which it has a value
+(`defined`), and the text of its error (`fault`).
 """
 
 from __future__ import annotations
@@ -56,9 +61,9 @@ class TotalExpressions:
         self.instance = instance
         self.expand = expand
         self.certain = certain
-        # by id; the entry keeps the original alive
+        # Caches from `id(e)` to e and its result. Holding e keeps its id from being used again.
         self._totals: dict[int, tuple[ir.Expr, ir.Expr]] = {}
-        self._cached_checks: dict[int, tuple[ir.Expr, list[ir.Check]]] = {}  # likewise
+        self._cached_checks: dict[int, tuple[ir.Expr, list[ir.Check]]] = {}
 
     def total(self, e: ir.Expr) -> ir.Expr:
         """Returns the expression in primitive operators. It has a value where its `checks` hold."""
@@ -77,6 +82,8 @@ class TotalExpressions:
         e = map_parts(e, self.total)
         if not isinstance(e, ir.Apply) or not self.expand or (expand := TABLE[e.op].expand) is None:
             return e
+        # An expansion may use an argument twice, so each that is not simple is bound by a Let. It
+        # may also contain derived operators, so it is lowered again.
         return self.total(
             with_named_arguments(e.args, lambda *xs: _with_span_of(expand(replace(e, args=xs)), e))
         )
@@ -88,9 +95,9 @@ class TotalExpressions:
         """
         if type(e) in LEAVES:
             return []
-        if not self.expand:  # exports give each check names of its own
+        if not self.expand:  # no cache, since exports give each check names of its own
             return self._checks(e)
-        # the calls of a definition share its body
+        # The inlined calls of a definition share its body, so the same node is met many times.
         if (cached := self._cached_checks.get(id(e))) is None:
             cached = self._cached_checks[id(e)] = e, self._checks(e)
         return list(cached[1])
@@ -144,8 +151,9 @@ class TotalExpressions:
         checker has guessed (capacities.py), whose overflow is not an error in the spec; exports do
         not need it.
         """
-        # By the type to test against. The first has the value's own sizes in place of the guessed
-        # ones, so that only declared sizes can fail it.
+        # `errors` maps each type that the value must fit to the text and the kind of the error. The
+        # first is the target type with the value's own sizes in place of the guessed ones, so that
+        # only declared sizes can fail it.
         errors = {
             with_capacities_of(e.type, e.value.type): ("the value does not fit", e.error_kind)
         }
@@ -160,7 +168,8 @@ class TotalExpressions:
         return checks
 
     def uncertain(self, e: ir.Expr) -> tuple[ir.Check, ...]:
-        """The checks of a condition, without those that cannot fail."""
+        """Returns the checks of an expression. If `certain`, it omits those that cannot fail, given
+        that the earlier ones hold."""
         known = KnownFacts()
         out = []
         for c in self.checks(e):
@@ -183,6 +192,8 @@ class TotalExpressions:
     def _binder_checks(
         self, name: str, domain: ir.Expr, where: ir.Expr, inner: list[ir.Check]
     ) -> list[ir.Check]:
+        """Returns the checks of `domain`, and then `inner` for its elements that satisfy
+        `where`."""
         return self.checks(domain) + self._forall(name, self.total(domain), where, inner)
 
     def _forall(
@@ -196,6 +207,10 @@ class TotalExpressions:
         return [replace(c, cond=ir.Quant(BOOL, "forall", name, domain, cond(c))) for c in inner]
 
     def _comprehension(self, e: ir.SetOf | ir.Fold) -> list[ir.Check]:
+        """Returns the checks of a set comprehension or fold.
+
+        The filter must have a value for all elements, but the body only for those that pass it.
+        """
         where = self.total(e.where)
         out = self._binder_checks(e.name, e.domain, TRUE, self.checks(e.where))
         out += self._forall(e.name, self.total(e.domain), where, self.checks(e.body))
@@ -227,7 +242,10 @@ class TotalExpressions:
         return ir.Read(self.instance.vars[var].type, var)
 
     def _by_content(self, m: MessageType, net: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
-        """Expresses `sent` as membership in a set, with an `exists` for each field that is `_`."""
+        """Expresses `sent` as membership in a set, with an `exists` for each field that is `_`.
+
+        For example, `sent M(x, _)` becomes `exists v. M(x, v) in net`.
+        """
         binders: list[tuple[str, Type]] = []
         fields: list[ir.Expr] = []
         guards: list[ir.Expr] = []
@@ -266,7 +284,10 @@ class TotalExpressions:
         return ir.Quant(BOOL, "exists", x.name, net, matches(x))
 
     def _in_channels(self, net: ir.Expr, matches: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
-        """Returns the condition that some channel of a fifo network has a matching message."""
+        """Returns the condition that some channel of a fifo network has a matching message.
+
+        `net[s][r]` is the queue from sender s to receiver r.
+        """
         assert isinstance(net.type, MapOf) and isinstance(net.type.val, MapOf)
         s = ir.Local(net.type.key, fresh_name("s"))
         r = ir.Local(net.type.val.key, fresh_name("r"))
@@ -288,7 +309,8 @@ class TotalExpressions:
 def _is_indexed_by_content(t: Type) -> bool:
     """Is a network variable of this type stored as one bit for each possible message?
 
-    It may be, even if it has a capacity.
+    A set of records without a capacity always is. One with a capacity is if layout.py makes it a
+    bit mask all the same.
     """
     if not (isinstance(t, Set) and isinstance(t.elem, Record)):
         return False

@@ -16,11 +16,14 @@ route is switched off if each way to satisfy it has a false condition of one of 
    `role[n] = "crashed"`.
 
 A threshold that is never reached, such as `votes >= Quorum`, is no switch. It may be the bug.
-So may some conditions of the first kind: see `_may_be_mistake`.
+Some conditions of the first kind may be bugs as well, and do not count: see `_may_be_mistake`.
 
 Formulas are `Term`s (../semantics/terms.py), which have the values of constants in place of their
 names. So it takes the source text of a condition to tell `crashes < MaxCrashes` from `crashes < 0`.
-
+A term's `free` is the set of variables and bound names that it reads. Its `level` is that of TLA+:
+constant, state or action. Its `data` is a literal's value, an operator's name, or a quantifier's
+bound name. A *label* is a string or a model value, and a variable is *fixed* if it has a single
+initial value that no step of the search has changed.
 `_refute` descends through a route, with the truth value that each subformula would need. One false
 conjunct rules out a conjunction, but a disjunction needs a switch for each operand. The third kind
 depends on earlier results: the caller passes each switch that it gets to `switch_off`, and asks
@@ -61,7 +64,8 @@ class Switches:
         # The variables that the steps may have changed, and the strings and model values that they
         # or the initial predicate may have written.
         self._written = {*_list_written(taken), *(x for x in walk([init]) if x.kind in _LABELS)}
-        self._causes: dict[Term, str] = {}  # the switch for what only unused actions write
+        # For each variable or label that only switched-off actions write, their switch.
+        self._causes: dict[Term, str] = {}
         self._fixed: Values = {}  # the variables that keep their only initial value
         self._budgets: set[Term] = set()  # those of them that a constant initialises
         for term in conjuncts(init):
@@ -70,6 +74,8 @@ class Switches:
                     self._read_initial_value(term)
 
     def _read_initial_value(self, equation: Term) -> None:
+        """Notes from a conjunct `x = e` of the initial predicate whether x is fixed, and a
+        budget."""
         variable, term = equation.operands
         if variable not in self._written and (value := self._evaluate(term, {})) is not None:
             self._fixed[variable] = value
@@ -97,24 +103,31 @@ class Switches:
                 self._causes.setdefault(name, switch)
 
     def _refute(self, term: Term, wanted: bool, at: Location | None, values: Values) -> str | None:
-        """Returns the switch that keeps a formula from having the wanted truth value, or None.
+        """Returns the switch that keeps a formula from having the wanted truth value.
 
-        at: where the formula is written. values: those of the fixed variables and the bound names.
+        The result is the text of the switch, or None if none is found. It is "" if the formula is
+        ruled out, but there is no condition to name.
+
+        at: where the formula is written, since a literal or a name has no location of its own.
+        values: those of the fixed variables and the bound names.
         """
         kind = term.kind
         operands = term.operands
-        # ACTION only names its operand. What rules out A also rules out `ENABLED A`.
+        # NOT flips the wanted value. ACTION, which only names its operand, and ENABLED are looked
+        # through if they have to be true: what rules out A also rules out `ENABLED A`.
         if kind in (Kind.NOT, Kind.ACTION, Kind.ENABLED) and (wanted or kind is Kind.NOT):
             return self._refute(operands[0], wanted != (kind is Kind.NOT), at, values)
         if kind in (Kind.AND, Kind.OR):
             pairs = zip(operands, locate_operands(term), strict=True)
             found = (self._refute(part, wanted, place, values) for part, place in pairs)
+            # A true AND or a false OR needs all its operands, so one switch rules it out.
             needs_all = wanted == (kind is Kind.AND)
             return next(filter(None, found), None) if needs_all else _refute_all(found)
         if kind is (Kind.EXISTS if wanted else Kind.FORALL):
             return self._refute_quantifier(term, wanted, values)
-        # Both branches must be ruled out: by the condition, or by the branch itself. A branch that
-        # is the opposite literal needs no switch, and gives the empty text.
+        # Both branches must be ruled out, in one of three ways: the condition cannot select the
+        # branch; the branch is the literal opposite to `wanted`, which needs no switch and gives
+        # ""; or the branch has a switch of its own.
         if kind is Kind.IF and term.free:
             place = locate_operands(term)[0]
             return _refute_all(
@@ -138,7 +151,9 @@ class Switches:
         if value is not None and (elements := list(self._evaluator.elements(value))):
             cases = (values | {term.data: element} for element in elements)
             return _refute_all(self._refute(body, wanted, None, case) for case in cases)
-        if domain.kind is Kind.FILTER:  # its condition must be a switch, whatever the set is called
+        # The set is empty or unknown. `{x \in S : P}` has the same operands as `\E x \in S : P`,
+        # and is empty if that is false. So its switch is sought there, and not in the set's name.
+        if domain.kind is Kind.FILTER:
             return self._refute_quantifier(domain, True, values)
         text = cut_body(term.location.text) if term.location else ""
         return self._explain_empty(domain, text, values)
@@ -152,13 +167,18 @@ class Switches:
         return self._explain(domain, text) if is_empty is boolean(True) else None
 
     def _refute_atom(self, term: Term, wanted: bool, text: str, values: Values) -> str | None:
-        """Returns the switch for a condition that `_refute` cannot divide; `text` is its source."""
+        """Returns the switch for a condition that `_refute` cannot divide; `text` is its source.
+
+        It tries in turn: a spent budget, membership in an empty set, a condition that evaluates to
+        the wrong value, and a comparison with a label that only switched-off actions write.
+        """
         if _may_be_mistake(term):
             return None
         is_refuted = self._evaluate(term, values) is boolean(not wanted)
         if term.kind is Kind.BUILTIN and term.data in _ORDERS:
             # Look for a spent budget. `limit` is the side that has to be the greater one, and
-            # `written` its text. The pattern splits at the comparison, but not at `<<`, `>>`, `->`
+            # `written` its text: the right side (-1) if `a < b` has to be true or `a > b` false,
+            # else the left side. The pattern splits at the comparison, but not at `<<`, `>>`, `->`
             # or `:>`.
             side = -1 if _ORDERS[term.data] == wanted else 0
             limit = term.operands[side]
@@ -167,20 +187,22 @@ class Switches:
             is_setting = limit.level is Level.CONSTANT and self._names_constant(written)
             # `a < b` is strict if it has to be true, and `a >= b` if it has to be false.
             is_strict = term.data.endswith("=") != wanted
-            # As `crashes < MaxCrashes`, where that constant is 0, or a fixed `crashes` has it.
+            # An example is `crashes < MaxCrashes`, where that constant is 0, or where `crashes` is
+            # fixed at a value that makes the comparison false.
             if is_setting and (is_refuted or (is_zero and is_strict)):
                 return text
-            # As `left > 0`, where `left` starts as such a constant and never changes.
+            # An example is `left > 0`, where `left` starts as a constant that is 0, and is fixed.
             is_countdown = limit.free & self._budgets and not self._names_constant(text)
             if is_countdown and is_refuted and is_zero:
                 return text
-        # As `n \in Faulty`, where that set is empty. This needs no value for n.
+        # An example is `n \in Faulty`, where that set is empty. This needs no value for n.
         is_member = wanted and term.kind is Kind.IN and term.operands[1].kind is not Kind.FILTER
         if is_member and (switch := self._explain_empty(term.operands[1], text, values)):
             return switch
         if is_refuted:
             return self._explain(term, text)
-        # As `role[n] = "crashed"`, where only an action that is switched off writes that string.
+        # An example is `role[n] = "crashed"`, where only an action that is switched off writes that
+        # string. The label may also be an entry of a record or tuple on either side.
         if wanted and term.kind in (Kind.EQUAL, Kind.IN) and term.level < Level.ACTION:
             records = [side for side in term.operands if side.kind in (Kind.RECORD, Kind.TUPLE)]
             expected = [*term.operands, *(part for side in records for part in side.operands)]
@@ -196,7 +218,8 @@ class Switches:
         """
         if term.level is not Level.CONSTANT:
             return self.find_cause(name for name in self._fixed if name in term.free)
-        is_flag = term.kind is Kind.BOOLEAN and text not in ("TRUE", "FALSE", "")  # a parameter
+        # A Boolean literal with another text is a name that stands for it, such as a parameter.
+        is_flag = term.kind is Kind.BOOLEAN and text not in ("TRUE", "FALSE", "")
         return text.strip() if is_flag or self._names_constant(text) else None
 
     def find_cause(self, names: Iterable[Term]) -> str | None:
@@ -219,7 +242,8 @@ class Switches:
 def _may_be_mistake(condition: Term) -> bool:
     """Does a condition on constants test the size of a quorum, or two spellings of one word?
 
-    `Mode = "fast"` is false if Mode is "Fast", or the model value `fast`. Neither is a choice.
+    `Mode = "fast"` is false if Mode is "Fast", or the model value `fast`. That looks like a slip,
+    and not like a wish to switch something off, so it must not excuse the unused part.
     """
     if condition.level is not Level.CONSTANT:
         return False
@@ -245,7 +269,11 @@ def _refute_all(switches: Iterable[str | None]) -> str | None:
 
 
 def _list_written(terms: Iterable[Term]) -> Iterator[Term]:
-    """The variables that some formulas change, and the strings and model values that they write."""
+    """Yields the variables that some formulas change, and the labels that they may write.
+
+    It does not descend into conjunctions and the like, so `terms` must include their operands. Any
+    label in a formula that changes a variable counts as written.
+    """
     for term in terms:
         # `\E r \in {"a", "b"} : role' = r` writes the strings of its set.
         if term.kind is Kind.EXISTS and term.level is Level.ACTION:

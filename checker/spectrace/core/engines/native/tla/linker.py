@@ -15,6 +15,17 @@ busy unit gets lightly optimised general code instead.
 Units are called through a table, so their code can be replaced while threads run. Each thread
 counts in a *record* for each unit its RUNS, its RETRIES, and the HITS of its *memo*, the cache of
 its values. A unit *joins* if it rebuilds a variable that is stored in parts (partition.py).
+
+machine.py calls `compile_pending` for new units, and from time to time `is_due` and `optimise`.
+These two take:
+
+    records     a row for each unit's number, with its record summed over all threads; the
+                columns are `h.RUNS` and so on (heap_fields.py)
+    busy_runs   the weighted runs that make a unit busy: BUSY_RUNS, or fewer if the runs so far
+                are only a sample of the work to come; tests lower it too
+
+Code is first *written* as the text of LLVM IR into a `_Module`, and then *installed*: compiled, and
+entered into the tables.
 """
 
 from __future__ import annotations
@@ -86,7 +97,8 @@ WALKS = get_kernels("walks/tla_walks")
 
 # Optimising a unit takes about as long as it saves in this many runs, whatever its length.
 BUSY_RUNS = 200_000
-LOOP_FACTORS = (1, 8, 20)  # a run counts as so many, by the depth of the unit's loops
+# A run counts as so many if the unit has no loops, simple ones, or nested ones.
+LOOP_FACTORS = (1, 8, 20)
 # A run that joins counts as so many, by whether the unit generates steps, which add to the heap.
 JOIN_FACTORS = {
     False: 10,
@@ -94,12 +106,12 @@ JOIN_FACTORS = {
 }
 FLAT_FACTOR = 3  # a run's least weight if flat code is possible: it gains more and compiles faster
 MIN_LOOKUPS_PER_HIT = 8  # a memo with fewer hits than one in this many lookups is not worth it
-LEVEL_FACTOR = 100  # so many times these runs pay for the second level of flat code
+LEVEL_FACTOR = 100  # level 2 takes this many times the weighted runs of level 1
 LEVEL_RATIO = 60  # the check must also have run this many times as long as LLVM for the first level
-RUNS_PER_RETRY = 50  # flat code with more retries is written again
-MIN_RETRIES = 1000
-DOUBT_RETRIES = 20  # a doubt counts as so many
-MAX_FAILURES = 3  # after these, a unit gets general code
+RUNS_PER_RETRY = 50  # flat code is written again if more than one in so many runs is a retry
+MIN_RETRIES = 1000  # so many retries are tolerated on top of that
+DOUBT_RETRIES = 20  # a doubt counts as so many retries
+MAX_FAILURES = 3  # a unit whose flat code has been rejected so often gets general code
 
 # For each level. Flat code is short and straight, so all of LLVM's passes gain only a fifth, and
 # take four to eight times as long.
@@ -115,7 +127,7 @@ class _Tier:
     """The code that a unit has, and the counts at the time when it got it."""
 
     level: int = 0
-    """0 if it is not optimised; else 1 or 2."""
+    """0 if it is not optimised; else 1 or 2, also if it has got optimised general code."""
     failures: int = 0
     """How often its flat code has had to be replaced."""
     joins: bool = False
@@ -158,21 +170,22 @@ class Linker:
         self._first_level_seconds = 0.0
 
     def compile_pending(self) -> None:
-        """Compiles the units that have no code yet, and those that they need."""
+        """Gives level 0 to the units that have no code yet, and to those that they need."""
         pending = self._units.pending
         for unit in pending:
             count_uses(self._units.uses, unit.term)
         if pending:
             module = _Module(Effort.NONE)
-            for unit in pending:  # the list grows meanwhile
+            for unit in pending:  # writing a unit appends the new units that it calls
                 self._tiers[unit] = _Tier(joins=self._write_general(module, unit).joins)
             self._install(module)
             self._units.pending = []
 
     def is_due(self, records: NDArray[np.int64], busy_runs: int) -> bool:
-        """Is there enough to optimise? It pays to wait until several units come together.
+        """Is there enough to optimise?
 
-        records: the sums of the records of the units over all threads.
+        Some unit must have twice the runs that `optimise` asks for, since it pays to wait until
+        several units come together.
         """
         if self._optimising and self._optimising.is_alive():
             return False
@@ -185,12 +198,16 @@ class Linker:
         """
         runs: list[int] = records[:, h.RUNS].tolist()
         retries = records[:, h.RETRIES].tolist()
+        # Level 2 is slow to compile, so it waits until the check has run long compared with the
+        # compile time of level 1. A `busy_runs` below the default shortens that wait in proportion.
         least_seconds = LEVEL_RATIO * self._first_level_seconds * min(busy_runs / BUSY_RUNS, 1)
         is_long = time.process_time() - self._started >= least_seconds
 
         def is_busy(unit: Unit, tier: _Tier) -> bool:
             new_runs = runs[unit.number] - tier.runs
+            # The slice picks the factor for the loop depth, or the last one for deeper loops.
             weight = new_runs * LOOP_FACTORS[: unit.loop_depth + 1][-1]
+            # The greatest factor that applies counts. A Boolean zeroes one that does not apply.
             if tier.level == 0:
                 weight = max(weight, new_runs * FLAT_FACTOR * self._may_flatten(unit))
                 return (
@@ -222,13 +239,24 @@ class Linker:
         """
         if not self._shapes or self._tiers[unit].failures >= MAX_FAILURES:
             return False
+        # Only a unit for an action or for the initial predicate has a `goal`.
         if not (unit.goal and unit.emits_steps):
             return not unit.term.has_effects
         # Each effect makes the general code take the steps again, so they should be rare.
         return not (unit.goal.is_initial or self._fallback.has_had_effects)
 
     def optimise(self, records: NDArray[np.int64], busy_runs: int) -> None:
-        """Optimises the units that have been busy. Other threads may be running them."""
+        """Gives new code to the units that have been busy. Other threads may be running them.
+
+        Each such unit starts its counts afresh, and then one of three things happens:
+
+        - If its flat code has failed, it is written again at the same level.
+        - If the new flat code of other units has inlined it, and none of that code calls it, it is
+          left as it is. Should it still be run, it will become busy again.
+        - Otherwise it goes up a level.
+
+        The new code is flat if `_may_flatten` allows that, and else lightly optimised general code.
+        """
         if not synchronise_code():
             return  # running threads could not safely switch to new code
         runs, hits, retries = (records[:, field].tolist() for field in (h.RUNS, h.HITS, h.RETRIES))
@@ -239,11 +267,10 @@ class Linker:
             unit.skips_memo |= is_missed and is_cheap and bool(unit.keys)
         profile = Profile(runs, hits, frozenset(self._fallback.doubts))
         modules = {effort: _Module(effort) for effort in (Effort.LIGHT, *_EFFORTS.values())}
-        called: set[Unit] = set()
-        unused: set[Unit] = set()  # the new code has them only in place, so they may be idle now
+        called: set[Unit] = set()  # the units that the new flat code calls
+        unused: set[Unit] = set()  # the units that the new flat code inlines, and never calls
         busy = self._list_busy(records, busy_runs)
-        # A unit that new code has only inlined comes last and is skipped: it may not be called
-        # again.
+        # The units in `unused` come last, since code that is written meanwhile may call them.
         while busy:
             unit = min(busy, key=lambda unit: (unit in unused, unit.number))
             busy.remove(unit)
@@ -261,7 +288,7 @@ class Linker:
                 unused = (unused | code.inlined) - called
             else:
                 self._write_general(modules[Effort.LIGHT], unit)
-        self.compile_pending()
+        self.compile_pending()  # the new code may call new units, which need code before it runs
 
         def install() -> None:
             for module in modules.values():
@@ -288,6 +315,8 @@ class Linker:
             self.functions[unit.number] = address
 
     def _write_general(self, module: _Module, unit: Unit) -> Emitter:
+        """Adds a unit's general code to a module, sets its `loop_depth`, and returns the
+        emitter."""
         code = Emitter(self._units, unit, self._rules, module.name_kernel)
         with registers.savepoint(code):
             result = _write_body(code, unit)
@@ -296,8 +325,11 @@ class Linker:
         return code
 
     def _write_flat(self, module: _Module, unit: Unit, profile: Profile) -> FlatEmitter:
+        """Adds a unit's flat code to a module. The returned emitter knows what it calls and
+        inlines."""
         assert self._shapes
         settings = self._shapes, profile, _write_body, _UNROLLED_LINES[self._tiers[unit].level]
+        # `listed` has the variables that are stored in parts.
         emitter = PartsEmitter if self._units.partitions.listed else FlatEmitter
         code = emitter(self._units, unit, self._rules, module.name_kernel, *settings)
         module.functions[unit] = code.write_function(f"unit{unit.number}")
@@ -307,7 +339,11 @@ class Linker:
 
 
 class _Module:
-    """Functions that are compiled together. With some effort, they include the short kernels."""
+    """The LLVM IR of some units that are compiled together.
+
+    Unless the effort is NONE, it includes the short kernels that they call, so that LLVM can inline
+    them.
+    """
 
     def __init__(self, effort: Effort) -> None:
         self.effort = effort
@@ -317,6 +353,7 @@ class _Module:
         self._inlined: dict[str, str] = {}
 
     def name_kernel(self, kernel: str) -> str:
+        """Returns the operand by which IR calls a kernel. A short one is added to the module."""
         if kernel not in self._definitions:
             return _address_kernel(kernel)
         self._inlined[kernel] = self._definitions[kernel]
@@ -355,9 +392,20 @@ def _compile(ir: str, effort: Effort) -> Any:
 
 
 def _write_body(code: Emitter, unit: Unit) -> Operand:
-    """Writes the code of a unit according to its mode (units.py), and returns its result."""
+    """Writes the code of a unit according to its mode, and returns the operand with its result.
+
+        VALUE     evaluates the term
+        FORMULA   does the same for a formula at the top level, such as an invariant
+        WAYS      counts how often TLC passes the term as a guard
+        VIEW      pushes the value of each operand on the thread's stack
+        STEPS     emits a step for each way to satisfy the term
+
+    `code.evaluate` applies a term's operator in place, while `code.value` may go through the term's
+    own unit and its memo.
+    """
     term = unit.term
     if unit.mode is Mode.VALUE:
+        # This is the id of the constant's value, or false if that is not at hand.
         is_known = is_constant(term) and code.units.encode_constant(term)
         return is_known or code.evaluate(term)
     if unit.mode is Mode.FORMULA:  # it has no memo itself, but `value` may use one

@@ -13,6 +13,10 @@ added around it:
 Then come the passes that need whole bodies: flow.py finds double assignments, commute.py checks
 that the order of a `for` does not matter, counters.py protects the program counters of `steps`, and
 ../addresses.py makes it a fault to send to a number that no process has.
+
+Here `s` is the parsed syntax, `ir` the typed statements and expressions, and `m` the parts of a
+Model. Errors are collected in `report`, and reading goes on after one, with the type `Unknown`
+where need be. `report.at` is the declaration that is being checked.
 """
 
 from __future__ import annotations
@@ -54,6 +58,7 @@ class ActionReader:
         self.restarts: dict[str, Block] = {}  # by process
 
     def read(self, tree: s.File) -> None:
+        """Translates every body of the file, and then runs the passes over whole bodies."""
         procedures = [(p, self._read_procedure(p)) for p in self.names.all_procedures()]
         for decl in tree.decls:
             self._read_declaration(decl)
@@ -64,8 +69,10 @@ class ActionReader:
             loops.check_loops(body)
         for body in [*(a.body for a in self.actions), *self.restarts.values()]:
             flow.check(body)
+        # Besides checking the loops, this rewrites their sums that could overflow midway.
         self._rewrite_bodies(loops.check_loops)
         self.actions = [protect_counter(self.names, a) for a in self.actions]
+        # A number can lie between the identities of processes only if these have different ranges.
         if len(ranges_of(self.names.processes.values())) > 1:
             self._rewrite_bodies(partial(check_gaps, self.names))
 
@@ -74,11 +81,14 @@ class ActionReader:
         self.restarts = {process: change(body) for process, body in self.restarts.items()}
 
     def _checker(self, process: Process | None) -> Infer:
+        """Returns a type checker with a new scope, for one body in a process or at the top
+        level."""
         return make_checker(self.types, "process" if process else "action", process)
 
     def _read_declaration(self, decl: s.Decl) -> None:
         if isinstance(decl, s.ActionDecl):
             self._read_action(decl, None)
+        # If two processes have the same name, only the one that `names` has recorded is read.
         if isinstance(decl, s.ProcessDecl) and self.names.processes[decl.name.name].decl is decl:
             process = self.names.processes[decl.name.name]
             for member in decl.members:
@@ -97,6 +107,7 @@ class ActionReader:
         infer = self._checker(b.process)
         for name, t in b.params:
             infer.declare(name, t, "the parameter")
+        # `(b,)` is the stack of procedures that are being inlined, which starts with this one.
         return Statements(infer, (b,)).block(b.decl.body)
 
     def _read_action(self, d: s.ActionDecl, process: Process | None) -> None:
@@ -117,13 +128,18 @@ class ActionReader:
         body = (*choices, *Statements(infer).block(d.body))
         owner = process.name if process else None
         fair = _fair(d.fair)
-        drawn = len(choices)
+        drawn = len(choices)  # how many statements at the start of the body stand for parameters
         action = m.Action(
             d.name.name, tuple(params), body, owner, None, fair, drawn, span=d.name.span
         )
+        # `steps` is the name of the `steps` block that the action comes from, if any.
         self.actions.append(replace(action, steps=self.names.steps.get(d.span)))
 
     def _read_handler(self, h: s.Handler, process: Process) -> None:
+        """Adds the action for a handler, and records the handler with its message in `names`.
+
+        If the message is unknown, the body is still checked for errors, but no action is added.
+        """
         self.report.at = h.message.span
         infer = self._checker(process)
         msg = self.names.messages.get(h.message.name)
@@ -147,9 +163,10 @@ class ActionReader:
             self.actions.append(replace(action, steps=self.names.steps.get(h.span)))
 
     def _read_handler_body(self, infer: Infer, h: s.Handler) -> tuple[ir.Expr | None, Block]:
-        """The `discard` condition of a handler, if any, and its body.
+        """Returns the `discard` condition of a handler, or None, and its body.
 
-        The negated condition becomes the first guard of the body.
+        `discard c` says that the message is useless to its receiver for good if c is true. So
+        `not c` becomes the first guard of the body.
         """
         first = h.body[0]
         if not isinstance(first, s.Discard):
@@ -165,7 +182,10 @@ class ActionReader:
         return useless, (guard, *Statements(infer).block(h.body[1:]))
 
     def _declare_fields(self, h: s.Handler, infer: Infer) -> list[str]:
-        """The local names of the fields, bound by position."""
+        """Declares the names that a handler gives to its message's fields, and returns them.
+
+        They are bound by position. Each `_` gets a fresh name.
+        """
         msg = self.names.messages.get(h.message.name)
         names = h.fields or []
         types = [t for _, t in msg.fields] if msg else [Unknown()] * len(names)

@@ -17,7 +17,9 @@ solver's sort cannot be empty but a family can, so what is said of its quorums i
 `nonempty`.
 
 A `Formula` has one Z3 term for where it is asserted (`pos`), and one for where it is negated
-(`neg`). `every` and `some` are its quantifiers.
+(`neg`). `every` and `some` are its quantifiers, and `lift` makes one of a plain Z3 term. `Members`
+is a set, given by its test `has`. `arithmetic.proves(premises, conclusion)` is the query about
+sizes; it is False also if the solver cannot tell, which only costs an axiom.
 """
 
 from __future__ import annotations
@@ -54,10 +56,15 @@ OTHER = z3.Int("other")
 
 @dataclass(frozen=True, eq=False)
 class Family:
-    """A set of subsets of a sort or range."""
+    """A set of subsets of a sort or range.
+
+    `total` and `condition` are Z3 terms. For the majorities of `Node`, `total` is the size of
+    `Node`, and `condition` is `total < 2 * MEMBERS`, where `MEMBERS` stands for the size of a
+    subset.
+    """
 
     name: str
-    member: types.Type  # a sort, or a range without its name
+    member: types.Type  # the type of the members: a sort, or a range without its name
     total: Any  # the number of values of `member`
     condition: Any  # on the size `MEMBERS`; None if the family depends on more than sizes
     node: ir.Node  # where the spec has it
@@ -232,7 +239,8 @@ class Quorums:
         theory = self.theory
         quorum = fresh_const(self.sort(family.name))
         members = self.members(family.name, quorum)
-        # The relation is over all integers, but members lie in the range.
+        # With `numbers`, ranges are encoded as integers. The relation is then over all integers,
+        # but members lie in the range.
         if theory.numbers and isinstance(family.member, types.Int):
             yield every([quorum], theory.fits(types.Set(family.member), members))
         # If the set of all members is a quorum, the solver needs an element that stands for it.
@@ -248,6 +256,9 @@ class Quorums:
         """
         families = [one] if other is None else [one, other]
         pair = tuple(family.name for family in families)
+        # These are the sets of Byzantine processes whose greatest size (`budget`) is less than the
+        # overlap of the quorums. The axiom names only the first: a member outside each of them need
+        # not be outside all.
         faulty = [
             byzantine.members
             for byzantine in self.byzantine.among(one.member)
@@ -279,7 +290,9 @@ class Quorums:
     def meet_outside(self, families: list[Family], few: Members, size: Any) -> Iterator[Formula]:
         """Yields the facts that two quorums meet outside the set `few`, if its `size` is small.
 
-        A spec needs them if it keeps its faulty nodes in a variable.
+        Two quorums of at least i and j members out of N share at least i + j - N, so the facts are
+        conditional on `size < i + j - N`. A spec needs them if it keeps its faulty nodes in a
+        variable.
         """
         # Two majorities may share a single member, so only larger quorums leave room for `few`.
         # `least` stands for the size of a family's smallest quorum.
@@ -308,6 +321,7 @@ class Quorums:
         if one.condition is None or other.condition is None:
             return assumption
         assert isinstance(one.member, types.Sort)
+        # Look for sizes at which two quorums can be disjoint, to show where the claim is false.
         disjoint = [*one.has_size(ONE), *other.has_size(OTHER), one.total >= ONE + OTHER]
         sizes = self.arithmetic.smallest(disjoint, one.member.name)
         return f"{assumption} (not at {', '.join(sizes)})" if sizes else assumption

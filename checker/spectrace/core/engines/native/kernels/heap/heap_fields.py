@@ -1,8 +1,9 @@
 """The memory layout of TLA+ values and threads, shared by the heap's kernels and by ../../tla/.
 
-Machine code and Python read the same raw memory, so each position in it has a name here. A constant
-from `next(...)` is the index of a 64-bit word. A comment that begins with "of" continues "the
-address" from a line above it.
+The *kernels* are the precompiled functions in this folder. They, the code that is generated for a
+model, and Python all read the same raw memory, so each position in it has a name here. A constant
+from `next(...)` is the index of a 64-bit word: `load(context, STATUS)` in a kernel reads a thread's
+status, and `heap.words[HALT]` in Python is a shared word. An *offset* counts bytes.
 
 The *heap* stores each value once. A value is an id of 32 bits, and equal values have equal ids:
 
@@ -33,6 +34,9 @@ operators, and the tables of memos. The comments use these terms:
     level       the depth of a state, for `TLCGet("level")`; stored only if the model reads it
     shard       a part of the heap's hash table, with a lock of its own (store.py)
     tag         the number by which an entry of a cache names its operator (operators.py)
+    block       a piece of the heap in which one thread alone places its new objects
+    doubt       a flag by which machine code hands a unit over to the reference
+    group       the permutations of SYMMETRY; the least permuted state is the *canonical* one
 """
 
 from itertools import count
@@ -68,12 +72,15 @@ MAX_RANK = ID_MASK >> RANK_SHIFT
 ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO, AND, OR, XOR, SHIFT_RIGHT, POWER, COMPARE = range(11)
 INTERMEDIATE = 16  # a flag: only `calculate` gets the result, so a big one need not be interned
 
-# The words of a table of atoms (atoms.py). Below them is the address of the entry for each rank.
+# The words of a table of atoms (atoms.py): the number of atoms, the start and the end of the free
+# space for entries, the most atoms, and a lock. At lower addresses than these words is the address
+# of the entry for each rank. The entries form 2**ROOT_BITS trees, which are searched by hash.
 ATOM_COUNT, ATOM_TOP, ATOM_END, ATOM_CAPACITY, ATOM_LOCK = range(5)
 ATOM_ROOTS = 8  # the first of the links to its trees
 ROOT_BITS = 16
 LINK_BITS = 2  # of the hash, which choose one of the links of an entry
-# An entry has four links, and then these words of 32 bits.
+# An entry has four links of 64 bits, and then these words of 32 bits. The content is ATOM_LENGTH
+# words long: the code points of a string, or one number.
 ATOM_RANK, ATOM_LENGTH, ATOM_CONTENT = range(8, 11)
 
 # The first words of an object, of 32 bits each.
@@ -81,7 +88,7 @@ HEADER = 0
 DOMAIN = 1  # of a function
 ELEMENT_CLASS = 1  # of a set
 
-# the header of an object
+# The header of an object is `length << LENGTH_SHIFT`, plus the flag SEQUENCE.
 SEQUENCE = 1  # the set, or the domain of the function, is 1..n
 LENGTH_SHIFT = 1
 ITEMS = 8  # the offset of the items in bytes
@@ -92,7 +99,9 @@ MAX_HEAP_BYTES = 1 << 33
 _shared = count(8)
 HALT = next(_shared)  # 1 if all work must stop at once
 SEARCH_HALT = next(_shared)  # the address of the search's own flag
-TABLES = next(_shared)  # of the hash tables of the objects: 2**n entries are at the offset 8 << n
+# The address of the hash tables that find an object by its content. The table with 2**n entries is
+# at the offset 8 << n from there.
+TABLES = next(_shared)
 TABLE_BITS = next(_shared)  # the greatest n that is in use
 LOCKS = next(_shared)  # the address of a record for each shard of these tables
 LOCK = next(_shared)  # the address of pthread_mutex_lock
@@ -102,20 +111,22 @@ EPOCH = next(_shared)  # a counter; when it rises, each thread has to take a new
 LIMIT = next(_shared)  # the bytes that objects and their table may take
 FULL = next(_shared)  # was that limit reached?
 RELEASE = next(_shared)  # the address of madvise
-RELEASE_ADVICE = next(_shared)
-FRAME_BYTES = next(_shared)  # of the processor's stack; deeper recursion is left to the reference
+RELEASE_ADVICE = next(_shared)  # the argument with which it gives pages back to the system
+FRAME_BYTES = next(_shared)  # the call stack that recursion may use; more goes to the reference
 CLOCK = next(_shared)  # the address of clock_gettime
 CLOCK_ID = next(_shared)
 HAS_MADE_STRINGS = next(_shared)  # may the heap hold strings that Python has never converted?
-BIG_NUMBERS = next(_shared)  # the address of their table of atoms
-TEXTS = next(_shared)  # of that for the strings and the names of model values
-PRINT = next(_shared)  # of the function (characters, end) that prints a line
-GENERAL_CODE = next(_shared)  # of the machine code of each unit for all shapes; 0 if it has none
-CONSTANTS = next(_shared)  # of the value of each constant unit; 0 until it is known
-EVALUATE = next(_shared)  # of the reference evaluator's function (context, unit)
-EXPAND = next(_shared)  # of its function (context) that emits all steps
 
-# The units of a model; 0 if one is absent.
+# Each of these words holds an address.
+BIG_NUMBERS = next(_shared)  # the table of atoms for big numbers
+TEXTS = next(_shared)  # the table of atoms for strings and the names of model values
+PRINT = next(_shared)  # the function (characters, end) that prints a line
+GENERAL_CODE = next(_shared)  # an array with each unit's general code, or 0 if it has none
+CONSTANTS = next(_shared)  # an array with each constant unit's value, or 0 until that is known
+EVALUATE = next(_shared)  # the reference evaluator's function (context, unit)
+EXPAND = next(_shared)  # its function (context) that emits all steps
+
+# The numbers of the units for the formulas of a model; 0 if the model has no such formula.
 INIT = next(_shared)
 STEPS = next(_shared)
 INVARIANT = next(_shared)
@@ -131,7 +142,9 @@ STATE_WORDS = next(_shared)
 KEY_WORDS = next(_shared)
 HAS_LEVEL = next(_shared)  # does the level follow the variables of a state?
 CANONICAL = next(_shared)  # the address of the kernel `canonical`
-EXACT_ORDER = next(_shared)  # 1 if ids change, so the least permutation must not depend on them
+# This word is 1 in a search on disk. Ids change there when the heap is emptied, so the canonical
+# state must be chosen by comparing values, and not their ids.
+EXACT_ORDER = next(_shared)
 GROUP = next(_shared)  # the id of the set of all permutations; 0 without symmetry
 IDENTITY = next(_shared)  # the id of the permutation that moves nothing
 VARIABLE_ORDER = next(_shared)  # the address of the indices by which permuted states are compared
@@ -141,9 +154,11 @@ SKIPS_STUTTERING = next(_shared)  # is there nothing to evaluate for a stutterin
 IS_SHARED = next(_shared)  # may several threads add objects?
 KEY_PLACES = next(_shared)  # the address of the position of each id of a key in a state; or 0
 KEY_IDS = next(_shared)  # their number
-HAS_FLAT_STEPS = next(_shared)  # may the steps of a state have to be taken again?
+HAS_FLAT_STEPS = next(_shared)  # does flat code generate steps? Then see RETRY below.
 MAY_DEFER_KEYS = next(_shared)  # may the keys of all successors be written after the last?
-FUNCTIONS_BY_ID = next(_shared)  # 1 if saved keys have the least ids, and not the least entries
+# A resumed search must choose the same canonical states as the saved one. This word is 1 if that
+# has compared permuted functions by their ids, and not entry by entry.
+FUNCTIONS_BY_ID = next(_shared)
 
 # Flags on an index in VARIABLE_ORDER (symmetry.py).
 HIDDEN = 1 << 32  # the view does not read this variable
@@ -154,28 +169,32 @@ UNSPLIT = FALSE  # stands for all further parts if the first is the whole value
 LISTED_ITEMS = 500  # the most that a loop over all parts can have
 LIST_BYTES = 2048  # the buffer for them, with room for a header and a vector
 
-TOP = 64  # the bytes in use. It is written often, so it has its own cache line.
+# The index of the shared word that counts the heap's bytes in use. It is written often, so it has
+# its own cache line. The words from `_shared` must stay below it.
+TOP = 64
 
-FIRST_OBJECT = 1024  # its offset
-FIRST_TABLE_BITS = 12
+FIRST_OBJECT = 1024  # the offset of the first object in the heap
+FIRST_TABLE_BITS = 12  # the n of the first hash table (see TABLES)
 LOG_SHARDS = 8
 SHARDS = 1 << LOG_SHARDS
 LOCK_BYTES = 128  # the record of a shard: the number of its objects, and its mutex
-MUTEX = 8  # its offset
+MUTEX = 8  # the offset of the mutex in that record
 
 # The context of a thread. Its first words stay 0: they are the table of every unused memo.
 _context = count(4)
 HEAP = next(_context)  # its address
-STATUS = next(_context)  # 0, or some of DOUBT, FAILED and STOPPED
+STATUS = next(_context)  # 0, or some of DOUBT, FAILED, STOPPED and RETRY
 STACK = next(_context)  # the address of the top of a stack of ids
-CURRENT = next(_context)  # of the ids of the current state
-NEXT = next(_context)  # of those of the next state
+CURRENT = next(_context)  # the address of the ids of the current state
+NEXT = next(_context)  # the address of the ids of the next state
 WEIGHT = next(_context)  # how many times TLC generates the step that is being built
 ACTION = next(_context)  # the number of its action, from 1
-RUN = next(_context)  # the addresses of the kernels that inlined code calls in rare cases
-REMEMBER = next(_context)
-SEARCH = next(_context)
-STACK_START = next(_context)
+# The next three are addresses of kernels. Inlined code calls them by address in its rare cases, so
+# that they are not copied into each caller.
+RUN = next(_context)  # runs a unit
+REMEMBER = next(_context)  # handles a miss in a memo
+SEARCH = next(_context)  # finds the position of a value in a set
+STACK_START = next(_context)  # with the next word, the bounds of the stack of ids
 STACK_END = next(_context)
 FRAME_LIMIT = next(_context)  # the lowest address that recursion may use on the processor's stack
 MEMO_TOP = next(_context)  # the offset of the unused space for the tables of memos
@@ -184,13 +203,13 @@ MEMO_BYTES = next(_context)  # the size of the tables in use
 SECONDS = next(_context)  # with the next word, the result of the clock
 NANOSECONDS = next(_context)
 
-# buffers of one state each
+# the addresses of two buffers, for one state each
 SUCCESSOR = next(_context)
 SPARE = next(_context)  # the next state while a state predicate is evaluated, for ENABLED
 
 # one expansion
 SOURCE = next(_context)  # the address of its state; 0 for the initial states
-OUT = next(_context)  # of the buffer for rows
+OUT = next(_context)  # the address of the buffer for the rows of the successors
 CAP = next(_context)  # the rows that fit there
 LABELS = next(_context)  # the address of the ACTION of each of these rows; 0 if it is not wanted
 ROWS = next(_context)  # the rows so far, also those that did not fit
@@ -204,11 +223,11 @@ DEFERS_KEYS = next(_context)  # 1 while keys are written after the last successo
 MAY_RETRY = next(_context)  # 1 while flat code takes steps; an effect then has to set RETRY
 REPORTED = next(_context)  # the events that were reported: each kind only once, as TLC finds it
 
-# more addresses of kernels, for values that may be incomparable
-CHECK_PAIR = next(_context)
-CHECK_ABSENT = next(_context)
-LOOK_UP = next(_context)  # and for the rare cases of a function application
-CALCULATE = next(_context)  # and of arithmetic
+# more addresses of kernels for rare cases
+CHECK_PAIR = next(_context)  # raises a doubt if two values cannot be compared
+CHECK_ABSENT = next(_context)  # the same for a value and the elements of a set that lacks it
+LOOK_UP = next(_context)  # applies a function
+CALCULATE = next(_context)  # does arithmetic
 
 # the memo that threads share (memos.py)
 SHARED_MEMO = next(_context)  # its address
@@ -219,15 +238,17 @@ SHARED_ENTRY_BYTES = 40
 # the unused part of the thread's block of the heap
 BLOCK_TOP = next(_context)
 BLOCK_END = next(_context)
-BLOCK_EPOCH = next(_context)
+BLOCK_EPOCH = next(_context)  # the EPOCH at which the block was taken
 
 # flat code (../../tla/flat.py)
 CODE = next(_context)  # the address of the table of the units' code: the fastest, or GENERAL_CODE
-SAMPLES = next(_context)  # of a ring of some expanded states
-EXPANDED = next(_context)  # the number of all of them
-SAMPLED_STATES = 256
-SAMPLING_PERIOD = 61
+SAMPLES = next(_context)  # the address of a ring of expanded states, which show the shapes
+EXPANDED = next(_context)  # how many states the thread has expanded
+SAMPLED_STATES = 256  # the size of the ring
+SAMPLING_PERIOD = 61  # once the ring is full, one in so many states enters it
 
+# The rest of a context. BOUND_NAMES is the index of a word, and the words from `_context` must stay
+# below it. Each later region is given by its offset, which follows from the size of the one before.
 BOUND_NAMES = 64  # the word of the first bound name
 MAX_BOUND_NAMES = 1 << 18
 UNITS = 8 * (BOUND_NAMES + MAX_BOUND_NAMES)  # the offset of a record for each unit
@@ -236,40 +257,47 @@ UNIT_BYTES = 128
 CACHE = UNITS + UNIT_BYTES * MAX_UNITS  # the offset of the cache of operators
 # The caches are small: reading an entry from main memory takes longer than most operators.
 CACHE_BYTES = 1 << 18
-QUICK_CACHE = CACHE + CACHE_BYTES  # of the cache of quick operators
+QUICK_CACHE = CACHE + CACHE_BYTES  # a smaller cache, for the quickest operators
 QUICK_CACHE_BYTES = 1 << 15
-ABSENT = 70  # its tag for a value that can be compared with a set; operators.py has the lower ones
-PART = 74  # with 78, tags in the other cache for the part of an element
-ORDER = 82  # and for the order of two objects
-ALPHABETICAL = 90  # and for the copy of an object that `TLCFP` hashes
-IN_FAMILY = 86  # a tag in the quick cache for a set whose elements are in a family
-RENAME_CACHE = QUICK_CACHE + QUICK_CACHE_BYTES  # of the cache of permuted values
+# These five are tags, not offsets. They continue `TAGS` of operators.py, and must differ from all
+# others. Each comment names the cache, and says what an entry with that tag records. A *family* is
+# a table of values that can all be compared with each other (comparability.py).
+ABSENT = 70  # QUICK_CACHE: a value that is not in a set can be compared with its elements
+PART = 74  # CACHE: the part to which an element belongs; parts.py uses PART + 4 as well
+ORDER = 82  # CACHE: the order of two objects
+ALPHABETICAL = 90  # CACHE: the copy of an object that `TLCFP` hashes
+IN_FAMILY = 86  # QUICK_CACHE: the elements of a set are all in a certain family
+RENAME_CACHE = QUICK_CACHE + QUICK_CACHE_BYTES  # the cache of permuted values
 RENAME_CACHE_BYTES = 1 << 18
-LEAST_CACHE = RENAME_CACHE + RENAME_CACHE_BYTES  # of the cache of least permutations
+LEAST_CACHE = RENAME_CACHE + RENAME_CACHE_BYTES  # the cache of least permutations
 LEAST_CACHE_BYTES = 1 << 19
-RESULTS = LEAST_CACHE + LEAST_CACHE_BYTES  # of the cache of flat code, with two words an entry
+# Flat code has two caches of results (../../tla/shortcuts.py). There, a tag moves the start of the
+# table by that many entries, so each cache is followed by 4096 spare bytes.
+RESULTS = LEAST_CACHE + LEAST_CACHE_BYTES  # it has 2**RESULT_BITS entries of two words
 RESULT_BITS = 14
-WIDE_RESULTS = RESULTS + (16 << RESULT_BITS) + 4096  # of that with four; a tag needs the slack
+WIDE_RESULTS = RESULTS + (16 << RESULT_BITS) + 4096  # its entries have four words
 WIDE_RESULT_BITS = 12
-FAMILIES = WIDE_RESULTS + (32 << WIDE_RESULT_BITS) + 4096  # of the tables of comparability.py
+FAMILIES = WIDE_RESULTS + (32 << WIDE_RESULT_BITS) + 4096  # the tables of the families
 FAMILY_COUNT = 16
 FAMILY_BYTES = 4096
 MEMOS = FAMILIES + FAMILY_COUNT * FAMILY_BYTES  # the offset of the tables of memos
 
-# An entry of each of these caches has two words. It starts as zeros, which no lookup takes for a
-# result, and it cannot become wrong while ids keep their meaning, since objects never change.
+# An entry of the caches before RESULTS has two words. It starts as zeros, which no lookup takes for
+# a result, and it cannot become wrong while ids keep their meaning, since objects never change.
 CACHE_OPERANDS = 0  # two ids
-CACHE_RESULT = 1
+CACHE_RESULT = 1  # in CACHE and QUICK_CACHE, the tag and the id of the result
 CACHE_ENTRY_BYTES = 16
 
-# The words of an entry of a memo for up to 1, 3 or 7 keys. Each word has two keys, but the last has
-# one key and the value.
+# The words of an entry of a memo for up to 1, 3 or 7 keys, which here are the ids that the unit
+# reads. Each word has two keys, but the last has one key and the value.
 RECALL1_WORDS, RECALL3_WORDS, RECALL7_WORDS = 1, 2, 4
 
-# the record of a unit
+# The words in the record of a unit. memos.py uses the measurements to size the unit's memo, and
+# lets one that does not pay *rest* for a while. ../../tla/linker.py uses them to choose what to
+# optimise.
 TABLE = 0  # the offset of its memo in the context; for a constant, its value
-MASK = 1  # of the offsets in that table
-HITS = 2
+MASK = 1  # the bit mask for the offsets of entries in that table
+HITS = 2  # how often the memo had the value
 RUNS = 3  # how often its code was run
 MISSES = 4  # since the size of the table was last considered
 REPEATED = 5  # the sampled ones among them that a larger table would have avoided
@@ -292,6 +320,7 @@ STEP_EVENT = 2
 ERROR_EVENT = 4
 DEADLOCK_EVENT = 8
 
-# The search gives each thread's kernels a block of words, its "memo". It is not that of a unit.
+# The search gives each thread's kernels a few words, and calls them its "memo". They have nothing
+# to do with the memo of a unit.
 MEMO_EXTRA_STEPS = 0  # the steps of the last expansion that were not cut, but have no row
 MEMO_CONTEXT = 1  # the address of the context
