@@ -105,6 +105,7 @@ class DistributedSearch(StateStore):
     """A distributed search. Call `run` once; then the states can be read until `close`.
 
     sizes: the number of states in each level that the shares have already.
+    counters: the other counts up to these levels.
     record: called after a checkpoint with the level sizes and counters, to store them for resuming.
     """
 
@@ -125,6 +126,9 @@ class DistributedSearch(StateStore):
         self.clock = clock
         self.progress = progress
         self._end = clock.end
+        # Both are masks of predicates. One in `stop` ends the search, as a violated invariant does.
+        # For one in `watch`, the first state that satisfies it is only recorded, as its *witness*.
+        # `_findings.want` is the mask of those that are still looked for.
         self._findings = Findings(kernel.stop, kernel.watch)
         self._rows_by_id: list[tuple[Rows, int]] = []  # states that have an id, with their depths
         witnesses = {
@@ -165,6 +169,7 @@ class DistributedSearch(StateStore):
         except LimitReached as limit:
             stopped = limit.kind
             with suppress(ShareLost, OSError):  # what was saved before is still valid
+                # The interrupted level is not counted, but a violation in it is still reported.
                 if self._current.sizes:
                     self._collect_events(
                         self.shares.all("pending_events"), len(self._current.sizes) - 1
@@ -205,7 +210,10 @@ class DistributedSearch(StateStore):
         return None
 
     def _explore_level(self) -> StopCause | None:
-        """Explores a level. Returns the reason to stop, or None."""
+        """Expands the last level, and adds up the results. Returns the reason to stop, or None.
+
+        `_current` changes only after all phases have succeeded, so it never has half a level.
+        """
         findings = self._run_level()
         now = self._current
         level = len(self._current.sizes) - 1
@@ -243,7 +251,12 @@ class DistributedSearch(StateStore):
         return replies
 
     def _collect_events(self, findings: list[LevelFindings], level: int) -> None:
-        """Turns what the shares recorded in this level into events and witnesses."""
+        """Turns what the shares have recorded while expanding `level` into events and witnesses.
+
+        Each share reports its least state for each kind of finding, which an index names
+        (EVENT_STATES in kernels/fields.py). The least of all is taken, so the choice does not
+        depend on the number of shares.
+        """
         for index in sorted({index for one in findings for index in one.events}):
             row = min(one.events[index] for one in findings if index in one.events)
             # The indexes below STEPS are those of state predicates, which are evaluated in a
@@ -267,6 +280,7 @@ class DistributedSearch(StateStore):
             self.record(list(self._current.sizes), self._make_counters())
             self.recorded = True
         self._last_saved = perf_counter()
+        # The longer a checkpoint takes, the longer the pause before the next.
         self._save_interval = (self._last_saved - began) / CHECKPOINT_SHARE
 
     def _make_counters(self) -> SearchCounters:
@@ -280,9 +294,9 @@ class DistributedSearch(StateStore):
         )
 
     def _roll_back(self) -> None:
-        """Rolls back to the last saved level.
+        """Rolls the coordinator and all shares back to the last checkpoint.
 
-        Raises ShareLost if this level has failed too often.
+        Raises ShareLost if the last ATTEMPTS + 1 losses were all in this level.
         """
         self.lost += 1
         level = len(self._current.sizes)
@@ -359,7 +373,10 @@ class DistributedSearch(StateStore):
         return list(self._current.sizes)
 
     def path(self, state_id: int) -> Rows:
+        """Returns the rows of a shortest path from an initial state to the state with this id."""
+
         def least(level: int, row: Rows) -> Rows:
+            # Each share answers with a state of that level that has a step to `row`, or None.
             replies: list[Rows | None] = self._query("source", level, row)
             return min((reply for reply in replies if reply is not None), key=tuple)
 

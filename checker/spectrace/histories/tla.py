@@ -15,6 +15,13 @@ An operation can state its result in three ways:
 TLA+ has no types that would say how to read a logged reply. So this class runs sample calls to see
 what an action returns: whether that is a truth value or a number, and whether a reply such as
 `{"value": 1, "revision": 7}` is a record of the module, or only an *envelope* around the result 1.
+
+In the code, an `operation` is an entry of the history: it is `known` if it got a reply, and its
+`answer` is an *echo* if that only repeats the argument. MISSING stands for a field that the log
+lacks, and None for JSON's null. An `action` is normally one that `_adapt` has made. A logged value
+becomes a *pattern*, which keeps its JSON in `plain`, since "a" may stand for a string or a model
+value. `machine.reader` matches such patterns with the module's values, and its `find_named` looks
+up strings and model values by their names.
 """
 
 from __future__ import annotations
@@ -69,9 +76,11 @@ RESULT_HINT = "give the action a parameter `result`, or let it set a variable `r
 
 
 class Operation(NamedTuple):
-    """Links an adapted action, as its `origin`, to the module's own action.
+    r"""The `origin` of an adapted action, which links it to the module's own action.
 
-    The `origin` of that in turn lists its *routes*: the places where `Next` uses it.
+    The `origin` of the module's own action is in turn a list of *routes*: the places where `Next`
+    uses it. For `\E v \in Value : Push(v)` and `Push(item)`, the route's `arguments` map "item" to
+    the term `v`, and its `binders` map that term to `Value`.
     """
 
     action: Action
@@ -100,8 +109,9 @@ class TlaObject(SpecObject):
         if not machine.reader.list_meanings(None):
             for value in machine.reader.find_named(["empty"]):
                 machine.reader.translate("null", value)
-        # The variable that holds results, if there is one. Unless an action reads it, it is left
-        # out of `shown`, the variables that tell states apart.
+        # `_variable` is the variable that holds results, or "" if there is none, and `_result` is
+        # the expression that reads it. Unless an action reads that variable, it is left out of
+        # `shown`, the variables that tell states apart.
         self._variable = next((name for name in ROLES["result"] if name in machine.variables), "")
         self._result = machine.compile(self._variable or "TRUE")
         is_read = self._variable in _find_variables(
@@ -121,6 +131,8 @@ class TlaObject(SpecObject):
         self._sample_results = cache(self._list_results)
         self._returns_envelopes = cache(self._find_returned_envelope)
         self.has_keys = any("key" in self._action(each).origin.names for each in operations)
+        # The base class numbers the states, and keeps them in `states`. So `states[0]`, in which
+        # sample calls begin, is the first initial state.
         self.initial = list(dict.fromkeys(map(self._number, machine.initial_states())))
         if not self.initial:
             raise UsageError(f"{self.name} has no initial state")
@@ -128,7 +140,9 @@ class TlaObject(SpecObject):
     def _adapt(self, action: Action, operations: list[ClientOperation]) -> Action:
         """Returns an action as the base class expects it, with parameters named after the roles.
 
-        The key is no parameter of the adapted action; `read_call` adds it.
+        `Put(k, v, res)` gets the parameters `v` and `result`, and the `names`
+        `{"result": "res", "key": "k"}`. The key is no parameter of the adapted action; `read_call`
+        adds it. If the history has no keys, `k` stays an ordinary parameter. All types are None.
         """
         writes = _find_variables([route.formula for route in action.origin], Kind.NEXT)
         names = {}
@@ -138,6 +152,7 @@ class TlaObject(SpecObject):
             if found := [x for x in spellings if x in own and (role != "key" or self._is_keyed)]:
                 names[role] = found[0]
         parameters = [name for name in action.parameters if name not in names.values()]
+        # This is the normalised name, and no key of the object. `possible_actions` adds synonyms.
         key = action_key(action.name)
         if self._variable in writes:
             names.setdefault("result", self._variable)
@@ -163,11 +178,14 @@ class TlaObject(SpecObject):
         action, values = super().read_call(operation)
         if "key" in action.origin.names:
             values = {"key": self._read(operation, None, operation.key), **values}
+        # An argument is any value that plays none of the roles.
         has_arguments = bool(values.keys() - action.origin.names.keys())
         if not has_arguments and "result" not in values and operation.given not in (None, MISSING):
             raise UsageError(
                 f"{operation.at.place}: {action.name} has no parameter for the argument"
             )
+        # A plain reply only says that the call has succeeded, so the action needs no result for it.
+        # The reply to a read is always a result, even if it is null or true.
         is_plain = operation.answer in (None, MISSING) or operation.answer is True
         is_plain |= results.is_acknowledgement(operation.answer) or results.is_echo(operation)
         is_read = not has_arguments and "read" in possible_actions(operation.f)
@@ -186,8 +204,9 @@ class TlaObject(SpecObject):
         The history would be rejected for that, which says nothing about linearizability.
         """
         name = origin.names.get(name, name)
-        # One route suffices that allows the value, or whose set cannot be evaluated or searched.
-        # The error is reached only if all exclude it.
+        # The loop goes on to the next route only if this one's set certainly lacks the value. It
+        # returns if the set has it, or if there is no set, or one that cannot be evaluated or
+        # searched (OpenPattern). So the error is reached only if all routes exclude the value.
         for route in origin.action.origin:
             term = route.binders.get(route.arguments.get(name))
             collection = self._machine.evaluator.read_argument(term, {}) if term else None
@@ -204,6 +223,7 @@ class TlaObject(SpecObject):
         raise UsageError(f"{operation.at.place}: `{operation.f}`: {what}", hint)
 
     def _has_result(self, action: Action, x: Any) -> bool:
+        """Is the reply `x`, or the error that it holds, a word of the module, such as "full"?"""
         word = first(normalize_fields(x), ERRORS) if isinstance(x, dict) else x
         return isinstance(word, str) and bool(self._machine.reader.find_named([word.lower()]))
 
@@ -217,6 +237,7 @@ class TlaObject(SpecObject):
         return self.machine.read(None, plain)
 
     def _read_variable(self, name: str, plain: Any) -> Value:
+        """Returns the value of a variable for its JSON, in the form of its first initial value."""
         return self.read_value(None, plain).convert(self.states[0][name])
 
     def changes_nothing(self, action: Action) -> bool:
@@ -228,7 +249,11 @@ class TlaObject(SpecObject):
         return {result for _, result in self._try_call(self.states[0], first)}
 
     def _try_call(self, state: State, operation: ClientOperation) -> list[tuple[State, Value]]:
-        """Returns each next state of a call with its result, whatever result the history has."""
+        """Returns each next state of a call with its result, whatever result the history has.
+
+        The result is None if the action has none. The list is empty if the action is disabled, or
+        if the call leaves too many values open to enumerate.
+        """
         action = self._action(operation)
         names = action.origin.names
         call = copy(operation)  # reading the arguments marks them as taken
@@ -237,6 +262,7 @@ class TlaObject(SpecObject):
             given[role] = self._read(call, None, getattr(call, role))
         with suppress(TooManyOpenValues):
             steps = self._take_steps(state, action, given)
+            # The name is that of a variable or of an argument, so it is looked up among both.
             result = names.get("result", "")
             return [(x.state, (x.state | dict(x.arguments)).get(result)) for x in steps if x.state]
         return []
@@ -271,6 +297,7 @@ class TlaObject(SpecObject):
         `None`.
         """
         if operation.envelope and self._returns_envelopes(action):
+            # `taken` has the logged fields that were read, which are not reported as ignored.
             operation.taken = (*(operation.taken or ()), *operation.envelope)
             return operation.envelope
         if operation.f not in self._replying and not self.changes_nothing(action):
@@ -290,6 +317,7 @@ class TlaObject(SpecObject):
         names = action.origin.names
         arguments = {names.get(name, name): value for name, value in given.items()}
         result = arguments.pop(self._variable, None)
+        # Each entry is an expression, its bound names, and the value that it has after the step.
         expected = [] if result is None else [(self._result, dict[str, Value](), result)]
         steps = self._machine.steps(state, action.origin.action, arguments, expected=expected)
         return [x for x in steps if not (expected and x.state) or result == x.state[self._variable]]
@@ -305,6 +333,7 @@ def _find_variables(formulas: Iterable[Term], kind: Kind) -> set[str]:
     """
     names = set()
     for term in walk(formulas):
+        # In `x' = x`, both operands have the same `Variable` as their `data`.
         if term.kind is not Kind.EQUAL or term.operands[0].data is not term.operands[1].data:
             names |= {operand.data.name for operand in term.operands if operand.kind is kind}
     return names

@@ -1,9 +1,18 @@
 """The main loop of `drive --threads`: plays saved failures, then random schedules, until one fails.
 
-A *scenario* says which calls each thread makes, and a *schedule* how the threads interleave. Each
-scenario is drawn from the spec and played with a few random schedules (searching.py), each of which
-gives a `Run`. A failure is saved, shrunk and reported. Saved ones come first in the next test, so
-that a rare race stays found.
+The user's *driver* maps the actions of a spec to calls of the code under test. A *scenario* says
+which calls each thread makes, and a *schedule* how the threads interleave. Threads can *switch*
+only at certain *sites*: locks, database calls, and the lines of the modules in the driver's
+`switch_in`. Each scenario is drawn from the spec's state graph and played with a few random
+schedules (searching.py), each of which gives a `Run`. That ends in one of three ways:
+
+    passed     `run.order` is a sequence of the spec's steps that explains the calls
+    failed     `run.error` is set
+    neither    both are None: the calls broke a precondition, or met a *limit*, which is something
+               that the scheduler cannot control, and which may have caused the error
+
+A failure is saved, shrunk and reported. Saved ones come first in the next test, so that a rare race
+stays found.
 
 To find no failure means little if the calls never overlapped, or nothing was compared. So
 `_judge_extent` decides what a pass is worth. It raises DriverError if the test could not have
@@ -46,7 +55,7 @@ from spectrace.races.tasks import FIRST_BACKGROUND
 DEFAULT_SCHEDULES = 2_000
 SCHEDULES_PER_SCENARIO = 6
 MAX_FRUITLESS_DRAWS = 2_000  # in a row, in which no calls could overlap
-MAX_STORED_EDGES = 1_000_000
+MAX_STORED_EDGES = 1_000_000  # of the spec's graph; with more, its cached steps are dropped
 FEW_SCHEDULES = 20  # with fewer that overlap, a test that runs out of time is inconclusive
 NEW_THREADS = (
     "this failure needs no overlap; if the driver passes without `threads`, note that callers are "
@@ -60,7 +69,12 @@ LATE_WORK = (
 
 
 class ConcurrentRunner:
-    """One run of a driver with threads. `started`: when the caller began to load the spec."""
+    """One test of a driver with threads. `search` runs it, and fills `result`.
+
+    player: has the spec's graph, and collects the evidence of what was compared with it.
+    started: when the caller began to load the spec.
+    schedules: how many random ones to play; None for the default.
+    """
 
     result_class = ConcurrentResult
 
@@ -87,6 +101,8 @@ class ConcurrentRunner:
         self._waiting: Counter[str] = Counter()  # by action, the calls that have stayed waiting
         self._begun: set[str] = set()  # the actions of which any call has begun
         self._returned: set[str] = set()  # and those of which one has returned
+        # These say whether in any run so far an executor's jobs would have run at once, work was
+        # done outside the event loop of async actions, and time passed while a thread could go on.
         self._has_parallel_jobs = self._has_threads = self._has_delays = False
         self._stopwatch = Stopwatch(self.result.seconds, started, options.time_limit)
 
@@ -115,10 +131,16 @@ class ConcurrentRunner:
         """Does what has to precede the first schedule, once the patches are in place."""
 
     def _find_failure(self, store: FailureStore | None) -> Run | None:
+        """Plays schedules, and returns the first run that fails.
+
+        Returns None if none is left, if time is up, or if a limit makes further ones useless.
+        """
         result = self.result
         for phase, runs in (("saved", self._play_saved(store)), ("schedules", self._play_new())):
             for run in runs:
                 if run.error is not None:
+                    # This rules out causes in the driver. The run that it returns may be one that
+                    # passes.
                     run = confirm_failure(self.searcher, run)
                 self._count(run)
                 result.phases[phase] = result.phases.get(phase, 0) + len(run.calls)
@@ -136,24 +158,30 @@ class ConcurrentRunner:
         return None
 
     def _play_saved(self, store: FailureStore | None) -> Iterator[Run]:
+        """Yields the runs of the saved failures. One that no longer fits the spec is skipped."""
         scenarios = self.searcher.scenarios
         for saved in store.list_failures() if store else ():
             start = saved.start % len(self.graph.starts)
             inputs = scenarios.find_inputs(start, saved.steps)
+            # A failure of a test without threads has no schedule. Thread 1 then makes all its
+            # calls.
             schedule = saved.schedule or SavedSchedule([1] * len(saved.steps), 0, [])
+            # Callers are numbered from 1. From FIRST_BACKGROUND on, threads are the code's own.
             if inputs is None or not all(0 < n < FIRST_BACKGROUND for n in schedule.threads):
                 continue
             calls = tuple(zip(schedule.threads, inputs))
             scenario = Scenario(start, saved.seed, calls, schedule.prefix, schedule.observes_start)
             if scenarios.explore(scenario, [self.graph.node(self.graph.starts[start])]).is_valid:
                 yield self.searcher.repeat(scenario, dict(schedule.switches))
-                # An edit of the code moves the points at which threads switch.
+                # An edit of the code moves the points at which threads switch, so the saved
+                # schedule may miss the race. Random ones follow it.
                 yield from self.searcher.play_random(scenario, random.Random(0), RANDOM_SCHEDULES)
 
     def _play_new(self) -> Iterator[Run]:
         return self._play_random(self._schedules)
 
     def _play_random(self, remaining: int) -> Iterator[Run]:
+        """Yields up to `remaining` runs of new scenarios. A draw that finds none gives None."""
         fruitless = 0
         scenarios = self.searcher.scenarios
         # Scenarios with web requests are slow, so a test can afford only a few. Every second one
@@ -164,7 +192,8 @@ class ConcurrentRunner:
                 self.graph.forget_steps()
             draw = scenarios.draw_competing if with_requests % 2 else scenarios.draw
             scenario = draw(self._rng, self.options.depth)
-            # Async actions that block must run in threads at least once (async_calls.py).
+            # Async actions that block must run in threads at least once. A bit of the scenario's
+            # seed asks for that (async_calls.py).
             if scenario and self.searcher.findings.blocking and not self._has_threads:
                 scenario = replace(scenario, seed=scenario.seed | IN_THREADS)
             fruitless = 0 if scenario else fruitless + 1
@@ -184,7 +213,7 @@ class ConcurrentRunner:
         if run.warnings or run.not_checked:
             result.warnings = list(dict.fromkeys([*result.warnings, *run.warnings]))
             result.add_not_checked(*run.not_checked, warns=True)
-        # The searcher has cleared its error, so it is neither a pass nor a failure.
+        # The searcher has cleared this run's error, so it is neither a pass nor a failure.
         if run.order is None and run.error is None:
             return
         result.schedules += 1
@@ -204,11 +233,14 @@ class ConcurrentRunner:
             name = call.input.name
             self._begun.add(name)
             result.aborted_calls += call.is_aborted
+            # A call without an end was still waiting when the schedule ended.
             if call.end is None:
                 self._waiting[name] += 1
             elif not call.is_aborted:
                 self._returned.add(name)
                 evidence.results += call.input.signature in self.graph.methods.returning
+        # The order is a linked list from its last step backwards. Each link has a `node` of the
+        # graph, and the `label` of the step that has led to it.
         link = run.order
         while link and link.previous and link.label:
             if link.label not in link.previous.node.taken:
@@ -260,6 +292,10 @@ class ConcurrentRunner:
         result.failure = self._describe(run)
 
     def _needs_no_overlap(self, run: Run) -> bool:
+        """Does the failure also occur if the calls are made one after another?
+
+        A scenario makes its first `prefix` calls in that way. A run that hangs is not played again.
+        """
         if run.is_hanging or not run.has_overlap:
             return not run.has_overlap
         return self.searcher.fails(replace(run.scenario, prefix=len(run.scenario.calls)))
@@ -273,7 +309,17 @@ class ConcurrentRunner:
     # no failure
 
     def _judge_extent(self) -> None:
-        """Decides what a pass is worth. Raises DriverError if the test could not fail."""
+        """Decides what a pass is worth, and changes `result` accordingly.
+
+        The checks come in this order, and each of the first three ends it:
+
+        1. A limit was met, or time ran out after few schedules: the verdict is `inconclusive`.
+        2. `switch_in` names an unknown module, or no calls overlapped: DriverError.
+        3. Nothing was compared with the spec: DriverError.
+        4. An action never returned, or may have broken a precondition: `inconclusive`.
+
+        Smaller gaps are added to `not_checked` on the way.
+        """
         result = self.result
         searcher = self.searcher
         findings = searcher.findings
@@ -286,6 +332,7 @@ class ConcurrentRunner:
             result.verdict = "inconclusive"
             result.reason = next(iter(findings.limits.values()))
             result.warnings += findings.limits
+            # This is the first failure that a limit may have caused. It is shown all the same.
             if run := searcher.excused:
                 result.lanes = describe_events(run.schedule.events)
                 result.excused = self._describe(run)
@@ -294,11 +341,13 @@ class ConcurrentRunner:
             result.verdict = "inconclusive"
             result.reason = "has run out of time with next to nothing covered"
             return
+        # These are the modules in `switch_in` of which no call has run a line.
         unused = sorted(searcher.tracer.unused if searcher.tracer else ())
         if unknown := [name for name in unused if name not in sys.modules]:
             text = f"{result.driver}: `switch_in` has `{unknown[0]}`, which is no imported module"
             raise DriverError(text, "write its name as in `import`")
-        # If all accesses are seen, calls that need no switch are known to be atomic.
+        # Only `spectrace.race` can trace all accesses to memory. Calls that need no switch are then
+        # known to be atomic, so it is no gap that they never overlapped.
         is_all_seen = findings.sees_all_accesses and (self._has_threads or self._has_delays)
         if not (result.overlapping or is_all_seen):
             raise self._describe_no_overlap()
@@ -330,7 +379,11 @@ class ConcurrentRunner:
         self.result.add_not_checked(NotChecked(kind, subject, reason, remedy), warns=True)
 
     def _list_missing_lines(self) -> list[NotChecked]:
-        """Returns an entry for each module that calls have run, but that is not in `switch_in`."""
+        """Returns an entry for each module that calls have run, but that is not in `switch_in`.
+
+        Without any `switch_in`, there is one entry, "lines", for all. Async code that has used no
+        thread gets none.
+        """
         subjects = ["lines"] if self.result.lacks_lines else []
         if (tracer := self.searcher.tracer) and self._has_threads:
             modules = sorted(self.searcher.findings.modules)
@@ -356,6 +409,13 @@ class ConcurrentRunner:
         return DriverError(f"{self.result.driver}: no calls could overlap: {cause}", hint)
 
     def _judge_comparisons(self) -> None:
+        """Raises DriverError if nothing was checked, and notes a gap if nothing compared has
+        changed.
+
+        All is well if the driver checks itself, if a result was compared, or if a value from its
+        `observe` has changed. A call that stayed waiting is also a check, as the spec had to allow
+        that.
+        """
         result = self.result
         driver = self.graph.methods.driver
         if driver.checks_itself or result.result_count or self.player.observer.changed:

@@ -68,7 +68,11 @@ def check_object(interface: Interface, model: Model) -> None:
 
 
 def _describe_surplus(request: Request, spec: Model) -> str:
-    """Returns a complaint if a request has more arguments than its action in `spec`, or else ""."""
+    """Returns a complaint if a request has more arguments than its action in `spec`, or else "".
+
+    Raises UsageError if `spec` has no action for it. If several fit its name, one with enough
+    parameters suffices.
+    """
     from spectrace.histories.objects.fields import action_key, possible_actions
 
     operations = [a for a in spec.actions if action_key(a.name) in possible_actions(request.name)]
@@ -95,12 +99,17 @@ def _has_keys(spec: Model) -> bool:
 
 
 class History:
-    """The requests of a run, with their begins and ends. Only the order of the times matters."""
+    """The requests of a run, with their begins and ends. Only the order of the times matters.
+
+    A call is identified by its node and a `Key`, which is its client and that client's number for
+    it. This has nothing to do with the argument `key`.
+    """
 
     def __init__(self, interface: Interface, model: Model) -> None:
         self.interface = interface
         self.model = model
-        # by node, client and number: the request, its arguments and its begin; its outcome and end
+        # `calls` has the kind of each request, its arguments, and the time of its begin. `ends` has
+        # the outcome and the time of those that got a reply.
         self.calls: dict[tuple[str, Key], tuple[Request, State, float]] = {}
         self.ends: dict[tuple[str, Key], tuple[Outcome, float]] = {}
         self.culprit: tuple[str, Key] | None = None  # the request whose reply `check` has refuted
@@ -111,6 +120,11 @@ class History:
         self.calls[node, key] = request, arguments, at
 
     def end(self, node: str, key: Key, outcome: Outcome, at: float) -> None:
+        """Records how a request has ended.
+
+        One that was refused, or belongs in no history, is forgotten. One with an unknown outcome
+        stays in `calls` without an end, so it may take effect at any later time, or never.
+        """
         request, _, _ = self.calls[node, key]
         self.answered[request.name] |= outcome.status is Status.OK
         if outcome.status is Status.REFUSED or not (self.interface.object and request.in_history):
@@ -121,7 +135,8 @@ class History:
     def check(self) -> tuple[str | None, list[NotChecked]]:
         """Returns why the history is not linearizable, or None, and what was not checked.
 
-        Raises UsageError.
+        None is no proof: if there is no verdict, the list has an entry for LINEARIZABLE. A
+        violation also sets `culprit`. Raises UsageError.
         """
         from spectrace.histories.api import linearizable
         from spectrace.histories.result import HistoryResult
@@ -138,12 +153,14 @@ class History:
         with tempfile.TemporaryDirectory(prefix="spectrace-") as folder:
             file = Path(folder, "history.ndjson")
             file.write_text("".join(json.dumps(line) + "\n" for line in lines))
+            # Without a `key` in the lines, the history is checked as that of a single object.
             whole = not any("key" in line for line in lines)
             try:
                 result = linearizable(
                     file, spec, named.instance, whole=whole, initial=named.initial
                 )
             except UsageError as why:
+                # Remove the name of the temporary file, which means nothing to the user.
                 text = re.sub(rf"{re.escape(str(file))}(:\d+)?: ", "", why.text)
                 raise UsageError(f"the requests do not fit their `object`: {text}") from None
         assert isinstance(result, HistoryResult)
@@ -151,6 +168,7 @@ class History:
         if result.witness:
             self.culprit = calls[result.witness.operation["call"] - 1]
             violation = self._explain(self.culprit)
+            # A surplus argument may be a misnamed key or process, and so cause the violation.
             for request in self.interface.requests.values():
                 is_made = request.in_history and self.answered.get(request.name)
                 if is_made and (surplus := _describe_surplus(request, spec)):
@@ -171,7 +189,10 @@ class History:
         return None, [replace(entry, place=None) for entry in dropped]
 
     def _describe(self, call: tuple[str, Key], splits_keys: bool) -> dict[str, Any]:
-        """Returns a request and its reply as a line of input for `linearizable`."""
+        """Returns a request and its reply as a line of input for `linearizable`.
+
+        splits_keys: the argument `key` selects the object, and is not passed to it.
+        """
         request, values, start = self.calls[call]
         plain = self.interface.write_arguments(request, values, quotes=True)
         arguments = dict(zip(request.arguments, plain))

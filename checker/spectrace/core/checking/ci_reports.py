@@ -29,6 +29,8 @@ if TYPE_CHECKING:
 # variables in which GitHub and GitLab name the checkout
 CHECKOUTS = ("GITHUB_WORKSPACE", "CI_PROJECT_DIR")
 MAX_ANNOTATION = 30_000  # characters of an annotation; GitHub drops what is longer than 64 kB
+# A *rule* is SARIF's name for a kind of finding. The other two statuses of a case, "ok" and
+# "skipped", are no findings.
 OUTCOMES = {  # status of a case → the id, level and description of its rule
     "FAIL": ("unexpected", "error", "An instance is not as the spec expects"),
     "unknown": ("no-verdict", "warning", "A limit was reached before a verdict"),
@@ -78,6 +80,7 @@ def collect_findings(cases: Iterable[Case], strict: bool = False) -> Iterator[Ci
             span = Span(case.line, 1, case.line, 1) if case.line else None
             yield CiFinding(rule, level, case.title, case.text, case.file, span, case.steps)
         for entry in case.unintended:
+            # A place is "file:line". An entry without one is reported for the file of the case.
             file, _, line = (entry.place or "").rpartition(":")
             span = Span(int(line), 1, int(line), 1) if line.isdecimal() else None
             rule = "caveat" if entry.kind is Unchecked.ALGORITHM else "not-checked"
@@ -144,7 +147,10 @@ def junit(cases: Sequence[Case], strict: bool = False) -> str:
 
 
 def _apply_strictness(case: Case) -> Case:
-    """Turns a pass into an error if it has unintentionally left something unchecked."""
+    """Turns a pass into an error if it has unintentionally left something unchecked.
+
+    The status becomes "unknown", which `junit` writes as an `<error>`.
+    """
     if case.status in OUTCOMES or not case.unintended:
         return case
     return replace(case, status="unknown", problems=format_groups(case.unintended))

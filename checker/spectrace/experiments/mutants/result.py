@@ -36,6 +36,7 @@ if TYPE_CHECKING:
     from spectrace.experiments.mutants.trials import MutantOutcome
 
 VERDICTS = ("noticed", "unnoticed", "same", "undecided")
+# The figures that an instance can declare. One that is off is listed in `by` like a property.
 COUNTS = ("states", "orbits", "transitions", "depth", "length")
 SURVIVOR_HEADINGS = {"same": "without any effect in any instance:", "undecided": "undecided:"}
 MAX_LISTED = 15  # changes listed in each section of the text
@@ -48,6 +49,7 @@ class Subject(NamedTuple):
     original: SearchReport
     file: str
     conditions: str | None
+    """The line that says under which conditions, such as a constraint, the spec was checked."""
     properties: list[str]
     late: list[str]
     """The properties that are checked only for the changes that nothing else has noticed."""
@@ -74,10 +76,11 @@ class Weakening(CommandResult):
     ) -> None:
         self.instance = instance
         self.trials = trials
-        self.changes = changes
+        self.changes = changes  # how many there are; after a stop, fewer have a trial
         self.stopped_by = stopped_by
-        self.total = seconds
+        self.total = seconds  # of the whole command
         self.verdict = "unknown" if stopped_by else "done"
+        # The caller fills these two. So `if self.instances` asks whether --all-instances is on.
         self.instances: list[str] = []
         self.skipped: list[str] = []
         self.checks_deadlock = True
@@ -88,14 +91,16 @@ class Weakening(CommandResult):
         """Returns the facts about the unchanged spec. `TlaWeakening` overrides this."""
         instance = self.instance
         model = instance.model
-        # Liveness, refinements and scenarios are `late` (trials.py). With all instances, every
-        # property is, since a change is dropped as soon as one instance notices it.
+        # Liveness, refinements and scenarios are `late`: they are checked only if no other property
+        # has failed (trials.py). With all instances, every property counts as late, since a change
+        # is dropped as soon as one instance notices it.
         groups: list[Sequence[Any]] = [instance.temporal, instance.refinements, instance.scenarios]
         if self.instances:
             groups += [model.temporal, model.refinements]
         late = [each.name for group in groups for each in group]
         names = [*(x.name for x in instance.properties), *late]
         return Subject(
+            # The report is used only for its title, names and declarations, so any verdict does.
             SpecReport(instance, Result(Verdict.UNKNOWN)),
             model.source.name,
             "" if self.instances else report.format_conditions(instance),
@@ -110,6 +115,7 @@ class Weakening(CommandResult):
             reason, remedy = "too many states", "raise --max-states"
             if is_slow := self.instance.model.instances[name].slow:
                 reason, remedy = "it is marked slow", "choose it with -i"
+            # The last two arguments are the place, and whether the omission is intended.
             entries.append(NotChecked(Unchecked.CONFIGURATION, name, reason, remedy, None, is_slow))
         return entries if self.checks_deadlock else [*entries, NO_DEADLOCK]
 
@@ -136,6 +142,7 @@ class Weakening(CommandResult):
     @property
     def unnoticed(self) -> list[MutantOutcome]:
         trials = [trial for trial in self.trials if trial.verdict == "unnoticed"]
+        # False sorts first: changes with new states, then those that only lose some, then the rest.
         return sorted(trials, key=lambda trial: (not trial.more, not (trial.more or trial.less)))
 
     @property
@@ -147,6 +154,8 @@ class Weakening(CommandResult):
     def properties(self) -> dict[str, tuple[int, int]]:
         """Maps each property to how many changes it notices, and how many it alone notices."""
         names = self._describe().properties
+        # `by` lists the names of what has noticed a change. Those that are no properties, such as
+        # "assumption" or a count, are added after the properties.
         noticed = [trial.by for trial in self.trials if trial.verdict == "noticed"]
         totals = Counter(name for by in noticed for name in by)
         alone = Counter(by[0] for by in noticed if len(by) == 1)
@@ -269,6 +278,7 @@ class TlaWeakening(Weakening):
     """The result for a TLA+ model, which takes the place of `instance`.
 
     original: the report of the check of the unchanged model.
+    findings: the arguments of `Weakening` after `instance`.
     """
 
     def __init__(self, original: TlaReport, *findings: Any) -> None:

@@ -1,20 +1,29 @@
 """Describes why a `.spec` file rejects a log: false guards, messages, and faults that would help.
 
-The search leaves a short *note* where a step fails to explain the rejected event.
-../validation/reasons.py ranks the notes and describes those that any language has. This subclass
-puts the others into words:
+The *binding* is the user's map from the lines of a log, its events, to steps of the spec, and
+`search.rules` is its compiled form. The search follows the log with a set of *configurations*
+(`Config`): the states of the spec, with the messages in flight, that the log so far can lead to. It
+rejects the first event that no step explains in any of them, and leaves a short *note* for each
+step that failed. ../validation/reasons.py ranks the notes and describes those that any language
+has. This subclass puts the others into words. Their details, `what`, are named tuples:
 
-    blocked    a `require` of the step is false
-    received   no message in flight fits the line
-    astray     the message has another receiver or sender than the line says
-    sent       the step sends other messages than the line lists
-    twice      a message is sent under the id of another one in flight
+    blocked    a `require` of the step is false                              TriedCall
+    received   no message in flight fits the line                            MissingMessage
+    astray     the message has another receiver or sender than the line's    WrongEndpoints
+    sent       the step sends other messages than the line lists             UnmatchedSends
+    twice      a message is sent under the id of another one in flight       ReusedId
+
+The first is in ../validation/configs.py, and the others are in delivery.py.
+
+What a line says about a message is its `id`, or MISSING, and `patterns`: for each kind of message
+that it may be, the fields that are known. With `network_outside`, the messages in flight are only
+in `config.in_flight`, by id, and the network in the spec's state stays empty.
 
 Only after a rejection is a blocked action interpreted again to find its false guard, so accepted
 logs do not pay for that.
 
 The diagnosis also asks for the steps that were enabled instead. Undeclared crashes and losses are
-tried too, since the binding, the user's map from lines to steps, may just lack such a fault.
+tried too, since the binding may just lack such a fault.
 """
 
 from __future__ import annotations
@@ -75,10 +84,10 @@ IGNORED_HINT = (
 
 @lru_cache(maxsize=8)
 def _with_other_faults(of: Same[Instance]) -> Instance:
-    """The instance with the faults that it does not declare, instead of its own.
+    """Returns the instance with the faults that it does not declare, instead of its own.
 
-    These are a crash of each kind of process and the loss of a message, each at most once.
-    Raises BindError.
+    These are a crash of each kind of process and the loss of a message, each at most once. `Same`
+    makes the cache compare instances by identity. Raises BindError.
     """
     instance = of.value
     model = instance.model
@@ -95,9 +104,10 @@ def _with_other_faults(of: Same[Instance]) -> Instance:
 class SpecReasons(Reasons):
     """Describes the notes of one search.
 
-    A note `n` has its `kind`, the details in `what` (for messages, see delivery.py), the `call` of
-    the action that was tried, and the `state` and `config` where that was. `machine` replaces that
-    of the search when undeclared faults are tried.
+    A note `n` has its `kind`, the details in `what`, the `call` of the action that was tried, and
+    the `state` and `config` where that was. The `origin` of an action or an expression is its node
+    in the typed spec. `machine`, which computes steps, replaces that of the search when undeclared
+    faults are tried.
     """
 
     search: SpecSearch
@@ -120,6 +130,7 @@ class SpecReasons(Reasons):
 
     @cached_property
     def history(self) -> MessageHistory:
+        """The other lines of the logs that concern the message of the rejected event."""
         return message_history(self.search, self.logs, self.stopped)
 
     def list_related(self) -> list[str]:
@@ -153,6 +164,11 @@ class SpecReasons(Reasons):
     # ── one method for each kind of note ──
 
     def _contrast(self, comparison: StateComparison, n: RejectionNote) -> str:
+        """Returns the sentence for a logged field that differs from an expression of the spec.
+
+        `n.what` has the logged value as `want`, and the spec's as `got`. A constant expression gets
+        a shorter sentence, and `_record_difference` records no difference of states for it.
+        """
         if not isinstance(comparison.expr.origin, ir.Const):
             return super()._contrast(comparison, n)
         log, spec = (self.value(x, comparison.expr.type) for x in (n.what.want, n.what.got))
@@ -173,7 +189,11 @@ class SpecReasons(Reasons):
     def _describe_blocked(
         self, call: ActionCall, args: dict[str, Value], message: Rec | None, state: State
     ) -> Iterator[str]:
-        """Yields the guards that stop a step, found by running the action in the interpreter."""
+        """Yields the guards that stop a step, found by running the action in the interpreter.
+
+        args: the arguments that the log gives. All values are tried for the other parameters.
+        message: the one that the step receives, or None if the action is no handler.
+        """
         label = self._label(call, args)
         seen = False
         for env in _assign_parameters(call.action.origin, args):
@@ -201,6 +221,8 @@ class SpecReasons(Reasons):
     ) -> bool:
         """Does a rule demand a step for a message that no handler accepts?"""
         items = (item for kind in self.search.rules.kinds for plan in kind.plans for item in plan)
+        # A *plan* is a sequence of steps that a rule allows for an event. An item of it `is_once`
+        # if it is neither optional nor repeated.
         is_demanded = any(item.is_once and call in item.calls for item in items)
         return is_demanded and self.search.refused.is_refused(
             message, args.get("self"), state, call.action.process
@@ -209,13 +231,19 @@ class SpecReasons(Reasons):
     def _describe_missing_message(self, n: RejectionNote) -> Iterator[str]:
         """Yields why a handler, or the event as a whole, has no message to receive.
 
-        `known` is the message in flight under the line's id, and `wanted` what the handler needs.
-        The most specific reason is given.
+        It yields the most specific reason, or none. These facts choose it:
+
+            line     what the event says about the message; None if it names none
+            known    the message in flight under the line's id, or None
+            wanted   what the handler needs; None if the note has no handler of the line's message
+            has_id   the line has an id, and the binding pairs sends and receipts by their ids
+            queued   a fitting message that waits behind others in a fifo channel
         """
         line, known, receiver = n.what
         delivery = self.search.delivery
         who = f"{self._label(n.call, {})}: " if n.call else ""
         wanted = delivery.wanted_by(n.call, receiver, line) if n.call else None
+        # The message may have been sent, but dropped by the handler's `discard` condition.
         if line is not None and wanted and n.call and n.state:
             useless = delivery.discarded_message(n.config, n.state, n.call, {}, line)
             if useless is not None and wanted.matches(useless):
@@ -262,6 +290,7 @@ class SpecReasons(Reasons):
         return next((x for x in messages if known in (None, x) and wanted.matches(x)), None)
 
     def _no_duplicate(self) -> str:
+        """Returns why a message that was received before cannot have arrived again as a copy."""
         if any(a.kind == "duplication" for a in self.instance.actions):
             if self.search.delivery.duplicates:
                 return "no step that the binding allows has made another copy"
@@ -269,6 +298,8 @@ class SpecReasons(Reasons):
         return 'the network makes no copies (`faults = ["duplication"]` in the binding allows them)'
 
     def _describe_wrong_endpoints(self, n: RejectionNote) -> str:
+        # `r` is the receiving line, and `m` the message. `to` has the receivers that the sending
+        # line names, and `sender` the senders that `r` names. Each is None if that end fits.
         r, m, to, sender = n.what
         mismatches = []
         if to:
@@ -280,6 +311,7 @@ class SpecReasons(Reasons):
         return f"the message {r.id}, {self.display.message(m)}, {', and '.join(mismatches)}"
 
     def _describe_sent(self, n: RejectionNote) -> str:
+        # `lines` has the messages that the log lists, and `sent` counts those of the spec's step.
         lines, sent = n.what
         spec = ", ".join(self.display.sent(m) for m in Counter(sent).elements()) or "nothing"
         log = ", ".join(" or ".join(map(self._pattern, x.patterns)) for x in lines) or "nothing"
@@ -288,6 +320,7 @@ class SpecReasons(Reasons):
         return f"the step sends {spec} in the spec, but {log} in the log{twice}"
 
     def _pattern(self, p: Any) -> str:
+        """Returns a `MessagePattern` as text, with only its known fields: `Vote(term = 3)`."""
         fields = p.message.full.fields
         inside = [
             f"{n} = {self.value(p.known[i], t)}" for i, (n, t) in enumerate(fields) if i in p.known
@@ -311,6 +344,8 @@ class SpecReasons(Reasons):
         self, config: Config, e: LogEvent, actions: Iterable[Action]
     ) -> Iterator[EnabledStep]:
         """Yields enabled steps of these actions, for the event's own process where that applies."""
+        # `env` has the values that the event gives to the binding's names. Its `self` is passed to
+        # an action only if the action's own `self` has a type that it may belong to.
         env = self.search.rules.phrase_reader.readable_env(e)
         names = self.search.rules.phrase_reader.names
         for action in actions:
@@ -326,7 +361,7 @@ class SpecReasons(Reasons):
             other = _with_other_faults(Same(self.instance))
             machine = CompiledMachine(other, self.machine.network_outside)
             with_faults = SpecReasons(self.search, self.stopped, [], machine)
-            _ = machine.compiled  # it may be refused
+            _ = machine.compiled  # compiles it here, where a UsageError for its size is caught
         except (BindError, UsageError):
             return
         # The other instance has more variables, such as counters of its faults. They are added for
@@ -357,11 +392,15 @@ class SpecReasons(Reasons):
     def _steps(
         self, action: Action, config: Config, own: dict[str, Value], message: Rec | None
     ) -> Iterator[EnabledStep]:
-        """Yields the first few steps of an action that change the state or send something."""
+        """Yields the first few steps of an action that change the state or send something.
+
+        own: the value of `self`, if it is fixed.
+        """
         in_flight = config.in_flight
         # The step cannot consume a message that is kept outside the state, so that is done here.
         if self.machine.network_outside and not self.search.delivery.set_network:
             received_id = next((k for k, m in in_flight.items() if m == message), None)
+            # This adds no message, and removes the one with that id.
             in_flight = in_flight.changed({}, received_id)
         with suppress(TooManyOpenValues):
             for count, out in enumerate(
@@ -386,6 +425,8 @@ class SpecReasons(Reasons):
                 yield EnabledStep(
                     self.display.label(step, config.state),
                     after,
+                    # Further handlers of one message are named "on M#2" and so on, and count as
+                    # one.
                     action=(action.name.partition("#")[0], action.process, values.get("self")),
                     arguments=arguments,
                     receives=message is not None,

@@ -12,8 +12,16 @@ usually of use only if it is *stable*: it stays true, or stays false. Of the tho
 combinations, few are stable without being trivially so. An example is "has voted in round r or has
 not left it yet". The sampled steps tell which these are.
 
-Atoms are recognised by their cost and text. The costs of an `Atom` are a pair, for the negated and
-the positive literal, and a plain test such as the one above costs 2.
+Atoms are recognised by their text and their *cost*, a measure of how complex they make a lemma.
+`Atom.costs` is a pair that is indexed by the sign: `costs[False]` is for the negated literal, and
+`costs[True]` for the positive one. A plain test such as `($0, $1) in votes` costs 2. The `pattern`
+with its text has a `cost` on another scale: 1 for such a test, and 0 for a comparison of slots.
+
+An atom refers to others by their indices in `atoms`. A `Literal` is such an index, the variable
+that fills each slot, and a sign: `(7, (1, 0), False)` is the negation of atom 7 with its slots
+swapped. Variables are numbered, and `types` gives the type of each. A *family* is the set of the
+quorums of one sort. Truth tables are `Sliced`: each word has a bit for each of 64 states, so `&`,
+`|` and `~` work on all states at once.
 """
 
 from __future__ import annotations
@@ -46,6 +54,7 @@ def find_distinct(atoms: Sequence[Atom], small: SmallInstance, sample: Sample) -
     needed.
     """
     random = np.random.default_rng(0)
+    # A state is a row of bits, in which each variable has a span of columns.
     mixed = np.empty((MIXED_STATES, sample.states.shape[1]), np.uint8)
     for span in small.template.pre.spans.values():
         chosen = random.integers(len(sample.states), size=MIXED_STATES)
@@ -54,6 +63,7 @@ def find_distinct(atoms: Sequence[Atom], small: SmallInstance, sample: Sample) -
 
     seen: set[tuple[tuple[str, ...], bytes]] = set()
     kept = []
+    # The phrases come last, so that a generated atom is preferred to a phrase that repeats it.
     for i in sorted(range(len(atoms)), key=lambda i: atoms[i].is_phrase):
         truth = _truth(table, small, atoms, i)
         forms = {
@@ -78,7 +88,11 @@ def _truth(table: Table, small: SmallInstance, atoms: Sequence[Atom], index: int
 
 
 def _is_relation(atom: Atom) -> bool:
-    """Is the atom a generated test for membership, or a cell of a map of Booleans?"""
+    """Is the atom a generated test for membership, or a cell of a map of Booleans?
+
+    These look like `($0, $1) in votes` and `voted[$0]`. An atom with a `guard`, a condition without
+    which it is undefined, does not count.
+    """
     if not isinstance(atom.meaning, Expression) or atom.meaning.pattern.cost != 1:
         return False
     text = atom.meaning.pattern.text
@@ -88,7 +102,10 @@ def _is_relation(atom: Atom) -> bool:
 
 
 def _is_record(atom: Atom) -> bool:
-    """Does the atom equate a term with a record? There, `_` cannot leave a field open."""
+    """Does the atom equate a term with a record, as in `x == R($0, $1)`?
+
+    In such a test, `_` cannot leave a field open, so that takes an `exists`.
+    """
     if not isinstance(atom.meaning, Expression) or atom.is_phrase or atom.meaning.pattern.guard:
         return False
     text = atom.meaning.pattern.text
@@ -134,6 +151,7 @@ def _can_bind(types: Sequence[str], bound: Sequence[int]) -> bool:
 
 
 def _is_quorum_of_plain_atom(atom: Atom, atoms: Sequence[Atom]) -> bool:
+    """Does the atom say that all members of a quorum satisfy one plain, positive literal?"""
     meaning = atom.meaning
     if not isinstance(meaning, Quantified) or not meaning.family or len(meaning.literals) > 1:
         return False
@@ -180,9 +198,15 @@ def _is_equality(atom: Atom) -> bool:
 def _exists(
     types: Sequence[str], bound: Sequence[int], literals: Sequence[Literal], costs: tuple[int, int]
 ) -> Atom:
-    """The atom that the literals, over variables of these types, hold for some bound ones."""
+    """Returns the atom `exists bound. literals`, whose slots are the other variables.
+
+    types: the type of each variable of the literals.
+    bound: the numbers of the variables to bind.
+    """
     free, renumbered = _bind_last(types, bound, literals)
     bound_types = tuple(types[v] for v in bound)
+    # In a lemma, the slots are under `forall`. An `exists` over the type of one of them makes the
+    # positive literal *cyclic*, which is hard for the solver, and is tried last (polarity.py).
     is_cyclic = not set(free).isdisjoint(bound_types)
     return Atom(free, Quantified(bound_types, renumbered), costs, (False, is_cyclic))
 
@@ -251,6 +275,7 @@ class QuorumAtoms:
         built: list[Atom] = []
         for family in families:
             built += self._singles(family)
+            # Each condition gives two atoms: the disjunction, and its negation.
             built += sorted(self._pairs(family), key=lambda atom: atom.costs)[: 2 * MAX_PAIRS]
         return built
 
@@ -286,6 +311,7 @@ class QuorumAtoms:
                     literals = [(i, tuple(range(len(types))), signs[0]), (j, variables, signs[1])]
                     negated = [(atom, slots, not sign) for atom, slots, sign in literals]
                     for member in (v for v in variables if types[v] == family.sort):
+                        # All members satisfy `A or B`; or all satisfy `not A and not B`.
                         yield self._atom(family, types, member, literals, False)
                         yield self._atom(family, types, member, negated, True)
 
@@ -311,6 +337,7 @@ class QuorumAtoms:
             if not ((one.rises or other.rises) and (one.falls or other.falls)):
                 continue
             either = _Condition(one.before | other.before, one.after | other.after)
+            # Neither literal implies the other in the samples.
             needs_both = (one.after & ~other.after).any() and (other.after & ~one.after).any()
             if either.is_stable and needs_both and either.after.tobytes() not in seen:
                 seen.add(either.after.tobytes())

@@ -7,9 +7,21 @@ represented. That is defined in terms.py, with Bits (Python bools or Z3 Booleans
     Mask       a set over a small domain (a *flat* set): a bit for each possible element
     SlotList   another set, or a bag: symbolic items, each with a *guard* that says it is present
 
-Other values consist of parts. Arithmetic goes by cases: `a + b` is 3 if a is 1 and b is 2, or a is
-2 and b is 1, and so on. Constants are folded. Operators are total: where one is undefined, its
-result is arbitrary, and is not used.
+The other values consist of parts, and a `Sym` is any symbolic value:
+
+    Product         a record or tuple
+    Maybe           an option: a bit `present`, and a payload that is arbitrary without it
+    FiniteUnion     for each record type that it may be, by name, a bit and the record
+    FiniteMap       a value, its *cell*, for each key
+    FiniteSequence  a OneHot length, and as many items as it can have at most
+
+A *case* is a plain value with the bit that says that a symbolic one has it. `merge(c, a, b)` is
+`a if c else b`. `pick(pairs, c)` is the value of the (bit, value) pair whose bit is true; the map
+or sequence `c` only supplies a value for when there is none.
+
+Arithmetic goes by cases: `a + b` is 3 if a is 1 and b is 2, or a is 2 and b is 1, and so on.
+Constants are folded. Operators are total: where one is undefined, its result is arbitrary, and is
+not used.
 """
 
 from __future__ import annotations
@@ -47,7 +59,7 @@ from spectrace.proofs.smt.terms import (
     product_of,
 )
 
-MAX_LAZY_ITEMS = 8  # of a `_LazyMask`
+MAX_LAZY_ITEMS = 8  # a set that is built from more items is not made a `_LazyMask`
 ARITH: dict[str, Callable[[int, int], int]] = {
     "add": operator.add,
     "sub": operator.sub,
@@ -134,6 +146,7 @@ class SymbolicOperations:
         return self._less(a, b, lambda n: n)
 
     def _less(self, a: OneHot, b: OneHot, position: Callable[[Any], int]) -> Bit:
+        """Returns the condition `a < b`, where `position` gives the rank of a plain value."""
         if len(a.cases) == 1:
             ((n, is_n),) = a.cases.items()
             return both(is_n, any_of(x for k, x in b.cases.items() if position(n) < position(k)))
@@ -164,6 +177,7 @@ class SymbolicOperations:
         return v.payload
 
     def inject(self, _: types.Type, v: Product) -> FiniteUnion:
+        """Returns a record as a value of a union."""
         assert v.name
         return FiniteUnion({v.name: (True, v)})
 
@@ -171,7 +185,7 @@ class SymbolicOperations:
         return v.variants[name][0] if name in v.variants else False
 
     def project(self, t: types.Type, v: FiniteUnion, name: str) -> Sym:
-        """The record of type `t` in a union."""
+        """Returns the record of type `t` that a union holds; arbitrary if it holds another."""
         return v.variants[name][1] if name in v.variants else arbitrary(t)
 
     # sets
@@ -247,6 +261,7 @@ class SymbolicOperations:
             for n, bit in before.cases.items():
                 slots.setdefault(n, []).append((both(g, bit), x))
             before = merge(g, OneHot({n + 1: bit for n, bit in before.cases.items()}), before)
+        # After the loop, `before` is the length. This empty sequence only tells `pick` the type.
         items = FiniteSequence(before, (), t.elem)
         return FiniteSequence(before, tuple(pick(slots[n], items) for n in sorted(slots)), t.elem)
 
@@ -254,12 +269,15 @@ class SymbolicOperations:
         length = self.arith("add", a.length, b.length)
 
         def at(i: int) -> Sym:
+            # If `a` has the length n, item i is `a[i]` or `b[i - n]`, unless `b` is too short for
+            # it.
             reach = [(n, bit) for n, bit in a.length.cases.items() if i < n + len(b.items)]
             return pick([(bit, a.items[i] if i < n else b.items[i - n]) for n, bit in reach], a)
 
         return FiniteSequence(length, tuple(map(at, range(max(length.cases, default=0)))), t.elem)
 
     def seq_slice(self, t: types.Seq, s: FiniteSequence, a: OneHot, b: OneHot) -> FiniteSequence:
+        """Returns the items from position `a` up to, but without, position `b`."""
         n = self.arith("sub", b, a)
         length = OneHot({k: bit for k, bit in n.cases.items() if 0 <= k <= len(s.items)})
 
@@ -280,6 +298,7 @@ class SymbolicOperations:
     def bag_remove(self, _: types.Type, b: SlotList, x: Sym) -> SlotList:
         """The bag without one occurrence of the element."""
         items = []
+        # `removed` says that an earlier item has matched. An item goes if it is the first match.
         removed = False
         for g, e in b.items:
             matches = both(g, equal(e, x))
@@ -290,7 +309,11 @@ class SymbolicOperations:
     # conversions between types
 
     def fits(self, v: Any, t: types.Type) -> Bit:
-        """Returns the condition that v is a value of type t, within its ranges and capacities."""
+        """Returns the condition that v is a value of type t, within its ranges and capacities.
+
+        A *capacity* is the most items that a collection may have. The order of the cases matters: a
+        `_LazyMask` is also a `Mask`, and options are unwrapped before their contents are matched.
+        """
         match v, t:
             case _LazyMask(), types.Set() if not is_flat(t):
                 return self.fits(_to_slots(v.items), t)
@@ -342,7 +365,11 @@ class SymbolicOperations:
         return all_of(either(negation(v.longer(i)), self.fits(x, e)) for i, x in enumerate(v.items))
 
     def convert(self, v: Any, t: types.Type) -> Any:
-        """Converts a value to type t, which it must fit."""
+        """Returns a value in the representation of type t, such as a Mask for a flat set.
+
+        The result is right only where `fits(v, t)` holds. Cases and items that do not fit are
+        dropped without a check.
+        """
         match v, t:
             case OneHot(), types.Int(int(lo), int(hi)):
                 return OneHot({n: bit for n, bit in v.cases.items() if lo <= n <= hi})
@@ -384,6 +411,7 @@ class SymbolicOperations:
         return _to_slots((both(g, self.fits(x, e)), self.convert(x, e)) for g, x in v.items)
 
     def _convert_set(self, v: Mask | SlotList, t: types.Type, e: types.Type) -> Mask | SlotList:
+        """Converts a set or bag to the type t, whose elements have the type e."""
         flat = is_flat(t)
         bag = isinstance(t, types.BagOf)
         if isinstance(v, Mask):
@@ -401,7 +429,9 @@ class SymbolicOperations:
 
     def constant(self, t: types.Type, v: Value) -> Any:
         """A plain value as a symbolic one."""
-        if isinstance(t, types.Set):  # or the solver's time would depend on Python's hash seed
+        # Unsorted elements would make the formula, and so the solver's time, depend on Python's
+        # hash seed.
+        if isinstance(t, types.Set):
             v = sorted(v, key=repr)
         match t:
             case types.Option(e):
@@ -434,6 +464,7 @@ def _combine_bits(op: str, a: Bit, b: Bit) -> Bit:
 
 @lru_cache(maxsize=64)
 def _known_members(t: types.Type) -> set[Value]:
+    """Returns the shared set of the values known to fit a type, which `_find_outside` fills."""
     return set()
 
 

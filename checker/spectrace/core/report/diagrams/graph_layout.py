@@ -38,7 +38,7 @@ LABEL_OFFSET = 5  # between an edge and its label
 LABEL_BAND_HEIGHT = SMALL_LINE_HEIGHT + 8
 MIN_GAP = 22  # between two bands; a gap is higher if edges run far sideways in it
 MAX_GAP = 120
-SWEEPS = 12
+SWEEPS = 12  # passes over the bands, alternately down and up, to order slots and to place them
 
 Point = tuple[float, float]
 
@@ -99,7 +99,10 @@ class Route:
             self.curves.append(((from_x, middle), (x, middle), (x, y)))
 
     def turn(self, x: float, depth: float) -> None:
-        """Continues with a U-turn that ends at the same height."""
+        """Continues with a U-turn that ends at `x` and the same height.
+
+        depth: how far below that height its control points lie.
+        """
         from_x, y = self.end
         self.curves.append(((from_x, y + depth), (x, y + depth), (x, y)))
 
@@ -157,7 +160,11 @@ class GraphLayout:
         return self.boxes[edge.target].layer - self.boxes[edge.source].layer
 
     def _make_routes(self) -> list[Route]:
-        """Labels all edges if they are few, else all but the back edges, else only violations."""
+        """Returns a route, still without slots, for each edge that is no self-loop.
+
+        All edges get a label if they are few. Otherwise all but the back edges do, if those are
+        few. A highlighted edge, such as a violation, always has one.
+        """
         edges = [edge for edge in self.drawing.edges if edge.source != edge.target]
         label_all = len(edges) <= MAX_LABELS
         label_forward = sum(self.descent(edge) >= 0 for edge in edges) <= MAX_LABELS
@@ -179,6 +186,8 @@ class GraphLayout:
             edge = route.edge
             source = self.node_slots[edge.source]
             target = self.node_slots[edge.target]
+            # A back edge climbs through all bands between its ends. Any other needs only the label
+            # band below its source.
             if self.descent(edge) < 0:
                 bands = list(range(source.band - 1, target.band, -1))
             elif self.descent(edge) > 0 or route.label:
@@ -186,6 +195,7 @@ class GraphLayout:
             else:
                 continue  # a U-turn in the gap below the two states
             if route.label:
+                # The label stands to the right of its edge, so the slot is wide on that side.
                 right = route.label_width + 2 * LABEL_OFFSET + EDGE_CLEARANCE
                 route.slots.append(self._add_slot(Slot(bands.pop(0), right=right)))
             for band in bands:
@@ -200,6 +210,7 @@ class GraphLayout:
 
     def _order_bands(self) -> None:
         """Sorts each band by the barycentres of its neighbours, to reduce crossings."""
+        # A position is a fraction of the band's length, so that long and short bands compare.
         position = {slot: i / len(band) for band in self.bands for i, slot in enumerate(band)}
         for sweep in range(SWEEPS):
             direction = 1 if sweep % 2 == 0 else -1
@@ -253,7 +264,16 @@ class GraphLayout:
     def _trace_route(self, route: Route) -> None:
         """Computes the curves of a route and the position of its label.
 
-        Edges that lead down use the middle of a box. Those that lead up use a point to the right.
+        An edge takes one of three courses:
+
+        - down: from the middle of the source's bottom, through one slot, to that of the target's
+          top;
+        - back: from the source's top, up through its slots, to the target's bottom;
+        - within a layer: from the middle of the source's bottom, in a U-turn, to the target's
+          bottom.
+
+        Where an edge runs upwards, it touches a box a quarter of the width to the right of the
+        middle.
         """
         source = self.boxes[route.edge.source]
         target = self.boxes[route.edge.target]
@@ -329,6 +349,8 @@ def _pack(band: list[Slot], wanted: list[float]) -> None:
     """
     if not band:
         return
+    # An offset is where a slot would be if all were packed tightly from 0, and its *shift* is how
+    # far right of that it lies. Slots do not overlap exactly if the shifts never decrease.
     offsets = [0.0, *accumulate(a.right + b.left for a, b in pairwise(band))]
     blocks: list[tuple[float, int]] = []  # the mean shift of each block, and its number of slots
     for x, offset in zip(wanted, offsets, strict=True):

@@ -143,6 +143,7 @@ def _evaluate_collection(e: ir.Expr, env: Env, scope: EvaluationScope) -> Value:
         return _fold(e, _select(e, domain, env, scope))
     if type(e) is ir.Mapping:
         assert isinstance(e.type, types.MapOf)
+        # A map with too many keys to list stores only a default, if the body ignores the key.
         if types.is_sparse(e.type) and e.name not in free_names(e.body):
             return Sparse(evaluate(e.body, env, scope))
         values = _for_each(e.body, e.name, types.values(e.type.key), env, scope)
@@ -174,7 +175,11 @@ def _fold(e: ir.Fold, values: list[Value]) -> Value:
 
 
 def fit(node: ir.Node, value: Value, t: types.Type) -> Value:
-    """The value converted to type t. Raises EvaluationError if it is not a value of t."""
+    """Returns the value converted to type t. Raises EvaluationError if it is not a value of t.
+
+    This is the range check of a `Fit` node. The only value that changes is `{}`, where a bag is
+    expected.
+    """
     if isinstance(value, frozenset) and not value and isinstance(t, types.BagOf):
         return Bag()
     if not types.is_member(value, t):
@@ -199,7 +204,10 @@ def messages_in_network(scope: EvaluationScope, name: str) -> list[Rec]:
 
 
 def _is_sent(e: ir.Sent, env: Env, scope: EvaluationScope) -> bool:
-    """Evaluates `sent`. It is strict: the arguments may fail even if the network is empty."""
+    """Evaluates `sent`. It is strict: the arguments may fail even if the network is empty.
+
+    There is a pattern for each field of the message. None matches any value.
+    """
     assert scope.instance is not None
     message_type = scope.instance.messages[e.message]
     patterns = e.args
@@ -238,10 +246,10 @@ def _add_message(s: ir.Send, scope: EvaluationScope, m: MessageType, message: Re
         grown = new = content | {message} if kind == "set" else content.add(message)
         container_type = t
     assert isinstance(container_type, (types.Set, types.Seq, types.BagOf))
+    # `fit` raises the error, but checks the whole network. The other messages are known to fit, so
+    # it is called only if the size or the new message is wrong.
     is_full = isinstance(container_type.cap, int) and len(grown) > container_type.cap
-    if is_full or not types.is_member(
-        message, container_type.elem
-    ):  # the other messages are known to fit
+    if is_full or not types.is_member(message, container_type.elem):
         fit(capacity_node(s), new, t)
     return {**scope.state, m.var: new}
 
@@ -280,6 +288,7 @@ class ActionOutcome:
     received: Rec | None = None
     sent: tuple[Rec, ...] = ()
     fault: EvaluationError | None = None
+    """The evaluation error of the step. It has nothing to do with a spec's `faults`."""
 
 
 def successors(instance: Instance, action: Transition, state: State) -> Iterator[ActionOutcome]:
@@ -311,7 +320,11 @@ def _assignments(params: tuple[tuple[str, types.Type], ...]) -> Iterator[Env]:
 
 
 def deliverable_messages(scope: EvaluationScope, m: MessageType, receiver: Value) -> list[Rec]:
-    """The different messages that this receiver can receive; from a fifo channel only the first."""
+    """Returns the different messages of type `m` that a receiver can receive.
+
+    From a fifo channel, that is only the first. `receiver` is the handler's `self`, or None if its
+    process has no identities.
+    """
     assert scope.instance is not None
     if scope.instance.network == "fifo":
         to = m.receiver if receiver is None else receiver
@@ -328,7 +341,12 @@ def deliverable_messages(scope: EvaluationScope, m: MessageType, receiver: Value
 def _run(
     body: tuple[ir.Stmt, ...], env: Env, scope: EvaluationScope, so_far: ActionOutcome
 ) -> Iterator[ActionOutcome]:
-    """Runs statements top to bottom, branching where there is a choice."""
+    """Runs statements top to bottom, and yields an outcome for each way to reach their end.
+
+    A false `require` yields nothing, a `choose` branches, and an evaluation error yields an outcome
+    without a state. The current state is in `scope`. `so_far` only carries the choices and the
+    messages, and its `state` is not kept up to date.
+    """
     todo = [iter(body)]  # the rest of each open block, the innermost last
     meter = active_meter()
     while todo:
@@ -354,6 +372,7 @@ def _run(
                 case ir.ForAll():
                     scope, so_far = _for_all(s, env, scope, so_far)
                 case ir.Choose():
+                    # What remains of all open blocks, innermost first, runs once for each choice.
                     rest = tuple(x for block in reversed(todo) for x in block)
                     yield from _choose(s, rest, env, scope, so_far)
                     return
@@ -422,6 +441,7 @@ def _send(
     m = scope.instance.messages[s.message]
     fields = [evaluate(a, env, scope) for a in s.args]
     addresses: list[tuple[Value, ...]] = [()]  # the field `to` of each copy, if there is one
+    # Without `to`, a message type that stores its receiver gets a copy for each one.
     if m.to and s.to:
         addresses = [(evaluate(s.to, env, scope),)]
     elif m.to:
@@ -438,6 +458,10 @@ def _send(
 def _for_all(
     s: ir.ForAll, env: Env, scope: EvaluationScope, so_far: ActionOutcome
 ) -> tuple[EvaluationScope, ActionOutcome]:
+    """Runs a `for`. Its body has one outcome, and the order of the iterations does not matter.
+
+    language/actions/commute.py has rejected any loop for which that is not so.
+    """
     for x in evaluate(s.domain, env, scope):
         (outcome,) = _run(s.body, {**env, s.name: x}, scope, so_far)
         if outcome.fault:

@@ -1,16 +1,29 @@
 """A TLA+ model as machine code, with the heap of its values and the contexts of its threads.
 
-A `Machine` joins the parts of this package, and is what searches and simulations run. In short
-(__init__.py has more): a value is a 32-bit *id* into a *heap* of interned values, and a state is a
-*row* of ids, after a *key* if VIEW or SYMMETRY needs one. A *unit* is a term that is compiled to a
-function, and its *memo* caches its values. Units call *kernels*, which are precompiled, and fall
-back on the reference evaluator in Python. Each thread has a *context* with its stack and memos. Hot
-units are compiled again as *flat* code, which is specialised to the values seen so far.
+A `Machine` joins the parts of this package, and is what searches and simulations run. Its terms
+(__init__.py has more):
+
+    id        32 bits that stand for a value in the *heap*, which stores each once; 0 is no value
+    row       a state as the search stores it: 64-bit words with two ids each
+    key       the start of a row, which identifies the state if VIEW or SYMMETRY needs that
+    column    one id of a state; a variable has several if it is split into parts (partition.py)
+    level     the depth of a state, stored after its variables if `TLCGet("level")` is read
+    unit      a term that is compiled to a function; its *memo* caches its values
+    kernel    a precompiled function that units call, such as the union of two sets
+    fallback  the reference evaluator in Python, which takes over for errors and unusual cases
+    context   the stack and the memos of one thread
+    flat      a busy unit's second code, specialised to the *shapes* of the values seen so far,
+              such as the fields of records; the first, *general* code handles all values
+    effects   what a formula does besides having a value, such as `Print` or `TLCSet`
+    register  a cell that `TLCSet` writes; the `bank` holds these and the random generator
+
+Python and machine code share memory. `heap.words[h.X]` is a field for all threads, and
+`context.words[h.X]` one of a thread; ../kernels/heap/heap_fields.py describes each. `STEPS` and
+`OPERATORS` are libraries of kernels, whereas `h.STEPS` is the field for the unit of `Next`.
 
 Creating a machine rewrites the model's formulas and plans the rows. `compile` makes a unit of each
-formula, and puts what the kernels need into the shared fields at the start of the heap (`h.*`, see
-../kernels/heap/heap_fields.py). `make_kernel` gives the search its entry points, and `optimise`
-recompiles busy units meanwhile.
+formula, and fills the shared fields. `make_kernel` gives the search its entry points, and
+`optimise` recompiles busy units meanwhile.
 
 Machine code holds raw addresses and ids. So several attributes exist only to keep an array or a
 callback alive, and whatever holds an id must be kept or reset by `forget_values`.
@@ -88,13 +101,18 @@ from spectrace.core.tla.semantics.values import Function, LazySet, State, Value
 
 FORMAT_VERSION = 3  # of ids, objects and rows; saved searches are valid only under the same one
 SPLIT_AFTER = 20_000  # states, after which a search considers splitting variables (splitting.py)
-ADDRESS_SHARE = 10  # under `ulimit -v`; the heap reserves three times what it may use
+# Under `ulimit -v`, the memory is at most one part in this many of the address space that is left,
+# since the heap reserves three times what it may use.
+ADDRESS_SHARE = 10
 MEMO_SHARE = 16  # the memos of all threads get one part in this many of the memory
 MANY_INITIAL_STATES = 1 << 20  # the room that is asked for once the first buffer is too small
 MAX_MEMO_BYTES = 1 << 29  # of one thread
-GENEROUS_CONTEXTS = 2  # further ones are thrifty, and rely on the shared memo
+# This many contexts have large memos. Further ones are *thrifty*: they keep theirs small, and rely
+# on a memo that all threads share.
+GENEROUS_CONTEXTS = 2
 SHARED_MEMO_BYTES = 1 << 19  # for each thread
 
+# The C type of `_list_initial` and `_list_successors`: a result and five arguments.
 _GENERATE = ctypes.CFUNCTYPE(*[ctypes.c_int64] * 6)
 # Constants that are built from these are evaluated at compile time.
 _CHEAP_OPERATORS = frozenset(
@@ -163,7 +181,9 @@ class Machine:
         if address_space < 3 * CONTEXT_BYTES:
             raise NotCompilable("`ulimit -v` leaves too little address space")
         self.heap = Heap(evaluator.order, memory)
-        if pager := PAGER.get():  # memos stay in memory
+        # A pager lets the search use more than the real memory. The memos, whose sizes come from
+        # `memory` below, have to stay in the real one.
+        if pager := PAGER.get():
             memory = min(memory, pager.memory)
         self.heap.words[h.IS_SHARED] = int(threads > 1)
         self.archive: Archive | None = None
@@ -175,11 +195,12 @@ class Machine:
         analysis = Analysis(evaluator.order.rank)
         # `TLCGet("level")` becomes a hidden last variable, but 0 in the initial predicate.
         level = make(Kind.VARIABLE, data=Variable("level", len(model.variables)))
-        # The formulas: `_roots` has a rewritten term for each entry point, such as h.INIT.
+        # `_roots` maps a field of the heap, such as h.INIT, to the rewritten formula whose unit
+        # that field will name. The initial predicate has a rewriter of its own, for its level.
         self._rewriter = self.make_rewriter(analysis, level)
         for_init = self.make_rewriter(analysis, number(0))
         self._roots = self._rewrite_model(for_init)
-        # What they need: TLCGet("level") in the state, registers, an early exit, other effects.
+        # While rewriting, the rewriters have noted which special operators the formulas use.
         self.has_level = self._rewriter.uses_level
         self.sets_registers = self._rewriter.sets_registers or for_init.sets_registers
         self.may_exit = self._rewriter.may_exit or for_init.may_exit
@@ -188,6 +209,7 @@ class Machine:
         # `_group` has the permutations of SYMMETRY.
         self.canonicalizer = Canonicalizer(evaluator)
         self._group = self.canonicalizer.permutations
+        # `expand` gives the definition in TLA+ of a built-in operator that has no code of its own.
         expand = cache(partial(expand_builtin, model, Rewriter(analysis, level)))
         # A row is a key, if a view or symmetry needs one, and then the ids of the state.
         self.partitions = Partitions(partitions, model.variables, self.heap, expand)
@@ -202,6 +224,7 @@ class Machine:
         self.state_words = self.layout.state_words
         self.key_words = self.layout.key_words
         self.words = self.key_words + self.state_words
+        # A view that only lists variables may need no key: the layout then puts them first.
         if not self.key_words:
             self._roots.pop(h.VIEW, None)
         states = model.variables, self.layout, self.partitions
@@ -210,11 +233,13 @@ class Machine:
         self.fallback = Fallback(
             evaluator, self.heap, self.units, level if self.has_level else None
         )
-        # With more threads than cores, one more would hardly get to run.
+        # The linker may optimise in a thread of its own, unless the search has only one. With more
+        # threads than cores, one more would hardly get to run.
         in_background = 1 < threads <= count_cores()
         self.units.is_stateful = self._rewriter.is_stateful or for_init.is_stateful
         self.units.has_effects = self.has_effects
-        # Registers and the random generator are in `bank`, which only stateful code has.
+        # Code is *stateful* if it uses registers or random values. Only then is there a `bank`,
+        # which the evaluator borrows whenever it takes over, so that both see the same registers.
         self._first_registers = dict(evaluator.context.registers)
         self.saved_registers: dict[Value, Value] = {}
         """The registers of the search that is resumed."""
@@ -238,8 +263,8 @@ class Machine:
             self._shapes if self.is_flat else None,
             in_background,
         )
-        # The number of counters: one for the states in the middle of compositions, and one for the
-        # steps of each action.
+        # A context counts the steps of each action. One more counter, the first, takes the states
+        # in the middle of a composition `A \cdot B`, which are no steps of the model.
         self._counters = 1 + len(model.actions)
         # The ids of the terms that were evaluated at compile time.
         self._known_constants: dict[Term, int] = {}
@@ -251,6 +276,8 @@ class Machine:
         is_shared = threads > GENEROUS_CONTEXTS
         self._shared_bytes = is_shared * threads * min(SHARED_MEMO_BYTES, self._memo_bytes // 2)
         self._shared_memo = reserve(self._shared_bytes)
+        # A word has 8 bytes, so the buffer for that many rows takes at most an eighth of the
+        # memory.
         self._expected_initial = min(MANY_INITIAL_STATES, memory // (64 * self.words))
         # A context is idle, borrowed for a block, or leased to a worker of the search.
         self._idle: list[Context] = []
@@ -259,7 +286,9 @@ class Machine:
         self._callbacks = list(
             map(self._make_callback, (self._list_initial, self._list_successors))
         )
-        if address_space < UNLIMITED:  # the search would take it, though it can do without
+        # Under `ulimit -v`, reserve all contexts at once. The search could otherwise use up the
+        # address space that they need.
+        if address_space < UNLIMITED:
             self._idle = [self._take_context() for _ in range(threads + 1)]
 
     # compiling
@@ -295,7 +324,11 @@ class Machine:
         return [column for term in terms for column in self.partitions.list_columns(term)]
 
     def _fill_view(self) -> Term:
-        """Returns the view, or else all variables, padded so that the action starts a new word."""
+        """Returns the view, or else all variables, as the key of a row that names its action.
+
+        The number of the action follows the key's ids in a word that is not compared. A word holds
+        two ids, so an odd number of them is padded with a zero, and an empty view with two.
+        """
         view = self._roots.get(h.VIEW)
         variables = (make(Kind.VARIABLE, data=variable) for variable in self.model.variables)
         parts = view.operands if view else self._list_columns(variables)
@@ -305,7 +338,8 @@ class Machine:
         """Returns the positions of a state's ids, in the order in which symmetry compares them.
 
         The least of the permuted states is the canonical one. Variables after the last that the
-        view reads are left out, and earlier ones that it does not read are marked HIDDEN.
+        view reads are left out. A position may have a flag in its upper bits: HIDDEN if the view
+        does not read the variable, and KEYS_ONLY if only the domain of that part is compared.
         """
         order = list(self.model.comparison_order or range(len(self.model.variables)))
         view = self._roots.get(h.VIEW)
@@ -316,7 +350,8 @@ class Machine:
         for index in order:
             places = self.layout.list_places(index)
             hidden = 0 if index in shown else h.HIDDEN
-            # Functions are compared by their whole domains first.
+            # Functions are compared by their whole domains first. So the parts of a split variable
+            # are listed twice: all by their keys, and then all by their values.
             ranked += [place | h.KEYS_ONLY for place in places if len(places) > 1]
             ranked += [place | hidden for place in places]
         return ranked
@@ -336,9 +371,12 @@ class Machine:
         return is_pure and self.may_flatten and not self._names_actions
 
     def _prime_constraint(self) -> Term | None:
-        """Returns the state constraint over primed variables, which flat code tests in place.
+        """Returns the state constraint over primed variables: `x' < 5` for `x < 5`.
 
-        Returns None if steps need more than that, so that each must go through the kernel `emit`.
+        With it, flat code tests a successor in place, and writes its row without the kernel `emit`.
+        Returns None if each step must go through that kernel, since there is more to check or
+        record, or since the constraint cannot be primed by renaming its variables (as with
+        ENABLED).
         """
         has_checks = h.STEP_PROPERTY in self._roots or not self._can_skip_stuttering()
         if has_checks or self.labels_steps or not self._may_defer_keys():
@@ -354,6 +392,7 @@ class Machine:
         return constraint
 
     def hash_layout(self) -> str:
+        """Returns a hash of the format of rows, which a saved search must match to be resumed."""
         names = [variable.name for variable in self.model.variables]
         partitions = [partition.to_json() for partition in self.partitions.listed]
         layout = FORMAT_VERSION, names, self.layout, *partitions
@@ -362,6 +401,8 @@ class Machine:
     def compile(self) -> None:
         """Compiles the model. The heap must already have the values of a saved search."""
         variables = self.model.variables
+        # The code for `Init` and `Next` enumerates states. Its `Goal` has the variables that must
+        # get a value, unprimed or primed, and the kernel to call once all have one.
         goals = {
             field: Goal(
                 frozenset(make(kind, data=variable) for variable in variables),
@@ -408,8 +449,9 @@ class Machine:
     def _can_skip_stuttering(self) -> bool:
         """May a step that changes nothing go unchecked?
 
-        A step property allows stuttering only if its subscript is the same in equal states, which
-        the level and side effects break. An action constraint may cut such a step.
+        Normally it may, since a step property `[A]_v` holds if `v` is unchanged. But `v` can differ
+        between equal states if it reads the level or has effects. An action constraint may exclude
+        such a step, which then has to be counted as cut.
         """
         checked = (h.CONSTRAINT, h.STEP_CONSTRAINT, h.STEP_PROPERTY, h.VIEW)
         has_effects = any(
@@ -422,6 +464,8 @@ class Machine:
         if not self._group:
             return 0
         moved = {value for permutation in self._group for value in permutation}
+        # Each permutation becomes a function on all values that any of them moves. `{}` is the
+        # identity.
         total = [
             Function({value: permutation.get(value, value) for value in moved})
             for permutation in [{}, *self._group]
@@ -432,10 +476,12 @@ class Machine:
                 self.heap.encode(permutation, context)
                 for permutation in sorted(total, key=order.key)
             ]
+            # `True` is `is_lenient`: the elements need not be comparable.
             return context.intern("make_set", ids, True)
 
     def _encode_constant(self, term: Term) -> int:
-        """The id of a constant that is quick to evaluate; else 0."""
+        """Returns the id of a term's value if it is a constant that is quick to evaluate, or else
+        0."""
         if term not in self._known_constants:
             self._known_constants[term] = self._evaluate_constant(term)
         return self._known_constants[term]
@@ -458,7 +504,8 @@ class Machine:
     def _fold(self, kernel: str, pushed: list[int], arguments: list[int]) -> int | None:
         """Runs a kernel at compile time, for constant folding. `pushed` is put on its stack first.
 
-        Returns None if the kernel fails, or if code may not hold its result.
+        Returns None if the kernel fails, or if code may not hold the resulting id. Such an id pins
+        the heap up to its value, so `Shapes.embed` refuses values that lie far into the heap.
         """
         if not self.heap.has_room:
             return None
@@ -468,6 +515,7 @@ class Machine:
             context.write_ids(h.STACK, pushed)
             words[h.STACK] += h.ID_BYTES * len(pushed)
             words[h.STATUS] = 0
+            # These kernels take the address of the pushed ids as their first operand.
             start = [first] if kernel in ("make_set", "make_function", "join_pushed") else []
             result = getattr(find_kernel(kernel), kernel)(context.address, *start, *arguments)
             is_valid = not words[h.STATUS] and result >= 0
@@ -494,7 +542,11 @@ class Machine:
 
     @contextmanager
     def erase_effects(self) -> Iterator[None]:
-        """A block for taking steps again, in which they print, count and write nothing."""
+        """A block for taking steps again, in which they print, count and write nothing.
+
+        It swaps the units of `Next` and the constraints for ones that are compiled from `plain`,
+        the model without its effects, and makes the evaluator quiet.
+        """
         words = self.heap.words
         evaluator = self.fallback.evaluator
         plain = EffectRule(self.model).plain
@@ -520,6 +572,8 @@ class Machine:
         """
         if not self.is_flat or self.has_effects or h.INVARIANT not in self._roots:
             return
+        # The results are dropped. What matters is that the runs are counted, and that the rows
+        # become the samples from which `optimise` takes the shapes.
         states = np.arange(len(rows), dtype=np.int32)
         arrays = rows, states, np.zeros(0, np.int64), np.zeros(len(rows), np.bool_)
         with self.borrow() as context:
@@ -537,6 +591,8 @@ class Machine:
         busy_runs = int(share * self.tuning.busy_runs)
         count = len(self.units.by_number) + 1
         contexts = list(self.fallback.contexts.values())
+        # A context has a *record* of counters for each unit, such as its runs. Units are numbered
+        # from 1.
         records = np.sum([context.records[:count] for context in contexts], axis=0)
         with self.fallback.lock:
             if self._linker.is_due(records, busy_runs):
@@ -581,7 +637,11 @@ class Machine:
 
     @contextmanager
     def borrow(self) -> Iterator[Context]:
-        """Lends a context to a block. It reports every event, and evaluates no property."""
+        """Lends a context to a block, for work outside the workers of the search.
+
+        A context reports each kind of event, such as a violation or an error, only once. That is
+        reset here. It evaluates no property, unless the block clears UNCHECKED.
+        """
         context = self._take_context()
         context.words[h.REPORTED] = 0
         context.words[h.UNCHECKED] = 1
@@ -594,7 +654,7 @@ class Machine:
         """Gives a worker of the search a context for as long as it lives.
 
         The search passes the worker's `memo` array to the kernels, so that array gets the addresses
-        of the context and the archive.
+        of the context and the archive. Despite its name, it is not the memo of a unit.
         """
         if part not in self._leases:
             context = self._leases[part] = self._take_context()
@@ -611,20 +671,28 @@ class Machine:
         return self._leases[part]
 
     def forget_values(self, kept_bytes: int = 0) -> None:
-        """Empties the heap beyond its first bytes and the constants. No thread may be running."""
+        """Empties the heap beyond its first bytes and the constants. No thread may be running.
+
+        The heap can only be cut at an offset, after which all ids beyond it are invalid. So the cut
+        comes after every value whose id is in compiled code, and all caches and memos are cleared.
+        Collections in registers are saved as Python values, and interned again.
+        """
         heap = self.heap
         registers = None if self.bank is None else self.bank.save()
         in_code = [heap.words[h.GROUP], *self._known_constants.values()]
         in_code += self.partitions.pivot_ids.values()
+        # These are the constant units that have a value, and the offsets at which their values end.
         units = np.flatnonzero(self._constants[: len(self.units.by_number) + 1])
         ends = np.array([heap.end_of(value) for value in self._constants[units].tolist()], np.int64)
-        # A constant that was computed late would keep too much, so it is computed again.
+        # A constant near the start of the heap is kept. A later one would keep too much before it,
+        # so it is reset to 0, and computed again on demand.
         early = ends[ends < heap.words[h.LIMIT] // CONSTANT_SHARE].tolist()
         end = max(kept_bytes, self._shapes.embedded_end, *map(heap.end_of, in_code), *early)
         self._constants[units[ends > end]] = 0
         self._shared_memo.clear(0, self._shared_bytes)
         for context in self.fallback.contexts.values():
             context.forget_ids()
+            # The record of a constant unit has the thread's copy of its id in this field.
             context.records[units, h.TABLE] = 0
         with self.borrow() as context:
             heap.truncate(end, context)
@@ -640,7 +708,7 @@ class Machine:
         evaluator.context.registers.update(self.bank or {})
 
     def release_contexts(self) -> None:
-        """Lets other work use the warm memos of a search that has ended."""
+        """Ends the leases of a finished search, so that other work can use their warm memos."""
         while self._returns:
             self._returns.pop()()
         self._leases.clear()
@@ -650,7 +718,10 @@ class Machine:
     def make_kernel(self, check_deadlock: bool) -> Kernel:
         """Returns the entry points for the general search (../searching/).
 
-        All invariants are one predicate to it, and all evaluation errors are one fault.
+        That `Kernel` is a whole compiled model, and not a kernel in the sense of this file. The
+        search knows predicates as bits of a mask, and errors as numbered *faults*. Here all
+        invariants are the one predicate in `stop`, which `screen` evaluates, and all evaluation
+        errors are one fault.
         """
         initial, expand = (ctypes.cast(call, ctypes.c_void_p).value for call in self._callbacks)
         assert initial and expand
@@ -682,17 +753,20 @@ class Machine:
         return _GENERATE(call)
 
     def _list_initial(self, _row: int, out: int, cap: int, _stats: int, event: int) -> int:
-        """Writes the initial states to `out`, and returns their number, as `Kernel.initial`.
+        """Writes the initial states to `out`, which has room for `cap` rows, as `Kernel.initial`.
 
-        The two words at `event` get the number of states that a constraint excludes, and whether
-        there is an error or a violation.
+        Returns their number. A result above `cap` is no count, but the room to call again with. The
+        two words at `event` get the number of states that a constraint excludes, and whether there
+        is an error or a violation.
         """
         with self.borrow() as context:
             context.words[h.UNCHECKED] = 0
+            # The source row 0 asks for the initial states. The result is -1 after an error.
             rows = STEPS.list_steps(context.address, 0, out, cap)
             fields = (ctypes.c_int64 * 2).from_address(event)
             fields[:] = [context.words[h.CUT], rows < 0 or context.words[h.VIOLATED]]
-            # A saved count stays, since memory may not allow this search to list them all.
+            # A resumed search has the count from its checkpoint. Keep that if it is larger, since
+            # memory may not allow this search to list them all.
             self.initial_generated = max(self.initial_generated or 0, context.words[h.GENERATED])
             if context.words[h.VIOLATED]:
                 self.failed_initial = self.fallback.read_state(context, h.SUCCESSOR)
@@ -741,7 +815,10 @@ class Machine:
 
 
 def _flatten(view: Term) -> list[Term]:
-    """Returns the parts of a view's nested tuples, which would fill the heap as a whole."""
+    """Returns the leaves of a view's nested tuples and records, which become the ids of the key.
+
+    Interning the whole view instead would add an object to the heap for each state.
+    """
     if view.kind not in (Kind.TUPLE, Kind.RECORD):
         return [view]
     return [part for operand in view.operands for part in _flatten(operand)]

@@ -48,7 +48,11 @@ HINT = "the iterations of a `for` must give the same result in any order"
 
 
 class Commute:
-    """The checks of the loops of one protocol."""
+    """The checks of the loops of one protocol.
+
+    `names` is its symbol table. `names.reads(e)` gives the variables that an expression reads, also
+    through definitions. Errors go to `report`, and the checks continue after one.
+    """
 
     def __init__(self, names: Names) -> None:
         self.names = names
@@ -85,9 +89,10 @@ class Commute:
         yield replace(loop, body=self.check_loops(without_assignments(loop.body, set(sums))))
 
     def _check_loop(self, loop: ir.ForAll) -> dict[str, list[ir.Stmt]]:
-        """Reports order dependences.
+        """Reports each way in which the result of a loop depends on the order of its iterations.
 
-        Returns, by variable, the statements that replace its updates and go before the loop.
+        Returns, for each variable whose sum is hoisted, the statements that replace its updates and
+        go before the loop.
         """
         inside = list(statements(loop.body))
         name = ir.base_name(loop.name)
@@ -127,7 +132,9 @@ class Commute:
         if not sends:
             return
         loop_names = frozenset((loop.name,))
-        # by message: the positions that hold the loop variable in every send
+        # For each message, these are the positions that hold the loop variable in every send, with
+        # the receiver counted as the last. If a `sent` has it at one of them too, it cannot match a
+        # message of another iteration. `send M(a, 1)` and `sent M(a, _)` share position 0.
         loop_positions: dict[str, set[int]] = {}
         for s in sends:
             at = _loop_variable_positions((*s.args, s.to), loop_names)
@@ -178,6 +185,7 @@ class Commute:
         """Checks one variable that the loop writes. Returns the statements to hoist, if any.
 
         The variable must be indexed by the loop variable, or be a sum that the loop does not read.
+        The result is empty if there is nothing to hoist, and also after an error.
 
         writes: the assignments to it.
         inside: all statements of the loop, also nested ones.
@@ -185,7 +193,8 @@ class Commute:
         name = ir.base_name(loop.name)
         user = self.names.by_key[var].name  # as the user has written it
         depths = {_loop_index_position(w, loop.name) for w in writes}
-        # All writes go to the iteration's own location, so no read may be outside of it.
+        # If all writes have the same path up to the loop variable, as `x[k][a].f` and `x[k][a].g`
+        # do, that prefix is the iteration's own location. No read may be outside of it.
         if len(depths) == 1 and None not in depths:
             (depth,) = depths
             assert depth is not None
@@ -196,7 +205,8 @@ class Commute:
                         self._report_foreign_reads(e, var, prefix, user, name)
                 return []
         # Otherwise all writes must accumulate in the same way, and nothing else may read the
-        # variable.
+        # variable. The kind is "add" for `+=` or `-=` on a number, "union" or "diff" on a set, and
+        # None for any other assignment.
         first = accumulation_kind(writes[0])
         others = [
             w for w in writes if accumulation_kind(w) is None or accumulation_kind(w) != first
@@ -210,11 +220,13 @@ class Commute:
             return []
         for st in inside:
             for e in expressions_of(st):
+                # `n += e` is `n := n + e` here. That read of `n` is allowed, so only `e` counts.
                 is_update = isinstance(st, ir.Assign) and st.var == var and e is st.value
                 if var in self.names.reads(added_term(e) if is_update else e):
                     what = f"`{user}` is read here, and other iterations change it"
                     self._error(st, what, f"an expression that does not depend on `{user}`")
                     return []
+        # A set, or a number that moves in one direction, leaves its range in all orders or in none.
         if first != "add" or self.sums.is_monotonic(loop, writes):
             return []
         try:
@@ -240,7 +252,11 @@ class Commute:
     def _report_foreign_reads(
         self, e: ir.Expr, var: str, prefix: AccessPath, user: str, name: str
     ) -> None:
-        """Reports every read of `var` outside this iteration's own location, `prefix`."""
+        """Reports every read of `var` outside this iteration's own location, `prefix`.
+
+        user, name: the variable and the loop variable as the user has written them, for the
+        messages.
+        """
         if is_part_at(e, var, prefix):
             return
         if isinstance(e, ir.Read) and e.var == var:
@@ -248,6 +264,8 @@ class Commute:
                 e, f"`{user}` is read here, and other iterations change it", f"`{user}[{name}]`"
             )
             return
+        # Without its arguments, a call reads only what the definition itself reads. The arguments
+        # are checked below, where an own location is allowed.
         if isinstance(e, ir.Call) and var in self.names.reads(replace(e, args=())):
             what = f"`{ir.base_name(e.name)}` reads `{user}`, and other iterations change it"
             self._error(e, what, f"an expression that does not depend on `{user}`")

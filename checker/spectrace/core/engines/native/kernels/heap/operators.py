@@ -1,18 +1,27 @@
 """The TLA+ operators that build sets, functions and sequences, for the machine code of a model.
 
-The conventions are those of access.py. A value is a 32-bit id, and equal values have equal ids.
+A *kernel* is a precompiled function that this code, or Python, calls. Its arguments and result are
+all 64-bit integers. The `@called` and `@inlined` functions are only for kernels to call.
+
+A value is a 32-bit id, and equal values have equal ids. Each set or function, an *object*, is
+stored once in the *heap* (heap_fields.py has the layout). The id 0 is no value, but reads like an
+empty set. Operands and results are ids, even numbers such as the bounds of an interval. Positions,
+counts, flags and the results of tests are plain integers.
+
 `context` is the address of the thread's data. On an operand of the wrong kind, or a result that is
-too large, an operator *raises a doubt*: it returns a harmless id, and the reference evaluator in
-Python later evaluates the term again. Comparing values that TLC cannot compare raises one too,
-which is why `compare` is sometimes called for its effect alone.
+too large, an operator *raises a doubt*: it sets a bit in the thread's STATUS and returns 0, and the
+reference evaluator in Python later evaluates the term again. Comparing values that TLC cannot
+compare raises one too, which is why `compare` is sometimes called for its effect alone.
 
 Most operators have the same three steps:
 
-1. Look for the result in a cache, by the ids of two operands and a *tag* for the operator. The
-   *quick* cache is a smaller one, for operators that are cheaper than a read from main memory.
+1. Look for the result in a cache, by the ids of two operands and a *tag* for the operator; 0 is a
+   miss. The *quick* cache is a smaller one, for operators that are cheaper than a read from main
+   memory. Nothing is cached while there is a doubt, so operands may be checked after the lookup.
 2. Push the ids of the result's items on the thread's stack, from the address `first` on: elements
    in TLC's order, or values in the order of the domain.
-3. `intern` them (store.py), which pops them and returns the id of the whole, and cache that.
+3. `intern` them (store.py), which pops them and returns the id of the whole, and cache that. It
+   builds a function if it gets a domain, and a set for NO_DOMAIN.
 
 A kernel with the parameter `first` gets items that its caller has pushed, and pops them.
 """
@@ -74,14 +83,16 @@ from .values import (
     to_number,
 )
 
+# The signatures of kernels: `context`, and one, two or three operands.
 UNARY = "int64(int64, int64)"
 BINARY = "int64(int64, int64, int64)"
 TERNARY = "int64(int64, int64, int64, int64)"
 
-# Tags in the cache end with the bits 10. `replace` uses those that end with 00, `subsequence` the
-# odd ones. `select` uses a string or, with a set, a number.
-# So no two operators share a key: the lowest byte of a string is below that of every tag here, and
-# `select` and `subsequence` use different caches.
+# No two operators may use the same tag in one cache. The tags below are 18, 22, ..., 66, which end
+# with the bits 10; heap_fields.py continues the series from 70. Three operators put an operand in
+# the place of the tag. In the quick cache, `replace` uses 4 * position, which ends with 00, and
+# `subsequence` the id of a number, which is odd. In the other cache, `select` uses the id of its
+# field: a number, or a string, whose lowest byte is 6 and so differs from every tag.
 TAGS = [np.int64(4 * number + 2) for number in range(4, 17)]
 INTERVAL, INSERT, REMOVE, UNION, INTERSECTION, DIFFERENCE, APPEND = TAGS[:7]
 CONCATENATE, SINGLETON, OVERRIDE, POWERSET, FUNCTIONS, PAIR = TAGS[7:]
@@ -92,6 +103,7 @@ UNDECIDED = 1  # a bit that `select` sets in the id of a set
 
 @kernel(BINARY)
 def search(context, elements, value):
+    """Returns the position of a value in a set, from 0, or -1 if it is absent."""
     return find_position(context, elements, value)
 
 
@@ -106,10 +118,14 @@ def check_pair(context, left, right):
 def check_absent(context, elements, value):
     """Raises a doubt if `value` cannot be compared with the elements of a set. Returns 0.
 
-    `value` is a set or function, and `elements` is a nonempty set that does not have it.
+    `value` is a set or function, and `elements` is a nonempty set that does not have it. A success
+    is cached under the tag ABSENT, where the membership test (access.py) looks before it calls
+    this.
     """
     least = get32(items_of(context, elements), 0)
-    # Objects of a class are ordered by length first, so a shorter one has no other neighbour.
+    # It suffices to compare the value with the elements between which it would be sorted. Objects
+    # are ordered by length first, so one that is shorter than the least element has only that
+    # neighbour.
     if is_object(least) and length_of(context, value) < length_of(context, least):
         compare(context, least, value)
     else:
@@ -127,15 +143,17 @@ def check_absent(context, elements, value):
 
 @kernel("int64(int64, int64, int64, int64, int64)")
 def canonical(context, states, stride, count, is_exact):
+    """Pushes the least permutations of `count` states under SYMMETRY, as symmetry.py describes."""
     return canonicalise(context, states, stride, count, is_exact)
 
 
 @kernel(UNARY)
 def index_objects(context, end):
-    """Enters the objects of a heap that was read from a file into the hash table, up to `end`.
+    """Enters the objects of a heap that was read from a file into the hash table.
 
-    Returns 0 if the table is full, or if they are malformed: each must end within that offset, and
-    come after its domain and its items.
+    It takes those from the heap's TOP up to the offset `end`, which becomes the new TOP. Returns 1
+    on success, and 0 if the table is full or an object is malformed: each must end within that
+    offset, and come after its domain and its items.
     """
     heap = load(context, fields.HEAP)
     offset = load(heap, fields.TOP)
@@ -167,7 +185,10 @@ def index_objects(context, end):
 def close_blocks(heap):
     """Makes each thread give up its block of the heap, and returns the bytes in use.
 
-    No object is added below that offset afterwards, so this prefix of the heap can be saved.
+    A thread allocates objects from a block of its own, and takes a new one when EPOCH has risen. So
+    no object is added below the returned offset afterwards, and this prefix of the heap can be
+    saved. The locks of all *shards*, the parts of the hash table, keep other threads from adding
+    one meanwhile.
     """
     for shard in range(fields.SHARDS):
         call_at(load(heap, fields.LOCK), shard_record(heap, shard) + fields.MUTEX)
@@ -297,7 +318,7 @@ def union(context, left, right):
 
 @called
 def select_elements(context, left, right, tag):
-    """The intersection or the difference."""
+    """Returns the intersection or the difference, as `tag` is INTERSECTION or DIFFERENCE."""
     entry = cache_entry(context, left, right, tag)
     result = read_cache(entry, left, right, tag)
     if result:
@@ -348,9 +369,14 @@ def find_field(context, domain, field):
 def select(context, elements, field, wanted, is_chained):
     r"""Returns `{e \in elements : e[field] = wanted}`. It never raises a doubt.
 
-    If that test is an error for some element, the result is the id of the whole set with the bit
-    UNDECIDED. `is_chained` says that `elements` is the result of another `select`; an undecided
-    one is then passed on as it is. The result is 0 for anything else that is no set.
+    The result is one of three:
+
+    - the id of that subset;
+    - the id of the whole set with the bit UNDECIDED, if the test is an error for some element;
+    - 0, if `elements` is no set.
+
+    is_chained: `elements` is the result of another `select`. An undecided one is then passed on as
+    it is. Without this flag it would be no set, since ids with that bit are otherwise numbers.
     """
     if not is_set(elements) or elements == 0:
         return elements if elements & fields.KIND_BITS == UNDECIDED and is_chained else 0
@@ -376,6 +402,7 @@ def select(context, elements, field, wanted, is_chained):
         elif get32(address, fields.DOMAIN) != domain:  # equal domains have the same position
             domain = get32(address, fields.DOMAIN)
             position = find_field(context, domain, field)
+        # This is `element[field]`, or 0 if the element is no function or lacks the field.
         value = get32(address + fields.ITEMS, position) if position >= 0 else 0
         if (
             value == 0
@@ -429,8 +456,10 @@ def powerset(context, elements):
 
 @kernel(BINARY)
 def subsets_of_size(context, size, elements):
+    # `powerset` shares this tag, with 0 as its second operand. No number has the id 0, so a `size`
+    # of 0 is no value, and must not find that entry.
     entry = cache_entry(context, elements, size, POWERSET)
-    result = read_cache(entry, elements, size, POWERSET) if size else 0  # 0 would mean all sizes
+    result = read_cache(entry, elements, size, POWERSET) if size else 0
     if result:
         return result
     if not is_small(size) or not is_set(elements) or length_of(context, elements) > MAX_MASK_BITS:
@@ -438,6 +467,7 @@ def subsets_of_size(context, size, elements):
     n = length_of(context, elements)
     first = load(context, fields.STACK)
     if 0 <= to_number(size) <= n:
+        # Compute the binomial coefficient first, to refuse a result that is too large.
         count = np.int64(1)
         for taken in range(min(to_number(size), n - to_number(size))):
             count = count * (n - taken) // (taken + 1)
@@ -475,7 +505,9 @@ def function_set(context, domain, choices):
 
 @inlined
 def intern_function(context, first, domain):
-    if load(context, fields.STATUS):  # the values may not match the domain
+    """Returns the function with the pushed values. After a doubt, it only pops them, and
+    returns 0."""
+    if load(context, fields.STATUS):  # the domain may be 0, and not match the values
         store(context, fields.STACK, first)
         return np.int64(0)
     return intern(context, first, domain)
@@ -512,7 +544,10 @@ def pair(context, left, right):
 
 @kernel(TERNARY)
 def replace(context, function, position, value):
-    """The function with another value at a position that it has."""
+    """Returns the function with another value at a position in its domain, counted from 0.
+
+    The caller must have checked that `function` is one, and has that position.
+    """
     items = items_of(context, function)
     if get32(items, position) == value:
         return function
@@ -530,6 +565,7 @@ def replace(context, function, position, value):
 
 @kernel(UNARY)
 def push_values(context, function):
+    """Pushes the values of a function, and leaves them on the stack for the caller. Returns 0."""
     if not is_function(function):
         return raise_doubt(context)
     push_items(context, items_of(context, function), length_of(context, function))
@@ -538,7 +574,7 @@ def push_values(context, function):
 
 @kernel(BINARY)
 def singleton(context, key, value):
-    """key :> value"""
+    """Returns `key :> value`, the function with one key."""
     entry = quick_entry(context, key, value, SINGLETON)
     result = read_cache(entry, key, value, SINGLETON)
     if result:
@@ -554,7 +590,7 @@ def singleton(context, key, value):
 
 @kernel(BINARY)
 def override(context, left, right):
-    """left @@ right"""
+    """Returns `left @@ right`, which has the keys of both. For a common key, `left` wins."""
     entry = quick_entry(context, left, right, OVERRIDE)
     result = read_cache(entry, left, right, OVERRIDE)
     if result:
