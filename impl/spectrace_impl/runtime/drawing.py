@@ -72,6 +72,7 @@ def list_anchors(body: tuple[ir.Stmt, ...]) -> list[ir.Expr]:
 
 def _list_known_parts(e: ir.Expr) -> Iterator[ir.Expr]:
     """The largest parts of an expression that have a value before any parameter is drawn."""
+    # Ranges and conditions are no anchors themselves, but their operands may be.
     is_range = isinstance(e, ir.Apply) and e.op in ("all", "range", "span")
     if free_names(e) <= {"self", READS_STATE} and not is_range and e.type != types.BOOL:
         yield e

@@ -42,6 +42,7 @@ class Incarnation:
         self.killed = False
 
 
+# The incarnation to which the running code belongs; None for code outside any process.
 INCARNATION: ContextVar[Incarnation | None] = ContextVar("incarnation", default=None)
 
 
@@ -163,7 +164,7 @@ class VirtualLoop(asyncio.BaseEventLoop):
         self.is_in_turn = True
         try:
             for _ in range(len(callbacks)):
-                if callbacks:  # a callback may kill a process
+                if callbacks:  # one may have killed a process, which takes others off the queue
                     self._run(callbacks.popleft())
         finally:
             self.is_in_turn = False

@@ -223,6 +223,8 @@ class PlanReader:
             text = f"{quote_value(command)} is not one of {', '.join(MEASURED)}"
             self.errors.note((*path, "command"), text, hint)
             return
+        # `kind` describes the command. Its `keys` are its settings, of which the file may set those
+        # that have a flag on the command line.
         kind = kind_of(command)
         flags = {key: setting for key, setting in kind.keys.items() if setting.flag}
         self._check_keys(path, table, (*RUN_KEYS, *flags))
@@ -232,6 +234,8 @@ class PlanReader:
             for key, setting in flags.items()
             if key in table
         }
+        # This adds to `settings` what the figures need. For example, to measure `states`, `check`
+        # runs without symmetry reduction unless the file sets `symmetry`.
         kind.choose(settings, measured)
         self.columns |= dict.fromkeys(key for key in settings if key in flags)
         if "spec" not in table:
@@ -274,7 +278,8 @@ class PlanReader:
         model: SweptSpec,
         values: list[Any],
     ) -> None:
-        """Reports the values that are invalid for this spec."""
+        """Reports the values of a setting that are invalid for this spec, for which `fits`
+        raises."""
         if fits is None or isinstance(model, SweptModule):  # for TLA+, each run reports its own
             return
         for value in values:
@@ -304,7 +309,11 @@ class PlanReader:
         return self.loaded[spec]
 
     def _read_instances(self, path: KeyPath, given: Any, model: SweptSpec) -> list[str | None]:
-        """Returns the instances to run: those given, all for "*", or by default the first."""
+        """Returns the instances to run: those given, all for "*", or by default the first.
+
+        The list is `[None]` if none is named and the spec declares none. For a TLA+ module
+        (`SweptModule`), an instance is a configuration file.
+        """
         if given == "*":
             return list(model.instances) or [None]
         if given is None:
@@ -370,6 +379,7 @@ class PlanReader:
             y_label=read("y_label", read_name),
             width=read("width", _read_centimetres, Plot.width),
             height=read("height", _read_centimetres, Plot.height),
+            # The path is ("plot", index), so by default the plots are named 1, 2, and so on.
             name=read("name", _read_file_name, str(int(path[1]) + 1)),
             log=read("log", choice_reader("x", "y", "xy")),
             kind=kind,

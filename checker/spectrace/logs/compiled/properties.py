@@ -12,6 +12,11 @@ checked once more, since its new values may not allow even a step that leaves th
 
 A property whose evaluation fails (a *fault*) does not hold, unless a value has only exceeded a
 capacity of the tool. Then the property is reported as not checked.
+
+Clauses are evaluated in two stages. The clause's `first_expr` is computed for each row. For a plain
+clause that is the body, which decides. For one that scans or compares long sequences, it is the
+*frame*: a tuple of the values on which the scan depends, or None if the clause's premise is false.
+`holds_given` compares these with the values cached for the row, and scans only what has changed.
 """
 
 from __future__ import annotations
@@ -38,7 +43,9 @@ from spectrace.logs.compiled.valuations import Valuation, Valuations, is_overflo
 Rows = list[dict[str, Value]]
 # the variables that a step changed, each with its changed keys, or None if it is not a map
 Changed = tuple[tuple[str, tuple[Value, ...] | None], ...]
-Plan = list[tuple[PropertyClause, Valuation, Rows]]  # the clauses to check, with their rows
+# The clauses to check, each with its compiled `first_expr` and the rows to check. A `Valuation`
+# takes a state, the next state (for primed variables) or None, and a row.
+Plan = list[tuple[PropertyClause, Valuation, Rows]]
 MAX_PLANS = 1000  # cached plans
 
 
@@ -52,7 +59,13 @@ class PropertyViolation:
 
 
 class PropertyChecker:
-    """Checks steps one at a time. The state before a step must satisfy the invariants."""
+    """Checks steps one at a time. The state before a step must satisfy the invariants.
+
+    Steps need not be consecutive, though a step property is cheaper to check if they are.
+
+    values: compiles and evaluates the expressions of the spec.
+    skip: the names of properties that are not to be checked.
+    """
 
     def __init__(self, values: Valuations, skip: Iterable[str]) -> None:
         self.values = values
@@ -67,10 +80,13 @@ class PropertyChecker:
         ]
         # the variables whose changes select the rows to check
         self.variables = sorted({var for c in self.clauses if c.rows for var in c.cells})
+        # The checkers of the clauses with too many rows, by `id(clause)`. Such a clause has no
+        # `rows`.
         self.keyed = {id(c): KeyedClause(c, values) for c in self.clauses if c.is_keyed()}
         self.last: State | None = None  # the last state that was checked and found correct
         self.plans: dict[Changed | None, Plan] = {}
-        # clause of a step property → rows to check again, even if unchanged
+        # For each clause of a step property, by `id(clause)`: the rows that the step to `last` has
+        # changed. The next step checks them again, even if it leaves them alone.
         self.pending: dict[int, Rows] = {}
         # properties that could not be evaluated in some state, as a capacity overflowed
         self.overflowed: dict[str, EvaluationError] = {}
@@ -92,6 +108,16 @@ class PropertyChecker:
         return violation
 
     def _run_plan(self, plan: Plan, before: State | None, after: State) -> PropertyViolation | None:
+        """Returns the first violation among the clauses and rows of a plan, or None.
+
+        There are three kinds of clause:
+
+        - A keyed one ignores the plan's rows, and finds its own `suspects`: the rows that are false
+          or have a fault.
+        - That of an invariant is checked in the state `after`.
+        - That of a step property is checked on both states, and not at all in an initial state.
+        """
+
         def state_value(e: Expr, row: dict[str, Value]) -> Value:
             return self.values.value(e, row, after)
 
@@ -131,8 +157,9 @@ class PropertyChecker:
     ) -> PropertyViolation | None:
         """Returns the violation in the first of `rows` in which a clause does not hold.
 
-        `first_value` computes the clause's `first_expr`: its body, or the inputs of its cached
-        check. True and None (a false premise) need no further work.
+        `first_value` computes the clause's `first_expr`. True (the body holds) and None (the
+        premise is false) need no further work. `after` is None for an invariant. `value` evaluates
+        any other expression in the same states.
         """
         for row in rows:
             try:
@@ -144,6 +171,8 @@ class PropertyChecker:
                 ):
                     return _make_violation(clause, row)
             except EvaluationError:
+                # The frame evaluates all its parts, while the clause itself may short-circuit
+                # before the one that fails.
                 if breach := self._check_without_frame(clause, row, value):
                     return breach
         return None
@@ -169,12 +198,15 @@ class PropertyChecker:
         return prop.name not in self.overflowed
 
     def _step_rows(self, clause: PropertyClause, rows: Rows) -> Rows:
-        """The rows of a step property to check: those changed by this step or the previous one.
+        """Returns the rows of a step property to check: those changed by this step or the last.
 
-        In the latter, even a stuttering step may now be a violation.
+        In the latter, even a stuttering step may be a violation. `rows` are those changed by this
+        step, and are stored in `pending` for the next.
         """
         before = self.pending.get(id(clause), clause.rows)
         self.pending[id(clause)] = rows
+        # The rest is the union of the two lists. It avoids merging if one is empty, or is the very
+        # object `clause.rows`, which has all rows.
         if not before or before is rows or rows is clause.rows:
             return rows
         return before if not rows or before is clause.rows else _merge_rows([before, rows])
@@ -200,6 +232,8 @@ class PropertyChecker:
         """Returns the rows in which a clause reads a changed cell, or all if that is not known."""
         touched: dict[str, set[Value]] = {}
         for var in changed.keys() & clause.cells.keys():
+            # These are the binders that index the variable, or None if it is also read in another
+            # way.
             binders = clause.cells[var]
             keys = changed[var]
             if binders is None or keys is None or not clause.binders:
@@ -230,6 +264,7 @@ def _changes(variables: list[str], before: State, after: State) -> Changed:
         if new is not old:
             if not isinstance(new, Map):
                 changes.append((name, None))
+            # `Map.new` lists the items whose values are not the same objects as in `old`.
             elif keys := [k for k, y in new.new(old) if type(y) is tuple or y != old[k]]:
                 changes.append((name, tuple(keys)))
     return tuple(changes)

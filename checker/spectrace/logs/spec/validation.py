@@ -13,6 +13,10 @@ not checked. Two choices depend on the spec:
 
 With clients' requests in the binding, an accepted log must also have a linearizable history of
 replies.
+
+The search keeps a *frontier* of *configurations*: the states of the spec, with their messages in
+transit, that the lines so far allow. The base class `Validation` runs searches of growing cost
+until the verdict is certain. A `thorough` one also tries alternatives where it is not stuck.
 """
 
 from __future__ import annotations
@@ -80,15 +84,24 @@ class SpecValidation(Validation):
         self._check_skipped([p.name for p in self.instance.properties])
 
     def run(self, follow: bool = False) -> LogResult:
-        """Validates the logs, and then the history of their requests."""
+        """Validates the logs, and then the history of their requests.
+
+        With `follow`, it waits at the end of the logs for more lines. With requests in the binding
+        there are up to three passes: a scan for the requests that get a reply, the validation
+        itself, and, if the history is not linearizable, another validation that stops at the wrong
+        reply.
+        """
         self._wrong_reply = self._replied = None
         if self.binding.request and not follow:
+            # This search is not run. It only supplies the rules and the order for reading the
+            # lines.
             scan = self.search(False)
             assert isinstance(scan, RequestSearch)
             self._replied = scan.rules.find_replied(scan.order.events(self.logs))
         result = super().run(follow)
         if result.verdict != "accept" or not isinstance(result.rules, RequestRules):
             return result
+        # The search has recorded the clients' calls in the states, beside the spec's variables.
         calls = read_calls(result.search.frontier[0].state)
         self._wrong_reply = result.rules.service.check_history(calls)
         if self._wrong_reply is None:
@@ -115,6 +128,8 @@ class SpecValidation(Validation):
         rules = (RequestRules if self.binding.request else SpecRules)(
             machine, self.binding, self.reader
         )
+        # These are the kinds of action that the binding names, such as "loss" or "duplication". If
+        # it names no duplication although the spec has some, copies are inferred.
         called = {call.action.kind for call in rules.calls()}
         duplications = [a for a in machine.actions if a.kind == "duplication"]
         outside = self.outside and rules.messages.paired and self.instance.network != "fifo"
@@ -148,6 +163,7 @@ class SpecValidation(Validation):
             search.statistics.cut = (
                 f"{text}, so its parameters were taken to be the first identities"
             )
+        # At the start no message is in transit, and no silent step has been counted.
         return [Config(layer_large_maps(s), MessagesInFlight(), ()) for s in states]
 
     def make_reasons(self, stopped: StopPoint, logs: list[Log]) -> SpecReasons:
@@ -161,6 +177,8 @@ class SpecValidation(Validation):
         return RejectionDiagram(result, result.rules).draw(**fields)
 
     def measure_coverage(self, search: SpecSearch, covered: int) -> SpecCoverage:
+        """Returns the coverage of the spec. `covered` has a bit for each action and branch
+        taken."""
         coverage = SpecCoverage(search.instance)
         for action in search.instance.actions:
             if covered & search.machine.action_bits[id(action)]:
@@ -175,6 +193,7 @@ class SpecValidation(Validation):
         machine = search.machine
         taken = search.statistics.actions
         out = dict[str, tuple[int | None, int]]()
+        # This maps each top-level statement of an action, by its `id`, to the steps of that action.
         steps = {id(s): taken.get(a.name, 0) for a in self.instance.actions for s in a.body}
         # The sites are the nodes at which generated code can stop, and it reports them by index.
         for i, node in enumerate(machine.compiled.module.sites):

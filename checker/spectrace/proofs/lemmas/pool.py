@@ -21,6 +21,12 @@ list of types and with a growing budget, so the cheapest come first.
 Bad rows take only distinct values for the variables, which loses nothing: where two are equal, the
 clause with one variable for both is false as well. A clause that is found is then made as general
 as the samples allow.
+
+An *atom* is a condition on the state with typed *slots* for variables, such as `inside[$0]`. A
+*literal* is (index of an atom, variables in its slots, sign), where variables are numbers and the
+sign False negates. Types (`kinds`) are given by their text. States come as a `Table`, which has the
+truth of every atom for all values of its slots, with one bit for each state. A `SmallInstance` is
+the spec at one small size, with the `domains` of the types there.
 """
 
 from __future__ import annotations
@@ -119,9 +125,11 @@ class ClausePool:
         self.language = language
         self._is_allowed = is_allowed
         self.samples = StateSets()
+        # The caller adds tables to `samples`, and clauses that it has given up to `banned`.
         self.banned: set[Clause] = set()
         self._type_numbers = {kind: i for i, kind in enumerate(instances[0].domains)}
         self._scratch = np.zeros(k.SCRATCH_WORDS, np.int64)
+        # Grids are kept from one search to the next, with the rows that they have learnt.
         self._grids: dict[tuple[Selection, tuple[str, ...]], _Grid] = {}
         # The possible quantifier prefixes: the lists of variable types, the shortest first.
         self._prefixes = [
@@ -198,6 +206,7 @@ class ClausePool:
                 seconds_left(small.end)
                 if kinds not in grids:
                     grids[kinds] = self._bad_rows(small, states, kinds, selected)
+                # `filled` is the grid and the bad rows for these types.
                 if filled := grids[kinds]:
                     found.update(self._covers(kinds, *filled, cost - len(kinds)))
             if found:
@@ -227,6 +236,7 @@ class ClausePool:
         rows = np.empty((len(values), grid.width), np.int64)
         assignments = np.array(values, np.int64)
         KERNELS.fill_rows(grid.packed, grid.types, bad.fields[0], assignments, rows)
+        # The dict keeps one index for each distinct row.
         return grid, rows[list({row.tobytes(): i for i, row in enumerate(rows)}.values())]
 
     def _covers(
@@ -248,7 +258,10 @@ class ClausePool:
                     yield clause
 
     def _generalise(self, clause: Clause) -> Clause:
-        """Splits variables as long as the clause holds in the samples."""
+        """Makes a clause stronger by splitting variables, as long as it holds in the samples.
+
+        For example, `forall a. p[a] or q[a]` may become `forall a, b. p[a] or q[b]`.
+        """
         while len(clause.types) < MAX_GENERAL_VARIABLES:
             stronger = (
                 split
@@ -279,6 +292,7 @@ class _Grid:
         self.types = types
         self.columns = sorted(columns, key=lambda column: atoms[column[0]].costs)[:MAX_COLUMNS]
         self.packed = _pack_literals([(*column, True) for column in self.columns])
+        # `self.costs[sign, column]` is the cost of a literal.
         costs = [[_cost(atom, sign, language) for atom in atoms] for sign in (False, True)]
         self.costs = np.ascontiguousarray(np.array(costs, np.int64)[:, self.packed[:, k.ATOM]])
         self.width = len(self.columns) // 64 + 1
@@ -294,9 +308,13 @@ class _Grid:
         self._bound_samples: Numbers | None = None
 
     def find_covers(self, bad: Numbers, samples: Numbers) -> list[list[int]]:
-        """Returns the covers of one bad row.
+        """Returns the covers of one bad row, each as a list of 2 * column + sign that ends at -1.
 
-        Most searches take less time than converting their arguments, so the bound call is kept.
+        `samples` is the `fields` of a `StateSets`. If the kernel runs out of space for rows, the
+        search is repeated with more.
+
+        Most searches take less time than converting their arguments. So the kernel is bound to the
+        arrays once, as `_run`, and again only when one of them has been replaced.
         """
         self._bad[:] = bad
         while True:

@@ -12,6 +12,11 @@ constant is one that the translation keeps in a variable that never changes.
 
 The evaluator cannot list `Nat`, so quantifiers range over `0..TOP`, where TOP is one more symbol. A
 failure that may be due to that end is not confirmed (`may_depend_on_top`).
+
+A trace `is_from_start` if it begins in an initial state. Otherwise it is a counterexample to
+induction (CTI), which begins in any state that satisfies the invariants. A *claim* is an invariant
+or action property to be proved. `Instance`, `TypedModel` and `TypedState` belong to the
+translation; `Model`, `State` and `Term` to TLA+.
 """
 
 from __future__ import annotations
@@ -82,7 +87,11 @@ DEPENDS_ON_TOP = (
 
 @dataclass
 class Bridge:
-    """A module and its translation."""
+    """A module and its translation.
+
+    `constants` has the module, and the configured `values` of its constants and elements of its
+    `sorts`. `translation.declared` maps names from TLA+ to the translation, and decodes its values.
+    """
 
     constants: Constants
     translation: Translation
@@ -173,7 +182,9 @@ class TlaInstance:
     """The module with values for the symbols, and an evaluator for it.
 
     `load` builds the model from terms for the constants. By default it is loaded as for the prover.
-    `unlimited` is that model, and `model` the same with finite ranges for `Nat`.
+    `unlimited` is that model, and `model` the same with finite ranges for `Nat`. `evaluator`
+    computes values and successors in `model`, and `inspector` checks its properties and
+    constraints.
     """
 
     def __init__(
@@ -202,7 +213,11 @@ class TlaInstance:
         return forms.rewrite(term, lambda part: self._terms.get(part, part))
 
     def limit(self, term: Term, target: Kind | None = None) -> Term:
-        """Replaces `Nat` and the like by finite ranges in a term, so that it can be evaluated."""
+        r"""Replaces `Nat` and the like by finite ranges in a term, so that it can be evaluated.
+
+        `target` is the kind of variable to which the term gives values, as in `x' \in Nat`:
+        VARIABLE in the initial predicate, and NEXT in an action.
+        """
         if TOP not in self.symbols:
             return term
         return limit_numbers(term, number(self.symbols[TOP]), self.has_exact_ranges, target)
@@ -235,9 +250,13 @@ class TlaInstance:
         return False
 
     def replay(self, states: Sequence[State], is_from_start: bool = True) -> Failure | None:
-        """The first failure along some states, as far as they are a behaviour.
+        """Returns the first failure along some states, as far as they are a behaviour of the
+        module.
 
-        The first state must be initial, or for a step of the induction satisfy all invariants."""
+        The first state must be initial, or for a CTI satisfy all invariants. None means that no
+        failure is confirmed: there is none, or before it a state does not follow or cannot be
+        evaluated.
+        """
         assert self.model.init
         behaviour = Behaviour(states[0])
         hypotheses = [self.model.init] if is_from_start else [x.term for x in self.model.invariants]
@@ -270,6 +289,8 @@ class TlaInstance:
             seen = dict.fromkeys(
                 islice(self.evaluator.initial_states(), SEARCH_UNITS // UNITS_PER_STEP)
             )
+            # `allows_state` and `allows_step` test the constraints. Initial states have the level
+            # 1.
             queue = [Behaviour(state) for state in seen if inspector.allows_state(state, 1)]
             for behaviour in queue:
                 if failure := self._check(behaviour):
@@ -317,7 +338,9 @@ def confirm(
     TLA+ does not have. Then another one is searched for. Raises Unconfirmed."""
     decoder = Decoder(bridge, instance)
     symbols = decoder.read_symbols(trace[0] if trace else None)
-    if TOP in symbols and is_from_start:  # it must not depend on where the numbers end
+    # A real failure must not depend on where the numbers end, so the replay gets more of them than
+    # the prover had.
+    if TOP in symbols and is_from_start:
         symbols[TOP] = 2 * symbols[TOP] + 2
     tla = TlaInstance(bridge, symbols, load)
     if not tla.satisfies_assumptions():
@@ -363,8 +386,8 @@ def search_sizes(
         for instance in islice(
             vary_sizes(given), None if is_thorough else len(given.sizes) + FEW_SIZES
         ):
-            # `confirm` searches from the start if there is nothing to replay. One initial state is
-            # passed only to give the frozen constants their values.
+            # `confirm` searches from the start if there is nothing to replay. The trace is empty,
+            # or has one initial state if frozen constants have to get their values from it.
             starts = islice(initial_states(instance), bool(bridge.translation.problem.frozen))
             with suppress(Unconfirmed):
                 return confirm(bridge, instance, list(starts), True)
@@ -403,6 +426,8 @@ def may_depend_on_top(
     facts = [clause for term in hypotheses for clause in forms.split_clauses(term)]
     facts += [*actions, *(x.term for x in model.assumptions)]
     states = failure.behaviour.states
+    # The loop computes the TOP that a replay needs, and returns True where none would do. If the
+    # work runs out, the answer is True as well.
     top = 0
     with suppress(WorkLimitExceeded), Meter(SEARCH_UNITS).running():
         for term, truth in [*((x, True) for x in facts), *((x.term, False) for x in claims)]:
@@ -430,7 +455,11 @@ def may_depend_on_top(
 
 
 def _list_sources(quantifier: Term, formula: Term) -> list[Term]:
-    """The parts of a formula from which the numbers come that a quantifier in it compares."""
+    """Returns the parts of a formula that supply the numbers which a quantifier in it compares.
+
+    These are the quantifier itself, and the sets over which the formula's bound names range. If one
+    of those uses a name that is bound outside the formula, it is the whole formula.
+    """
     binders = [part for part in walk([formula]) if part.kind in BINDERS]
     names = {x for part in (quantifier, *binders) for x in part.free if x.kind is Kind.BOUND}
     if not names <= {binder.data for binder in binders}:  # a parameter may have any value

@@ -37,8 +37,10 @@ from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.renaming import close_under_renamings, find_orbits
 from spectrace.core.spec.typed.values import Id
 
-WORK = 120_000  # units of the meter: a few hundredths of a second
-# It gives up early if more than this is predicted, with some descendants for each waiting state.
+# The limit on the interpreter's work, as a `Meter` counts it: a few hundredths of a second.
+WORK = 120_000
+# The search gives up early if it predicts more work than this. The prediction takes each state that
+# is not yet expanded to cost as much as DESCENDANTS of the expanded ones.
 MAX_PREDICTED_WORK = 160_000
 DESCENDANTS = 4
 UNITS_PER_STEP = 20  # for storing a successor, which the interpreter does not count
@@ -50,7 +52,11 @@ LIMITS = Limits(time_limit=MAX_SECONDS, max_memory=1 << 27)
 def search_small(
     instance: Instance, options: SearchOptions, end: float | None
 ) -> SpecConclusion | None:
-    """Returns the conclusion for a small instance, or None if the native search is needed."""
+    """Returns the conclusion for a small instance, or None if the native search is needed.
+
+    `end` is the deadline, which the conclusion keeps for its explanation.
+    """
+    # An instance has `unhidden` if it leaves ghost variables out of its states.
     if instance.view or instance.unhidden or instance.refinements or not _is_plain(options):
         return None
     note = f"not small {get_cache_key(instance)} {options.symmetry} {options.deadlock}"
@@ -84,7 +90,8 @@ class _SmallSearch(ReferenceSearch):
         self._is_audited = options.audit is not None
         self._symmetry = options.symmetry and any(n > 1 for n in instance.sorts.values())
         self._meter = Meter(WORK)
-        # the transitions of each state by their action, and how many were cut
+        # For each expanded state: the number of its transitions by action, and the number that were
+        # *cut* because they leave the spec's bound.
         self._counts: dict[Key, tuple[Counter[str], int]] = {}
         self._depths: dict[Key, int] = {}
         self._edges: list[tuple[Key, Key]] = []  # the steps that lie on shortest paths
@@ -92,7 +99,9 @@ class _SmallSearch(ReferenceSearch):
     def decide(self) -> Result | None:
         """Searches, and returns the result if it is that of the native search, else None.
 
-        Raises WorkLimitExceeded.
+        A violation is returned if its counterexample is the only shortest one. `holds` is returned
+        if it needs no warning, and the temporal properties hold too. After Ctrl-C, the partial
+        result is returned as it is. Raises WorkLimitExceeded.
         """
         with self._meter.running():
             result = self.run()
@@ -114,6 +123,8 @@ class _SmallSearch(ReferenceSearch):
         if result.verdict is not Verdict.HOLDS:
             return None
         if self._is_audited:
+            # The search is its own audit. It needed no random walks and no sampled states (the
+            # zeros), and has covered all states and liveness (the flags).
             result.audit = AuditSummary(len(self.states), self.depth, 0, 0, True, True)
         return self._count_orbits(result)
 
@@ -152,6 +163,7 @@ class _SmallSearch(ReferenceSearch):
         return {closure[i]: closure[orbit[0]] for orbit in find_orbits(images) for i in orbit}
 
     def _count_orbits(self, result: Result) -> Result:
+        """Returns the result with the counts of a search that stores one state of each orbit."""
         firsts = set(self._representatives.values())
         counts = [self._counts[key] for key in firsts if key in self._counts]
         fired = {name: sum(own[name] for own, _ in counts) for name in result.fired}
@@ -180,15 +192,19 @@ class _SmallSearch(ReferenceSearch):
         if not can_list_initial_values(self.instance):
             return False
         orbit_of = self._representatives
-        # Go back along the shortest paths. Each level must have just one orbit, until the initial
-        # state has been passed.
+        # Go back along the shortest paths, one depth at a time. Each depth must have just one
+        # orbit. An initial state has no parent, so on success the last `level` is empty.
         level = {orbit_of[self.key(finding.state)] for finding in findings}
         while len(level) == 1:
             level = {orbit_of[parent] for parent, key in self._edges if key in level}
         return not level
 
     def _needs_warning(self, result: Result) -> bool:
-        """Is an action dead, or does a property hold vacuously?"""
+        """Is an action never taken, or does a property hold only because a premise is never true?
+
+        An action that the instance has switched off needs no warning. Such actions are recorded in
+        `result.switched_off`.
+        """
         if unused := [name for name, count in result.fired.items() if count == 0]:
             from spectrace.core.spec.instantiate.switches import find_disabled_actions
 

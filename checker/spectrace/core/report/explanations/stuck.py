@@ -255,7 +255,11 @@ class StuckStateExplainer:
     # ── evaluation errors ──
 
     def fault(self, state: State, text: str, place: str | None) -> FaultReport | None:
-        """Reproduces the evaluation error that an engine has reported for a state."""
+        """Reproduces the evaluation error that an engine has reported for a state.
+
+        `text` and `place` are the engine's message and source location. Without an exact match, it
+        takes the first error whose message is part of `text`. Returns None if there is none.
+        """
         sites = [*self._errors_in_actions(state), *self._errors_in_properties(state)]
         for site in sites:
             if site.error.text == text and self.instance.model.place(site.error.node) == place:

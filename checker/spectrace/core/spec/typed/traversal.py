@@ -71,7 +71,10 @@ def without_assignments(body: Iterable[ir.Stmt], variables: set[str]) -> Block:
 
 
 def conjuncts(e: ir.Expr) -> Iterator[ir.Expr]:
-    """The operands of nested `and`s, in the order of evaluation."""
+    """The operands of nested `and`s, in the order of evaluation.
+
+    `a and b` is represented as `if a then b else false`.
+    """
     while isinstance(e, ir.If) and e.orelse == FALSE:
         yield from conjuncts(e.cond)
         e = e.then
@@ -171,7 +174,11 @@ def _substitute(env: Env, e: ir.Expr) -> ir.Expr:
 def rename_locals(
     e: ir.Expr, names: dict[str, str | ir.Const], fresh: Callable[[str], str]
 ) -> ir.Expr:
-    """A copy whose binders get `fresh` names, with its free locals renamed or made constants."""
+    """Returns a copy whose binders get `fresh` names, with free locals renamed or made constants.
+
+    Unlike `subst`, it also renames within a binder's own `value` or `domain`. So an outer local of
+    the binder's name must not occur there.
+    """
     if isinstance(e, ir.Local):
         new = names.get(e.name, e.name)
         return replace(e, name=new) if isinstance(new, str) else replace(new, span=e.span)

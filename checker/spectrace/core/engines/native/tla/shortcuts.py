@@ -19,6 +19,16 @@ value can be compared with anything.
 
 Kernels that are too complex to inline get an inline lookup in a direct-mapped cache instead
 (`look_up`), or are *folded*: run at compile time, if all operands are constants.
+
+All functions here run at compile time, and *emit* instructions through a `ShapeWriter` (`code`):
+
+    compute(text)      emits an instruction; returns its register, or an int if it is constant
+    require(c)         emits a jump to the ordinary code, taken unless the condition c holds
+    reuse(key, write)  calls `write`, unless the result for `key` is at hand on this path
+    guess_...          predicts from the sampled states, and emits nothing
+
+A *condition* is an i1 register, or the int 0 or 1 if it is known. A *plain* number, such as a
+position or a length, is not encoded as an id. A *term* is an expression of the TLA+ model.
 """
 
 from __future__ import annotations
@@ -81,10 +91,12 @@ class ShapeWriter(SpeculatingWriter):
         raise NotImplementedError
 
     def compare(self, relation: str, left: Operand, right: Operand) -> Operand:
+        """Emits a comparison such as "eq" or "sge", unless the noted facts already decide it."""
         if relation == "eq" and right == h.TRUE and left in self.conditions:
             return self.conditions[left]
         if relation == "sge" and right == 0 and left in self.naturals:
             return 1
+        # A register with a known class holds a value, and no value has the id 0.
         if relation == "ne" and right == 0 and left in self.classes:
             return 1
         return super().compare(relation, left, right)
@@ -99,7 +111,11 @@ class ShapeWriter(SpeculatingWriter):
     # the heap
 
     def point_to(self, value: Operand, word: Operand) -> Operand:
-        """A pointer to a word of an object."""
+        """Emits a pointer to the 32-bit word of an object that has the index `word`.
+
+        The words are the header, the domain or the class of the elements, and then the items. `%p`
+        points to the thread's context, which has the address of the heap.
+        """
         field = self.compute_once(f"getelementptr i64, ptr %p, i64 {h.HEAP}")
         heap = self.compute_once(f"load ptr, ptr {field}")
         start = self.compute(f"getelementptr i16, ptr {heap}, i64 {value}")  # at twice its id
@@ -113,6 +129,7 @@ class ShapeWriter(SpeculatingWriter):
         return self.reuse(f"{value}[{word}]", lambda: self.read_id(self.point_to(value, word)))
 
     def read_item(self, value: Operand, position: Operand) -> Operand:
+        """Emits an element of a set, or a value of a function, by its plain position from 0."""
         if isinstance(value, int) and isinstance(position, int) and _is_object(value):
             items = self.shapes.heap.items(value)
             return items[position] if 0 <= position < len(items) else 0  # in code that never runs
@@ -190,7 +207,12 @@ class ShapeWriter(SpeculatingWriter):
         self.require(self.compare("eq", self.read_word(function, h.DOMAIN), domain))
 
     def find_key(self, domain: int, key: Operand) -> tuple[Operand, Operand]:
-        """Emits the position of a value in a constant set, and the condition that it has one."""
+        """Emits the position of a value in a constant set, and the condition that it has one.
+
+        The position is meaningless if the condition is false. The cheapest method is taken: a
+        position that is already known, arithmetic on ids in equal steps, a comparison with each
+        element, or a cached call of the kernel `search`.
+        """
         keys = self.shapes.heap.items(domain)
         if (key, domain) in self.positions:
             return self.positions[key, domain], 1
@@ -223,7 +245,11 @@ class ShapeWriter(SpeculatingWriter):
     # the cache
 
     def fold(self, kernel: str, items: list[Operand], arguments: list[Operand]) -> int | None:
-        """The result of a kernel on small constants, which may build an object from items."""
+        """Runs a kernel at compile time. Returns None if it cannot, as when an operand is a
+        register.
+
+        `items` are the ids that the kernel expects on the stack, if it builds a set or function.
+        """
         pushed = [item for item in items if isinstance(item, int)]
         constants = [argument for argument in arguments if isinstance(argument, int)]
         if len(pushed) < len(items) or len(constants) < len(arguments):
@@ -231,12 +257,15 @@ class ShapeWriter(SpeculatingWriter):
         return self.shapes.fold(kernel, pushed, constants)
 
     def call_cached(self, kernel: str, *arguments: Operand) -> Operand:
+        """Emits a kernel's result: as a constant if it can be folded, and else through the
+        cache."""
         if self._may_fold(kernel, arguments):
             folded = self.fold(kernel, [], list(arguments))
             if folded is not None:
                 return folded
         call = partial(Writer.call, self, kernel, *arguments)
-        # The fourth argument of `select`, a flag, goes into the tag, so the entry stays narrow.
+        # The kernel `select` filters a set by the value of a field. Its fourth argument, a flag,
+        # goes into the tag, so that an entry for three operands is enough.
         if kernel == "select":
             return self.look_up("select again" if arguments[3] else kernel, arguments[:3], call)
         return self.look_up(kernel, arguments, call)
@@ -252,8 +281,14 @@ class ShapeWriter(SpeculatingWriter):
     def look_up(self, tag: str, operands: Sequence[Operand], compute: Code) -> Operand:
         """Emits a lookup of an operator's result in the cache, and `compute` for a miss.
 
-        An entry has three or seven operands and the result, as 32-bit halves of its words. The tag
-        is added to its index, so two operators never have the same entry for the same operands.
+        There is one table for up to three operands, and a *wide* one for up to seven. Missing
+        operands are 0. Each 64-bit word of an entry holds two ids:
+
+            narrow   (a, b) (c, result)
+            wide     (a, b) (c, d) (e, f) (g, result)
+
+        An entry does not store its operator. Instead the position of `tag` in _TAGS is added to the
+        hashed index, so two operators never have the same entry for the same operands.
         """
         write = partial(self._look_up_entry, _TAGS.index(tag), operands, compute)
         return self.reuse(f"{tag} {operands}", write)
@@ -273,6 +308,8 @@ class ShapeWriter(SpeculatingWriter):
             )
         bits = h.WIDE_RESULT_BITS if is_wide else h.RESULT_BITS
         size = len(words) + 1
+        # The tables' offsets in the context count bytes, while `word` and `size` count 64-bit
+        # words.
         table = self.word((h.WIDE_RESULTS if is_wide else h.RESULTS) // 8 + size * tag)
         index = self.compute(f"lshr i64 {hashed}, {64 - bits}")
         entry = self.compute(f"getelementptr [{size} x i64], ptr {table}, i64 {index}")
@@ -293,6 +330,7 @@ class ShapeWriter(SpeculatingWriter):
             self.store(result, self.compute(f"trunc i64 {value} to i32"), "i32")
             return value
 
+        # This gives the stored result on a hit, and else runs `fill`.
         return self.rarely(self.compare("eq", different, 0), self.read_id(result), fill)
 
 
@@ -302,6 +340,7 @@ def _is_object(value: int) -> bool:
 
 def _is_progression(keys: Sequence[int], step: int) -> bool:
     """Do ids ascend in equal steps that are a power of 2, as numbers and model values often do?"""
+    # `step & step - 1` is 0 only for a power of 2.
     if not keys or step <= 0 or step & step - 1:
         return False
     return list(keys) == list(range(keys[0], keys[0] + step * len(keys), step))
@@ -341,6 +380,7 @@ def _test_equal(code: ShapeWriter, left: Operand, right: Operand) -> Operand | N
 
 
 def _test_empty(code: ShapeWriter, value: Operand, empty: Operand) -> Operand | None:
+    """Emits `value = {}` or `value = <<>>`; `empty` is the id of that constant."""
     if not isinstance(empty, int):
         return None
     code.require_comparable(value, class_of(empty))
@@ -419,7 +459,8 @@ def _item(code: ShapeWriter, collection: Operand, position: Operand) -> Operand:
     if isinstance(collection, int) and isinstance(item, str) and class_of(collection) == h.SET:
         code.positions[item, collection] = position
         items = code.shapes.heap.items(collection)
-        # Unlike `class_of`, this tells big numbers from small ones.
+        # The ids of strings, Booleans, model values and big numbers end in the bits 10, and have
+        # their class in the low byte. Unlike `class_of`, this tells big numbers from small ones.
         classes = {own & h.CLASS_MASK if own & 3 == h.ATOM_BIT else class_of(own) for own in items}
         if len(classes) == 1 and h.BIG_NUMBER not in classes:
             code.classes[item] = classes.pop()
@@ -452,7 +493,8 @@ def _test_contains(code: ShapeWriter, elements: Operand, value: Operand) -> Oper
     )
     matches = code.compute(f"icmp eq {vector} {items}, {copies}")
     mask = code.compute(f"bitcast <{SCANNED} x i1> {matches} to i{SCANNED}")
-    # The vector may reach beyond the set. A match there does not count.
+    # Bit i of `mask` says that item i matches. The vector may reach beyond the set, and a match
+    # there does not count. So the test is whether `mask` has a bit outside `beyond`.
     beyond = code.compute(f"shl i64 -1, {length}")
     wide = code.compute(f"zext i{SCANNED} {mask} to i64")
     return code.compare("ne", code.compute(f"or i64 {wide}, {beyond}"), beyond)
@@ -491,6 +533,7 @@ def _find_entry(
 
 
 def _locate(code: ShapeWriter, function: Operand, key: Operand) -> Operand | None:
+    """Emits the plain position of a key in a function's domain, and requires that it is there."""
     entry = _find_entry(code, function, key)
     if entry is None:
         return None
@@ -514,6 +557,7 @@ def _peek(code: ShapeWriter, function: Operand, key: Operand) -> Operand:
     elif entry[1] == 1:
         return code.read_item(function, entry[0])
     else:
+        # To avoid a branch, a missing key reads position 0, and the item is then replaced by 0.
         item = code.read_item(function, code.select(entry[1], entry[0], 0))
         result = code.select(entry[1], item, 0)
     code.partial.add(result)
@@ -521,11 +565,13 @@ def _peek(code: ShapeWriter, function: Operand, key: Operand) -> Operand:
 
 
 def _count_values(code: ShapeWriter, function: Operand) -> Operand | None:
+    """Returns the size of a function's fixed domain, as a plain number."""
     domain = code.fix_domain(function)
     return code.read_length(domain) if domain else None
 
 
 def _count_entries(code: ShapeWriter, sequence: Operand) -> Operand:
+    """Emits the length of a sequence as a plain number. `_length` gives it as an id."""
     code.require_sequence(sequence)
     return code.read_length(sequence)
 
@@ -539,12 +585,16 @@ def _length(code: ShapeWriter, value: Operand) -> Operand | None:
 
 
 def _test_domain(code: ShapeWriter, value: Operand, keys: Operand) -> Operand | None:
+    """Returns the condition 1 if `value` is required to be a function with the domain `keys`."""
     is_function = code.guess_class(value) == h.FUNCTION
     return 1 if is_function and code.fix_domain(value) == keys else None
 
 
 Shortcut = Callable[..., Operand | None]
 
+# The shortcuts by the names of their kernels. Each takes the writer and the kernel's operands.
+# Those in TESTS return a condition, and those in VALUES an id or a plain number, as the kernel
+# does.
 TESTS: dict[str, Shortcut] = {
     "truth": _test_truth,
     "equal": _test_equal,

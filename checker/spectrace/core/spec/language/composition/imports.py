@@ -50,9 +50,12 @@ def read_file(path: Path) -> Source:
 
 
 class Imports:
-    """Expands the imports of one tree.
+    """Expands the imports of one tree. Errors go to `report`, and the expansion goes on.
 
-    `above`, in the methods: the chain of importing files, to detect cycles.
+    In the methods, `d` is an `import` declaration: `d.written` is the module's name or path,
+    `d.called` the prefix of its names (the NAME of `as NAME`, if given), and `d.items` its
+    `name = value` lines. `file` is the importer, and `above` the chain of importing files up to and
+    including it, which reveals cycles. So `len(above) == 1` in the outermost file.
     """
 
     def __init__(
@@ -66,8 +69,9 @@ class Imports:
         self.report = report
         self.parse = parse
         self.read = read
-        self.lemmas = source.lemmas
-        # the modules' texts, if a model is being reloaded
+        self.lemmas = source.lemmas  # the text of the spec's separate file of lemmas, if any
+        # If a model is being reloaded, its source already has the texts of the modules. They are
+        # used up in the order of their imports, and no file is read.
         self.known = [module for module in source.imported if module is not self.lemmas]
         self.modules: list[Source] = []
         self.written: list[str] = []  # each module's name as written in its `import`
@@ -148,6 +152,8 @@ class Imports:
                 return []
             imported = self._import_module(d, tree, file, above)
             if imported is None:
+                # The failure has been reported, so uses of the prefix are not reported as unknown
+                # names.
                 self.report.unparsed_names |= {d.called}
             return imported or []
 
@@ -159,6 +165,7 @@ class Imports:
             members: list[s.Decl] = []
             for member in decl.members:
                 for x in expand(member):
+                    # Types and the like move out of the process, to the top level of the file.
                     (decls if isinstance(x, GLOBAL) else members).append(x)
                     if x is not member:
                         self.owners[x.span] = decl.name.name
@@ -189,6 +196,7 @@ class Imports:
                 expected = "a spec of types, definitions and global variables"
                 self.report.error("E703", text, d.spec.span, expected)
                 return None
+        # These sorts and parameters of the module take the importer's of the same name.
         shared = find_shared_names(d, inner, tree)
         # Warn of a parameter that keeps its default although the importer declares its name, for
         # example inside a process: the author may think that this sets it.
@@ -228,7 +236,11 @@ class Imports:
 
 
 class _Qualified(Copy):
-    """Rewrites the member access `queue.items` to a single name."""
+    """Rewrites the member access `queue.items` to a single name.
+
+    `aliases` has the imports by their prefix, `known` all declared names after the expansion, and
+    `processes` the names of the processes.
+    """
 
     def __init__(
         self, aliases: dict[str, s.ImportDecl], known: set[str], processes: set[str]
@@ -242,6 +254,7 @@ class _Qualified(Copy):
 
         For example, `jobs.items.length` may be a field of `jobs.items`.
         """
+        # In a line such as `volatile queue.items`, the parser has taken `queue` for a process.
         if isinstance(x, s.ResetItem) and x.process and x.process.name in self.aliases:
             return replace(
                 x, process=None, name=s.Ident(x.name.span, f"{x.process.name}.{x.name.name}")

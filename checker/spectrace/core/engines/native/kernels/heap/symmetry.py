@@ -18,6 +18,21 @@ whole images have to be built.
 
 Any fixed order gives a canonical form, so images are compared by their ids if possible. `is_exact`
 asks for TLC's order instead. That is needed with a VIEW, and if ids change during the search.
+
+These functions are compiled by Numba, and work on raw memory (heap_fields.py):
+
+- The heap *interns* values, so equal values have equal ids. An *object* is a set or function. Its
+  *items* are the sorted elements, or the values in the order of the domain. The id 0 is no value.
+- `context` is the address of the thread's own memory. `load` and `store` access 64-bit words by
+  index, and `get32` and `put32` ids.
+- To build an object, code notes the top of the thread's STACK of ids as `first`, and pushes the
+  items. `intern(context, first, domain)` pops them and returns the id; the domain 0 makes a set of
+  items that are already sorted. `intern_set` sorts them first.
+- Nothing raises exceptions. A failure sets STATUS, as does a *doubt*, by which machine code hands
+  over to the evaluator in Python. Results are then meaningless, and must not be cached.
+
+The way through the file is from the bottom: `canonicalise` calls `minimise_variable` for each
+variable, which looks in the cache (`minimise`) and on a miss calls `find_least_variable`.
 """
 
 import numpy as np
@@ -72,9 +87,14 @@ def rename_entry(context, value, permutation):
 
 @inlined
 def recall_image(context, value, permutation):
-    """The image of a value if it is at hand; else 0."""
+    """Returns the image of a number or atom, or the cached image of an object; 0 on a miss.
+
+    So `recall_image(...) or rename_object(...)` gives the image of any value.
+    """
     if not is_object(value):
-        # Only model values move, and their classes are the highest.
+        # Only model values move. The low byte of an atom's id is its class (Boolean, string and so
+        # on), and those of model values are the highest. `scan` gives the length or more if the
+        # value is not in the permutation's domain.
         if is_small(value) or value & fields.CLASS_MASK < fields.MODEL_VALUE:
             return value
         moved = domain_of(context, permutation)
@@ -206,7 +226,7 @@ def recall_least(context, part, tied, is_exact):
 
 @called
 def narrow_by_elements(context, elements, tied, is_exact):
-    """The permutations that give a set the least possible first element.
+    """Narrows `tied` to the permutations that give a set the least possible first element.
 
     Elements recur far more often than sets, so this rarely has to rename anything.
     """
@@ -252,7 +272,11 @@ def apply_image(context, function, permutation, atom):
 
 @called
 def find_least_function(context, function, tied, is_exact):
-    """Like `find_least`, but compares key by key, so that it builds only one image."""
+    """Like `find_least`, but compares key by key, so that it builds only one image.
+
+    It first keeps the permutations that give the least domain. Then, for each key of that domain in
+    turn, it keeps those that give the least value there.
+    """
     result = recall_least(context, domain_of(context, function), tied, is_exact)
     if load(context, fields.STATUS):
         return np.int64(0)
@@ -269,6 +293,8 @@ def find_least_function(context, function, tied, is_exact):
             image = apply_image(context, function, permutation, get32(keys, position))
             if index == 0 or precedes(context, image, least, is_exact):
                 least, kept = image, 0
+            # The permutations that stay tied are compacted in place. One that is not tied is
+            # written too, but does not count, so the next overwrites it.
             put32(first, kept, permutation)
             kept += image == least
         count = kept
@@ -296,7 +322,8 @@ def find_least_variable(context, value, tied, is_exact):
 @inlined
 def minimise(context, value, tied, is_exact):
     """Like `find_least`, through the cache."""
-    # A variable may have the value of an element, so its entries differ by a bit.
+    # `recall_least` uses the same cache for elements and domains. It may rank the images of the
+    # same value differently than `find_least_variable`, so a bit keeps their entries apart.
     key = tied | OF_VARIABLE
     entry = least_entry(context, value, key)
     if is_hit(entry, value, key):
@@ -308,7 +335,14 @@ def minimise(context, value, tied, is_exact):
 def minimise_variable(context, index, states, stride, count, out, is_exact, takes_long):
     """Minimises one variable in `count` states, and narrows the tied permutations of each.
 
-    `index` is the variable's position, perhaps with the flag HIDDEN or KEYS_ONLY (heap_fields.py).
+    It updates the forms at `out`, whose layout `canonicalise` describes. `index` is the variable's
+    position, perhaps with a flag in its upper half:
+
+        HIDDEN      The VIEW does not read the variable, so it matters only for breaking ties.
+        KEYS_ONLY   It is one of the parts in which a large function is stored (parts.py). TLC
+                    compares whole domains first, so all parts come once with this flag, which
+                    narrows the ties by the domain alone, and then again without it.
+
     Unless `is_exact`, it takes only the long values or only the others, as `takes_long` says.
     Returns whether it has left out any value for that reason.
     """
@@ -331,6 +365,7 @@ def minimise_variable(context, index, states, stride, count, out, is_exact, take
             has_left_out = True
         else:
             result = minimise(context, value, tied, is_exact)
+            # `put32` stores the lower half of the result, which is the image.
             put32(own, place, result)
             put32(own, -1, upper_id(result))
     return has_left_out
@@ -340,13 +375,19 @@ def minimise_variable(context, index, states, stride, count, out, is_exact, take
 def canonicalise(context, states, stride, count, is_exact):
     """Pushes the canonical forms of `count` states, and returns the address of the first variable.
 
-    Each form has a word for its tied permutations before its variables, and one for the level after
-    them. Variables that the view does not read may be left out. Each lookup waits for that of the
-    variable before, so the states take turns.
+    The form of a state with n variables has n + 2 words of 32 bits:
+
+        -1         the id of the set of permutations that are still tied; at first the whole group
+        0 to n-1   the least images of the variables; those that the VIEW does not read may be unset
+        n          the state's depth, if the model reads `TLCGet("level")`
+
+    Within one state, each cache lookup needs the result for the variable before. So one variable is
+    done in all states before the next, which gives the processor independent lookups to overlap.
 
     stride: the bytes from one state to the next.
     is_exact: the form must be the least in TLC's order. Otherwise ids are compared, and short
-        values come first; a permutation changes no length.
+    values come first. That order is the same for all images of a state, as a permutation changes no
+    length.
     """
     heap = load(context, fields.HEAP)
     n = load(heap, fields.VARIABLES)
