@@ -12,7 +12,9 @@ A test also finds no failure if it tries or compares nothing. So there are two q
   DriverError, unless it has assertions of its own. If nothing compared ever changed, code that does
   nothing would pass too, which gives a warning.
 
-docs/reference/drivers.md states all rules, and __init__.py defines the terms.
+A run is a *search*, which chooses its own steps, or a *replay* of a given trace. Only in a replay
+is `result.reproduced` not None. The `Player` has taken the steps: its `evidence` counts what was
+compared, and `graph.taken` the different transitions. docs/reference/drivers.md states all rules.
 """
 
 from __future__ import annotations
@@ -47,6 +49,7 @@ def add_evidence(result: DriveResult, player: Player) -> None:
     is_each_step = result.compared_messages or result.compared_outputs
     result.compared_steps = evidence.steps if is_each_step else evidence.observed_steps
     result.result_count = evidence.results
+    # A value that a call has returned counts as one compared step.
     if evidence.results:
         result.compared_steps = max(result.compared_steps, min(evidence.results, evidence.steps))
     result.unfinished_calls = player.calls.count_unfinished()
@@ -65,6 +68,7 @@ class Judge:
         self.graph = player.graph
 
     def warn(self, kind: Unchecked, subject: str, reason: str, remedy: str) -> None:
+        """Lists `subject` in the result as not checked, with a warning."""
         self.result.add_not_checked(NotChecked(kind, subject, reason, remedy), warns=True)
 
     def judge_search(self) -> None:
@@ -92,7 +96,12 @@ class Judge:
             self.result.reason = reason
 
     def _judge_extent(self) -> None:
-        """Warns if the run has taken few transitions, and less than half of the spec's."""
+        """Warns if the run has taken few transitions, and less than half of the spec's.
+
+        A run that was cut short (`stopped_by`) needs MANY_TRANSITIONS to escape the test, and is
+        inconclusive with less than FEW_TRANSITIONS. A run that has ended by itself needs only
+        FEW_TRANSITIONS or a finished tour.
+        """
         result = self.result
         taken = self.graph.taken
         if taken >= (MANY_TRANSITIONS if result.stopped_by else FEW_TRANSITIONS):
@@ -113,6 +122,7 @@ class Judge:
             self._doubt("has run out of time with next to nothing covered")
 
     def _has_more_transitions(self, count: int) -> bool:
+        """Has the spec more than `count` transitions? The counting stops there."""
         try:
             return self.graph.count_transitions(count) is None
         except Error:  # an evaluation error in a state that the test has not reached
@@ -125,6 +135,7 @@ class Judge:
         for name in player.runtime.background.list_endless():
             reason = f"no thread or job that `{name}` starts has ended, so it may yet fail"
             self.warn(Unchecked.RESULT, name, reason, "end it in `teardown`")
+        # These are exceptions in the background that may not be the fault of the code.
         self.result.add_not_checked(*player.runtime.background.list_doubts())
         if self.result.verdict != "inconclusive":
             self._judge_comparisons()
@@ -149,6 +160,11 @@ class Judge:
             )
 
     def _judge_comparisons(self) -> None:
+        """Warns if the comparisons were too few to mean much. Raises DriverError if there was none.
+
+        `checks_itself` is the driver's own statement: True if its assertions are the test, False if
+        they are not, and None if it does not say.
+        """
         result = self.result
         evidence = self.player.evidence
         methods = self.graph.methods

@@ -15,6 +15,9 @@ Unless the user names an object, it is the first shipped one that has all the op
 their results: `read`, `write` and `cas` give a register. If none has them all, each key gets its
 own. `push` and `pop` fit both a stack and a queue, so both are checked then: the choice is
 noted in `history.questions`, and api.py calls again with `history.is_second_reading` set.
+
+Other ambiguities, such as the replies to deletes, are handled in the same way. What a choice leaves
+unchecked is added to `history.omissions`, for the report.
 """
 
 from __future__ import annotations
@@ -73,11 +76,12 @@ def _list_objects_with(names: Collection[str]) -> Iterator[str]:
 def _apply_conventions(history: History, spec: str | Path | Model | None, whole: bool) -> None:
     """Rewrites deletes, named locks and decrements as a shipped object expects them.
 
-    Raises UsageError.
+    The operations are changed in place. Raises UsageError.
     """
     if all(map(kind, {operation.f for operation in history.operations + history.aborted})):
         return  # reads, writes and transactions need no translation
     if spec in (None, "deletable_register", "register", "append_register", NAME):
+        # The argument says whether the replies to deletes are checked; None leaves that open.
         conventions.read_deletes(history, None if spec is None else spec == "deletable_register")
     if spec in (None, "mutex", NAMED_LOCKS) and not whole:
         conventions.read_lock_names(history, spec == NAMED_LOCKS)
@@ -135,7 +139,17 @@ def choose_objects(
 ) -> list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]]:
     """Returns the objects, each with its operations by key, or by group of connected keys.
 
+    The first case that applies decides:
+
+    1. Transactions get the built-in store.
+    2. A TLA+ module serves all keys; if it has keys of its own, the history is not split.
+    3. One spec, named or matched to all operations, serves all keys.
+    4. Otherwise each key gets the shipped object that matches its operations.
+
+    This rewrites the operations of `history`, and adds to its questions and omissions.
+
     spec: the object that the user has named, if any; `tla` is set if that is a TLA+ module.
+    instance: the name of the spec's `instance` to use, if any.
     whole: do not split the history by key.
     accepted: an output. The keys of a long register history that a quick search in plain Python
         linearizes go there instead, and need no further search.
@@ -152,6 +166,7 @@ def choose_objects(
     if spec == NAME:
         history.omissions += resolve_outer_keys(operations, whole)
         store = StoreObject(operations, initial)
+        # An unanswered operation is left out if nobody has read or expected what it writes.
         operations = list(filter(store.matters, operations))
         connected = [operations] if whole else components(store, operations)
         return [(store, {store.names(g): g for g in connected})]
@@ -170,6 +185,8 @@ def choose_objects(
     if is_long and spec in tuple(ACTIONS) and not instance:
         register = PlainRegister(str(spec), initial)
         for k, group in groups.items():
+            # The result is the number of search states that it took to find a linearization. A key
+            # without one is left to the full search.
             if configurations := register.search(group, max_states):
                 accepted[k] = AcceptedKey(group, configurations)
         groups = {k: group for k, group in groups.items() if k not in accepted}
@@ -284,6 +301,8 @@ def make_subhistories(
         if obj.container and value is MISSING and not any(peeks):
             enqueues = {op.f for op in group if "enqueue" in possible_actions(op.f)}
             group = without_unobserved(group, enqueues)
+        # With `--any-initial`, the object may also start with any value of the history. None stands
+        # for the object's own initial states.
         if value is MISSING and initial.anything:
             parts[k] = Subhistory(obj, group, obj.anything(group))
         else:

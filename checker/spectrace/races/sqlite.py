@@ -14,6 +14,11 @@ Invariant: a statement waits or fails where it would without the scheduler. The 
 the calls that cannot simply be repeated: a script, an `executemany` that commits each row, and a
 write with RETURNING, which commits only when its last row is read. A script is split into its
 statements, and the other two wait for the lock before they begin.
+
+From the scheduler, `task.switch(None)` lets other threads run without noting a step in the trace,
+and `task.switch_around` does so before and after an operation that it notes. In `uncontrolled()`,
+no switch happens and the patches have no effect. `as_known` keeps a wrapper's writes to the
+database file from being reported as I/O that the test cannot see (native_writes.py).
 """
 
 from __future__ import annotations
@@ -55,7 +60,8 @@ def _read_timeout(connection: sqlite3.Connection) -> int:
 def _run(
     task: Task, connection: sqlite3.Connection, text: str, statement: Callable[[], Any]
 ) -> Any:
-    note_statement(connection, text)
+    """Runs `statement` as one step of the trace, described by `text`, with retries if locked."""
+    note_statement(connection, text)  # tracks the transactions that `setup` leaves open
     return task.switch_around(partial(_retry, task, connection, text, statement), text)
 
 
@@ -76,6 +82,8 @@ def _retry(
                 raise
         finally:
             _track_transaction(task, connection)
+        # `moves` counts the progress of all threads. Only the first failure counts as a move, or
+        # two waiting threads would keep waking each other.
         if is_first:
             scheduler.moves += 1
             task.note("the database is locked", is_wait=True)
@@ -114,6 +122,7 @@ def _would_wait(connection: sqlite3.Connection, text: str, error: sqlite3.Error)
 
 def _track_transaction(task: Task, connection: sqlite3.Connection) -> None:
     """Arranges the rollback of a transaction left open, which would lock out the next schedule."""
+    # `is_settling` is true while the main thread lets the others run, and so false in `setup`.
     if connection.in_transaction and task.scheduler.is_settling:
         task.cleanups[id(connection)] = partial(_abandon_transaction, connection)
     else:
@@ -144,6 +153,11 @@ def _find_connection(owner: Any) -> sqlite3.Connection:
 def _run_statement(
     task: Task, original: Callable[..., Any], owner: Any, sql: Any, *rest: Any
 ) -> Any:
+    """Replaces `execute` and `executemany`. `owner` is a connection or a cursor.
+
+    `rest` has the parameters, or their rows. An `executemany` that commits each row waits before
+    each row; any other statement is retried as a whole.
+    """
     connection = _find_connection(owner)
     text = describe(sql)
     # `_run_without_waiting` would hide the timeout from this statement, or undo its change.
@@ -179,6 +193,7 @@ def _switch_after_first_row(cursor: sqlite3.Cursor) -> None:
             local.task.switch(None)
         return factory(cursor, row) if factory else row
 
+    # A cursor that is used again may still have this wrapper, and must not get a second one.
     if cursor.description and getattr(factory, "__code__", None) is not make_row.__code__:
         cursor.row_factory = make_row
 
@@ -202,6 +217,7 @@ def _run_exclusively(connection: sqlite3.Connection, statement: Callable[[], Any
     SQLite keeps the lock of the exclusive mode until the next statement has ended.
     """
     modes = [_ask(connection, f"pragma {name}_mode")[0] for name in ("journal", "locking")]
+    # In WAL mode readers do not block a commit, and in exclusive mode the lock is kept anyway.
     if modes[0] != "wal" and modes[1] == "normal":
         for sql in ("begin exclusive", "pragma locking_mode = exclusive", "commit"):
             _ask(connection, sql)
@@ -213,6 +229,7 @@ def _run_exclusively(connection: sqlite3.Connection, statement: Callable[[], Any
 
 
 def _commits_each_row(connection: sqlite3.Connection) -> bool:
+    """Is the connection outside a transaction, and would a write not begin one?"""
     return _find_implicit_level(connection) is None and not connection.in_transaction
 
 
@@ -286,6 +303,7 @@ def _leave(task: Task, original: Callable[..., Any], connection: Any, *exception
 
 
 def _assign(attribute: Any, connection: sqlite3.Connection, value: object) -> None:
+    """Sets `isolation_level` or `autocommit`, as a commit step if the assignment commits."""
     assign = partial(attribute.__set__, connection, value)
     if local.task and value is COMMITTING_VALUES[attribute.__name__] and connection.in_transaction:
         as_known(_run)(local.task, connection, "commit", assign)
@@ -308,7 +326,7 @@ def _copy(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any
 
 
 def _patch() -> ExitStack:
-    both = (sqlite3.Connection, sqlite3.Cursor)
+    both = (sqlite3.Connection, sqlite3.Cursor)  # [:1] is only the connection, [1:] only the cursor
     wrappers: list[tuple[tuple[type, ...], str, Callable[..., Any]]] = [
         (both, "execute", _run_statement),
         (both, "executemany", _run_statement),

@@ -15,6 +15,9 @@ code.
 Invariant: no name, attribute or target of the text gets into the code. Fields become constant keys,
 variables of comprehensions are renamed, functions come from the module `functions`, and there is no
 attribute access.
+
+An absent field has the value MISSING. The *budget* limits the items that one expression may visit
+or build for one line; `_each` charges it for the items of a collection, and returns that.
 """
 
 from __future__ import annotations
@@ -39,7 +42,9 @@ COMPUTATIONS = (ast.Call, ast.BinOp, ast.UnaryOp, ast.Slice, ast.comprehension)
 # names in the generated code
 LINE = "_line"
 GET = "_get"
-FIND = "_find"  # like GET, for an item of a comprehension, which may well be empty
+# Like GET, for `[x for x in items if ...][0]`. That list may well be empty, so a missing item is
+# just missing, and does not count as a part that cannot exist.
+FIND = "_find"
 NAMED = "_named"  # evaluates a name that the binding's [fields] defines
 MISSING_NAME = "_missing"
 
@@ -101,6 +106,7 @@ def free_names(e: ast.AST, bound: frozenset[str] = frozenset()) -> Iterator[str]
     """The free names of an expression."""
     if isinstance(e, ast.Name) and e.id not in bound:
         yield e.id
+    # In a comprehension, each `for` binds names for all that follows it, and for the element.
     for g in getattr(e, "generators", ()):
         yield from free_names(g.iter, bound)
         bound |= {n.id for n in ast.walk(g.target) if isinstance(n, ast.Name)}
@@ -136,7 +142,7 @@ class FieldDefinitions:
         self.uses: dict[str, set[str]] = {}  # name → the names that it uses, transitively
         for name in self.trees:
             self._follow(name, direct, [])
-        # a cache of `keys_of` for each name
+        # This caches `keys_of` for each name.
         self.keys: dict[str, Keys | None] = {}
 
     def _follow(self, name: str, direct: dict[str, set[str]], path: list[str]) -> None:
@@ -220,6 +226,8 @@ class Formula:
         if e.id in WORDS:
             return ast.Constant(WORDS[e.id])
         keys = keys_of(e, self.names, self.bound)
+        # A field, or a name of [fields] that only selects a part of the line, is looked up in
+        # place. Any other definition is evaluated by NAMED.
         return _call(NAMED, _name(LINE), ast.Constant(e.id)) if keys is None else _lookup(keys)
 
     def attribute(self, e: ast.Attribute) -> ast.expr:
@@ -245,6 +253,11 @@ class Formula:
         return ast.UnaryOp(type(e.op)(), self.expr(e.operand))
 
     def binary(self, e: ast.BinOp) -> ast.expr:
+        """Translates arithmetic, with Python's operator where that cannot build a huge value.
+
+        `_join` is `+` for an operand that is meant as a text, `_rest` is `%`, which may format a
+        text, and `_plus` and `_times` are for operands of unknown kind.
+        """
         a = self.expr(e.left)
         b = self.expr(e.right)
         plain = _is_number(a) or _is_number(b)  # the result is not much longer than an operand
@@ -280,10 +293,12 @@ class Formula:
             name = shorten(ast.unparse(e.func))
             hint = suggest_name(name, self.functions) or f"there are {', '.join(self.functions)}"
             raise UsageError(f"`{shorten(self.text)}`: there is no function `{name}`", hint)
+        # The name is taken from our own list, so that no string of the text becomes an identifier.
         name = next(f for f in self.functions if f == e.func.id)
         if e.keywords or any(isinstance(a, ast.Starred) for a in e.args):
             raise UsageError(f"`{shorten(self.text)}`: `{name}` takes only positional arguments")
         if name == "matches" and len(e.args) == 2 and isinstance(e.args[1], ast.Constant):
+            # This reports a wrong pattern now, and not at the first line.
             compile_pattern(e.args[1].value)
         if name in ("any", "all") and len(e.args) == 1 and isinstance(e.args[0], ast.GeneratorExp):
             # a generator, so that it stops early
@@ -392,6 +407,7 @@ def _attempt(e: ast.expr) -> ast.expr:
     Computing with a missing field raises an exception that ends the whole expression. A generator
     of one item delays the evaluation until `_attempt` in functions.py can catch that.
     """
+    # This is `for v0 in "."`. Renamed variables begin at v1, so the name is free.
     once = ast.comprehension(ast.Name("v0", ast.Store()), ast.Constant("."), [], 0)
     return _call("_attempt", ast.GeneratorExp(e, [once]))
 

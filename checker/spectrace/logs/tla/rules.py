@@ -12,6 +12,12 @@ lines arrive. There `{"ev": "Pay", "node": "a", "amount": 3, "balance": 7}` is a
     node                   is the argument that nodes.py finds, usually the first
     an argument's name     gives that argument; one that no field gives may have any value
     a variable's name      is compared after the step, as a whole or as the node's entry
+
+The base classes provide three translators: `reader` compiles a *getter* for a field of a line,
+which gives MISSING if it is absent; `phrase_reader` compiles a TLA+ expression; and `decoder`
+converts a JSON value to a TLA+ one. Where they take a type, it is usually None here. They call a
+compiled rule a `kind`. The binding's [names] makes fields available to TLA+ expressions, and a
+decoded line has their values in `env`.
 """
 
 from __future__ import annotations
@@ -48,7 +54,7 @@ from spectrace.logs.validation.state_expressions import (
 )
 
 NODE = "node"
-MAX_NODES = 16  # that are remembered, to recognise the set of nodes
+MAX_NODES = 16  # so many values of `node` are remembered, to recognise the set of nodes
 INITIAL = "Init"  # the `ev` of a line that describes the initial state
 TYPED_NAME = re.compile(r"([^'\"]+?)(?<![=!<>])=(?!=)(.+)", re.S)  # `SET = FIELD`
 
@@ -86,6 +92,7 @@ class TlaExpressionReader(StateExpressionReader):
     true = boolean(True)
 
     def __init__(self, machine: NamedTlaMachine, binding: Binding, reader: FieldCompiler) -> None:
+        """Raises UsageError if the TLA+ text in the binding's `definitions` does not compile."""
         self.machine = machine
         self._compiled: dict[tuple[str, ...], Expression] = {}
         try:
@@ -108,6 +115,7 @@ class TlaExpressionReader(StateExpressionReader):
         if domain and domain.origin.term.free:
             raise self.binding.error(f"the set of `{name}` in [names] must be constant", text)
         field = typed[2].strip() if typed else text
+        # If the module has a value such as Nil, null stands for it, and is not a missing field.
         is_optional = self.machine.reader.has_null()
         return BoundName(
             domain, reader.read_value(field, text, only_warns=True), field, is_optional
@@ -154,10 +162,13 @@ class TlaRules(BindingRules):
                 "an event with `set` has no steps, and no state before it", r.at
             )
         rule = super()._kind(r)
+        # `plans` are the rule's alternative sequences of steps. Until a node has a line that
+        # `acts`, further lines may still describe its initial state.
         rule.acts = any(rule.plans)
         return rule
 
     def _setting(self, lhs: str, rhs: Any) -> InitialSetting:
+        """Compiles an entry of `set`, which gives the part `lhs` of the initial state."""
         setting = super()._setting(lhs, rhs)
         if isinstance(rhs, dict):
             if list(rhs) != ["spec"] or not isinstance(rhs["spec"], str):
@@ -190,18 +201,20 @@ class DefaultRules(TlaRules):
         # them from other fields.
         self._meaningful = frozenset([*list_field_names(self.machine), *arguments])
         renamed = self._meaningful.intersection(self.binding.fields) - {*self.machine.variables}
-        self._renamed = [(name, self.reader.field(name)) for name in renamed]  # arguments
+        # the arguments that `[fields]` computes, each with its getter
+        self._renamed = [(name, self.reader.field(name)) for name in renamed]
         for log in self.reader.logs:  # the columns of a table may be spelt differently
             log.used_fields |= self._meaningful
         self._nodes: dict[str | int, None] = {}  # the first values of `node`
-        self._rules: dict[Hashable, EventRule] = {}  # those made so far
+        self._rules: dict[Hashable, EventRule] = {}  # by the form of a line
+        # the results of `_compare_variable`, by its arguments
         self._variables: dict[tuple[str, bool], StateComparison] = {}
         self._find_argument = lru_cache(4096)(self._find_node_argument)
         self._list_indexed = lru_cache(4096)(list_indexed)
         self._keys: dict[str, str] = {}  # by action, the parameter that replaces a missing `node`
         # by the id of a rule, the argument for which its lines have both a field and `node`
         self._named_nodes: dict[int, str] = {}
-        self.unlogged_only = set()
+        self.unlogged_only = set()  # a diagnosis may offer every action, as any line may name it
 
     def _find_added_actions(self) -> dict[str, list[Action]]:
         """Returns the actions in the `definitions` of the binding, which a line may name too."""
@@ -216,11 +229,16 @@ class DefaultRules(TlaRules):
         return added
 
     def complete(self, events: Iterable[LogEvent]) -> None:
+        """Makes the rules for these lines in advance, as `kind` calls `_find_other_rule`."""
         for e in events:
             self.kind(e)
 
     def _find_other_rule(self, e: LogEvent) -> EventRule:
-        """Returns the rule for a line, and makes it if the line is the first of its form."""
+        """Returns the rule for a line, and makes it if the line is the first of its form.
+
+        The *form* consists of the action, whether the line has a `node`, the argument that this
+        gives, and the variables and arguments that have a field.
+        """
         name = self._get_name(e.data)
         if not isinstance(name, str):
             raise UsageError(
@@ -249,6 +267,7 @@ class DefaultRules(TlaRules):
 
         `node` is None if the logged value is neither a string nor an integer.
         """
+        # Each loop returns in its first round: only the first action of this name is asked.
         for action in self._added.get(name, ()):
             return next(iter(action.parameters), None)
         for action in self.machine.named_actions.get(name, ()):
@@ -262,9 +281,14 @@ class DefaultRules(TlaRules):
     def _make_rule(
         self, e: LogEvent, name: str, given: frozenset[str], has_node: bool, argument: str | None
     ) -> EventRule:
-        """Makes the rule for lines with the action `name` and the fields `given`.
+        """Makes the rule for lines with the action `name` and the fields `given`, and registers it.
 
-        `argument` is the one that `node` gives.
+        `e` is the first such line, and `argument` the one that `node` gives. The rule takes one
+        step of an action of that name, and then compares each variable that has a field. If the
+        name is INITIAL and no action has it, the rule takes no step, and describes the initial
+        state.
+
+        This also fills `_keys` and `_named_nodes`, from which `decode` learns how to treat `node`.
         """
         known = self.machine.named_actions | self._added
         if name not in known and name != INITIAL:
@@ -275,7 +299,8 @@ class DefaultRules(TlaRules):
         fields = {*given, *self.binding.fields.keys() & self.machine.variables} - {"ev"}
         calls = tuple(self._make_call(action, fields, argument) for action in known.get(name, ()))
         # A line without `node` still selects an entry if it gives the first argument, and the
-        # action uses that as an index.
+        # action uses that as an index: in `{"ev": "Pay", "n": "a", "balance": 7}`, 7 may be
+        # `balance[a]`.
         if calls and not has_node and NODE not in self.machine.variables:
             action = calls[0].action
             first = next(iter(action.types), "")
@@ -296,9 +321,14 @@ class DefaultRules(TlaRules):
         return rule
 
     def _make_call(self, action: Action, fields: set[str], node: str | None) -> ActionCall:
+        """Returns a call of the action that takes its arguments from the fields of their names.
+
+        `node` is the argument that the field `node` gives, unless it has a field of its own.
+        """
         given = {name: name for name in action.types if name in fields}
         if node and NODE not in given:
             given.setdefault(node, NODE)
+        # Each argument has its type, the getter of its field, and the name of that field.
         args = {name: (None, self.reader.field(field), field) for name, field in given.items()}
         return ActionCall(
             action, args, tuple(name for name in action.types if name in self.binding.names)
@@ -307,7 +337,8 @@ class DefaultRules(TlaRules):
     def _compare_variable(self, name: str, has_node: bool) -> StateComparison:
         """Returns the comparison of a variable with its field.
 
-        If the line `has_node`, the comparison has that with the node's entry as an alternative.
+        It compares the whole variable, `balance`. If the line `has_node`, then `otherwise` is the
+        comparison with `balance[node]`, and `reading` chooses between the two.
         """
 
         def compare(text: str) -> StateComparison:
@@ -325,6 +356,10 @@ class DefaultRules(TlaRules):
         return self._variables[name, has_node]
 
     def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
+        """Decodes a line, and binds `node` in its `env` for comparisons with `balance[node]`.
+
+        The value comes from the field `node`, or else from the argument that `_keys` names.
+        """
         decoded = super().decode(e, kind)
         if argument := self._named_nodes.get(id(kind)):
             self._check_node(e, kind, argument)
@@ -337,14 +372,17 @@ class DefaultRules(TlaRules):
     def _check_node(self, e: LogEvent, kind: EventRule, argument: str) -> None:
         """Checks a line that gives an argument both in its own field and in `node`.
 
-        If they differ, the field wins, as `node` may be the sender in `Send(to)`. Raises UsageError
-        if the line then gives another entry of a variable than the step uses.
+        If they differ, the field wins, as `node` may be the sender in `Send(to)`, and `node` is
+        reported as not checked. Raises UsageError instead if the line also has a scalar for a
+        variable `v` of which the action uses `v[to]`, since that might as well be `v[node]`.
         """
         node = self._get_node(e.data)
         (call,) = kind.last_calls
         named = call.args[argument][1](e.data)
         if named is MISSING or named == node:
             return
+        # They also agree if they are only spelt differently, or if `node` is no possible value of
+        # this argument, in which case `values` is empty.
         values = select_arguments(self.machine, call.action, argument, node)
         if all(self.machine.reader.matches(named, value) for value in values):
             return

@@ -12,6 +12,21 @@ A search begins cheaply, and is widened in three ways:
   clause may then only mention what the failed step reads (focus.py).
 - If the clauses hold only by accident of the sizes, the caller adds instances. The first instance
   remains the main one, which decides what atoms there are.
+
+Further terms:
+
+    instance   the spec with small, fixed sizes. Its `InstanceQueries` is a solver, whose `small`
+               samples states and evaluates atoms in them.
+    slot       a typed place for a variable in an atom, as `$0` in `inside[$0]`
+    pattern    the text of an atom before it is type checked
+    phrase     an atom that is taken from the text of the spec
+    literal    (index into `atoms`, the variable in each slot, is it positive). Because of these
+               indices, atoms are only appended once the first instance is sampled.
+    pool       finds the clauses of a language that hold in the samples (pool.py). It is made anew
+               whenever the atoms or the language change.
+
+The `Vocabulary` describes the spec: it `counts` if it has counters or sequences, and `is_crowded`
+if it has many numeric terms or a set of large records, and so would yield very many atoms.
 """
 
 from __future__ import annotations
@@ -54,16 +69,18 @@ from spectrace.proofs.smt.terms import TooLarge
 
 MAX_STATES = 30_000  # sampled from each instance
 # The instances after the first only make a proof for any size likelier, so they get limited effort.
-FIRST_CONFLICTS = 3000  # in one query
-PATIENCE = 8  # the factor by which that grows
+FIRST_CONFLICTS = 3000  # the solver's limit on conflicts in one query about such an instance
+PATIENCE = 8  # the factor by which `allow_more_conflicts` raises that limit
 # The length of the walks in further instances of a spec with counters. These go on to yield new
 # states long after the last new behaviour.
 BRIEF_STEPS = 100
 LARGE_BITS = 200  # of a state; then more instances are added only after a proof has failed
-MAX_TERMS = 30_000  # of one atom
-SETUP_SHARE = 0.2  # of the remaining time, for encoding and sampling one
+MAX_TERMS = 30_000  # the most ways to fill the slots of one atom in a further instance
+SETUP_SHARE = 0.2  # of the remaining time, for encoding and sampling one further instance
 
 # A small language comes first: it is quicker to search, and fewer of its clauses hold by accident.
+# `wide` limits the variables that are integers or collections. The `cyclic` options allow an
+# `exists` inside a `forall` over the same sort, and `joins` an `exists` with two atoms.
 LANGUAGES = (
     Language(cost=10, variables=4, literals=4, wide=2),
     Language(cost=14, variables=5, literals=5, wide=3, cyclic_exists=True),
@@ -71,12 +88,14 @@ LANGUAGES = (
 )
 # With a focus there are few atoms, so the smaller languages are skipped.
 FOCUSED = Language(cost=15, variables=5, literals=6, wide=2)
-# The counterexamples after which a search begins again with a focus, and after which that one ends.
+# The number of counterexamples after which `Backward` raises Swamped. The first search then begins
+# again with a focus, and the focused one fails.
 EFFORT = 200
 LARGE_EFFORT = 40  # with large states and many atoms
 FOCUSED_EFFORT = 150
-# From this language on, thresholds of `len` are quorums. Most specs that count keep the counted set
-# in a variable, and need no such atoms.
+# From this index in LANGUAGES on, a set whose `len` passes a threshold in the spec is treated as a
+# quorum, with atoms such as "all members of some quorum have voted". Most specs that count keep the
+# counted set in a variable, and need no such atoms.
 THRESHOLD_LEVEL = 1
 SHORT = 2  # the most literals of a clause that `salvage` takes for short
 
@@ -94,7 +113,10 @@ class ClauseSearch:
 
     keep_usable: selects the atoms that the proof can use.
     encode: builds the queries of an instance.
-    settled: the goals that are known to need no clause.
+    end: the deadline of the search.
+    settled: the proof obligations of the spec that are known to need no clause.
+
+    Call `add_instances` first, and then `find`. Most other methods need a `find` before them.
     """
 
     def __init__(
@@ -121,7 +143,8 @@ class ClauseSearch:
         self._lacks_aggregates = vocabulary.counts
         self._equations: list[Pattern] = []  # the equations among these, for `add_equations`
         self._constants = find_constant_conditions(vocabulary.model)
-        self._samples: list[Sample] = []
+        self._samples: list[Sample] = []  # one for each of `instances`
+        # the types of the atoms' slots, by their text
         self._slot_types: dict[str, SlotType] = {
             kind: slot_type
             for atom in self.atoms
@@ -162,6 +185,10 @@ class ClauseSearch:
         return len(self.instances) > before
 
     def _add_instance(self, instance: Instance) -> None:
+        """Adds an instance, unless it is of no use or exceeds its share of the time.
+
+        If the search has begun, the clauses that are false in the new sample are given up.
+        """
         share = SETUP_SHARE if self.instances else 1.0
         try:
             with enforce_deadline(self.end - seconds_left(self.end) * (1 - share)):
@@ -181,12 +208,16 @@ class ClauseSearch:
             self._backward.keep_true(StateSets([table]))
 
     def _prepare(self, instance: Instance) -> tuple[InstanceQueries, Sample] | None:
-        """Encodes and samples an instance; None if it has no initial state, or is of no use."""
+        """Encodes and samples an instance; None if it has no initial state, or is of no use.
+
+        For the first instance, this also replaces `atoms` (`_complete_atoms`). Raises Violated.
+        """
         slot_types: dict[str, SlotType] = {name: types.Sort(name) for name in instance.model.sorts}
         slot_types |= self._slot_types
         sizes = {kind: len(list_values(t)) for kind, t in bind_types(instance, slot_types).items()}
         counts = (prod(sizes.get(kind, 1) for kind in atom.types) for atom in self.atoms)
-        # A further instance is of use only if it can encode all atoms of the first one.
+        # A further instance is of use only if it can encode all atoms of the first one. The types
+        # tell that before the costly encoding; the second test uses the encoded domains.
         if self.instances and not all(0 < count <= MAX_TERMS for count in counts):
             return None
         small = SmallInstance(self.encode(instance), slot_types, self.end)
@@ -224,7 +255,9 @@ class ClauseSearch:
     def _add_quorum_atoms(
         self, families: list[Family], small: SmallInstance, sample: Sample
     ) -> None:
-        # An upper limit on a size makes the empty set a quorum.
+        """Appends the atoms that quantify over quorums, for each family (set of quorums)."""
+        # `list_quorums` gives the minimal quorums. A family is left out if it has none, or only the
+        # empty set, as for an upper limit on a size.
         families = [family for family in families if any(small.list_quorums(family))]
         if families:
             first = len(self.atoms)
@@ -235,8 +268,13 @@ class ClauseSearch:
             self.atoms += derived.project_quorums(self.atoms, first)
 
     def _add_relations(self, with_aggregates: bool) -> bool:
-        """Adds the linear relations that hold in the samples so far. False if there are none."""
+        """Adds the linear relations that hold in the samples so far. False if there are none.
+
+        They relate *quantities*, the numeric terms of the spec. Sums and the sizes of sets take
+        part only `with_aggregates`. The caller has to make a new pool.
+        """
         model = self.vocabulary.model
+        # Each quantity is wrapped in a comparison, so that `_read` can check it like an atom.
         quantities = {
             to_comparison(x.pattern): x
             for x in list_quantities(self.vocabulary)
@@ -255,6 +293,7 @@ class ClauseSearch:
         added = self._read([x for x in patterns if with_aggregates or x.cost < AGGREGATE_COST])
         self.atoms += added
         self._lacks_aggregates = not with_aggregates
+        # Their cost identifies the equations that have a sum or the size of a set.
         self._equations = [x for x in patterns if x.cost in COUNT_COSTS]
         return bool(added)
 
@@ -276,14 +315,18 @@ class ClauseSearch:
         elements = {v for v, kind in enumerate(clause.types) if is_element(kind)}
         if clause in self._banned or not elements <= premises:  # it would count empty positions
             return False
+        # A clause whose integer occurs in just one comparison only says where the samples end.
         if self.vocabulary.is_crowded and has_idle_number(clause, self.atoms):
             return False
+        # Unless the spec needs quantifiers over all integers, each integer variable needs a set to
+        # range over.
         return self.vocabulary.needs_any_int or can_be_written(clause, self.atoms)
 
     def find(self) -> list[Clause]:
-        """Clauses of the current language that complete the proofs.
+        """Returns clauses of the current language that complete the proofs.
 
-        Raises Inexpressible, Swamped, Violated.
+        An instance that is too hard for the solver is set aside. Raises Inexpressible if the
+        language has no such clauses, Swamped if even the focused search sees no end, and Violated.
         """
         if self._backward is None:
             if self.vocabulary.counts:
@@ -348,7 +391,11 @@ class ClauseSearch:
             self.atoms += derived.join(self.atoms)
 
     def _make_pool(self) -> ClausePool:
-        """A pool with only the reachable samples: a larger language may exclude the others."""
+        """Returns a new pool for the current atoms and language, with the reachable samples.
+
+        `Backward` adds to a pool's samples the states that no clause could exclude. These are not
+        carried over, since a larger language may exclude them.
+        """
         language = LANGUAGES[self.level]
         if self._focus and language.cost < FOCUSED.cost:
             language = replace(FOCUSED, cyclic_exists=language.cyclic_exists)
@@ -356,7 +403,7 @@ class ClauseSearch:
         pool = ClausePool(self.atoms, smalls, language, self._is_allowed)
         for small, sample in zip(smalls, self._samples, strict=True):
             small.encode_atoms(self.atoms)
-            # in random order, so that a false clause is refuted in the first words
+            # The states are shuffled, so that a false clause is soon refuted by one of the first.
             pool.samples.add(small.tabulate(np.random.default_rng(0).permutation(sample.states)))
         self.statistics.atoms = len(self.atoms)
         self.statistics.variables = language.variables
@@ -390,6 +437,7 @@ class ClauseSearch:
     def _want(self, patterns: Container[Pattern]) -> bool:
         """Makes each of these patterns a clause of the result, even if no instance needs it."""
         assert self._backward is not None
+        # Each clause has just the atom, positive, with a variable of its own in each slot.
         clauses = [
             Clause(atom.types, ((i, tuple(range(len(atom.types))), True),)).normalise()
             for i, atom in enumerate(self.atoms)
@@ -400,7 +448,10 @@ class ClauseSearch:
         return bool(clauses)
 
     def find_without(self, clause: Clause) -> list[Clause]:
-        """Clauses from a fresh search that avoids one, if it succeeds. This search is unchanged."""
+        """Returns the clauses of a fresh search that avoids `clause`, or [] if that fails.
+
+        The clauses and proofs of this search stay as they are.
+        """
         self._banned.add(clause)
         try:
             return self._start().run(self._solvable())

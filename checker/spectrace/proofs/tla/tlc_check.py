@@ -16,8 +16,11 @@ There is one configuration with the user's constants, and up to two with other, 
 has its own last three definitions, whose sets come from sample_states.py. `Near` is needed only if
 `Arbitrary` is a sample.
 
-A `Bridge` holds the module's constants and its translation, and `Theorem` says what was proved.
-TOP is the number at which finite instances of the translation cut off `Nat`.
+The prover works on a *translation* of the module into spectrace's typed language. A `Bridge` holds
+the module's constants and that translation, and `Theorem` says what was proved. A constant is
+*arbitrary* if the proof is for any value of it, as for `Node` of any size. *Sizes* map such
+constants to numbers, as in `{"Node": 3}`. They may include TOP, the number at which finite
+instances of the translation cut off `Nat`.
 """
 
 from __future__ import annotations
@@ -66,8 +69,12 @@ def write_check(
 ) -> tuple[list[Path], EnabledBranches]:
     """Writes the files, and returns them with the branches of `Next` that they are known to enable.
 
-    `found` are the lemmas that were just stored. A file without `MARK` is never replaced. Raises
-    Unprintable and UsageError.
+    model: the translation.
+    found: the text of each lemma that this run has stored, by name.
+    has_lemmas: `Spec_lemmas.tla` exists, so the written module extends that instead of `Spec`.
+
+    A file without `MARK` is never replaced: that raises UsageError. Raises Unprintable if the text
+    for `Init`, `Next` or an invariant cannot be recovered.
     """
     writer = _CheckWriter(bridge, theorem)
     files = writer.build(model, found, has_lemmas)
@@ -87,9 +94,12 @@ def write_check(
 class _CheckWriter:
     """Builds the text of the files.
 
+    `self.model` is the TLA+ module with only the properties that were proved, whereas a parameter
+    `model` is always its translation.
+
     `taken` has the names in use, and `atoms` the model values that the text may mention.
     `definitions` collects the text of the module, and `enabled` the branches of `Next` that some
-    starting state is known to enable.
+    starting state is known to enable. Any other branch may go untested by TLC.
     """
 
     def __init__(self, bridge: Bridge, theorem: Theorem) -> None:
@@ -134,6 +144,7 @@ class _CheckWriter:
         random = self._new_name("Random")
         lemmas = lemma_module.find_path(self.module)
         path = lemmas.with_name(lemmas.name.replace(f"{lemma_module.SUFFIX}.", f"{SUFFIX}."))
+        # The module's entry only reserves the first place; its text is filled in at the end.
         files = {path: ""}
         first, self.definitions = "\n".join(self.definitions), []
         # Then each choice of sizes gets its starting states and its configuration.
@@ -142,6 +153,8 @@ class _CheckWriter:
             arbitrary = self._define("Arbitrary", *_order(sampler.sample_variables(), parts))
             visited, enabled = visit_states(tla, self.enabled.list_missing(tla.unlimited))
             near = [] if sampler.is_complete else self._define_near(sampler, visited, parts)
+            # The visited states count only if TLC starts from them, through `Near` or because
+            # `Arbitrary` has all states.
             if near or sampler.is_complete:
                 self.enabled.places |= enabled
             start = self._define("Start", " \\/ ".join([f"({init})", arbitrary, *near]))
@@ -149,7 +162,7 @@ class _CheckWriter:
             lines = [MARK, f"\\* TLC takes one step from {scope} in which {invariant} holds."]
             # A comment tells `spectrace check` which gaps of this configuration are intended.
             intended = [*self.model.intended, f"property {invariant}"]  # a lemma may be vacuous
-            intended += ["action"] * bool(index)  # some need larger sizes
+            intended += ["action"] * bool(index)  # small sizes may never enable an action
             intended += ["states RandomSubset"] * (not sampler.is_complete)
             lines += [f"\\* not_checked: {', '.join(intended)}"]
             lines += ["CONSTANTS", *(f"  {entry}" for entry in self._list_entries(values))]
@@ -157,7 +170,9 @@ class _CheckWriter:
             lines += [*self._list_sections(), f"ACTION_CONSTRAINT {stop}"]
             files[path.with_name(f"{path.stem}{f'_{index}' * bool(index)}.cfg")] = "\n".join(lines)
         rest = "\n".join(self.definitions)
-        # The first part may bind the name of a model value, which is then declared after it.
+        # Last comes the module. A model value can be written in it only as a declared constant. The
+        # shared definitions (`first`) may use the same name for a bound variable, which TLA+
+        # forbids after the declaration. So a value that only `rest` needs is declared after them.
         early = self._find_atoms(first)
         late = [name for name in self._find_atoms(rest) if name not in early]
         body = "\n".join([first, *(f"CONSTANT {name}" for name in late), rest])
@@ -172,22 +187,28 @@ class _CheckWriter:
         return {name: f"{text}{own}\n" for name, text in files.items()} | {path: module}
 
     def _find_atoms(self, text: str) -> list[str]:
-        """The model values in a text for which the module has no name."""
+        r"""Returns the model values that a text mentions, and that the module does not declare.
+
+        A name that the text binds, as in `\E n1 \in S`, does not count.
+        """
         words = set(re.findall(r"\w+", text)).difference(re.findall(r"(\w+) \\in ", text))
         return sorted(self.atoms.difference(self.module.names) & words)
 
     def _define_near(
         self, sampler: Sampler, reached: list[State], parts: Mapping[str, frozenset[Term]]
     ) -> list[str]:
-        """Defines the reached states with one variable changed, and returns the name if it can.
+        """Defines `Near`: the reached states, each with at most one variable changed.
 
-        Random states hardly ever satisfy all parts of the invariant.
+        Random states hardly ever satisfy all parts of the invariant, but these often do. Returns a
+        list with the definition's name, or an empty one if there is no state that can be written.
         """
         states = [f"<<{', '.join(map(show, state))}>>" for state in reached]
         # A function is shown with `:>`, which the module must have or be able to import.
         can_show = ":>" in self.module.names or lemma_module.list_imports(self.module, [" :> "])
         if not (states and can_show):
             return []
+        # `Visited` is a tuple of the states, one on each line. `Near` chooses state n of it, and
+        # lets variable i take any value of its sample; i = 0 changes none.
         visited = self._define("Visited", *",\n  ".join(states).join(["<<", ">>"]).split("\n"))
         n, i = map(self._new_name, "ni")
         values = sampler.sample_changes(f"{visited}[{n}]", i)
@@ -195,10 +216,11 @@ class _CheckWriter:
         return [self._define("Near", choice, *_order(values, parts))]
 
     def _list_parts(self, found: Mapping[str, str]) -> dict[str, frozenset[Term]]:
-        """Names all that the proof assumes before a step, with the variables that each part reads.
+        """Returns the name of each part of `Inductive`, with the variables that it reads.
 
-        These are the types, the conjuncts of Init about variables that never change, the invariants
-        and the lemmas.
+        The parts are all that the proof assumes before a step: the types, the conjuncts of Init
+        about variables that never change, the invariants and the lemmas. Those that have no name
+        yet are defined here. TLC evaluates them in the returned order.
         """
         assert self.model.init
         translation = self.bridge.translation
@@ -222,14 +244,17 @@ class _CheckWriter:
         extended = self.module.extend(lemma_module.list_imports(self.module, found.values()))
         for name, text in found.items():
             claims[name] = extended.expression(text)
-        # `n <= Len(log)` must exclude a state before TLC evaluates `log[n]` in it.
+        # `n <= Len(log)` must exclude a state before TLC evaluates `log[n]` in it, which would be
+        # an error. So the formulas that index less deeply come first.
         ordered = sorted(claims, key=lambda name: _count_nested_accesses(claims[name]))
         return parts | {name: claims[name].free for name in ordered}
 
     def _limit_integers(self, lemma: str) -> str:
+        """Defines a copy of a lemma with SOME_INTEGERS for `Int`, and returns its name."""
         return self._define("Finite", *OVER_INTEGERS.sub(rf"\1{SOME_INTEGERS}", lemma).split("\n"))
 
     def _name_conjuncts(self, term: Term) -> list[str]:
+        """Returns one name for a term, or else a name for each conjunct. Raises Unprintable."""
         with suppress(Unprintable):
             return [self._name(term)]
         if term.kind is not Kind.AND:
@@ -265,15 +290,19 @@ class _CheckWriter:
         yield sizes, {name: show(self.constants.values[name]) for name in names}, tla
         others = []
         with suppress(BindError):
+            # In the first LEVELS instances, all sizes grow together.
             for instance in islice(small_instances(model, given), LEVELS if names else 0):
                 decoder = Decoder(self.bridge, instance)
+                # The translation keeps a *frozen* constant in a variable that never changes, so its
+                # value has to be read from an initial state.
                 has_frozen = self.bridge.translation.problem.frozen
                 start = next(initial_states(instance), None) if has_frozen else None
                 if has_frozen and start is None:
                     continue
                 tla = TlaInstance(self.bridge, decoder.read_symbols(start))
+                # TOP stays as configured. Then no size may exceed its configured one, since with
+                # `Nat <- Few` a larger N may fail `ASSUME N \in Nat`.
                 small = decoder.sizes | {TOP: sizes[TOP]} if TOP in sizes else decoder.sizes
-                # With `Nat <- Few`, a larger N may fail `ASSUME N \in Nat`.
                 is_listed = TOP not in sizes or all(small[x] <= sizes[x] for x in sizes)
                 if small != sizes and is_listed and tla.satisfies_assumptions():
                     members = chain.from_iterable(decoder.members.values())
@@ -286,24 +315,30 @@ class _CheckWriter:
         return {x.name: show(expand(tla.evaluator.evaluate(x.term))) for x in constants}
 
     def _list_entries(self, arbitrary: Mapping[str, str]) -> Iterator[str]:
-        """The constant entries of the configuration.
+        """Yields the entries for the CONSTANTS of a configuration.
 
-        They come from the text of the theorem, so that a wrong one shows.
+        `arbitrary` has the text of a value for each arbitrary constant. The other entries come from
+        the text of the theorem, so that a mistake in that text shows in the test. A value that a
+        `.cfg` cannot state gets a definition in the module.
         """
         values = {**arbitrary, **self.theorem.fixed}
         for name, text in values.items():
             is_plain = PLAIN_VALUE.fullmatch(text)
             yield f"{name} = {text}" if is_plain else f"{name} <- {self._define('Value', text)}"
+        # The user's entries of the form `Nil = Nil`, which declare a model value, are kept.
         entries = map(format_assignment, self.module.assignments)
         yield from (x for x in entries if OWN_NAME.fullmatch(x) and x.split()[0] not in values)
         yield from self.theorem.overrides
         if TOP in self.bridge.translation.sizes:
             yield "\\* The theorem is without these, but TLC cannot list an infinite set."
             top = max(self.bridge.translation.sizes.values())
+            # `dropped` are the user's own entries that make an infinite set finite, such as `Nat <-
+            # Few`.
             stand_ins = list(map(format_assignment, self.constants.dropped))
             yield from stand_ins or [f"Nat <- {self._define('SomeNat', f'0..{top}')}"]
 
     def _list_sections(self) -> Iterator[str]:
+        """Yields the lines for the proved step properties, and the constraints that were used."""
         on_steps = [x.name for x in self.model.action_properties]
         yield from (f"PROPERTY {name}" for name in dict.fromkeys(on_steps))
         for formula in self.bridge.translation.constraints:
@@ -322,7 +357,8 @@ def _order(values: Mapping[Term, str], parts: Mapping[str, frozenset[Term]]) -> 
     for variable, text in values.items():
         known.add(str(variable))
         ready = [name for name, free in waiting.items() if known.issuperset(map(str, free))]
-        # TLC would take a disjunction for alternatives, and list the state for each.
+        # Without `= TRUE`, TLC would take a disjunction in a part for alternatives, and list the
+        # state once for each.
         lines += [f"/\\ {variable} \\in {text}", *(f"/\\ {name} = TRUE" for name in ready)]
         waiting = {name: free for name, free in waiting.items() if name not in ready}
     return lines
@@ -330,6 +366,7 @@ def _order(values: Mapping[Term, str], parts: Mapping[str, frozenset[Term]]) -> 
 
 @lru_cache  # terms share their parts
 def _count_nested_accesses(term: Term) -> int:
+    """Returns how deeply a term nests operations that may be undefined: 2 for `log[n][i]`."""
     is_access = term.kind is Kind.APPLY or forms.operator(term) in ("Head", "Tail", "SubSeq")
     return is_access + max(map(_count_nested_accesses, term.operands), default=0)
 

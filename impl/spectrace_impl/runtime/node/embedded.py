@@ -5,6 +5,13 @@ This is the public face of a node. It opens the node's files in the cluster's fo
 node's variables, `take` an action, `call` a request that the spec's settings declare, or `submit` a
 command to its own replicated state machine (application.py). process.py is such a program, which
 `spectrace run` starts for each node.
+
+The *plan* is the compiled spec with the addresses of the cluster's nodes. Its settings may declare
+an `interface`, the requests for `call`, or a `service`, the replicated log for `submit`.
+
+Three things stop a node against its will: a `host.fault` is an evaluation error in the spec, a
+`host.failure` an error of its disk, and `_error` an exception of the user's `apply`. Reports are
+dicts whose keys tell their kind, such as `odd` for a warning; ../cluster.py lists them.
 """
 
 from __future__ import annotations
@@ -80,6 +87,7 @@ class Node:
         self._folder = Path(arguments.convert_argument("data", data, str | Path))
         self._report = report
         self._config = require_config(self._folder)
+        # The settings may load Python code only from a file that the caller names.
         with permitting(detector or ()):
             self._plan = load_cluster_plan(self._config)
         check_used(detector or (), [self._plan.protocol])
@@ -93,7 +101,7 @@ class Node:
         self._application = self._make_application(apply, applied)
         self._state: State | None = None  # after the last step that is on disk
         self._error: Exception | None = None  # of `apply`
-        self._changed = asyncio.Event()
+        self._changed = asyncio.Event()  # set after each step that is on disk, and by `stop`
         self._stopping = asyncio.Event()
         self._resources = contextlib.AsyncExitStack()
 
@@ -168,6 +176,7 @@ class Node:
         await asyncio.wait([self._running])
         host = self._host
         if host.failure:
+            # `alone` says that the other nodes can continue.
             self._report({"failed": host.failure, "alone": True})
         elif host.listening.is_set():
             model = self._plan.nodes.instance.model
@@ -263,6 +272,7 @@ class Node:
         self._check_name(action, self._process.spontaneous, "action")
         if self._plan.protocol.needs_client(action):
             raise UsageError(f"`{action}` is taken only for a client", "use `call` or `submit`")
+        # Requests are refused once a node's data exceeds `--max-data`. False means "not a read".
         if fullness := self._host.clients.explain_fullness(False):
             raise UsageError(f"{self.name} takes no more requests: {fullness}")
         types = dict(self._process.spontaneous[action].params)
@@ -294,6 +304,8 @@ class Node:
         end = time.monotonic() + (arguments.validate_seconds(timeout=timeout) or math.inf)
         may_have_effect = False
         while (left := end - time.monotonic()) > 0 and not self._stopping.is_set():
+            # An attempt without effect is repeated. One with an unknown outcome is repeated only if
+            # the request is idempotent.
             outcome = await self._ask(kind, values, left)
             if outcome.status is Status.OK:
                 return outcome.result
@@ -312,6 +324,7 @@ class Node:
     async def _ask(self, request: Request, values: State, timeout: float) -> Outcome:
         """Makes one attempt at a request, under a new client name."""
         reply = asyncio.get_running_loop().create_future()
+        # The pair identifies the request: a client, and the number of its request.
         self._host.submit(
             Call((uuid.uuid4().hex[:12], 1), request, values, timeout, reply.set_result)
         )

@@ -11,6 +11,10 @@ too slow.
 
 A SYMMETRY is only the user's claim. So a further share of the budget compares stored states with
 their permutations (audit_symmetry.py).
+
+Effort is counted in *units* of work instead of seconds, so that it is the same in each run. A
+`Meter` is charged for them, and ends the audit by an exception at its limit. An *orbit* is a state
+with all its permutations, and a state's *level* is its position in a behaviour, from 1.
 """
 
 from __future__ import annotations
@@ -47,8 +51,9 @@ from spectrace.core.tla.semantics.values import Function, Value
 if TYPE_CHECKING:
     from spectrace.core.engines.native.tla.run import TlaExploration
 
-# The duration of the search is estimated, so that each run audits the same states. This is a
-# quarter of the usual one, since a unit of work takes this evaluator four times as long as planned.
+# The budget depends on the duration of the search, which is estimated, so that each run audits the
+# same states. This figure is a quarter of the usual estimate, since a unit of work takes the TLA+
+# evaluator four times as long as planned.
 SECONDS_PER_TRANSITION = 1e-7
 UNITS_PER_FALLBACK = 30  # for each time that the machine code calls the reference evaluator
 # Machine code needs its memos to evaluate a LET only once, so without them it can be far slower
@@ -82,6 +87,7 @@ def audit_model(
     engine = TlaEngine(exploration, inspector, reference, meter)
     with rehearse(reference.evaluator):
         result = make_audit(model, engine, result, meter).run(exploration.end, limits.max_memory)
+    # The test of a SYMMETRY starts the meter anew. `omit` reports what it has left unchecked.
     if inspector.model.symmetry and result.audit:
         meter.spent = 0
         meter.limit = max(budget.units(), SYMMETRY_SHARE * units)
@@ -122,8 +128,9 @@ class TlaEngine:
         self._context = machine.make_context(has_memos=is_recursive)
         # The time that the machine code may still run without memos; infinite for no limit.
         self._seconds_left = NO_MEMO_FACTOR * meter.limit / UNITS_PER_SECOND
-        # Code that calls the reference is never switched to memos. They save such calls, which
-        # are charged, so the clock would decide how far the budget goes.
+        # Here a "unit" is a compiled term, which may be left to the reference evaluator. Such code
+        # is never switched to memos. They save calls of the reference, which are charged, so the
+        # clock would decide how far the budget goes.
         units = machine.units.by_number.values()
         if is_recursive or any(unit.mode is Mode.REFERENCE and unit.term.free for unit in units):
             self._seconds_left = math.inf
@@ -133,7 +140,9 @@ class TlaEngine:
         self.min_flag_units = 0.2  # the code runs without its memos
         self.goals: list[str] = []
         self.witnesses: list[Rows] = []
-        # Unless the spec is truly symmetric, it matters which state of an orbit comes first.
+        # `keeps_first` says that the search explores only the first of several states whose futures
+        # may differ, and `hider` names the cause if a violation in a lost one is real. Unless the
+        # spec is truly symmetric, it matters which state of an orbit comes first.
         merging = {"the VIEW": model.view, "the SYMMETRY": model.symmetry}
         self.hider = " with ".join(name for name in merging if merging[name]) or None
         self.keeps_first = bool(self.hider or machine.has_level)
@@ -144,7 +153,7 @@ class TlaEngine:
         self._charge_size(path.state)
         row = self._machine.encode_row(self._reference.key(path.state), path.level)
         if row is None:
-            self.search.check_halt(True)
+            self.search.check_halt(True)  # raises if Ctrl-C or the time limit was the cause
             raise Refuted("the VIEW has no value", path)
         return row
 
@@ -166,6 +175,7 @@ class TlaEngine:
             self._meter.spent += sum(map(_count_items, state.values())) // ITEMS_PER_UNIT
 
     def expand(self, row: Rows) -> Rows | None:
+        """Returns the successors of a row; None at a violation, a deadlock or an error."""
         with self._running_natively():
             rows = self._exploration.expand_row(row, self._context)
         words = self._context.words  # what the code has reported, at the offsets in `h`
@@ -173,6 +183,7 @@ class TlaEngine:
         return None if is_deadlock or words[h.VIOLATED] else rows
 
     def evaluate(self, rows: Rows, wanted: int) -> int:
+        """Returns the flag, 1, if it is `wanted` and some row fails an invariant; else 0."""
         return wanted & (not all(map(self._satisfy_invariant, self._machine.restore_rows(rows))))
 
     def _satisfy_invariant(self, rows: Rows) -> bool:
@@ -188,6 +199,7 @@ class TlaEngine:
         return bool(holds.all())
 
     def predict(self, path: Path) -> int | None:
+        """Returns the reference's flag for the path's last state; None at an evaluation error."""
         invariants = [prop for prop in self._reference.properties if prop.kind == "invariant"]
         try:
             return int(not all(prop.holds(None, path.state, path.level) for prop in invariants))
@@ -227,6 +239,8 @@ class TlaEngine:
         return {name: permute(value, permutation, {}) for name, value in state.items()}
 
     def splice(self, first: State, second: State, random: Random) -> State:
+        """Returns a random mixture of two states, which need not be reachable."""
+
         def mix(one: Value, other: Value) -> Value:
             if type(one) is type(other) and random.random() < 0.5:
                 if type(one) is Function and one.keys() == other.keys():

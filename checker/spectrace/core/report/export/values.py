@@ -10,6 +10,9 @@
 
 A type becomes the set of its values. TLA+ orders only numbers and has no types, so comparisons of
 other values (`less`) and range checks (`fits`) are spelled out from the spec's types.
+
+A *sort* is a type whose members, the *identities*, have only names, such as nodes. `NoItems` and
+`Elems` are among the operators that the export defines itself (helpers.py).
 """
 
 from __future__ import annotations
@@ -96,6 +99,8 @@ class ValueTranslator:
                 return " @@ ".join(entries) or "NoItems"
             case types.MapOf(key_type, value_type):
                 default = []
+                # A sparse map lists only the keys whose value is not `rest`. `@@` prefers its left
+                # operand, so the default comes last.
                 if isinstance(value, Sparse):
                     key = self.names.fresh("k")
                     rest = self.value(value.rest, value_type)
@@ -151,6 +156,7 @@ class ValueTranslator:
                 return f"(SUBSET {self._type_as_operand(element_type)})"
             case types.MapOf(key_type, value_type):
                 return f"[{self.type(key_type)} -> {self.type(value_type)}]"
+        # Any other type, such as a message, a union or a sequence, is listed value by value.
         if (size := types.card(t)) > MAX_LISTED:
             problem = (
                 f"this needs all {size:,} values of {types.show(t)}, too many to be written out"

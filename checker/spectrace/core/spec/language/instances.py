@@ -10,6 +10,11 @@ Each *item* has a method here that checks it against the spec's declarations and
 without stopping. Sizes stay expressions; ../instantiate/ evaluates them. The members of a sort are
 called *identities*, and the number after a fault's `<=` is its *budget*. docs/reference/language.md
 lists all items, under "Instances".
+
+"Fault" has two meanings: the item `fault` injects a failure such as a crash, while the verdict in
+`expect fault` is an evaluation error. A *ghost* is a variable that no step depends on. `s` is the
+syntax tree, `m` the typed model, and `ir` its expressions. A method that returns a list returns
+what `read` appends, which may be nothing after an error.
 """
 
 from __future__ import annotations
@@ -35,7 +40,8 @@ FAULTS = (*PROCESS_FAULTS, "loss", "duplication")
 VERDICTS = ("holds", "violates", "deadlock", "fault")
 COUNTS = ("states", "orbits", "transitions", "length", "depth")
 
-FairOverride = tuple[str, str, m.Fairness | None]  # see `InstanceDecl.fair`
+# ("action", "on", "steps" or "process"; its name; its fairness, or None for `unfair`)
+FairOverride = tuple[str, str, m.Fairness | None]
 
 
 class Instances:
@@ -130,6 +136,7 @@ class Instances:
         )
 
     def _constant(self, what: str) -> Infer:
+        """Returns a type checker that allows only parameters and sizes; errors mention `what`."""
         return make_checker(self.types, "constant", what=what)
 
     def _refer(self, name: s.Ident, to: Span | None = None) -> None:
@@ -262,8 +269,11 @@ class Instances:
         return [m.FaultDecl(kind, target.name if target else None, budget, span=item.span)]
 
     def _reset(self, item: s.ResetItem, before: dict[str, list[str]]) -> list[str]:
-        """Reads `volatile x` or `durable x`. Returns a list with x's name in the model, if
-        found."""
+        """Reads `volatile x` or `durable x`, which says whether a crash resets x.
+
+        Returns a list with x's name in the model, or an empty one if there is no unique x. `before`
+        has the names of the earlier items, under "volatile" and "durable".
+        """
         if item.process and item.process.name not in self.names.processes:
             self.report.unknown("E507", "process", item.process, self.names.processes, "a process")
             return []
@@ -339,6 +349,7 @@ class Instances:
             kind = "step" if _has_prime(e) else "property"
             part = make_checker(self.types, kind).boolean(e, "a bound")
             rest = conditions.get(kind)
+            # This is `part and rest`, in the written order, since the loop runs backwards.
             conditions[kind] = (
                 part if rest is None else ir.If(BOOL, part, rest, FALSE, span=item.expr.span)
             )
@@ -347,7 +358,8 @@ class Instances:
     def _view(self, item: s.ViewItem, d: s.InstanceDecl) -> list[ir.Expr]:
         """The expressions of one `view` line. An instance may have several such lines."""
         named = [x.name for x in d.items if isinstance(x, s.AsksItem | s.ExpectItem) and x.name]
-        # Only the first `view` line reports these, so that each is reported once.
+        # Only the first `view` line reports the properties that the instance names and that a view
+        # rules out, so that each is reported once.
         for name in named if item is next(x for x in d.items if isinstance(x, s.ViewItem)) else ():
             if name.name in self._whole_graph_properties():
                 text = f"`{name.name}` needs the whole state graph, but a view omits states"
@@ -360,12 +372,14 @@ class Instances:
         return [name for name, kind in self.properties.items() if kind not in others]
 
     def _network(self, item: s.NetworkItem, before: str | None) -> str | None:
+        """Reads the kind of network that overrides the spec's; None if it is no known kind."""
         kind = item.kind.name
         if before:
             self.report.duplicate("`network`", item.span)
         if not check_network(self.report, item.kind):
             return None
         handlers = [h for message in self.names.messages.values() for _, h in message.handlers]
+        # This is the line of the first handler that begins with `discard`, if there is one.
         first = next(
             (h.body[0].span.line for h in handlers if isinstance(h.body[0], s.Discard)), None
         )
@@ -511,6 +525,8 @@ def literal(e: s.Expr) -> int | None:
 def value_of(infer: Infer, e: s.Expr, name: str, t: Type) -> ir.Expr:
     """Type-checks an expression that gives a parameter or a budget a value of type t."""
     typed = infer.expr(e)
+    # If t is an integer, Boolean or enum type, the expression must be of the same kind. `Unknown`
+    # is the type of an expression whose error has been reported already.
     same = all(isinstance(typed.type, kind) for kind in (Int, Bool, Enum) if isinstance(t, kind))
     if isinstance(t, Enum) and isinstance(typed.type, Enum):
         same = same_declaration(t, typed.type)

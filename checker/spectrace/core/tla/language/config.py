@@ -67,8 +67,9 @@ class Assignment:
 
     name: Word
     module: Word | None
-    """The module in square brackets, if there is one."""
+    """The module M of `name <-[M] operator` or `name =[M] value`, in which the name is replaced."""
     value: Term | Word
+    """A term for `=`, and the name of the operator for `<-`."""
     arguments: tuple[Term, ...] = ()
 
 

@@ -3,11 +3,13 @@
 A random walk needs only one successor. So there is no code for all of `Next`, but for each
 *instance*, which is an action with values for its bound names, such as `Send(n1)`. The loop of the
 walks is precompiled (../kernels/walks/tla_walks.py). It tries instances in random order, and their
-code *offers* it each successor. simulator.py runs the threads.
+code *offers* it each successor. simulator.py runs the threads. Where the code gives up, the
+*reference evaluator*, in plain Python, takes over through `machine.fallback`.
 
 Specs may read statistics of the walk in every step, such as `TLCGet("diameter")`, and a call into
 Python for these would be slow. So they are rewritten to hidden registers, like those of `TLCSet`,
-which the loop keeps up to date. Each `Walker` has its own `Bank` of registers.
+which the loop keeps up to date. Each `Walker` has its own `Bank` of registers. A register, like a
+variable of a state, holds the *id* of a value: an encoded small number, or a value in the heap.
 
 Walks store no states, but their values fill the heap of interned values until `collect_garbage`
 empties it.
@@ -44,13 +46,15 @@ from spectrace.core.tla.semantics.values import State
 
 # The spec reads these statistics from registers with this prefix, which it cannot set.
 STATISTIC = "walk:"
+# For each statistic, the field of a walker that has the address of its register.
 _STATISTICS = {
     "traces": fields.TRACES_REGISTER,
     "diameter": fields.DIAMETER_REGISTER,
     "generated": fields.GENERATED_REGISTER,
     "action": fields.ACTION_REGISTER,
 }
-_NUMBERS = ("duration", "diameter", "generated")
+_NUMBERS = ("duration", "diameter", "generated")  # keys of `TLCGet` that become a plain register
+# `TLCGet("stats")` and `TLCGet("stats").behavior.actions`. Terms are interned, so `is` finds them.
 _STATS = make(Kind.EFFECT, string("stats"), data=GET)
 _ACTIONS = make(Kind.APPLY, make(Kind.APPLY, _STATS, string("behavior")), string("actions"))
 
@@ -64,6 +68,8 @@ class WalkRewriter(Rewriter):
 
     def _simplify(self, term: Term) -> Term:
         # `TLCGet("stats").behavior.actions` maps only the actions that were taken to their counts.
+        # With the record `counts` of all counters, it becomes `[a \in {a \in names : 0 < counts[a]}
+        # |-> counts[a]]`.
         if term is _ACTIONS:
             counts = [self._read_statistic(f"steps of {name}") for name in self._actions]
             name = new_bound("action")
@@ -78,6 +84,10 @@ class WalkRewriter(Rewriter):
         return super()._simplify(term)
 
     def _simplify_effect(self, term: Term) -> Term:
+        """Rewrites `TLCGet` of a statistic, and bypasses the base class for most string keys.
+
+        Other operators and keys, and the four keys listed here, are treated as in a search.
+        """
         key = term.operands[0] if term.data in (GET, SET) else term
         if key.kind is not Kind.STRING or key.data in ("level", "config", "revision", "exit"):
             return super()._simplify_effect(term)
@@ -96,10 +106,15 @@ class WalkMachine(Machine):
     """A model with code for each instance, in place of that for all steps. Creating it compiles it.
 
     start: the instance for the initial predicate.
-    groups: the instances of the actions, in the groups among which a step chooses by weight.
+    groups: the instances of the actions, in the groups among which a step chooses by weight. There
+        is one for each action's name, or without weights a single one.
+
+    `instances` lists `start` and then all groups; `group_starts` has the index of each group in it,
+    and then its length. `records` has a row for each instance (`_make_record`). A *unit* is one
+    compiled term, and `_roots` has the terms that the base class compiles, such as `Init`.
     """
 
-    may_flatten = False
+    may_flatten = False  # flat code needs the search's kernel `generate`, which walks do not use
 
     def __init__(
         self,
@@ -116,6 +131,8 @@ class WalkMachine(Machine):
         self.group_starts = np.array([*accumulate(map(len, groups.values()), initial=1)], np.int64)
         self.solver = InstanceSolver(evaluator)
         self.walkers: dict[Context, Walker] = {}
+        # When code gives up, Python takes the steps of only the current instance. If the model has
+        # state or effects, it first gets the registers of the walker whose context has called it.
         self.fallback.emit_steps = lambda context: self.walkers[context].offer_by_reference()
         self.units.is_stateful |= any(instance.draws_values for instance in self.instances)
         if self.has_effects or self.units.is_stateful:
@@ -132,8 +149,8 @@ class WalkMachine(Machine):
     def _make_record(self, instance: Instance, context: Context) -> list[int]:
         """Returns the words that describe an instance to the kernel.
 
-        They are the number of its compiled function, the number and the name of its action, the
-        number of its bindings, and for each of these its place in the context and its value.
+        They are the number of its unit, the number and the name of its action, the number of its
+        bound names, and for each of these its place in the context and its value.
         """
         evaluator = self.fallback.evaluator
         if instance is self.instances[0]:
@@ -141,6 +158,7 @@ class WalkMachine(Machine):
         else:
             term, targets = self._rewriter.rewrite(instance.term), evaluator.primed
             action = 1 + self.actions.index(instance.name)
+        # The code has to give each of `targets` a value, and then calls the kernel `offer`.
         goal = Goal(frozenset(targets), kernel="offer", draws_values=instance.draws_values)
         record = [self.units.get(Mode.STEPS, term, goal).number, action]
         record += self.heap.encode(instance.name, context), len(instance.bound)
@@ -155,6 +173,7 @@ class WalkMachine(Machine):
 
     def collect_garbage(self, kept_bytes: int) -> None:
         """Empties the heap beyond its first bytes, except for what the paused walkers hold."""
+        # Ids do not survive this, so the values are decoded first, and interned again afterwards.
         held = [(walker, walker.bank.save(), walker.state) for walker in self.walkers.values()]
         self.forget_values(kept_bytes)
         for walker, registers, state in held:
@@ -195,7 +214,8 @@ class Walker(KernelArguments):
             self.q[field] = self._add_statistic(name)
         bank[STATISTIC + "action"] = "Init"
         self._duration = ctypes.c_int64.from_address(self._add_statistic("duration"))
-        # Actions are numbered from 1, and 0 is the initial predicate.
+        # Actions are numbered from 1, and 0 is the initial predicate. COUNTERS has the addresses of
+        # their counters, and ends with 0.
         counters = [self._add_statistic(f"steps of {name}") for name in ("", *machine.actions)]
         self.set(
             {
@@ -220,6 +240,7 @@ class Walker(KernelArguments):
 
     @property
     def walk(self) -> int:
+        """The number of the current walk. The threads share one numbering, in steps of STRIDE."""
         return int(self.q[fields.WALK])
 
     @property
@@ -234,7 +255,10 @@ class Walker(KernelArguments):
         (ctypes.c_uint32 * len(ids)).from_address(int(address))[:] = [*ids]
 
     def list_attempts(self) -> list[tuple[Instance, int]]:
-        """The instances that the last step has tried, each with the state of the generator."""
+        """Returns the instances that the last step has tried.
+
+        Each comes with the state that the spec's random generator had before the attempt.
+        """
         pairs = self.buffers[fields.ATTEMPTS][: 2 * self.q[fields.ATTEMPT_COUNT]].reshape(-1, 2)
         return [(self.machine.instances[number], seed) for number, seed in pairs.tolist()]
 
@@ -253,7 +277,11 @@ class Walker(KernelArguments):
 
     @contextmanager
     def lend_registers(self) -> Iterator[None]:
-        """A block in which the reference evaluator sees this walker's registers and counts."""
+        """A block in which the reference evaluator sees this walker's registers and counts.
+
+        If the spec asks to exit in the block, `has_exited` is set and this walker starts no further
+        walk.
+        """
         context = self._evaluator.context
         own = context.statistics
         context.statistics = copy.copy(own)
@@ -279,7 +307,11 @@ class Walker(KernelArguments):
         return {name: times for name, times in counts.items() if times}
 
     def offer_by_reference(self) -> int:
-        """Has the reference evaluator offer the steps of the instance whose code has given up."""
+        """Has the reference evaluator offer the steps of the instance whose code has given up.
+
+        The outcome is in the context's STATUS word, which is FAILED after an evaluation error; the
+        result is always 0.
+        """
         words = self._context.words
         instance, _ = self.list_attempts()[-1]
         self.machine.fallback.expansions += 1

@@ -16,6 +16,11 @@ loops, instead of one lookup after another:
 
 A true predicate, a violated step property, an evaluation error or a deadlock is an *event*. It is
 only recorded here, since the search always finishes its level.
+
+All pointers are plain integers. `load(address, i)` and `store` access word i there as a signed
+number, `get` and `put` as an unsigned one, and `get32` and `put32` access 32 bits. HASHES, SLOTS
+and PLACES are scratch arrays with a word for each row of the batch. The first COMPRESSED states are
+the compressed ones.
 """
 
 import numpy as np
@@ -85,6 +90,9 @@ def record_expansion(search, source, successors, cut):
     `cut` is the number of steps that the spec's constraint has excluded; a state with one is no
     deadlock. ERROR_SITE is 1 + the number of the place in the spec at which the evaluation has
     failed.
+
+    EVENT_STATES has a range for each kind of event, which begins at the index PREDICATES, STEPS,
+    DEADLOCKS or FAULTS (evaluation errors). Places beyond MAX_FAULTS share the last entry.
     """
     event = search[fields.EVENT]
     error_site = load(event, ERROR_SITE)
@@ -163,6 +171,8 @@ def prefetch_rows(search, n):
     for j in range(n):
         hashed = get(hashes, j)
         group = table + home_group(hashed, bits)
+        # The extra bit gives the position GROUP if no slot qualifies. The mask below turns that
+        # into slot 0, a wrong guess that the full lookup corrects.
         position = lowest_bit(match_tag_or_vacant(group, hashed) | 1 << fields.GROUP)
         prefetch(group + 8 * position)  # in the next group, if this one has overflowed
         slot = group + 8 * (position & fields.GROUP - 1)
@@ -189,6 +199,8 @@ def match_compressed(search, rows, n):
             compressed |= np.int64((number > 0) & (number <= search[fields.COMPRESSED])) << (
                 j - start
             )
+        # `compressed` has a bit for each row whose slot names a compressed row. One pass over it
+        # prefetches those, and the next compares them.
         left = compressed
         while left:
             prefetch(locate_row(blocks, get32(load(slots, start + lowest_bit(left)), 0) - 1)[1])
@@ -257,6 +269,8 @@ def insert(search, rows, parents, n, words, compared):
     slots = search[fields.SLOTS]
     stored_parents = search[fields.PARENTS]
     for start in range(0, n, MASK_ROWS):
+        # Bit i of `new` says that row `start + i` may be new. The first loop below builds it from
+        # the last row down, by doubling.
         new = 0
         last = (start + MASK_ROWS if start + MASK_ROWS < n else n) - 1
         if (
