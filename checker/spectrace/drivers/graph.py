@@ -14,6 +14,10 @@ where each input has led, so they form a second graph, which strategies.py searc
 
 A *behaviour* is one sequence of inputs, on fresh objects of the code. A *signature* is a kind of
 step, such as the action `Take`. A label *is beyond* if it leaves the bound of the spec's instance.
+Its `actor` is the process that takes the step, and it is *forged* if it receives a message from a
+Byzantine process. `spec.table.expand(key)` lists the steps of a state as (number of a label, key of
+the successor). A *request* is a call by a client of the spec, through which the test causes an
+action; such an action is *requested*, and is no input by itself.
 """
 
 from __future__ import annotations
@@ -53,7 +57,10 @@ class AbstractInput:
     is_refused: bool = False
     """Does the spec disable it? Then it is no step of the spec: see refusals.py."""
     timer: Hashable = None
-    """For one of the `late_timers`: equal for the inputs that fire the same timer."""
+    """Identifies the timer that the input fires, if the driver lists its action in `late_timers`.
+
+    Such a timer can still fire after the spec has disabled the action.
+    """
     # For the delivery of a message that is not forged: who gets which message.
     receipt: Receipt | None = field(init=False, default=None)
 
@@ -90,7 +97,7 @@ class Node:
     due: Sequence[Label] = ()
     """The enabled outputs that are fair, so that the code must not stay idle here."""
     offered: tuple[AbstractInput, ...] = ()
-    """The inputs that can stay within the bound."""
+    """The inputs of which at least one outcome stays within the bound."""
     situation: Situation | None = None
     """The situation in which the code is known to be in this state."""
     taken: tuple[Label, ...] = ()
@@ -102,7 +109,7 @@ class Plan:
     """All that is needed to repeat a behaviour."""
 
     start: int
-    """The position of the initial state."""
+    """The index of the initial state in `InputGraph.starts`."""
     seed: int
     """For the module `random`, which the code may use."""
     inputs: Sequence[AbstractInput] = ()
@@ -159,6 +166,8 @@ class InputGraph:
         self.taken_steps: set[Signature] = set()
         # The results of `classify`, by the number of the label.
         self._roles: dict[int, tuple[Label, AbstractInput | None]] = {}
+        # The inputs by all that the test chooses in them. Each exists once, as they are compared by
+        # identity.
         self._inputs: dict[Hashable, AbstractInput] = {}
         self.calls: dict[Label, AbstractInput] = {}
         """The input for each request that the test can make."""
@@ -175,7 +184,11 @@ class InputGraph:
         return node
 
     def classify(self, number: int) -> tuple[Label, AbstractInput | None]:
-        """The label with a number, and its input unless it is an output, requested or skipped."""
+        """Returns the label with a number, and its input.
+
+        The input is None if the test does not take the step directly: if it is an output, is caused
+        by a request, or is listed in the driver's `skip`.
+        """
         if number not in self._roles:
             label = self.spec.make_label(number)
             self.has_bound |= label.is_beyond
@@ -189,12 +202,16 @@ class InputGraph:
         is_skipped |= label.is_forged and "byzantine" in self.methods.driver.skip
         if is_skipped or signature in self.methods.outputs or signature in self.methods.requested:
             return None
+        # The test chooses the action's parameters (`list_given`), and those names of its `choose`
+        # statements that the driver asks for (`list_dictated`). The code decides the others.
         choices = self.methods.list_dictated(signature)
         names = (*self.methods.list_given(signature), *choices)
         given = [name for name in names if name in label.values]
         values = tuple((name, label.values[name].value) for name in given)
         key = (signature, label.actor, values, label.message, label.sender, label.is_forged)
         if key not in self._inputs:
+            # The parameter `result` of such an action is what the code returns, so the text of the
+            # input leaves it out.
             if signature in self.methods.returning:
                 text = _describe_call(label, given)
             else:
@@ -248,7 +265,8 @@ class InputGraph:
         return inputs
 
     def situation(self, nodes: tuple[Node, ...]) -> Situation:
-        """Returns the situation with these states, which is the same object each time."""
+        """Returns the situation with these states, which is the same object until
+        `forget_steps`."""
         if len(nodes) == 1:
             (node,) = nodes
             if node.situation is None:
@@ -267,7 +285,7 @@ class InputGraph:
         return situation
 
     def mark(self, source: Node, label: Label) -> None:
-        """Notes that the code has taken a transition for the first time."""
+        """Adds a transition to the coverage. The caller makes sure that it is new."""
         source.taken += (label,)
         self.taken_steps.add(label.signature)
         self.taken += not label.is_beyond

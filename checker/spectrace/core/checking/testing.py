@@ -12,6 +12,10 @@ For TLA+, each configuration is an instance. The outcome of each is a `Case`.
 An instance without `expect` should hold. `states` and `transitions` are counted without symmetry,
 `orbits` with it, so an instance may be explored twice. An instance that reaches the time or memory
 limit neither passes nor fails: it is unknown.
+
+In the *audit* of a search, the reference interpreter tries to refute its verdict. A *view* is an
+expression by which the search identifies states, so it hides those with the value of an earlier
+one. `reduce` merges states with equal futures, which keeps the verdict but changes the counts.
 """
 
 from __future__ import annotations
@@ -75,12 +79,14 @@ class Case:
     cut: int = 0
     """The number of transitions that the bound left out."""
     faults: list[str] = field(default_factory=list)
+    """The faults, such as crashes, that the checker adds to the spec's actions, as text."""
     bound: str | None = None
+    """The text of the condition that limits the search to a part of the states, if any."""
     file: str = ""
     """With `line`, the location to report."""
     line: int | None = None
     counterexample: list[str] = field(default_factory=list)
-    """Its text and explanation, if the result is unexpected."""
+    """The lines of an unexpected counterexample and its explanation, or of an error's details."""
     interrupted: bool = False
     diagnostics: list[Diagnostic] = field(default_factory=list)
     """The errors of a spec that does not load."""
@@ -98,6 +104,7 @@ class Case:
 
     @property
     def unintended(self) -> list[NotChecked]:
+        """The entries of `not_checked` that the user has not declared as intended."""
         return [entry for entry in self.not_checked if not entry.intended]
 
     @property
@@ -171,7 +178,10 @@ def run_case(
     progress: ProgressCallback | None = None,
     limits: Limits | None = None,
 ) -> Case:
-    """Checks one instance. slow: also if it is marked slow."""
+    """Checks one instance, by one or two searches. Errors and limits are recorded, not raised.
+
+    slow: check it even if it is marked slow; otherwise such an instance is skipped.
+    """
     expect = test.expect
     case = Case(
         test.spec,
@@ -211,6 +221,7 @@ def run_case(
 
 
 def _describe_count(name: str, case: Case) -> NotChecked:
+    """Returns the entry for a count, such as `orbits`, that is expected but was not measured."""
     reason = "expected, but this result has no such count"
     place = f"{case.file}:{case.line}"
     return NotChecked(Unchecked.CONFIGURATION, name, reason, "remove it", place)
@@ -219,10 +230,12 @@ def _describe_count(name: str, case: Case) -> NotChecked:
 def _search_for_test(
     model: CheckedModel[Any], expect: Expect, options: SearchOptions, end: float | None
 ) -> Result:
-    """Searches a model in the way that suits the expected result.
+    """Searches a model in the way that suits the expected result, until the time `end` at most.
 
-    An expected `holds` gets the search of `check`, whose walks may find what a view hides. A large
-    search for an expected counterexample restarts with `reduce`, unless counts matter.
+    An expected `holds` gets the search of `check`, whose random walks (`swarm`) may find what a
+    view hides. A search for an expected counterexample restarts with `reduce` once it has found
+    MIN_STATES_TO_REDUCE states, unless a count other than the counterexample's `length` is
+    expected.
     """
     if expect.verdict == "holds":
         return check_model(model, replace(options, swarm=True, early_liveness=True), end)
@@ -249,7 +262,12 @@ def symmetry_settings(expect: Expect, has_view: bool = False) -> list[bool]:
 
 
 def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
-    """Compares the result of a search with what is expected."""
+    """Compares the result of a search with what is expected, and updates `case`.
+
+    A second search adds to the problems of the first. A time or memory limit or an interrupt makes
+    the case "unknown" only if it has no problem yet. Any other search without a verdict goes on to
+    the comparison, like one that has a verdict.
+    """
     result = checked.result
     case.found = verdict_of(result)
     case.cut = result.cut

@@ -84,9 +84,11 @@ class EffectRule:
 
     def __init__(self, model: Model) -> None:
         self._model = model
+        # The effects in the fairness and the temporal properties, before any is erased.
         self._temporal = list_effects(list_terms(*model.fairness, *model.temporal_properties))
         searched = [*model.list_searched_terms(), *list_terms(model.periodic)]
         effects = list_effects(searched) + self._temporal
+        # The terms that name the registers which the model may write.
         self._set_keys = {term.operands[0] for term in effects if term.data in _SETTERS}
         self._writes_files = any(map(writes_file, effects))
         self._erased: dict[Term, Term] = {}
@@ -125,7 +127,10 @@ class EffectRule:
 
     @cached_property
     def has_fixed_graph(self) -> bool:
-        """Does every breadth-first search find the same states and edges?"""
+        """Does every breadth-first search find the same states and edges?
+
+        `TLCGet("level")` may remain, as the depth of a state is the same in every such search.
+        """
         return self.name_remaining(*self.plain.list_searched_terms()) <= {LEVEL}
 
     @cached_property
@@ -135,6 +140,8 @@ class EffectRule:
         # An effect in the graph or in the fairness is an obstacle for every property.
         shared = self._list_remaining(*plain.list_searched_terms(), *list_terms(*plain.fairness))
         # TLC evaluates temporal formulas during its search, so other properties see their writes.
+        # If they touch registers or files, the effects that safety depends on are obstacles too,
+        # except for facts about the run such as `TLCGet("duration")`.
         if any(uses_register(term) or writes_file(term) for term in self._temporal):
             shared += [
                 term for term in self._list_read() if term.data != GET or uses_register(term)
@@ -204,6 +211,10 @@ class EffectRule:
         return self._erased[term]
 
     def _erase_function(self, old: Function) -> Function:
+        """Returns a copy of a recursive operator whose body is erased.
+
+        The copy is stored before its body is made, so that the calls in the body find it.
+        """
         if old not in self._functions:
             new = Function(old.name, old.parameters, old.free, old.level, old.has_effects)
             self._functions[old] = new
@@ -211,7 +222,11 @@ class EffectRule:
         return self._functions[old]
 
     def _evaluate(self, effect: Term) -> Term:
-        """The value of an effect as a term without the effect, if that is known."""
+        """Returns a term without the effect that has its value, or the effect if that is unknown.
+
+        A read of something constant becomes a BUILTIN: the same call, which counts as free of
+        effects.
+        """
         if effect.data in _ALWAYS_TRUE:
             return TRUE
         if effect.data == "TLC!Print":
@@ -249,6 +264,7 @@ def _fold(term: Term) -> Term:
     """Returns TRUE if the term is true whatever its other operands are, and else the term."""
     are_true = [operand is TRUE for operand in term.operands]
     if term.kind in (Kind.IF, Kind.IMPLIES, Kind.FORALL):
+        # The first operand is the condition, the premise or the set, and then does not matter.
         return TRUE if all(are_true[1:]) else term
     if term.kind in (Kind.AND, Kind.OR):
         return TRUE if (all if term.kind is Kind.AND else any)(are_true) else term

@@ -34,8 +34,13 @@ class CausalOrder:
     """The queues of waiting events, and the clocks and messages of those that have happened.
 
     `by`: "clock" or "pairs".
-    `sent`, `received`: the message ids of an event.
+    `sent`, `received`: given the fields of an event, these return the ids of the messages that it
+    sends, and the id of the one that it receives or MISSING. By clock, they only serve for checks.
     `forgets`: a restarted node may have forgotten the clocks of others.
+
+    The caller `add`s events, asks `first` or else `forced` for the next one, and passes that to
+    `take`, which marks it `finished`. An event's *own count* is the entry of its clock for its own
+    node. By pairs, the clocks of all events are empty.
     """
 
     def __init__(
@@ -64,7 +69,8 @@ class CausalOrder:
         self.for_count: dict[str, Heap] = defaultdict(list)
         # the queued events of each node, by their own count
         self.own: dict[str, Heap] = defaultdict(list)
-        # node → the count up to which it was not waited for
+        # The causes that forced events have gone without. By clock, these are the events of each
+        # node up to a count.
         self.skipped_counts: dict[str, int] = {}
         self.skipped_ids: set[Any] = set()  # messages that were not waited for
         self.misordered = False  # an event was taken before its cause, which was added later
@@ -91,7 +97,8 @@ class CausalOrder:
     def take_at_once(self, event: LogEvent) -> bool:
         """Lets an event with a clock happen if it waits for nothing. No event may be queued.
 
-        That is `add` and `take` without the queues, for logs that are in order.
+        That is `add` and `take` without the queues, for logs that are in order. If it returns
+        False, nothing has changed, and the event has to be added.
         """
         if not event.clock or self.skipped_counts:
             return False
@@ -166,7 +173,7 @@ class CausalOrder:
         clock = event.clock
         count = clock[node]
         if queued := self.own.get(node):
-            _top(queued)
+            _top(queued)  # drops finished events
         before = self.last.get(node)
         if before is not None and count <= before:
             event.clock_error = (
@@ -215,6 +222,7 @@ class CausalOrder:
         that was read first.
         """
         first = _top(self.heads)
+        # The heads are popped to visit them in reading order, and are all put back afterwards.
         passed = []
         candidate = None
         while candidate is None and (event := _top(self.heads)) is not None:
@@ -272,7 +280,8 @@ class PairClocks:
         self.first_sends: dict[Any, tuple[str, dict[str, int]]] = {}  # id → sender and clock
 
     def stamp(self, event: LogEvent) -> LogEvent:
-        """Sets the clock of the next event."""
+        """Sets the clock of an event, and returns it. The events must come with their causes
+        first."""
         if event.node is None:
             return event
         node = str(event.node)
@@ -292,7 +301,7 @@ class PairClocks:
 
 
 def _top(heap: Heap) -> LogEvent | None:
-    """The first unfinished event of a heap."""
+    """Drops the finished events from the top of a heap, and returns the first other one, if any."""
     while heap and heap[0][2].finished:
         heappop(heap)
     return heap[0][2] if heap else None

@@ -18,6 +18,16 @@ what a property reads, and the search may have to try all orders of those. A *lo
 such as `\A n \in Node : term[n] >= 0`, needs less: once it has refused a step, only changes to the
 entries of the same key conflict.
 
+The *binding* (`rules`) is the user's mapping from lines to the spec. For each kind of event it has
+*plans*, which say which actions are called; *comparisons* of logged values with the state before or
+after; and `set`, which gives parts of the initial state. *Silent* steps leave no line. A property
+*refuses* a step if the search drops that step for violating it.
+
+A `Use` is an access whose keys are still terms. Its mode TRAFFIC adds an element to a set, with the
+element as the last key; two such additions commute. `use.serves` is the variable for whose next
+value alone something is read, or None if a condition depends on it. The target of an `Access` is
+a tuple such as `(STATE, "box", "a", "size")`, so the field `key` is mostly not needed, and is ANY.
+
 A *route* is one way in which `Next` uses an action, with the quantifiers and guards around it. A
 *pattern* is a logged JSON value, which may have several *meanings* in TLA+, such as the string "a"
 and the model value a. The *default format* is that of lines that name their action in `ev`; there
@@ -87,6 +97,9 @@ class TlaAnalysis:
         """
         templates: list[Template] = []
         for route in action.origin:
+            # An event may give the action's arguments, and the names that an `\E` of the route
+            # binds. The first filter drops a name that occurs twice among the latter, and the
+            # second a term with a bound variable that several quantifiers share.
             choices = [(name, value) for name, _, value in route.list_choices()]
             counts = Counter(name for name, _ in choices)
             named = route.arguments | {name: x for name, x in choices if counts[name] == 1}
@@ -97,13 +110,14 @@ class TlaAnalysis:
         return templates
 
     def of_expression(self, term: Term) -> Template:
+        """Returns the reads of an expression of the binding, and its free names by their text."""
         names = {x.data.text: x for x in term.free if x.kind is Kind.BOUND}
         with self.machine.session():
             return self.finder.read(term), names
 
     @cached_property
     def local_properties(self) -> set[str]:
-        """The invariants that are about each entry of some functions by itself."""
+        """The names of the local invariants, which are about each entry of functions by itself."""
         properties = self.machine.properties
         return {x.name for x in properties} - {x.name for x in properties if not self._is_local(x)}
 
@@ -113,12 +127,15 @@ class TlaAnalysis:
             return prop.kind == "invariant" and all(map(self._is_about_entries, parts))
 
     def _is_about_entries(self, term: Term) -> bool:
-        r"""Is a formula `f \in [S -> T]` for constant sets, or a `\A n` that reads only entries at
-        n?"""
+        r"""Can a formula be checked for each key of some functions separately?
+
+        That is so for `f \in [S -> T]` with constant sets, for a `\A n` whose reads all have n as
+        their first key, and for a formula that reads no variable.
+        """
         operands = term.operands
         if term.kind is Kind.IN and operands[1].kind is Kind.FUNCTION_SET:
             return operands[0].kind is Kind.VARIABLE and not list_variables(operands[1:])
-        keys = (term.data,) if term.kind is Kind.FORALL else None
+        keys = (term.data,) if term.kind is Kind.FORALL else None  # no read matches None
         return all(use.keys[:1] == keys for use in self.finder.read(term))
 
 
@@ -138,6 +155,10 @@ class TlaFootprints(Footprints):
     # ── variables ──
 
     def list_flows(self) -> Iterator[Flow]:
+        """Yields each variable that is read, with the variable that is computed from it, if any.
+
+        The base class follows these flows backwards from the conditions, to find `unread`.
+        """
         yield from map(Flow, list_variables(x.origin.term for x in self.list_expressions()))
         yield from (Flow(x.variable, x.serves) for x in self._uses if x.mode not in CHANGES)
 
@@ -152,6 +173,7 @@ class TlaFootprints(Footprints):
     @cached_property
     def _domains(self) -> dict[str, frozenset[Value]]:
         """The domain of each variable that is a function with the same keys in every state."""
+        # The keys are those of the initial states, unless a step replaces the whole variable.
         replaced = {x.variable for x in self._uses if x.mode in CHANGES and not x.keys}
         domains = {}
         for name in self._machine.variables.keys() - replaced:
@@ -164,6 +186,11 @@ class TlaFootprints(Footprints):
         return list_variables(x.origin.term for x in self._machine.properties if x.name in names)
 
     def is_outdated(self, refusals: Refusals) -> bool:
+        """Must the search be repeated with new footprints, given the refusals that it has met?
+
+        Besides the reason of the base class, that is so if a local invariant has refused its first
+        step, as these footprints ignore the orders that it can tell apart.
+        """
         has_new_local = not self._analysis.local_properties.isdisjoint(refusals - self.refusals)
         return has_new_local or super().is_outdated(refusals)
 
@@ -191,7 +218,9 @@ class TlaFootprints(Footprints):
         names = tuple(decoded.env.items())
         parts = [self._of_call(decoded, call) for call in calls_in(plans)]
         for comparison, want in (*decoded.before, *decoded.after):
-            # A field of the default format reads only the node's entry, if it cannot be the whole.
+            # In the default format, `comparison` is with the whole variable, such as `term`, and
+            # `otherwise` with the node's entry `term[node]`. The event reads only that entry if the
+            # logged value, `want`, cannot be the whole variable.
             entry = comparison.otherwise
             is_entry = entry and not self._may_be_whole(comparison.variable, want)
             read = entry if entry and is_entry else comparison
@@ -205,9 +234,14 @@ class TlaFootprints(Footprints):
         return frozenset[Access]().union(*parts)
 
     def _may_be_whole(self, variable: str, want: Pattern) -> bool:
-        """Can a field of the default format match a variable with several parts, not one entry?"""
+        """Can the logged value `want` stand for the whole variable, and not only for one entry?
+
+        For `term` with the keys a and b, `{"a": 1, "b": 2}` can, and `1` cannot. If in doubt the
+        answer is True, which only makes the footprint larger.
+        """
         domain = self._domains.get(variable)
-        # A JSON scalar can mean a compound value, as a text in the syntax of TLA+ does.
+        # Only a JSON scalar has `meanings`. It can mean a compound value, as a text in the syntax
+        # of TLA+ does. Any other JSON value is in `want.plain`.
         if want.meanings is not None:
             compound = [x for x in want.meanings if type(x) not in SCALARS]
             return any(domain is None or domain == _find_domain(x) for x in compound)
@@ -221,12 +255,15 @@ class TlaFootprints(Footprints):
     def _of_call(self, decoded: DecodedEvent, call: ActionCall) -> Footprint:
         """Returns the accesses of one call of an action, and of its `where` condition."""
         arguments = {}
-        if not call.indexed:  # otherwise its arguments differ in each round, and count as unknown
+        # A call may be repeated in *rounds*. If it is `indexed`, its arguments use the number of
+        # the round, and count as unknown. Otherwise those of round 0 stand for all.
+        if not call.indexed:
             with suppress(UsageError):  # the search reports it, if it tries this call
                 arguments = self.rules.arguments(decoded, call, 0)
         footprint = self._instantiate(call.action, tuple(arguments.items()))
         if call.where is None:
             return footprint
+        # `where` sees the event's names (`env`), but the action's own names hide them.
         names = {name: x for name, x in decoded.env.items() if name not in call.action.types}
         names |= {name: x for name, x in arguments.items() if name in call.action.parameters}
         return footprint | self._instantiate(call.where.origin.term, tuple(names.items()))
@@ -250,12 +287,18 @@ class TlaFootprints(Footprints):
         return frozenset(accesses)
 
     def _list_accesses(self, use: Use, keys: list[str | None]) -> Iterator[Access]:
-        """Yields the access at the known prefix of the keys, and those to all enclosing parts."""
+        """Yields the access at the known prefix of the keys, and those to all enclosing parts.
+
+        keys: the value of each key of the use, or None if the event leaves it open.
+        """
         path = (STATE, use.variable, *takewhile(lambda key: key is not None, keys))
         mode = use.mode
         # The number of keys that are cut off. The path begins with STATE and the variable.
         unknown = len(keys) + 2 - len(path)
-        if mode is Mode.TRAFFIC and unknown != 1:  # additions commute only within one known set
+        # An addition to a set stays TRAFFIC only if just its last key, the element, is cut off.
+        # With a known element it is a WRITE of that element alone, and with an unknown set a WRITE
+        # of what encloses the set. READ_PART, as of `DOMAIN f[i]`, is only right at its full path.
+        if mode is Mode.TRAFFIC and unknown != 1:
             mode = Mode.WRITE
         elif mode is Mode.READ_PART and unknown:
             mode = Mode.READ
@@ -263,7 +306,9 @@ class TlaFootprints(Footprints):
         for end in range(1, len(path)):
             yield Access(path[:end], ANY, Mode.WRITE_PART if mode in CHANGES else Mode.READ_PART)
         if mode in CHANGES and use.variable in self._observed_by_entry:
-            # With their changes in one order, the entries of one key pass through the same values.
+            # A local invariant may relate `term[a]` to `vote[a]`. So all changes with the first key
+            # a write one made-up target, whatever their variable, and both their orders are tried.
+            # A change without a known key conflicts with all of them.
             yield Access(("entries",), path[2] if path[2:] else ANY, Mode.WRITE)
 
     def _find_key(self, term: Term, known: Known) -> str | None:

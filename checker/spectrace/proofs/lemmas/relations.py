@@ -15,6 +15,19 @@ for each state and each choice of values for the slots. These relations are soug
     sum          a + b <= limit                   reached in some row, and exceeded in none
     window       next <= base + size              likewise, where `size` is a parameter
 
+The *role* of a quantity says where it comes from, and decides in which relations it may occur:
+
+    STORED            a variable, or the length of a sequence
+    SLOT, PARAMETER   a slot that is a number; a parameter of the spec
+    SORT, SIZE        the size of a sort; the size of a stored set
+    AGGREGATE, TOTAL  a count of values or the sum of a map; a sum over the items of a sequence
+    COMPOUND          arithmetic that the spec compares with something, such as `base + window`
+
+Quantities and relations are `Pattern`s: texts in the spec language, with the types of their slots
+and a cost. The *guard* of a quantity says where it has a value, as for an item of a sequence. It is
+a text that ends in `and `, or "" if there always is a value. The slots of one quantity or condition
+have different types, so a type (`kind`) identifies a slot.
+
 Factors, and the offsets of bounds, must be numbers that the spec has. A lemma may negate an atom,
 so `a <= b` is written as the atom `a > b`. Each relation has a cost, and the search prefers cheap
 ones.
@@ -61,14 +74,16 @@ TOLERANCE = 1e-6
 # Stands for the value of a quantity where it has none, as for an index beyond a sequence.
 UNDEFINED = -199
 LENGTH = re.compile(r"len\((\S+)\)")
-BOUNDS_SLOT = re.compile(r" [<>] \$\d\)?$|^\$0 (<|==) 0$")  # such a condition selects no states
+# Matches conditions such as `next > $0` and `$0 == 0`, which select values of a slot, not states.
+BOUNDS_SLOT = re.compile(r" [<>] \$\d\)?$|^\$0 (<|==) 0$")
 
 EQUATION_COST = 1
 INEQUALITY_COST = 2
-# More, for a sum or the size of a set. It is a last resort: in small instances such a relation
-# replaces a plain lemma by a pigeonhole argument, which the proof for any size cannot follow.
+# This is added for a relation with a sum or the size of a set. It is a last resort: in small
+# instances such a relation replaces a plain lemma by a pigeonhole argument, which the proof for any
+# size cannot follow.
 AGGREGATE_COST = 4
-LENGTH_COST = 2
+LENGTH_COST = 2  # added on top if its stored numbers are only lengths or cursors (see `_write`)
 # The costs of the equations with such a size. search.py recognises them by these.
 COUNT_COSTS = (AGGREGATE_COST + EQUATION_COST, AGGREGATE_COST + EQUATION_COST + LENGTH_COST)
 
@@ -97,9 +112,11 @@ def find_relations(
 
     quantities: each with the atom of `to_comparison`.
     atoms: the known atoms, of which the simplest serve as conditions.
+    samples: each small instance of the spec, with its sampled states.
     """
     literals = {0, 1, *list_literals(model)}  # these may be offsets and factors
     moduli = list_moduli(model)
+    # The slot types of each atom that serves as a condition, by its index in `atoms`.
     conditions = {
         i: atom.types
         for i, atom in enumerate(atoms)
@@ -117,7 +134,7 @@ def find_relations(
     slots = [(), *(x.pattern.slots for x in quantities), *conditions.values()]
     always: list[Pattern] = []
     sometimes: list[Pattern] = []
-    total = [x for x in quantities if not x.pattern.guard]
+    total = [x for x in quantities if not x.pattern.guard]  # those that always have a value
     # A table for each list of slot types, and one more for each quantity that has a guard.
     tables: list[tuple[tuple[str, ...], list[Quantity]]] = [
         (scope, [])
@@ -129,6 +146,8 @@ def find_relations(
         tests = [i for i, kinds in conditions.items() if set(kinds) <= set(scope)]
         if not inside:
             continue
+        # Both tables have the same rows. `values` has a column for each quantity, and `truth` one
+        # for each condition.
         values = np.vstack([each.tabulate(inside, scope) for each in measured])
         truth = np.vstack([each.tabulate(tests, scope) for each in measured]).astype(bool)
         # Only the last column can be undefined, since it is the one with a guard.
@@ -158,18 +177,26 @@ class _Measurements:
     ) -> None:
         self.small = small
         self.count = len(states)
-        # the types of the slots, and a row for each assignment of them
+        # For each quantity or condition: the types of its slots, and an array with a row for each
+        # assignment of these slots and a column for each state.
         self.columns: dict[Quantity | int, tuple[tuple[str, ...], Numbers]] = {
             quantity: (atom.types, small.measure(atom, states))
             for quantity, atom in quantities.items()
         }
+        # `table.truth` has the rows of all atoms, with the states packed as bits. Those of atom i
+        # begin at `offsets[i]`.
         table = small.tabulate(states)
         for i, kinds in conditions.items():
             sliced = table.truth[table.offsets[i] : table.offsets[i + 1]]
             self.columns[i] = kinds, unslice_states(sliced)[: self.count].T.astype(np.int64)
 
     def tabulate(self, keys: Sequence[Quantity | int], scope: tuple[str, ...]) -> Numbers:
-        """A column for each key, and a row for each state and assignment of the scope's types."""
+        """Returns a column for each key, and a row for each state and assignment of the scope.
+
+        The value of a key is repeated along the slots that it lacks. If the scope is one slot with
+        two values, each state has two rows: `load[$0]` may differ between them, and `free` does
+        not.
+        """
         sizes = [len(self.small.domains[kind]) for kind in scope]
         grid = np.indices(sizes, sparse=True)
         assignments = self.small.count_assignments(scope)
@@ -193,7 +220,12 @@ def _distinct_rows(values: Numbers) -> tuple[Numbers, Numbers]:
 
 
 def _distinct_masks(truth: Mask, row_of: Numbers, count: int) -> Iterator[Mask]:
-    """Yields the sets of rows that occur with a condition, or with its negation."""
+    """Yields the sets of distinct rows that occur with a condition, or with its negation.
+
+    Each set comes once, and neither the empty nor the full one. `truth` has a column for each
+    condition, and `row_of` maps its rows to the `count` distinct ones. So a distinct row can be in
+    the sets of both a condition and its negation.
+    """
     seen = set()
     for column in truth.T:
         for selected in (column, ~column):
@@ -239,6 +271,10 @@ class _Relations:
         yield from self._windows(self.rows)
 
     def find_conditional(self, mask: Mask) -> Iterator[Pattern]:
+        """Yields the relations that hold in the rows that one condition selects.
+
+        The condition is no part of them. It is an atom already, so the search can combine the two.
+        """
         rows = self.rows[mask]
         yield from self._equations(rows, self._solved)
         yield from self._bounds(rows, _largest_differences(rows), self._gaps)
@@ -260,31 +296,38 @@ class _Relations:
     def _solve(self, rows: Numbers) -> dict[int, Numbers]:
         """Returns an equation with integer factors for each column that earlier ones determine.
 
+        An equation has a factor for each column and then a constant, and says that the sum is 0.
+        With the columns a and b, `[1, -2, 3]` is `a - 2 * b + 3 == 0`.
+
         Each column is fitted by least squares to a basis, which starts with the constant 1. If an
         error remains, the column joins the basis. Stored numbers come last, so that the equations
         are solved for them.
         """
-        # An equation has a factor for each column and then a constant, and says that their sum is
-        # 0.
         table = np.column_stack([rows, np.ones(len(rows))])
         gram = np.einsum("ij,ik->jk", table, table)  # `@` would start threads
         basis = [len(gram) - 1]
         equations = {}
         for i in sorted(self._linear, key=lambda i: self.roles[i] is Role.STORED):
             weights = np.linalg.solve(gram[np.ix_(basis, basis)], gram[basis, i])
+            # The left side is the sum of the squared errors of the fit.
             if gram[i, i] - gram[i, basis] @ weights > TOLERANCE * max(1, gram[i, i] ** 0.5):
                 basis.append(i)
                 continue
             equation = np.zeros(len(gram))
             equation[basis] = -weights
             equation[i] = 1
+            # The smallest factor is scaled to 1. The equation is kept only if all are then whole.
             equation /= np.abs(equation[:-1][np.abs(equation[:-1]) > TOLERANCE]).min()
             if np.allclose(equation, np.rint(equation), atol=TOLERANCE**0.5):
                 equations[i] = np.rint(equation).astype(np.int64)
         return equations
 
     def _equations(self, rows: Numbers, known: dict[int, Numbers]) -> Iterator[Pattern]:
-        """Yields short equations for the stored numbers, other than the known ones."""
+        """Yields short equations for the stored numbers.
+
+        known: the equations of the whole table, by column, if a condition has selected `rows`. They
+        are not yielded again, but help to shorten the others.
+        """
         solved = self._solve(rows)
         for i in solved:
             if i in known or self.roles[i] is not Role.STORED:
@@ -295,6 +338,8 @@ class _Relations:
             columns = np.flatnonzero(factors).tolist()
             is_simple = len(columns) <= MAX_TERMS and self.literals.issuperset(map(abs, factors))
             if is_simple and self._is_of_use(columns):
+                # The terms are put on two sides so that all factors are positive, with the first
+                # column on the left.
                 sign = np.sign(factors[columns[0]])
                 left = {j: abs(factors[j]) for j in columns if sign * factors[j] > 0}
                 right = {j: abs(factors[j]) for j in columns if j not in left}
@@ -325,6 +370,8 @@ class _Relations:
                 if divisors.max() == 1 or any(known <= columns for known in settled):
                     continue
                 values = rows[:, added].sum(axis=1) - rows[:, subtracted].sum(axis=1)
+                # The remainder is read in a row with the largest divisor, since a smaller one may
+                # hide it: modulo 1 every remainder is 0.
                 rest = int(values[divisors.argmax()] % divisors.max())
                 if ((values - rest) % divisors).any():
                     continue
@@ -352,6 +399,7 @@ class _Relations:
                     yield self._write({i: 1}, ">", {}, high, EQUATION_COST)
         for i, j in permutations(range(len(lows)), 2):
             gap = int(gaps[i, j])
+            # The separate bounds of i and j already imply `i - j <= highs[i] - lows[j]`.
             is_new = gap < highs[i] - lows[j] and (known is None or gap < known[i, j])
             roles = {self.roles[i], self.roles[j]}
             is_new &= known is None or Role.TOTAL not in roles
@@ -360,8 +408,8 @@ class _Relations:
             else:
                 is_new &= roles.isdisjoint(SIZES)  # the small sizes cause such offsets
             if is_new and abs(gap) in self.literals and self._is_of_use([i, j]):
-                # The rows satisfy `i <= j + gap`. The first two atoms are its negation, and the
-                # other two say it with `<` or `>`.
+                # The rows satisfy `i <= j + gap`. For the gaps 2 and 0, the atoms `i > j + 2` and
+                # `j < i` are its negation. For -1 and -3, `i < j` and `j > i + 2` say the same.
                 if gap > 0:
                     yield self._inequality([i], ">", j, gap)
                 elif gap == 0:
@@ -372,7 +420,13 @@ class _Relations:
                     yield self._inequality([j], ">", i, -gap - 1)
 
     def _sums(self, rows: Numbers) -> Iterator[Pattern]:
-        """Yields the largest sums that reach some quantity and never exceed it."""
+        """Yields the largest sums that reach some quantity and never exceed it.
+
+        The summands are columns whose least value is 0. For each column as the limit, the sums that
+        stay within it grow by one summand in each round. A sum is yielded if no summand can be
+        added to it, and it equals the limit in some rows but not in all, where it would be an
+        equation.
+        """
         summands = [
             i
             for i in self._linear
@@ -380,7 +434,7 @@ class _Relations:
         ]
         for limit in range(len(self.quantities)):
             parts = [i for i in summands if i != limit and (rows[:, i] <= rows[:, limit]).all()]
-            # for some summands, by how much they stay below the limit
+            # For each choice of summands in this round: the limit minus their sum, in each row.
             fitting: dict[tuple[int, ...], Numbers] = {
                 (i,): rows[:, limit] - rows[:, i] for i in parts
             }
@@ -400,7 +454,10 @@ class _Relations:
                 fitting = longer
 
     def _windows(self, rows: Numbers) -> Iterator[Pattern]:
-        """Yields the differences of two offsets that reach a parameter and never exceed it."""
+        """Yields the bounds `i <= j + size` that some row reaches, as atoms `i > j + size`.
+
+        Here i and j are stored numbers or slots, called offsets, and `size` is a parameter.
+        """
         offsets = [i for i, role in enumerate(self.roles) if role in (Role.STORED, Role.SLOT)]
         sizes = [i for i, role in enumerate(self.roles) if role is Role.PARAMETER]
         for (i, j), size in product(permutations(offsets, 2), sizes):
@@ -422,7 +479,12 @@ class _Relations:
         cost: int,
         modulus: int | str = "",
     ) -> Pattern:
-        """A comparison of two sums, given as factors by column. The offset is on the right."""
+        """Returns the pattern `left relation right + offset`. Each side maps columns to factors.
+
+        With the columns a and b, the arguments `{0: 2}, ">", {1: 1}, 3` give `2 * a > b + 3`. With
+        a `modulus`, the remainders of the sides are compared. `cost` is raised if a size takes
+        part. The slots are numbered anew, so that those of one type are the same slot.
+        """
         patterns = {i: self.quantities[i].pattern for i in (*left, *right)}
         slots = tuple(dict.fromkeys(kind for x in patterns.values() for kind in x.slots))
 
@@ -439,9 +501,9 @@ class _Relations:
         sizes = {self.roles[i] for i in patterns}.intersection(SIZES)
         stored = [x.text for i, x in patterns.items() if self.roles[i] is Role.STORED]
         texts = " ".join(x.text for x in patterns.values())
-        # Such a relation costs most if its stored numbers are only lengths, or cursors at which a
-        # sum begins (`i >= cursor`). These are no counters, and lemmas about the items are easier
-        # to prove.
+        # A relation with a size costs most if its stored numbers are only lengths, or cursors at
+        # which a sum begins (`i >= cursor`). These are no counters, and lemmas about the items are
+        # easier to prove.
         if sizes and all(LENGTH.fullmatch(x) or f" >= {x})" in texts for x in stored):
             cost += AGGREGATE_COST + LENGTH_COST
         elif sizes and (sizes, relation) != ({Role.TOTAL}, "=="):
@@ -452,7 +514,7 @@ class _Relations:
         sides = [write_sum(left), limit]
         if modulus:
             sides = [f"({x}) % {modulus}" if " " in x else f"{x} % {modulus}" for x in sides]
-            sides[1] = sides[1] if right else limit
+            sides[1] = sides[1] if right else limit  # a bare number is a remainder already
         guard = "".join(fill(x.guard, x.slots) for x in patterns.values())
         if guard and relation == "==":  # a lemma denies that the guard holds and the equation fails
             relation = "!="
@@ -464,6 +526,7 @@ def _concatenations(equation: Pattern) -> Iterator[Pattern]:
 
     If `len(a) == len(b) + len(c)`, then perhaps `a == b + c` or `a == c + b`.
     """
+    # The side with fewer summands comes first. It must be a single length, that of `whole`.
     sides = sorted((side.split(" + ") for side in equation.text.split(" == ")), key=len)
     if equation.cost == EQUATION_COST and all(map(LENGTH.fullmatch, chain(*sides))):
         (whole, *others), parts = ([LENGTH.sub(r"\1", x) for x in side] for side in sides)
@@ -487,11 +550,17 @@ def _largest_differences(rows: Numbers) -> Numbers:
 
 
 def _complexity(equation: Numbers) -> tuple[int, int]:
+    """The key by which equations are compared: the number of terms, then the size of the
+    factors."""
     return int(np.count_nonzero(equation)), int(np.abs(equation).sum() // np.gcd.reduce(equation))
 
 
 def _shorten(equation: Numbers, others: list[Numbers]) -> Numbers:
-    """The equation with as few terms as adding one of the others at a time leaves."""
+    """Returns an equation with as few terms as it finds, by combining it with the others.
+
+    Each round cancels one column by subtracting a multiple of another equation, and keeps the
+    simplest result. It ends when none is simpler.
+    """
     while True:
         combined = (
             equation * other[column] - other * equation[column]

@@ -12,8 +12,10 @@ Random states hardly ever satisfy all lemmas. So `visit_states` also finds reach
 `sample_changes` varies one variable.
 
 A type is a set of alternatives, its *cases* (translation/types.py). A function whose values have
-the case ABSENT is partial. The `Bridge` gives access to the module's translation for the prover,
-which has inferred the types.
+the case ABSENT is partial. The *parts* of a case are the types in it: the items of a set or
+sequence, the keys and values of a function, or the fields of a `Product` (a record or tuple). The
+`Bridge` gives access to the module's translation for the prover, which has inferred the types.
+`new_name` returns an identifier that the written module does not use yet.
 """
 
 from __future__ import annotations
@@ -51,9 +53,10 @@ class Sample(NamedTuple):
 
 
 def find_type(bridge: Bridge, variable: Term) -> Type:
-    """Returns the type of a variable in the module.
+    """Returns the type that a variable has in the user's module.
 
-    A bag that the translation takes as a set has its counts here.
+    The translation may treat a bag as the set of its elements. In the module it is a partial
+    function from these elements to their counts, so that type is returned.
     """
     translation = bridge.translation
     type = translation.types.type_of(variable)
@@ -66,7 +69,8 @@ def find_type(bridge: Bridge, variable: Term) -> Type:
 def write_type_condition(bridge: Bridge, variable: Term, new_name: Callable[[str], str]) -> str:
     r"""Returns the TLA+ formula that a variable has its inferred type.
 
-    That is `x \in T`, unless the type has a partial function, which is described key by key.
+    That is `x \in T`, unless the type has a partial function, which is described key by key. In the
+    inner functions, `place` is the TLA+ text of the value to describe, such as `box[x]`.
     """
 
     def has_type(place: str, type: Type) -> str:
@@ -104,13 +108,18 @@ def _has_partial_function(type: Type) -> bool:
 
 
 def visit_states(tla: TlaInstance, wanted: Mapping[str, Term]) -> tuple[list[State], set[str]]:
-    """Some reachable states, and the places of the wanted branches of `Next` that they enable.
+    """Returns some reachable states, and the keys of those `wanted` branches that they enable.
 
-    They come from a walk that prefers the actions that it has taken least. After its first states,
-    it keeps only those that enable a new branch, such as one that flushes a full buffer."""
+    `wanted` maps the place in the source of a branch of `Next` to its formula.
+
+    The states come from a walk that prefers the actions that it has taken least. After its first
+    states, it keeps only those that enable a new branch, such as one that flushes a full buffer. An
+    evaluation error or the end of its budget of work ends it with what it has found.
+    """
     states: list[State] = []
     primed = tuple(tla.evaluator.primed)
-    # For each branch that no visited state enables yet, the formula `ENABLED branch`.
+    # For each branch that no visited state enables yet, the formula `ENABLED branch`. In it,
+    # `tla.limit` replaces sets such as `Nat` by finite ranges.
     missing = {
         place: make(Kind.ENABLED, tla.limit(action, Kind.NEXT), data=primed)
         for place, action in wanted.items()
@@ -124,6 +133,8 @@ def visit_states(tla: TlaInstance, wanted: Mapping[str, Term]) -> tuple[list[Sta
             action = min(filter(pending.get, pending), key=taken.__getitem__)
             taken[action] += 1
             state = pending[action].pop()
+            # A state that violates the constraints is not expanded. The 1 is the value that
+            # `TLCGet("level")` gets, since the walk does not track depths.
             is_allowed = tla.inspector.allows_state(state, 1)
             steps = tla.inspector.list_steps(state, 1) if is_allowed else []
             enabled = [x for x in missing if steps and tla.evaluator.holds(missing[x], state)]
@@ -203,6 +214,8 @@ class Sampler:
     def _sample_case(self, case: t.Case, depth: int) -> Sample:
         parts = [self._sample(part - {ABSENT}, depth + 1) for part in t.list_parts(case)]
         match case:
+            # A range whose two bounds follow from the sizes is taken whole. Any other gets a few
+            # numbers.
             case t.Range(Linear() as low, Linear() as high):
                 first, last = (bound.evaluate(self.sizes) for bound in (low, high))
                 return Sample(f"({first}..{last})".replace("..-", ".. -"), last - first + 1)

@@ -1,5 +1,9 @@
 """The main loop of `spectrace.race`: searches systematically, and says what a pass left out.
 
+`race` runs the user's calls concurrently, without a spec. A *schedule* is one such run, with given
+switches between the threads. It is judged by the user's invariant, or else by comparing its results
+and observed state with those of the *orders*, in which the calls are made one at a time.
+
 Most races need only one or two preemptions (switches away from a thread that could go on). So the
 schedules are played by *levels*, with one more preemption in each, and the rest of the budget goes
 to random ones. A pass can then state a bound: no schedule with at most so many preemptions fails.
@@ -43,12 +47,22 @@ def print_progress(line: str) -> None:
 
 
 class RaceRunner(ConcurrentRunner):
+    """Plays the schedules of one test, and fills in its `result`.
+
+    The base class calls `_prepare` once, `_count` for each run that `_play_new` yields, and then
+    `_report` for a failure or the `_judge` methods for a pass. These note by `_omit` what was not
+    checked, with a reason and a remedy. `_schedules` is the budget of schedules.
+
+    The `searcher` plays one schedule and judges it. Its `subject` has the user's functions and what
+    was seen of them, and its `tracer` records the accesses to memory.
+    """
+
     searcher: OrderSearcher
     result: RaceResult
     result_class = RaceResult
     progress: Callable[[str], object]
     _is_repeatable = True
-    _unrecorded_level = 0  # the lowest one with a schedule that was not recorded, if any
+    _unrecorded_level = 0  # the lowest level with a schedule that was not recorded; 0 if none
 
     def _prepare(self) -> None:
         self._reported_at = perf_counter()
@@ -56,14 +70,20 @@ class RaceRunner(ConcurrentRunner):
         rehearse(self.searcher)
 
     def _play_new(self) -> Iterator[Run]:
+        """Yields the systematic schedules, and then random ones unless the search was complete.
+
+        The claims in `result` are updated before each yield, since the caller may stop at any run.
+        """
         result, remaining = self.result, self._schedules
-        result.saved_schedules = result.behaviours
+        result.saved_schedules = result.behaviours  # all runs so far have replayed saved failures
         scenario = self.searcher.scenarios.draw(self._rng, 0)
-        # Async calls begin on their loop. The search adds the variant with threads if they block.
+        # The bit IN_THREADS of the seed would run async calls that block in their callers' threads.
+        # It is cleared, so that they begin on their loop. The search adds that variant if they
+        # block.
         scenario = replace(scenario, seed=scenario.seed & ~IN_THREADS)
         search = SystematicSearch(self.searcher, scenario, remaining)
         is_finished = False
-        uses_random = False  # then other seeds may take other paths
+        uses_random = False  # if the calls use `random`, other seeds may take other paths
         while remaining and (level := search.next_level):
             if level > SYSTEMATIC_LEVELS and search.pending > remaining:
                 break
@@ -72,11 +92,14 @@ class RaceRunner(ConcurrentRunner):
             uses_random = uses_random or has_drawn(run.scenario.seed)
             result.levels = search.levels
             unfinished = search.find_unfinished()
-            # The bound is the last complete level; None until level 1 is.
+            # The bound is the last complete level, or None until level 1 is complete. `unfinished`
+            # is the first level with an untried schedule, or None if there is none. `levels` is
+            # indexed from 0, so its last level is then the bound.
             result.preemption_bound = (unfinished or len(search.levels)) - 1 or None
             is_finished = not (unfinished or uses_random or run.error)
             if self._lacks_recording():
                 self._unrecorded_level = min(level, self._unrecorded_level or level)
+            # A schedule that was not recorded matters only if its level is within the bound.
             result.has_all_conflicts = (
                 not 0 < self._unrecorded_level <= (result.preemption_bound or 0)
             )
@@ -88,7 +111,11 @@ class RaceRunner(ConcurrentRunner):
             yield run
 
     def _lacks_recording(self) -> bool:
-        """Could the latest schedule have had a new conflict that went unnoticed?"""
+        """Could the latest schedule have had a new conflict that went unnoticed?
+
+        This applies only if the tracer is not limited to some modules (`sees_all`), and the calls
+        use threads (`is_needed`). Tasks of one event loop switch only where they wait.
+        """
         tracer = self.searcher.tracer
         return tracer.sees_all and tracer.is_needed and not tracer.recording
 
@@ -108,6 +135,7 @@ class RaceRunner(ConcurrentRunner):
             self.progress(f"{result.title}: {count}; {stage}")
 
     def _report(self, run: Run) -> None:
+        """Reports a failure, and looks for the conflicting accesses that have caused it."""
         super()._report(run)
         if run.is_hanging or not run.schedule.switches:
             return
@@ -117,6 +145,7 @@ class RaceRunner(ConcurrentRunner):
             self.result.cause = find_cause(run.recording.touches)
 
     def _judge_extent(self) -> None:
+        """Adds to the judgement of a pass the gaps in the search of schedules."""
         super()._judge_extent()
         if not self.result.has_all_conflicts:
             reason = "not all schedules were recorded, so the bound covers only the known conflicts"
@@ -136,6 +165,7 @@ class RaceRunner(ConcurrentRunner):
             self._omit(Unchecked.ORDER, "schedules", reason, remedy)
 
     def _judge_changes(self) -> None:
+        """Notes if `observe` always gives the same state, so that checking it shows little."""
         if self.searcher.subject.observe and self.searcher.has_constant_state():
             reason = "the observed state has never differed from that after `setup`"
             remedy = "let `observe` return what the calls change"
@@ -163,6 +193,8 @@ class RaceRunner(ConcurrentRunner):
         if subject.invariant:
             self._judge_changes()
             return
+        # `outcomes` is keyed by the positions of a set of calls, here of all. Its value has the
+        # results and the final state of each order of them.
         outcomes = self.searcher.outcomes[tuple(range(len(subject.calls)))].values()
         results = [x for outcome in outcomes for x in outcome.results.values()]
         result.orders = len(outcomes)

@@ -85,7 +85,8 @@ class WriteBatch:
     outbox: list[tuple[str, int, bytes]] = field(default_factory=list)
     # For each target, the highest number that it has on disk.
     acknowledged: dict[str, int] = field(default_factory=dict)
-    # Steps to record, and their lines.
+    # The steps to record, and their lines with the position of these in the record. `Disk.commit`
+    # stores only the lines, and leaves `steps` and `then` to its caller.
     steps: list[Ready] = field(default_factory=list)
     lines: JournalChunk | None = None
     # Functions to call after the sync.
@@ -117,6 +118,8 @@ class Disk:
             self._check_types("; ".join(f"{n}: {describe_shape(t)}" for n, t in variables.items()))
             opened.pop_all()
         except (sqlite3.Error, UnicodeDecodeError) as why:
+            # The low byte of an extended error code is the primary one. These codes blame the disk
+            # or a lock, and any other error counts as damage to the file.
             if getattr(why, "sqlite_errorcode", 0) & 0xFF in DISK_ERRORS:
                 raise DiskError(f"{path} cannot be used: {why}", alone=True) from None
             raise DamageError(path, f"is damaged: {why}") from None
@@ -127,6 +130,8 @@ class Disk:
         self.sequences: dict[str, tuple[Value, ...]] = {}  # sequences as they are on disk
         self.maps: dict[str, Map] = {}  # maps as they are on disk
         lives = {name: n for name, n in self.counters.items() if name.startswith(LIFE)}
+        # The history says how many transactions of each life the database has. Evidence from
+        # outside, such as the file of the `witness`, must not be ahead of it.
         self.history = History(self.counter("origin"), lives)
         # All lives of a database share the first part of their name.
         database = min(lives, default=LIFE + os.urandom(6).hex()).partition("/")[0]
@@ -198,10 +203,11 @@ class Disk:
         return {**dict.fromkeys(self.types), **stored}
 
     def _read(self, name: str, data: bytes) -> Value:
-        """Reads a variable.
+        """Reads a variable, given its entry `data` in the table `vars`.
 
         Items of a sequence and pairs of a map have their own tables; `data` then holds only the
-        length, or the default value of a sparse map.
+        length, or the default value of a sparse map. Such a value is also kept in `sequences` or
+        `maps`, with which `_write` compares the next one.
         """
         t = self.types[name]
         # The header of a map is its length, or {"rest": default} if it is sparse. Older files have
@@ -227,10 +233,14 @@ class Disk:
         return self.sequences[name]
 
     def inbox(self) -> list[tuple[str, int, bytes]]:
+        """Returns the messages that are not handled yet, as (sender, number, body)."""
         return self.db.execute("select * from inbox order by source, number").fetchall()
 
     def outbox(self, target: str, after: int = 0) -> list[tuple[int, bytes]]:
-        """The next messages for a node. Raises sqlite3.Error."""
+        """Returns up to MAX_READ messages for a node with numbers above `after`, as (number, body).
+
+        Raises sqlite3.Error.
+        """
         query = "select * from outbox where target = ? and number > ? order by number limit ?"
         rows = self.db.execute(query, (target, after, MAX_READ)).fetchall()
         if not all(self.tables.is_unchanged("outbox", row) for row in rows):
@@ -255,7 +265,7 @@ class Disk:
         for acknowledged in batch.acknowledged.items():
             tables.delete("outbox", self.db.execute(delivered, acknowledged))
         if batch.lines:
-            tables.put("recorded", [(1, *batch.lines)])
+            tables.put("recorded", [(1, *batch.lines)])  # the fixed key replaces the only row
         commits = self.count(self.life)
         tables.put("counters", [(n, self.counters[n]) for n in self.changed_counters])
         self.changed_counters.clear()

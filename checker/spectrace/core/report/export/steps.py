@@ -57,7 +57,9 @@ class ActionTranslator:
     def __init__(self, expressions: ExpressionTranslator, is_init: bool = False) -> None:
         self.expressions = expressions
         self.instance = expressions.instance
+        # `names.vars` and `names.locals` map the spec's variables and bound names to TLA+ names.
         self.names = expressions.names
+        # This checks that numbers fit TLC's 32 bits. Its `span` is the place for error messages.
         self.numbers = expressions.numbers
         self.is_init = is_init
         self.bound_names: list[str] = []  # the names that the enclosing statements bind
@@ -108,6 +110,7 @@ class ActionTranslator:
                 success = indent(self._block(rest, scope), 6)
                 cond = self.expressions.translate(statement.cond, scope)
                 return f"/\\ IF {cond}\n   THEN\n{success}\n   ELSE {self._fail()}"
+            # A `let` of a mere name or constant is substituted, and needs no `\E`.
             case ir.LetStmt() if isinstance(statement.value, ir.Local | ir.Const):
                 return self._block(_substitute_all(rest, {statement.name: statement.value}), scope)
             case ir.LetStmt():
@@ -188,7 +191,11 @@ class ActionTranslator:
         return self.names.take_first_unused(f"{name}_{k}" for k in count(1))
 
     def _assigned_value(self, assign: ir.Assign, scope: VariableNames) -> str:
-        """The value of the whole variable after an assignment."""
+        """The value of the whole variable after an assignment.
+
+        `assign.path` has the indices (expressions) and field names (strings) of the assigned part.
+        So `x[i].f := 1` gives `[x EXCEPT ![i].f = 1]`.
+        """
         old = scope.vars[assign.var]
         if self.is_init and assign.path:
             # A variable of a process is initialised entry by entry, each a function on one key.
@@ -222,6 +229,7 @@ class ActionTranslator:
         cond = self.expressions.translate(statement.cond, scope)
         inner = (*statement.then, *statement.orelse)
         assignments = [s for s in inner if isinstance(s, ir.Assign)]
+        # A branch has a statement that is no assignment, so `rest` is copied.
         if len(assignments) < len(inner):
             then = indent(self._block((*statement.then, *rest), scope), 6)
             orelse = indent(self._block((*statement.orelse, *rest), scope), 6)
@@ -229,6 +237,7 @@ class ActionTranslator:
 
         after_then = self._apply_assignments(statement.then, scope).vars
         after_else = self._apply_assignments(statement.orelse, scope).vars
+        # For each assigned variable: the TLA+ name that gets its new value, and that value.
         merged = {}
         for var in dict.fromkeys(assign.var for assign in assignments):
             name = self._name_for_assignment(var, rest)
@@ -287,7 +296,10 @@ def indent(text: str, columns: int) -> str:
 
 
 def _let(name: str, value: str, body: str) -> str:
-    """Gives a primed variable or a new name a value."""
+    r"""Returns the conjuncts that give `name` a value, followed by `body`.
+
+    That is `x' = value` for a primed variable, and `\E name \in {value} :` for a new name.
+    """
     if name.endswith("'"):
         return f"/\\ {name} = {value}\n{body}"
     return f"/\\ \\E {name} \\in {{{value}}} :\n{indent(body, 6)}"

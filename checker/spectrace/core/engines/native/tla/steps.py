@@ -19,9 +19,21 @@ try the branches in random order (`Goal.draws_values`). At a conjunct of any oth
 `x' > x` with a missing x', the code raises a *doubt*, and the reference evaluator in Python takes
 all steps of the state.
 
-The functions write LLVM IR through `code` (emitter.py). The body of a loop returns whether to leave
-it, usually by `has_stopped`: after a doubt or a halt, or when no more steps are wanted. Numbers of
-ways are held as ids of values, where n is 2n + 1, so that a unit can cache them like any value.
+The functions run at compile time, and write LLVM IR through `code` (emitter.py):
+
+    code.call("add", a, b)    calls a *kernel*, a precompiled function; `check` calls a test
+    code.when(condition)      puts the code of a `with` block under a condition
+    code.word(h.WEIGHT)       is the address of a word of the running search's context
+    code.known                maps each term that is already evaluated to its operand
+    code.bind, code.preserve  let a block change some names, and restore them at its end
+
+An `Operand` is the name of an LLVM register, or an int if its value is known at compile time. The
+body of a loop returns whether to leave it, usually by `has_stopped`: after a doubt or a halt, or
+when no more steps are wanted. At run time each TLA+ value is an integer, its *id*, and the number n
+has the id 2n + 1. Numbers of ways are held as ids, so that a unit can cache them like any value.
+
+`term.free` has the variables and bound names that a term mentions. A quantifier has its bound name
+in `data`, and its set and body as `operands`. A CALL has the recursive operator in `data`.
 """
 
 from __future__ import annotations
@@ -64,7 +76,10 @@ Conjuncts = tuple[Term, ...]
 def solve(code: Emitter, todo: Conjuncts, goal: Goal, guards: int = 0) -> None:
     """Emits a step for each way to satisfy these conjuncts.
 
-    guards: how many have been passed in this unit since the last assignment.
+    The form of the first conjunct decides which code is written. That code gets the code for the
+    rest, by a recursive call, at each place where the conjunct is satisfied.
+
+    guards: the number of guards passed in this unit since the last assignment, for `_is_cold`.
     """
     if not todo:
         _finish(code, goal)
@@ -107,6 +122,8 @@ def solve(code: Emitter, todo: Conjuncts, goal: Goal, guards: int = 0) -> None:
 
 
 def _draw_disjunct(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
+    """Solves the disjuncts of `term` in an order that is drawn at run time."""
+
     def visit(drawn: Operand) -> None:
         for position, disjunct in enumerate(term.operands):
             with code.when(code.compare("eq", drawn, position)):
@@ -118,8 +135,8 @@ def _draw_disjunct(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guard
 def _solve_disjunct(code: Emitter, todo: Conjuncts, goal: Goal, guards: int) -> None:
     """Solves one disjunct, and lets the next reuse what it has evaluated, such as `pc[self]`.
 
-    That is only what was evaluated outside of all branches, and reads no variable that it may
-    assign.
+    A term is reused only if its code is outside of all branches, so that it has certainly run. It
+    must also read no primed or missing variable, as the next disjunct may give that another value.
     """
     with code.scope():
         solve(code, todo, goal, guards)
@@ -130,7 +147,11 @@ def _solve_disjunct(code: Emitter, todo: Conjuncts, goal: Goal, guards: int) -> 
 
 
 def _finish(code: Emitter, goal: Goal) -> None:
-    """Emits the end of a step. A variable without a value is left to the reference evaluator."""
+    """Emits the end of a step, where all conjuncts are satisfied.
+
+    An ENABLED has its answer and stops. Otherwise `goal.kernel` gets the step, unless a variable
+    still has no value: that case is left to the reference evaluator.
+    """
     if goal.is_test:
         code.call("stop")
     else:
@@ -138,6 +159,7 @@ def _finish(code: Emitter, goal: Goal) -> None:
 
 
 def _assigns(term: Term, goal: Goal) -> bool:
+    r"""Does `x' = e`, `x' \in e` or `x' \subseteq e` assign? x' must be missing, but none in e."""
     name, value = term.operands
     return name in goal.missing and value.free.isdisjoint(goal.missing)
 
@@ -147,6 +169,7 @@ def _without(goal: Goal, name: Term) -> Goal:
 
 
 def _is_cheap(code: Emitter, todo: Conjuncts) -> bool:
+    """Are these conjuncts few, quick and free of branches, so that their code may be copied?"""
     parts = [part for term in todo for part in conjuncts(term)]
     if any(part.kind in (Kind.OR, Kind.IF, Kind.EXISTS) for part in parts):
         return False
@@ -174,20 +197,28 @@ def _share(code: Emitter, rest: Conjuncts) -> Conjuncts:
 
 
 def _solve_elsewhere(code: Emitter, todo: Conjuncts, goal: Goal) -> None:
+    """Emits a call of the unit that solves these conjuncts. Equal terms and goals share one."""
     code.enter(code.units.get(Mode.STEPS, make(Kind.AND, *todo), goal))
 
 
 def _solve_guard(code: Emitter, guard: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
-    """Tests a guard, and solves the rest if it holds: once, but weighted by the guard's ways."""
+    """Tests a guard, and solves the rest if it holds. There are three cases:
+
+    1. Its ways do not count: in an ENABLED, once no variable is missing, or if its form allows only
+       one (`has_ways`). A plain test suffices.
+    2. The model uses `TLCSet` or random values (`is_stateful`). The rest runs once for each way.
+    3. Otherwise the rest runs once, with the weight multiplied by the number of ways.
+    """
     if goal.is_test or not goal.missing or not code.analysis.has_ways(guard):
         condition = code.test(guard)
-        if condition == 1:
+        if condition == 1:  # true at compile time; after a 0, the rest needs no code
             solve(code, rest, goal, guards)
         elif condition != 0:
             with code.when(condition):
                 solve(code, rest, goal, guards + 1)
         if goal.is_test and code.analysis.has_ways(guard) and not guard.has_effects:
-            # Until it has found a step, TLC tries the guard's other ways, which may fail.
+            # Until it has found a step, TLC tries the guard's other ways, where it may meet an
+            # evaluation error. They are counted only so that this code meets it too.
             with code.when(code.negate(code.check("has_stopped"))):
                 count_ways(code, guard)
         return
@@ -212,13 +243,14 @@ def _solve_guard(code: Emitter, guard: Term, rest: Conjuncts, goal: Goal, guards
 def _solve_if(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
     def solve_branch(branch: Term) -> Operand:
         solve(code, (branch, *rest), goal, guards + 1)
-        return 0
+        return 0  # `choose` needs a value from each branch, which is not used here
 
     condition, then, otherwise = term.operands
     code.choose(code.test(condition), partial(solve_branch, then), partial(solve_branch, otherwise))
 
 
 def _solve_in(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
+    r"""Solves `x' \in S` or `x' \subseteq S` by a loop that assigns each possible value to x'."""
     name, collection = term.operands
     if term.kind is Kind.SUBSETEQ:
         collection = make(Kind.POWERSET, collection)
@@ -238,13 +270,15 @@ def _solve_in(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
 
 
 def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
-    # ENABLED and random walks stop at the first way, so a filter might fail where they do not.
+    # `\E Q \in SUBSET S : G(Q) /\ A` becomes `\E Q \in {Q \in SUBSET S : G(Q)} : A`, whose set can
+    # be cached. That filter evaluates G for every Q. ENABLED and random walks stop at the first
+    # step, so the filter might meet an evaluation error that they do not.
     if not (goal.is_test or goal.draws_values):
         term = code.analysis.filter_by_guards(term, goal.missing)
     name = term.data
     body = term.operands[1]
-    # The rest is nested in this loop, but means an outer binding of the name. So the loop gets
-    # another name.
+    # If `rest` mentions the same name, it means that of an outer quantifier. Its code is nested in
+    # this loop, which therefore gets another name.
     if any(name in later.free for later in rest):
         name = code.units.name_for(term)
         body = substitute(body, {term.data: name})
@@ -262,8 +296,9 @@ def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards
     elif _needs_few_subsets(term.operands[0], goal):
         _visit_subsets(code, term.operands[0], bind_and_visit)
     else:
-        # A guard that is moved before the loop must still be evaluated in all its ways, which may
-        # fail.
+        # `list_candidates` skips elements that cannot satisfy the body, and tests the leading
+        # guards that do not mention the name before the loop. While a variable is missing, such a
+        # guard must still be evaluated in all its ways, since one may have an evaluation error.
         passes = _has_way if goal.missing else None
         code.each(name, *code.list_candidates(term, goal.missing, passes), visit)
 
@@ -327,7 +362,15 @@ def _solve_call(code: Emitter, call: Term, rest: Conjuncts, goal: Goal) -> None:
 
 
 def _solve_composition(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
-    r"""Solves `A \cdot B`, or one of the marks around A into which composition.py expands it."""
+    r"""Solves `A \cdot B`, or one of the marks around A into which composition.py expands it.
+
+    The state between A and B gets a fresh name for each variable, such as m for x:
+
+        (x' = x + 1) \cdot (x' = 2 * x)    becomes    BEGIN(m), m = x + 1, END(m, x), x' = 2 * m
+
+    BEGIN starts an inner goal, in which these names are missing. END gives those that A has not
+    assigned the values from before A, and returns to the outer goal.
+    """
     if term.data == BEGIN:
         with code.preserve(term.operands):
             solve(code, rest, Goal(frozenset(term.operands), goal.is_test, goal))
@@ -349,7 +392,7 @@ def _solve_composition(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -
 def _count_intermediate_state(code: Emitter) -> None:
     """Counts the state in the middle of a composition, which TLC counts as generated.
 
-    Its counter comes before those of the actions.
+    FIRED points to an array of counters. The first is for these states, and the others for actions.
     """
     counter = code.compute(f"load ptr, ptr {code.word(h.FIRED)}")
     total = code.compute(f"add i64 {code.load(counter)}, {code.load(code.word(h.WEIGHT))}")
@@ -425,6 +468,8 @@ def _multiply_ways(code: Emitter, guards: Conjuncts) -> Operand:
 
 def _count_quantified(code: Emitter, guard: Term) -> Operand:
     is_sum = guard.kind is Kind.EXISTS
+    # If the set is stored in several parts, `divide` may return a code writer for each part.
+    # Otherwise it returns none, and one loop goes over the whole set.
     if is_sum and (summands := code.divide(guard, partial(count_ways, code))):
         return reduce(partial(code.call, "add"), [summand() for summand in summands])
     elements, size = code.list_candidates(guard, passes=_has_way)
@@ -445,4 +490,5 @@ def _count_quantified(code: Emitter, guard: Term) -> Operand:
     return code.load(total)
 
 
+# This module's entries in the table of rules by which the emitter compiles each kind of term.
 VALUES: dict[Kind | str, Rule] = {Kind.ENABLED: _evaluate_enabled}

@@ -29,6 +29,19 @@ between equivalent branches.
 `canonical(row, out, plan)` is a C function, and `out` may be `row`. Each thread has its own `plan`:
 the address of those functions and of scratch arrays (plan_fields.py, ../../searching/plan.py). With
 `--reduce`, FORGET (forget.py) is applied first.
+
+All arrays are raw addresses of 64-bit words. `load(a, i)` and `store(a, i, x)` access `a[i]` as a
+signed number, and `get` and `put` as an unsigned one. The elements of all sorts are numbered from 0
+to n - 1, and those of sort s begin at OFFSETS[s]. The main arrays of the plan are:
+
+    PERM                 the new number of each element within its sort; IMAGE is the permuted row
+    COLOURS, ORDER       the colour of each element; the elements of each sort, sorted by colour
+    ORBIT                a union-find forest of the elements that are known to be equivalent
+    FIRST, LAST, NEXT    positions in ORDER: the target cell's start, its end, and the next to try
+    CHOSEN               the element that is individualised
+
+The tree is searched without recursion. So COLOURS, ORDER and ORBIT have n words for each depth, at
+the byte offset `8 * n * depth`, and the last four arrays have one word for each depth.
 """
 
 import numpy as np
@@ -38,7 +51,7 @@ from ..kernel_code import kernel
 from ..table import SEED, called, inlined, mix_bits
 from . import plan_fields as fields
 
-# typed, or Numba would compile a function for each literal
+# These are passed instead of 0 and 1, or Numba would compile the callee again for each literal.
 ZERO = np.int64(0)
 ONE = np.int64(1)
 
@@ -216,6 +229,9 @@ def seen_before(plan, depth, i):
 def join_orbits(plan, depth, leaf):
     """Records the automorphism between the current leaf and a stored one with the same image.
 
+    `leaf` is the number of the stored one, and `depth` that of the current one. The automorphism is
+    PERM followed by the inverse of the stored permutation, and overwrites PERM.
+
     It joins the orbits at each depth down to the first whose chosen element it moves, since below
     that it does not fix the choices above. Returns the depth at which the search continues: the
     first whose current branch has turned out to be equivalent to an earlier one, or else the leaf's
@@ -239,6 +255,7 @@ def join_orbits(plan, depth, leaf):
             a = find_root(orbit, e)
             b = find_root(orbit, load(perm, e))
             store(orbit, a if a > b else b, a if a < b else b)
+        # `descend` has advanced NEXT, so the current branch is at the position before it.
         if seen_before(plan, d, load(load(plan, fields.NEXT), d) - 1):
             return d
         chosen = load(load(plan, fields.CHOSEN), d)
@@ -303,7 +320,8 @@ def visit_leaf(plan, row, depth, leaves):
 def descend(plan, row, depth):
     """Individualises the next element of the target cell that is equivalent to no earlier one.
 
-    Returns False if none is left.
+    This fills in the child node at `depth + 1`: its colours and order are refined from those of
+    this node, and its orbits start as the classes of twins. Returns False if no element is left.
     """
     n = load(plan, fields.ELEMENTS)
     i = load(load(plan, fields.NEXT), depth)
@@ -342,8 +360,9 @@ def colour_root(plan, row):
 def rank_root(plan):
     """Sets PERM to the rank of each element's colour, if the colours all differ.
 
-    Returns -1 for a tie or for many elements, and else whether PERM moves an element. No branch
-    depends on the colours, so for a few elements this is faster than sorting.
+    Returns 1 if PERM moves an element, and 0 if it is the identity. For a tie or for many elements
+    it returns -1, and PERM is of no use. No branch depends on the colours, so for a few elements
+    this is faster than sorting.
     """
     if load(plan, fields.ELEMENTS) > MAX_RANKED:
         return -1
@@ -396,7 +415,11 @@ def search_tree(plan, row):
 
 @kernel("int64(int64, int64, int64)")
 def canonical(row, out, plan):
-    """Writes the canonical form of `row` to `out`."""
+    """Writes the canonical form of `row` to `out`, and leaves its permutation in PERM.
+
+    The permutation comes from the first of these that applies: sorting by KEY, ranking the colours
+    after one refinement, sorting them after a full refinement, or the search tree.
+    """
     words = load(plan, fields.WORDS)
     image = load(plan, fields.IMAGE)
     if load(plan, fields.FORGET):
