@@ -11,6 +11,9 @@ method names, and the code the others. Some steps need no method, since the driv
 
     outputs   the code takes them by itself, and reports them
     skip      the test never takes them
+
+A *fault* is a crash, a lost message or the like. It needs no decorator, but goes to a *hook*, a
+method of `Driver` that a subclass overrides.
 """
 
 from __future__ import annotations
@@ -38,7 +41,9 @@ VARIADIC = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
 HOOKS = ("setup", "teardown", "observe", "perform", "crash", "restart", "stop", "lose", "duplicate")
 # For each kind of fault, the driver's method for it. A crash calls `crash` before `restart`.
 FAULT_HOOKS = {"crash": "restart", "stop": "stop", "loss": "lose", "duplication": "duplicate"}
-ACTOR = "#actor"  # sources of arguments that are no names in the spec
+# These stand for the arguments that have no name in the spec: the acting process, the delivered
+# message, its sender, and the `reply` of a request.
+ACTOR = "#actor"
 MESSAGE = "#message"
 SENDER = "#sender"
 REPLY = "#reply"
@@ -55,7 +60,7 @@ class _Binding:
 
     method: str
     positional: tuple[str, ...]
-    named: Mapping[str, str]
+    named: Mapping[str, str]  # the method's keyword → its source
 
 
 class DriverMethods:
@@ -75,7 +80,8 @@ class DriverMethods:
         self._requests = list(self.requests.actions) if self.requests else []
         self.requested = {*filter(None, self.requests.actions.values() if self.requests else ())}
         """The actions that the test takes by making requests."""
-        # The test gives these to the code even where the spec refuses them (refusals.py).
+        # The test delivers messages and makes requests even where the spec refuses them
+        # (refusals.py). "refused" in `skip` turns that off for all, and "refused Grant" for one.
         guarded = [s for s in spec.actions if s.kind == "handler"] + self._requests
         refused = {f"{REFUSED} {s.name}" for s in guarded}
         self.skipped = self.select("skip", spec.actions, also={*FAULTS, REFUSED, *refused})
@@ -83,11 +89,16 @@ class DriverMethods:
         """The handlers and requests that get only what the spec accepts."""
         actions = [s for s in spec.actions if s.kind == "action"]
         self.late_timers = self.select("late_timers", actions)
+        """The actions whose timers can still fire after the spec has disabled them."""
         self._check_roles()
         self.ignored_messages = frozenset(self._list_names("ignored_messages"))
         self.intended = self._list_names("not_checked")
+        """The entries of the result's `not_checked` that the driver declares to be intended."""
         self.returning = {s for s in spec.actions if is_concurrent and _has_result(s)}
-        """The actions whose methods return the parameter `result`, instead of getting it."""
+        """The actions whose methods return the parameter `result`, instead of getting it.
+
+        `_bind` adds those whose methods have no parameter for it."""
+        # The keys are a step's kind, name and process.
         self._bindings: dict[tuple[str, str, str | None], _Binding] = {}
         choices = [choice for signature in spec.actions for choice in signature.choices]
         self._check_names("choices", "`choose`", choices)
@@ -157,6 +168,7 @@ class DriverMethods:
         return selected
 
     def _check_names(self, attribute: str, kind: str, known: Sequence[str]) -> None:
+        """Raises DriverError if the driver's list `attribute` has a name that is not `known`."""
         for name in self._list_names(attribute):
             if name not in known:
                 text = f"`{attribute}` has `{name}`, but {self.spec.name} has no such {kind}"
@@ -333,7 +345,10 @@ class DriverMethods:
 
 
 def read_signature(function: Callable[..., Any]) -> inspect.Signature:
-    """Does not evaluate the annotations, whose names may exist only for a type checker."""
+    """Returns a function's Python signature, without evaluating its annotations.
+
+    Their names may exist only for a type checker.
+    """
     if sys.version_info >= (3, 14):
         from annotationlib import Format
 
@@ -360,7 +375,9 @@ def _match_parameters(
 ) -> _Binding | None:
     """Finds the source of each parameter of a method; None if the method does not fit the step.
 
-    Parameters get the values of their names, and the others the remaining values in order.
+    A parameter that is named like a source gets that one. The others get, in order, the `required`
+    sources that remain. For a worker's `Write(key, value)`, `def Write(self, w, value, k)` has the
+    sources ACTOR, "value" and "key".
     """
     by_name = {name: name for name in (*signature.parameters, *signature.choices)}
     if signature.kind == "handler":

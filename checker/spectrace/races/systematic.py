@@ -18,6 +18,12 @@ again before the next level counts as done.
 
 The code may also change for good, as when the first overlap gives a global pool a second worker. If
 a schedule does not repeat its parent, and the root has lost points too, the search starts anew.
+
+A *scenario* has the calls to make. Playing it gives a `Run`, whose `schedule` lists the `events`
+that happened, the exceptions that were `taken`, and its `options`: a `Choice` for each point at
+which `others` than the chosen thread could have gone on. A point is a tuple whose first item is the
+thread that has reached it. Thread 0 is the main one and runs async calls. Threads from
+FIRST_BACKGROUND on were started by the code under test.
 """
 
 from __future__ import annotations
@@ -38,7 +44,7 @@ from spectrace.races.searching import Searcher
 from spectrace.races.tasks import FIRST_BACKGROUND
 
 RANKS = {"project": 0, "installed": 1, "framework": 3}  # a lower one is tried earlier
-MAX_RESTARTS = 10  # including the looks at the root that may lead to one
+MAX_RESTARTS = 10  # a schedule that does not repeat counts too, as the root is then played again
 LATE_RANK = 4  # for a choice that is not just before a step
 
 
@@ -46,7 +52,7 @@ class Node(NamedTuple):
     """A schedule of the tree: the seed of its scenario, and its exceptions in their order."""
 
     seed: int
-    forced: tuple[tuple[Point, int], ...]
+    forced: tuple[tuple[Point, int], ...]  # each point with the thread that runs there
     preemptions: int
 
 
@@ -71,11 +77,14 @@ class SystematicSearch:
         self._start()
 
     def _start(self) -> None:
+        """Forgets the tree, and queues only its root."""
         self.levels = [Level(), Level()]
         self.unrepeated: set[Node] = set()
         """The schedules in which the code has not come to the points that it had in the parent."""
         self._root_points: set[Point] = set()
-        self._queue: list[tuple[int, int, float, Node]] = []  # by level and rank, else at random
+        # A heap of (level, rank, a random number that breaks ties, schedule).
+        self._queue: list[tuple[int, int, float, Node]] = []
+        # Every known schedule, with the sum of the ranks of its exceptions.
         self._ranks: dict[Node, int] = {}
         self._tried: set[Node] = set()
         self._current: list[Node] = []  # those that were played with all points that are known
@@ -92,7 +101,11 @@ class SystematicSearch:
 
     @property
     def is_repeatable(self) -> bool:
-        """Does the code do the same in equal schedules? One restart, with its look, is normal."""
+        """Does the code do the same in equal schedules?
+
+        One lasting change of the code is normal. It adds 2 to `_restarts`: for the schedule that
+        did not repeat, and for the new start after the root was played again.
+        """
         return not self.unrepeated and self._restarts <= 2
 
     def find_unfinished(self) -> int | None:
@@ -104,7 +117,7 @@ class SystematicSearch:
         """Plays the first schedule of the queue, and queues its children."""
         searcher = self._searcher
         node = heapq.heappop(self._queue)[-1]
-        knowledge = searcher.measure_knowledge()
+        knowledge = searcher.measure_knowledge()  # it changes when a run reveals new points
         forced = dict(node.forced)
         run = searcher.repeat(replace(self._scenario, seed=node.seed), forced)
         # If the root has lost points, the code has changed for good, and the tree is void.
@@ -124,10 +137,13 @@ class SystematicSearch:
             self.unrepeated.add(node)
             self._restarts += 1
             if self._restarts <= MAX_RESTARTS:
-                self._push(self._root, 1, -1)
+                self._push(self._root, 1, -1)  # the first level, and before every rank
+        # The run has left out points or interrupted a long thread, so children may be missing.
         if run.schedule.is_partial:
             self._dropped.add(node.preemptions + 1)
-        if searcher.findings.blocking:  # async calls are also tried in threads
+        # Async calls with blocking statements get a second tree, in which they run in threads. A
+        # bit of the seed asks for that.
+        if searcher.findings.blocking:
             self._add(Node(self._scenario.seed ^ IN_THREADS, (), 0), 0)
         # There are new points. Play the earlier schedules again, at the level of their children.
         if searcher.measure_knowledge() != knowledge:
@@ -137,7 +153,8 @@ class SystematicSearch:
         return run
 
     def _push(self, node: Node, level: int, rank: int) -> None:
-        # Many threads have countless schedules without a preemption, which must not come first.
+        # Level 0 is queued as level 1: many threads have countless schedules without a preemption,
+        # which must not all come first.
         heapq.heappush(self._queue, (max(level, 1), rank, self._rng.random(), node))
 
     def _add(self, node: Node, rank: int) -> None:
@@ -149,6 +166,8 @@ class SystematicSearch:
             self._push(node, node.preemptions, rank)
 
     def _add_children(self, node: Node, run: Run) -> None:
+        """Queues a schedule for each other thread at each choice after the node's last
+        exception."""
         choices = run.schedule.options
         if node.forced:
             last = [choice.point for choice in choices].index(node.forced[-1][0])
@@ -159,15 +178,18 @@ class SystematicSearch:
         is_last_level = node.preemptions and ahead > self._budget
         twins = self._searcher.find_twins(run)
         for choice, rank in zip(choices, _rank_choices(choices, run.schedule.events)):
-            # If calls go on to workers, the ways in which they can reach the loop would multiply
-            # each level. So only the choice of the first call is free.
+            # If async calls go on to worker threads, the orders in which they can arrive at the
+            # event loop would multiply each level. So an exception in a caller or the main thread
+            # counts as a preemption then, except for the main thread's before the first event.
             thread = choice.point[0]
             is_arrival = thread < FIRST_BACKGROUND and bool(thread or choice.events_before)
             is_delay = is_arrival and self._searcher.is_async and run.has_threads
             for other in choice.others:
-                # Of two callers with the same call, the later one need not begin first.
+                # A *twin* is an earlier caller with the same call, and `twins` has the number of
+                # the choice at which it first runs. Until then, `other` would only mirror it.
                 if twins.get(other, -1) >= choice.number:
                     continue
+                # To run a sleeping thread, time has to pass, which delays the others.
                 preempts = choice.is_preemption or is_delay or other in choice.sleeping
                 if preempts and is_last_level:  # it would only fill the memory
                     self._dropped.add(node.preemptions + 1)
@@ -177,6 +199,10 @@ class SystematicSearch:
                 self._add(child, self._ranks[node] + rank)
 
     def _is_needed(self, choice: Choice) -> bool:
+        """Can a switch at this point give an outcome of its own?
+
+        Around the release of a lock it can only if the code tries locks without waiting for them.
+        """
         if choice.need is Need.IF_LOCKS_ARE_TRIED:
             return self._searcher.findings.tries_locks
         return choice.need is Need.ALWAYS
@@ -185,10 +211,17 @@ class SystematicSearch:
 def _rank_choices(choices: Sequence[Choice], events: Sequence[Event]) -> Iterator[int]:
     """Yields a rank for each choice, by the step after it. A higher one is varied later.
 
-    The rank has two parts. One says whose step it is: a statement and the project's lines come
-    before those of libraries. The other is the distance from the first or last visit of the thread
-    to that place, which puts the middle of a loop last.
+    The rank is the sum of two parts. The first says what follows the choice:
+
+        a statement, which is an event without a `place`   1
+        the use of a lock or the like at a `place`         1 + RANKS of its file
+        no event, or another choice first                  LATE_RANK
+
+    Without a `place`, it is at most the number of earlier events. The second part is the distance
+    from the thread's first or last visit to that place, which puts the middle of a loop last: five
+    turns get 0, 1, 2, 2, 1.
     """
+    # Of several choices before the same event, only the last counts as just before it.
     steps = {choice.events_before: choice for choice in choices}
     places: list[object] = []
     ranks = []

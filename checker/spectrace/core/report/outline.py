@@ -1,4 +1,9 @@
-"""The declarations of a spec on one page, as `spectrace show` prints them."""
+"""The declarations of a spec on one page, as `spectrace show` prints them.
+
+`Outline` turns a model into JSON, with types and expressions as the spec writes them.
+`format_outline` renders that JSON, so both forms say the same. It also renders the outline of a
+TLA+ module, for which EMPTY_OUTLINE supplies the keys that only a `.spec` has.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +32,7 @@ EMPTY_OUTLINE: Json = {
 
 
 class Outline:
-    """The declarations of a spec. `format_outline` renders the JSON, so both say the same."""
+    """Builds the JSON. Its methods take the process None for what is declared outside any."""
 
     def __init__(self, model: Model) -> None:
         self.model = model
@@ -87,7 +92,7 @@ class Outline:
             "type": self._type_text(var.cell),
             "kind": kind,
             "initial": self._quote(var.init),
-            "choice": var.choice,
+            "choice": var.choice,  # whether "initial" is a set of possible values
         }
 
     def _actions_of(self, process: str | None) -> list[Json]:
@@ -154,6 +159,7 @@ class Outline:
 
     def _type_text(self, t: Type) -> str:
         """A type as the spec writes it, with the source text of the bounds of its ranges."""
+        # This is a range such as `0..N`, as opposed to a named type or a plain `int`.
         if isinstance(t, Int) and t.name is None and show(t) != "int":
             return f"{self._bound_text(t.lo)}..{self._bound_text(t.hi)}"
         return show(rebuild(t, self._name_ranges))
@@ -161,7 +167,7 @@ class Outline:
     def _name_ranges(self, t: Type) -> Type:
         """Gives each range its source text as its name, which is what `show` prints."""
         if isinstance(t, Int):
-            return Int(0, 0, self._type_text(t))
+            return Int(0, 0, self._type_text(t))  # the bounds are dummies
         return rebuild(t, self._name_ranges)
 
     def _bound_text(self, bound: Any) -> str:
@@ -238,6 +244,7 @@ def _format_variable(var: Json) -> str:
 
 
 def _format_action(action: Json) -> str:
+    """Formats an action. A handler is shown by its name alone, without its parameters."""
     text: str = action["name"]
     if not action.get("receives"):
         text = f"action {text}{_format_fields(action['params'])}"

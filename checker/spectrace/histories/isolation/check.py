@@ -51,7 +51,9 @@ from spectrace.histories.objects.store import StoreObject, components
 MAX_TRIED_TRANSACTIONS = 500_000
 # With ambiguous sources and more transactions than this, a short strict search comes first.
 FEW_TRANSACTIONS = 8
-MAX_CONFIGURATIONS = 2_000_000  # that the search for a strict serialization may visit
+# The *strict search* looks for a serial order that also respects real time. These limit the
+# configurations, the nodes of that search, that it may visit.
+MAX_CONFIGURATIONS = 2_000_000
 FIRST_CONFIGURATIONS = 50  # for each transaction, in that first short search
 
 Readers = dict[Writer, list[Transaction]]  # for each version of one key, who has read it
@@ -71,10 +73,12 @@ def find_anomaly(
     is_strict_within = partial(_is_strictly_serializable, transactions, initial)
     is_strict = cache(lambda: is_strict_within(MAX_CONFIGURATIONS))
     # If every choice of sources has an anomaly, the mildest is reported: the one that the fewest
-    # levels forbid.
+    # levels forbid. An anomaly's `level` is the weakest that forbids it, and LEVELS begins with the
+    # weakest. Between choices, this list holds only the mildest so far.
     mildest: list[tuple[_History, Anomaly]] = []
     is_ambiguous = any(len(read.sources) > 1 for key in keys for read in key.reads)
-    # Where many transactions overlap, the strict search is by far the harder one.
+    # The first strict search is kept short: where many transactions overlap, it is by far harder
+    # than the search for cycles.
     first_limit = min(MAX_CONFIGURATIONS, FIRST_CONFIGURATIONS * len(transactions))
     if is_ambiguous and len(transactions) > FEW_TRANSACTIONS and is_strict_within(first_limit):
         return None
@@ -102,7 +106,7 @@ def _is_strictly_serializable(
     transactions: list[Transaction], initial: InitialValues, limit: int
 ) -> bool:
     """Is the history known to be strictly serializable, which implies every level?"""
-    if initial.anything:
+    if initial.anything:  # some keys may start with any value
         return False
     operations = [t.operation for t in transactions if t.status != "fail"]
     store = StoreObject(operations, initial)
@@ -139,7 +143,8 @@ class _History:
         self.keys = list(zip(keys, readers, strict=True))
         self.deadline = deadline
         self.is_strict = is_strict
-        # A transaction with an unknown outcome is taken to have committed only if it was seen.
+        # A transaction with an unknown outcome is taken to have committed only if a read has seen
+        # its write. The keys of `by_source` are the writers that were read from.
         self.committed = {t for t in transactions if t.status == "ok"}
         for key, by_source in self.keys:
             self.committed.update(key.observed, filter(None, by_source))
@@ -153,7 +158,7 @@ class _History:
         for transaction in self.transactions:
             if transaction in self.committed:
                 graph.add_transaction(transaction)
-        groups = []
+        groups = []  # for each key with several runs in an open order, those runs
         try:
             for key, readers in self.keys:
                 runs = self._add_key(graph, key, readers)
@@ -168,7 +173,15 @@ class _History:
         return order_runs(graph, groups, self.transactions, self.deadline, self.is_strict)
 
     def _add_key(self, graph: DependencyGraph, key: KeyVersions, readers: Readers) -> list[Run]:
-        """Adds the known dependencies of a key, and returns the runs whose order is open."""
+        """Adds the known dependencies of a key, and returns the runs whose order is open.
+
+        The dependencies are those of each read on its source, of each version on the one directly
+        before it, and of all other runs on the run that has the initial version.
+
+        A `Run` has the key, the writers of its first and last version, and the readers of the last.
+        `a.precede(b)` yields the ww and rw edges that arise if a comes before b. An edge is
+        *inferred* if it rests on an order of two writes that no read shows.
+        """
         for source, transactions in readers.items():
             for reader in transactions if source else ():
                 assert source is not None

@@ -212,8 +212,9 @@ def _list_cuts(node: ast.AST) -> Iterator[str]:
 def _list_branches(text: str) -> list[tuple[str, int]]:
     """Returns the conditions that decide which fields an expression reads, as expressions.
 
-    Each comes with the number of loops in it that are its own: 1 for a filter, and else 0. One that
-    has more depends on a comprehension, and `read_branches` drops it.
+    For `a if c else b` that is `[("c", 0)]`. The number says how many loops the condition has by
+    construction: 1 for the `all(... for ...)` of a filter, and else 0. `read_branches` drops a
+    condition with more loops than that, as it needs the result of another comprehension.
     """
     nodes: list[ast.AST] = [_parse_cached(text)]
     branches = []
@@ -246,15 +247,21 @@ class FieldCompiler:
     ) -> None:
         self.defined = defined or {}
         self.logs = logs
-        self.skipped: dict[str, NotChecked] = {}  # comparisons left out, by the expression
-        self.optional: set[str] = set()  # fields that are null where they are absent
+        # `skipped` has the comparisons that were left out, by the text of the expression.
+        self.skipped: dict[str, NotChecked] = {}
+        # The fields that are null where they are absent: `extract` sets this to the groups of its
+        # regular expressions, which are null if they take no part in a match.
+        self.optional: set[str] = set()
         # Set when compiled code selects a part that cannot exist; see `read_value`.
         self.has_missed_part = False
         self.file = file
         self.budget = ExpressionBudget()
         shared = _find_compiled(repr(self.defined))
+        # `names.trees` has the parsed definitions, and `names.uses` the names that each one uses,
+        # directly or not.
         self.names = shared.names = shared.names or self._parse_definitions()
-        # the only globals of the compiled code
+        # These are the only globals of the compiled code. It calls GET for `a.b` and `a[b]`, FIND
+        # for an item of a comprehension, which may well be empty, and NAMED for a defined name.
         self.namespace = {
             "__builtins__": {},
             GET: self._get_and_note,
@@ -265,7 +272,7 @@ class FieldCompiler:
             **self.budget.operators,
         }
         self.codes = shared.codes  # the text of an expression → its code
-        # for the defined names
+        # The function that computes each defined name.
         self.getters = {
             name: self._guard(self._code(tree, self.defined[name], None)[0], self.defined[name])
             for name, tree in self.names.trees.items()
@@ -338,27 +345,36 @@ class FieldCompiler:
         return evaluate_within_budget
 
     def read_value(self, text: Any, near: Any = None, only_warns: bool = False) -> Getter:
-        """Like `read`, for a value that is not checked if it is missing.
+        """Like `read`, for a logged value whose comparison is left out if it is missing.
 
-        So `post.term` is an error if `post` is null or a number, and `queue[0]` gets a warning if
-        the queue is empty. In a condition, both are just missing, as lines differ in shape.
+        `read` gives MISSING for every part that is not there, which suits conditions, as lines
+        differ in shape. Here that could hide a mistake, so the getter tells three cases apart:
+
+            `post.term`, and the object has no `term`   MISSING
+            `queue[0]`, and the list is empty           MISSING, and a warning in `skipped`
+            `post.term`, and `post` is null or 7        an error; with `only_warns`, as above
         """
         value = self.read(text, near)
         if not isinstance(text, str):
             return value
         for log in self.logs:
             log.checked_fields |= self.list_fields(text)
+        # `keys` is ("post", "term") for `post.term`, and None if the expression does more than
+        # select a part.
         keys = keys_of(_parse_cached(text), self.names, {})
         # A field of the line itself is either there or absent.
         if text == "missing" or (keys is not None and len(keys) < 2):
             return value
+        # A plain selection gives a NoSuchPart itself. Any other expression is evaluated again by
+        # `explain`, if it is missing and has met such a part.
         if keys:
             value = _make_selector(keys, _get_or_explain)
         explain = None if keys else self._explainer.read(text, near)
 
         def read_checked(fields: Fields) -> Any:
             if explain and self.line is not fields and type(fields) is not Round:
-                # Only a miss in this line calls for the costly explanation.
+                # This is a new line. The flag is cleared only together with the cached names,
+                # since a cached value may rest on a missed part and would not set it again.
                 self.line = fields
                 self.cached_values = {}
                 self.has_missed_part = False
@@ -461,7 +477,11 @@ class FieldCompiler:
         return explainer
 
     def _shortcut(self, text: str) -> Getter | None:
-        """A faster function for the commonest forms, such as `a.b` and `a == 'text'`."""
+        """Returns a faster getter for the commonest forms, and None for all others.
+
+        These are `a`, `a.b.c`, `a == 'text'`, `get(a, [])`, `true`, `false` and `has(a)`. `is_word`
+        excludes constants that are numbers in some notation, such as '7'.
+        """
         tree = _parse_cached(text)
         match keys_of(tree, self.names, {}):
             case (str(key),):
@@ -497,7 +517,7 @@ class FieldCompiler:
         return ExpressionError(problem, hint, line, self.logs)
 
     def _describe_inputs(self, e: ast.AST, fields: Fields) -> Iterator[str]:
-        """The fields that an expression reads, with their values."""
+        """Yields "`a.b` is null" or the like for each present field that an expression reads."""
         keys = keys_of(e, self.names, {}) if isinstance(e, ast.expr) else None
         if keys and (value := _make_selector(keys, get)(fields)) is not MISSING:
             yield f"`{ast.unparse(e)}` is {_show(value)}"
@@ -527,10 +547,11 @@ class FieldCompiler:
         def value(fields: Fields) -> Any:
             try:
                 return run(fields)
-            except MissingOperand as operand:
+            except MissingOperand as operand:  # what is computed from a missing value is missing
                 return operand.value
             except EVALUATION_ERRORS as why:
-                # Try again with the absent ones as missing, which makes the result missing.
+                # A null in an optional field means that it is absent. Try again without such
+                # fields, so that what is computed from them is missing and no error.
                 if absent := {name for name in self.optional if fields.get(name, "") is None}:
                     return value({k: x for k, x in fields.items() if k not in absent})
                 inputs = dict.fromkeys(self._describe_inputs(_parse_cached(text), fields))
@@ -555,7 +576,7 @@ def _list_names(text: str) -> set[str]:
                 names[name] += 1
             case ast.Call(ast.Name(name)):
                 names[name] -= 1
-    return set(+names)
+    return set(+names)  # `+` keeps the positive counts: names that are not only called
 
 
 class _Compiled:

@@ -12,6 +12,17 @@ In the *default format*, which needs no binding, a field `term` may be the whole
 entry for the line's node (`comparison.otherwise`). Both *readings* are tried, and `TlaReasons`
 reports a difference in the one that seems to be meant. It works from *notes*, which the search
 leaves wherever a step fails to match the rejected line.
+
+A *binding* is the user's file that maps lines to actions. The general search supplies these:
+
+    Config          a state that the log so far allows
+    DecodedEvent    a line: `kind` is its rule, `env` the values of its names, and `before` and
+                    `after` pair each StateComparison with the logged value
+    StateComparison an expression over the state (`expr`), and the getter of the field that it
+                    must equal (`want`); without a getter, it is a condition that must hold
+    ActionCall      an action that a rule names, with arguments and a condition `where`
+    EventProgress   the state after some of the steps of one event
+    Pattern         a logged value, whose JSON is `plain`; it can match several TLA+ values
 """
 
 from __future__ import annotations
@@ -80,6 +91,8 @@ Expected = list[tuple[Expression, dict[str, Value], Value]]
 
 
 class TlaSearch(LogSearch):
+    """The hooks through which the general search takes the steps of a TLA+ module."""
+
     machine: NamedTlaMachine
 
     def __init__(
@@ -103,6 +116,10 @@ class TlaSearch(LogSearch):
         return TlaFootprints(self.rules, self._analysis, self.refusals)
 
     def _take_directly(self, config: Config, decoded: DecodedEvent) -> Config | None:
+        """Returns the only configuration after an event if a shortcut finds it.
+
+        None is no rejection: it leaves the event to the general search.
+        """
         # `DirectSteps` compares no state before the step, sets none, and records no restart.
         if decoded.before or decoded.kind.is_initial or self.rules.unlogged:
             return None
@@ -110,6 +127,7 @@ class TlaSearch(LogSearch):
         step = self._direct.take(config.state, decoded, expected)
         if step is None or step.state is None:
             return None
+        # Count the comparisons and the action for the report, as the general search would.
         for comparison, _ in decoded.after:
             comparison.seen += 1
         counts = self.statistics.actions
@@ -124,6 +142,8 @@ class TlaSearch(LogSearch):
             raise UsageError(f"{decoded.event.place}: {error}") from None
 
     def assign(self, state: State, decoded: DecodedEvent) -> State:
+        """Returns the state with the initial values that a line sets, unless it has them
+        already."""
         event = decoded.event
         try:
             return (
@@ -139,9 +159,10 @@ class TlaSearch(LogSearch):
     def _run_call(
         self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: dict[str, Value]
     ) -> Iterator[EventProgress]:
-        """Yields the runs that continue `progress` with a step of one action.
+        """Yields each way to continue `progress` with a step of one action.
 
-        An attempt `is_hidden` if its steps left no line.
+        An attempt `is_hidden` if its steps left no line. `selection` collects the keywords that
+        narrow `machine.steps`; they are kept with the call, so that `TlaReasons` can explain it.
         """
         decoded = attempt.decoded
         selection: dict[str, Any] = {}
@@ -164,7 +185,11 @@ class TlaSearch(LogSearch):
     def _leave_out(
         self, attempt: Attempt, progress: EventProgress, item: PlanItem
     ) -> Iterable[EventProgress]:
-        """Skips a step, and notes if no state could allow it, as for a misspelt node."""
+        """Takes no step for an optional item of a rule, such as `A if enabled`.
+
+        If no state could allow any of its calls, as for a misspelt node, that is reported as not
+        checked.
+        """
         if not attempt.is_hidden:
             foreign = [self._find_foreign(attempt.decoded, call) for call in item.calls]
             if all(foreign):
@@ -172,7 +197,8 @@ class TlaSearch(LogSearch):
         return (progress,)
 
     def _find_foreign(self, decoded: DecodedEvent, call: ActionCall) -> str | None:
-        """The name of an argument that is outside its constant set."""
+        """Returns the name of an argument that is outside the constant sets from which `Next` takes
+        it, or None."""
         with suppress(ForeignValue, OpenPattern):
             for name, value in self._read_arguments(decoded, call, 0).items():
                 sets = self._find_range(call, name) if type(value) is Pattern else ()
@@ -183,7 +209,11 @@ class TlaSearch(LogSearch):
     def list_expected(
         self, state: State, decoded: DecodedEvent, wanted: list[tuple[StateComparison, Value]]
     ) -> Expected:
-        """Logged values that can resolve a wide choice, such as `x' \\in Nat`."""
+        """Returns the logged values that can narrow a wide choice of the next state.
+
+        A field with two readings gives a pattern that accepts both. Conditions, missing fields and
+        expressions with primes are left out.
+        """
         expected = []
         for comparison, want in wanted:
             is_logged_value = comparison.want and want is not MISSING
@@ -203,9 +233,11 @@ class TlaSearch(LogSearch):
     def _note_refusal(self, name: str | None) -> None:
         """Records that the property `name`, or an error if that is None, has refused a step.
 
-        Another order of the events might avoid that. For errors, and for invariants about single
-        entries, the next footprints (footprints.py) account for it. Other properties need the
-        search that tries all orders which they can tell apart.
+        Another order of the events might avoid that, but the search skips orders of events whose
+        *footprints* (what they read and write) do not conflict. For errors, and for invariants
+        about single entries, later calls of `make_footprints` widen the footprints. For other
+        properties, a rejection must be confirmed by a search that tries all orders which they can
+        tell apart.
         """
         self.refusals.add(name)
         if name is not None and name not in self._analysis.local_properties:
@@ -215,7 +247,9 @@ class TlaSearch(LogSearch):
 def find_meant(comparison: StateComparison, want: Pattern, value: Value) -> StateComparison | None:
     """Returns the comparison that a field seems to mean: with the variable or the node's entry.
 
-    `value` is that of the variable. The result is None if the shapes of the values do not tell.
+    `value` is that of the variable. Unless it is a function and there are two readings, the
+    variable is meant. Otherwise a logged scalar means the entry, and a list or object gives None,
+    as it could be either.
     """
     if comparison.otherwise is None or not isinstance(value, Function | tuple):
         return comparison
@@ -223,7 +257,16 @@ def find_meant(comparison: StateComparison, want: Pattern, value: Value) -> Stat
 
 
 class TlaReasons(Reasons):
-    max_states = 200
+    """Puts into words why a line was rejected.
+
+    A note has the `state` in question, and details in `what` that depend on its `kind`:
+
+        "blocked"           TriedCall: the arguments and selection for which there was no step
+        "property"          BrokenProperty: the violation, and the state before the step
+        "before", "after"   Difference: the comparison, the logged value and the spec's value
+    """
+
+    max_states = 200  # the most configurations in which reasons are looked for
 
     def __init__(self, search: LogSearch, event: LogEvent, presenter: TlaPresenter) -> None:
         super().__init__(search, event)
@@ -244,6 +287,7 @@ class TlaReasons(Reasons):
         return call.action.name + (f"({inside})" if inside else "")
 
     def reads_as(self, e: LogEvent, kind: EventRule) -> str:
+        """Says how a line was read; without rules in a binding, as `Action(parameter = field)`."""
         if self.search.binding.event:
             return super().reads_as(e, kind)
         args = [
@@ -281,6 +325,8 @@ class TlaReasons(Reasons):
         entry = comparison.otherwise
         if entry and n.state:
             with suppress(ModelError):
+                # `got` is the whole variable, and `value` the node's entry. `parts` pairs keys of
+                # the variable with parts of the logged value: `[a, b]` gives `{1: a, 2: b}`.
                 value = entry.expr.evaluate(n.state, None, self._env)
                 function = as_mapping(got)
                 parts = want.reader.align(want.plain, function) or {}
@@ -291,9 +337,10 @@ class TlaReasons(Reasons):
                     for key, part in parts.items()
                 )
                 if type(value) is frozenset and len(parts) < len(function):
-                    # These are the values in an object that stands for a set.
+                    # An object with only some of the keys, and only `{}` or Booleans as values,
+                    # rather stands for the entry, as the set of those keys.
                     is_whole &= any(part not in ({}, True, False) for part in parts.values())
-                if comparison.reading.fixed:
+                if comparison.reading.fixed:  # this search allows only one reading
                     is_whole = comparison.reading.fixed == WHOLE
                 has_parts = isinstance(value, Function | tuple | frozenset)
                 if find_meant(comparison, want, got) is entry or (has_parts and not is_whole):
@@ -311,9 +358,13 @@ class TlaReasons(Reasons):
     def steps(
         self, config: Config, e: LogEvent, actions: Iterable[Action]
     ) -> Iterator[EnabledStep]:
-        """The enabled steps, beginning with those whose first argument is the event's node."""
+        """Yields some enabled steps that change the state and violate no property.
+
+        Those whose first argument is the event's node come first.
+        """
         machine = self.search.machine
-        if len(machine.actions) == 1:  # as in `Next == (A \/ B) /\ history' = ...`
+        # `Next == (A \/ B) /\ history' = ...` is a single action, so try A and B by their names.
+        if len(machine.actions) == 1:
             actions = [action for (action,) in machine.named_actions.values()]
         own = [a for a in actions if a.parameters and e.node is not None]
         tries = [(action, {action.parameters[0]: machine.read(None, e.node)}) for action in own]

@@ -16,6 +16,14 @@ A size is one of three things, and each is varied in its own way:
 The solver also needs finite types where the spec has none. `narrow` gives an `int` a range such as
 -2..7, and a sequence room for three items. Numbers in messages and collections get the smallest
 ranges, since a lemma that quantifies over them is expanded for each value.
+
+An *instance* is a spec with values for its sizes, and the *given* one is the user's. A *sort* is a
+set of identities, such as the clients. A *clause* is a candidate for a lemma. A *capacity* is a
+limit that the spec leaves open: an end of an `int`, or the room in a collection. Capacities are set
+by name, and the names of lower and upper ends begin with LOWER_PREFIX and UPPER_PREFIX.
+
+`open_sizes` returns a new dict of an instance's numeric sizes. `_nearest` yields one instance or
+none, so `yield from self._nearest(...)` skips sizes that cannot be repaired.
 """
 
 from __future__ import annotations
@@ -56,22 +64,25 @@ MOST_SIZE = 3
 QUORUM_SIZE = 5  # of a quorum's sort in one more instance: counting arguments end about there
 MAX_CONFIGURED = 8  # of a sort or range, if the given sizes are to be sampled too
 MAX_ADJUSTED = 3  # how many sizes may be changed together so that the assumptions hold
-MAX_TRIES = 80  # for one instance
-WALK_UNITS = 50_000  # of work, to see which actions it enables
+MAX_TRIES = 80  # how many adjusted sizes are tried to find one instance
+WALK_UNITS = 50_000  # the work for the random walks that show which actions an instance enables
 
 # For what the spec leaves unbounded. A step that exceeds these is not taken.
 LEAST_NUMBER = -2
-MAGNITUDE = 7  # of numbers
-FEW_NUMBERS = (-1, 4)  # if a message has several, since each combination takes a bit and a rule
-STEPS = 3  # or the largest number in the spec and so many steps of that size
+MAGNITUDE = 7  # the upper end of an `int`, unless the spec's literals need more
+# The range if a message has several numbers, since each combination takes a bit and a rule.
+FEW_NUMBERS = (-1, 4)
+# An `int` has room for so many steps above the largest literal. A step is as large as that literal,
+# but at most MAX_STEP: with the literal 5, numbers go up to 20.
+STEPS = 3
 MAX_STEP = 10
 MAX_MAGNITUDE = 128
 ELEMENTS = 3  # of sequences, bags and sets of large values
-MAX_MASK_BITS = 2048
+MAX_MASK_BITS = 2048  # the most possible elements of a set that has one bit for each
 
 
 class SizeChooser:
-    """Chooses the instances for one spec, which keep the switches and faults of the given one.
+    """Chooses the instances for one spec, which differ from the given one only in numbers.
 
     unbounded: whether the proof is for any size, and so ignores the instance's `bound`.
     is_scaled: whether small numbers stand for large ones. Ranges then leave room only for the
@@ -89,7 +100,7 @@ class SizeChooser:
         self._most_listed = _magnitude(list_literals(self.model, stored=True), step)
         self._most_inner = max([ELEMENTS, *list_literals(self.model, stored=True)])
         self._least = LEAST_NUMBER
-        vocabulary = Vocabulary(self.model)
+        vocabulary = Vocabulary(self.model)  # what clauses can be built from
         # Several numbers in a message or record multiply the values, so these get FEW_NUMBERS if
         # the spec's own numbers are small.
         has_room = max(list_literals(self.model), default=0) <= FEW_NUMBERS[1] // 2
@@ -105,8 +116,10 @@ class SizeChooser:
         # three positions apart by accident, so such a spec needs longer ranges.
         self._has_offsets = vocabulary.has_positions
         self._has_sums = adds_amounts(self.model)
+        # The types of the nested collections, over whose values a lemma may quantify.
         self._collections = list(vocabulary.collections.values())
         self._extents = {*self.model.sorts, *_bounds_of_ranges(self.model)}
+        # A family of quorums is declared, or shows in a comparison with a threshold.
         families = [*list_declared(self.model), *find_thresholds(self.model)]
         self._quorum_sorts = dict.fromkeys(family.sort for family in families)
         # With counters, enough long clauses can list the reachable states of a small instance.
@@ -116,7 +129,16 @@ class SizeChooser:
         self._amounts = numbers if vocabulary.counts else []
 
     def main_instances(self) -> Iterator[Instance]:
-        """Yields an instance in which most lemmas are needed, then smaller ones and the given."""
+        """Yields the candidates for the main instance, the preferred one first.
+
+        The sizes are first brought to 2 or 3. The candidates are then:
+
+        1. these with higher limits, if that enables more actions
+        2. if the spec has nested collections and no quorums, sizes at which their values can be
+           listed
+        3. these sizes, capped at 3, at 2 and at 1
+        4. the given instance
+        """
         sizes = open_sizes(self.given)
         for name, size in sizes.items():
             most = MOST_SIZE if name in self._extents else LEAST_SIZE
@@ -153,7 +175,11 @@ class SizeChooser:
         return any(self._above_literals(small))
 
     def _above_literals(self, sizes: Sizes) -> Iterator[Instance]:
-        """Yields an instance with limits just above the spec's numbers, if that enables more."""
+        """Yields an instance with limits just above the spec's numbers, if that enables more.
+
+        Each parameter becomes 2 more than the largest literal of at least 2 that its given value
+        exceeds. If the spec has the literal 100, a limit of 1000 becomes 102.
+        """
         literals = [number for number in list_literals(self.model) if number >= LEAST_SIZE]
         raised = {
             name: max(below) + LEAST_SIZE
@@ -197,7 +223,12 @@ class SizeChooser:
             yield from self._nearest({name: min(size, most) for name, size in sizes.items()})
 
     def larger(self, main: Instance, step: int) -> Iterator[Instance]:
-        """Yields instances in which all sorts and ranges have grown, and then each alone."""
+        """Yields an instance in which all extents have grown by `step`, and then one for each
+        extent, in which it alone has grown by `step + 1`.
+
+        In the first, amounts grow too unless there are quorums, and collections if the spec has
+        positions.
+        """
         sizes = open_sizes(main)
         extents = [name for name in sizes if name in self._extents]
         amounts = [] if self._quorum_sorts else self._amounts
@@ -234,6 +265,10 @@ class SizeChooser:
         return self._narrow_once(narrowed, elements, dict(narrowed.model.capacities))
 
     def _narrow_once(self, instance: Instance, elements: int, known: dict[str, int]) -> Instance:
+        """Instantiates the spec again, with capacities for the types of the instance's variables.
+
+        `known` has the capacities of an earlier pass, which stay unless this one finds new values.
+        """
         capacities = known | dict(
             entry
             for var in instance.vars.values()
@@ -241,6 +276,7 @@ class SizeChooser:
         )
         if not capacities:
             return instance
+        # These are for what a lemma quantifies over: any number, and sequences of any length.
         capacities |= {
             LOWER_PREFIX + ANY_INT: self._least,
             UPPER_PREFIX + ANY_INT: self._most_listed,
@@ -257,7 +293,11 @@ class SizeChooser:
         return bind(replace(self.model, capacities=capacities), self.given.name, instance.sizes)
 
     def _adjustments(self, sizes: Sizes, fixed: str | None) -> Iterator[Sizes]:
-        """Yields the sizes with more and more changes. Sorts and ranges only grow."""
+        """Yields the sizes, and then variants with up to MAX_ADJUSTED changes by 1, the fewest
+        first.
+
+        Extents only grow, and the other sizes are raised before them.
+        """
         yield sizes
         names = sorted((name for name in sizes if name != fixed), key=self._extents.__contains__)
         moves = [(name, 1) for name in names]

@@ -16,6 +16,13 @@ step that handles it.
 
 Beside the spec's messages, nodes exchange *pulses* (heartbeats for failure detectors, timers.py)
 and a *status* (how far their databases have got, and whether they are busy, status.py).
+
+The current transaction is `commits.batch`, and `batch.then` lists what to call after its sync.
+`commits.flush` commits it at once, and `commits.schedule` later in the event loop. The disk's
+counters "to PEER" and "from PEER" hold the last number sent and received: `disk.counter` reads one,
+and `disk.count` increments or sets it. The *record* is the node's log of its steps (recording.py).
+`status.announce_work(size)` tells the peers that the node is busy if it is about to move many
+bytes.
 """
 
 from __future__ import annotations
@@ -54,8 +61,8 @@ MAX_STEPS = 100  # steps in one turn of the event loop
 class Host:
     """A running node.
 
-    It stops when `finished` is set: by a caller, a spec fault (`fault`) or a disk error
-    (`failure`). `tell` is called with reports for the user.
+    It stops when `finished` is set: by a caller, by an error in executing the spec (`fault`), or by
+    a disk error (`failure`). `tell` is called with reports for the user.
     """
 
     def __init__(
@@ -189,6 +196,7 @@ class Host:
     def _work(self) -> None:
         """Takes all possible steps, yielding to the event loop after every MAX_STEPS."""
         for _ in range(MAX_STEPS):
+            # Handle a waiting message, or else take an action that has no delay.
             ready = self.core.poll() or self.core.attempt_eager()
             self._forget_dropped()
             if ready is None:
@@ -197,7 +205,10 @@ class Host:
         self._soon(self._work)
 
     def _forget_dropped(self) -> None:
-        """Removes messages from the disk that will never be handled."""
+        """Removes from the disk the messages that the core has dropped without handling them.
+
+        The core lists them only once `dropped` is a list, which the first call makes it.
+        """
         dropped = self.core.dropped or []
         self.core.dropped = []
         for e in dropped:
@@ -205,7 +216,10 @@ class Host:
                 self.commits.batch.handle(*handled)
 
     def _fire(self, name: str, arguments: Arguments) -> None:
-        """Tries an action whose timer has expired."""
+        """Tries an action whose timer has expired, with each choice of parameters that is due.
+
+        `arguments` are the timer's own, if the action has one for each value of some parameters.
+        """
         for params in self.core.list_attempts(name, self.pulses.latest, arguments):
             ready = self.core.attempt(name, params)
             if ready is not None:
@@ -226,7 +240,7 @@ class Host:
         return ready is not None and self.failure is None
 
     def submit(self, call: Call) -> None:
-        """Handles one of the spec's own requests that comes from this process."""
+        """Handles a request that the spec declares, from a caller in this OS process."""
         assert self.clients.own
         self._guard(self.clients.own.submit, call)
 
@@ -289,7 +303,11 @@ class Host:
     def _receive(
         self, source: str, connection: asyncio.StreamWriter, number: int, body: bytes
     ) -> None:
-        """Handles a frame from another node. Raises BadFrame."""
+        """Handles a frame from another node. Raises BadFrame.
+
+        `number` is PULSE, GREETING or STATUS, or else the frame has a message of the spec. In a
+        reliable network it is then the sender's number for that message.
+        """
         if number == PULSE:
             self.pulses.receive(source, body)
             return
@@ -297,7 +315,7 @@ class Host:
             self._guard(self.status.receive, source, connection, number, body)
             return
         self._guard(self.status.announce_work, len(body))
-        # before it is stored: an invalid message on disk would break every restart
+        # Decode the message before it is stored: an invalid one on disk would break every restart.
         e = self.codec.decode(source, body)
         if not self.plan.reliable:
             self._guard(self._on_arrival, e)

@@ -48,11 +48,13 @@ TakeWalk = Callable[[], Behaviour | None]  # returns a further walk, if any
 class PartialCheck(TemporalCheck):
     """A check of the temporal properties on a part of the graph.
 
+    `end` is its deadline on the clock `perf_counter`, which may be moved between searches.
     Evaluation errors in properties are left to the check of the whole graph, unless
     `reports_errors` is set. Its searches raise TimeLimitExceeded, MemoryLimitExceeded and
     KeyboardInterrupt.
     """
 
+    # A search that these have stopped leaves a partial graph, which is checked all the same.
     accepted_stops = ("states", "depth", "exit")
 
     def __init__(
@@ -62,7 +64,7 @@ class PartialCheck(TemporalCheck):
         self.end = end
         self._reports_errors = reports_errors
         self.is_possible = False
-        """Are there valid formulas for which a lasso can be confirmed?"""
+        """Has the model temporal properties, and could they all be translated in time?"""
         if not self.model.temporal_properties:
             return
         with (
@@ -75,8 +77,12 @@ class PartialCheck(TemporalCheck):
             self.is_possible = True
 
     def search_first_states(self, may_compile: bool) -> TlaConclusion | None:
-        """Searches within the limits on states and depth, and returns a lasso there, if any."""
+        """Searches within the limits on states and depth, and returns a lasso there, if any.
 
+        may_compile: whether to try the native engine before the Python evaluator.
+        """
+
+        # With None in place of a finished search, the graph's builder explores the states itself.
         def search() -> TemporalOutcome:
             if may_compile:
                 from spectrace.core.engines.native.tla.heap import NotCompilable
@@ -93,6 +99,10 @@ class PartialCheck(TemporalCheck):
         return self._conclude(lambda: self._find_lasso(graph))
 
     def _conclude(self, search: Callable[[], TemporalOutcome]) -> TlaConclusion | None:
+        """Runs a search, and returns its failure as a conclusion; None if it has none to report.
+
+        `catch_stops` turns a limit or Ctrl-C into an outcome. Here that is raised again.
+        """
         outcome = self.catch_stops(search)
         raise_if_stopped(outcome.stopped_by)
         if not self._is_reported(outcome):
@@ -109,6 +119,7 @@ class PartialCheck(TemporalCheck):
         return failure is not None and (self._reports_errors or failure.kind == "temporal_property")
 
     def _find_lasso(self, built: ModelGraph) -> TemporalOutcome:
+        """Returns the first failure of a property that is to be reported, or an empty outcome."""
         graph = PartialGraph(built, self.translator)
         finder = FormulaSearch(graph, self._fairness)
         for each, formula in self._properties:
@@ -132,7 +143,7 @@ def _join_walks(walks: Sequence[Sequence[State]]) -> TlaSearchResult:
     visited = list(initial | dict.fromkeys(state for states in walks for state in states))
     numbers = {state: number for number, state in enumerate(visited)}
     edges: list[list[tuple[int, Step]]] = [[] for _ in visited]
-    parents = dict.fromkeys(initial, -1)  # they give the levels
+    parents = dict.fromkeys(initial, -1)  # the first predecessor, which gives a state's depth
     for states in walks:
         for before, after in pairwise(states):
             edges[numbers[before]].append((numbers[after], Step(after)))
@@ -142,6 +153,9 @@ def _join_walks(walks: Sequence[Sequence[State]]) -> TlaSearchResult:
 
 class WalkLiveness:
     """Checks the walks of a simulation, in batches, as far as its share of the time goes.
+
+    The share (`TimeShare`) is a fixed fraction of the time since the start. What the checks have
+    not yet `spent` of it is `available`. A batch is given up after OVERRUN times its allowance.
 
     The walker asks `is_due` now and then, and if so calls `pause`. At its end it calls `conclude`.
     Both get a function that returns the next unchecked walk.
@@ -228,6 +242,7 @@ class WalkLiveness:
         """
         walks: list[Behaviour] = []
         states = 0
+        # Each batch makes the number of checked walks at most about four times as large.
         while states < BATCH_STATES and len(walks) <= 3 * self._checked and (taken := take()):
             walks.append(taken)
             states += taken.level

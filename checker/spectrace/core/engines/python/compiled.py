@@ -70,7 +70,7 @@ class CompiledProperty:
     """A property as a Python function."""
 
     property: Property
-    holds: Callable[..., bool]  # holds(state, next state, log)
+    holds: Callable[..., bool]  # holds(state, next state, log); see `CompiledInstance` for the log
     reads: frozenset[str]  # the variables that it depends on
     asks: frozenset[str]  # the messages in its `sent` expressions
     rounds: int = 1  # an estimate of the iterations of its loops over whole types
@@ -117,6 +117,7 @@ class CompiledInstance:
             messages = frozenset(writer.queried_messages)
             rounds = writer.domains.most_rounds
             compiled[name] = CompiledProperty(prop, namespace[name], variables, messages, rounds)
+        # The bound is the instance's condition on the states that a search explores.
         self.bound = compiled.pop("bound", None)
         self.predicates = list(compiled.values())
 
@@ -126,7 +127,11 @@ class CompiledInstance:
         self._render = lru_cache(maxsize=MAX_COMBINATIONS)(render)
 
     def _write_properties(self) -> list[tuple[str, Property, ExpressionWriter]]:
-        """Adds a function for each property and the bound. Returns their names and writers."""
+        """Adds a function for each property, and one for the instance's bound on states.
+
+        Returns the name of each function, its property, and the writer of its code, which has noted
+        the variables and messages that it reads.
+        """
         instance = self.instance
         properties = {f"property_{i}": prop for i, prop in enumerate(instance.properties)}
         if instance.bound is not None:
@@ -178,10 +183,14 @@ class CompiledInstance:
     def run_all(
         self, step: CompiledAction, state: State, known: Mapping[str, Value], received: Rec | None
     ) -> Iterator[Any]:
-        """Runs an action with all parameters, messages and choices.
+        """Runs an action with all parameters, messages and choices that agree with the given ones.
 
-        Yields the parameters and choices by name, the received message, and what `step.run` returns
-        or raises.
+        Each run yields `(named, message, result)`. `named` has the parameters and then the choices
+        as (name, value) pairs, and `message` is the received one or None. `result` is one of:
+
+            (next state, messages sent)   the step is taken; with `branches`, those come third
+            an int                        the site of the statement that disables it
+            an EvaluationError            its evaluation has failed
         """
         action = step.action
         for params, named, me in self._list_assignments(action, known):
@@ -204,6 +213,10 @@ class CompiledInstance:
     def _enumerate_choices(
         self, run: Callable[[Pick], Any], known: Mapping[str, Value]
     ) -> Iterator[tuple[NamedValues, Any]]:
+        """Yields each combination of choices by name, with the result of `run` for it.
+
+        `run` calls its argument, a `Pick`, to get the value of each `choose`.
+        """
         sites = self.module.sites
         given = find_given_choices(sites, known) if known else None
         for choices, result in ChoiceEnumerator(run, given):
@@ -260,6 +273,7 @@ class CompiledInstance:
                 (i, known[name]) for i, (name, _) in enumerate(kind.full.fields) if name in known
             ]
             messages = [m for m in messages if all(m.values[i] == value for i, value in given)]
+        # Messages are tried in the order of their printed forms.
         return sorted(messages, key=self._render) if len(messages) > 1 else messages
 
     def deliverable_messages(self, kind: MessageType, state: State, me: Value) -> list[Rec]:
@@ -269,8 +283,8 @@ class CompiledInstance:
         name = kind.name
         if not kind.to or me is None:
             return [m for m in state[kind.var] if m.name == name]
-        # A message has its payload, then its receiver if it has one (`kind.to`), and then any
-        # sender.
+        # A message's values are its payload, its receiver (if `kind.to`), and its sender if that is
+        # stored. `kind.var` is the variable that holds the messages in transit.
         receiver = len(kind.payload.fields)
         return [m for m in state[kind.var] if m.name == name and m.values[receiver] == me]
 

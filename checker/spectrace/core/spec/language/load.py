@@ -74,7 +74,8 @@ class Reading:
     types: TypeReader
     model: m.Model
     errors: list[Diagnostic]
-    shared: list[tuple[s.ImportDecl, list[str]]]  # see `Imports.shared`
+    # Each import, with the module's sorts and parameters that take the importer's of the same name.
+    shared: list[tuple[s.ImportDecl, list[str]]]
 
     @property
     def warnings(self) -> list[Diagnostic]:
@@ -85,7 +86,7 @@ def load_model(source: Source, above: tuple[Path, ...] = (), refined: bool = Tru
     """The model a text declares. Raises SpecErrors with everything that is wrong with it.
 
     above: the chain of specs that refine this one.
-    refined: whether to read its own abstract specs, which are in other files.
+    refined: whether to read its *abstract specs*, the files that its `refines` declarations name.
     """
     reading = read_text(source, above, load_file if refined else None)
     if reading.errors:
@@ -119,6 +120,7 @@ def read_text(
         loader = Loader(read.tree, here, report, module)
         refinements = Refinements(loader.names, loader.types, above, load) if load else None
         model = loader.model(refinements)
+        # `uses` is the index in which editors look up the declaration of a name.
         loader.imports.mark_external(loader.names.uses)
     errors: list[Diagnostic] = [*read.problems, *report.errors]
     # A placeholder stands for an expression that could not be typed, and must not reach an engine.
@@ -136,8 +138,15 @@ class Loader:
     """Makes the model of one syntax tree; errors go to the report.
 
     The constructor desugars the tree and fills the symbol tables, which is all that `Phrases` and
-    `parse_steps` need. `model` types the rest. The second argument of `make_checker` says what an
-    expression may read (scope.py).
+    `parse_steps` need. `model` types the rest. `report.at` is kept at the current declaration, to
+    locate the error if an expression is nested too deeply.
+
+    `make_checker(types, where, process, what)` gives a type checker (`infer`) for a new scope.
+    Errors call the expression `what`, and `where` says what it may read (scope.py):
+
+        "constant"   parameters and sizes       "property"   anything
+        "process"    the state of `process`     "step"       anything, also primed
+        "action"     anything but ghosts        "def"        anything; checked at each call
     """
 
     def __init__(
@@ -175,6 +184,7 @@ class Loader:
         assumes = tuple(self._assumes())
         sorts = tuple(symbol.name for symbol in names.symbols.values() if symbol.kind == "sort")
         temporal = self._temporal()
+        # The kind of everything that can be checked, by its name, for the reader of instances.
         kinds = {p.name: p.kind for p in properties}
         kinds |= {t.name: t.kind for t in temporal}
         kinds |= {d.name.name: "refines" for d in each(self.tree, s.RefinesDecl)}
@@ -272,12 +282,13 @@ class Loader:
             durable,
             v.ghost,
             v.after,
-            constant=d.kind == "param",
-            counter=d.span in self.names.steps,
+            constant=d.kind == "param",  # `param root: Node` is desugared to a read-only variable
+            counter=d.span in self.names.steps,  # the program counter of a `steps` block
             span=d.name.span,
         )
 
     def _quorums(self) -> tuple[dict[str, m.Quorum], dict[str, m.Def]]:
+        """Returns the families of quorums, and the definition of each as a set, both by name."""
         quorums = {}
         defs = {}
         for name, d in self.names.quorums.items():
@@ -365,6 +376,8 @@ class Loader:
         return self.names.processes.get(self.imports.owners.get(d.span, ""))
 
     def _properties(self) -> tuple[list[m.Property], ir.Expr | None]:
+        """Returns the properties of states and steps, and the `terminal` condition if there is
+        one."""
         properties = []
         terminal = None
         for p in (p for p in each(self.tree, s.PropertyDecl) if p.kind != "recoverable"):
@@ -403,6 +416,8 @@ class Loader:
             for name in b.names:
                 local = infer.declare(name, element(domain.type), "the bound name")
                 binders.append((local.name, domain))
+        # A "nested" property is a whole temporal formula. The value of `joined` means nothing: it
+        # only evaluates all conditions, to show what they read and where they fail.
         if d.kind == "nested":
             what = "the set of a quantifier around a temporal formula"
             checker = FormulaChecker(infer, lambda: make_checker(self.types, "constant", what=what))
@@ -473,6 +488,7 @@ def parse_steps(
     whole = replace(model.source, text=joined)
     shown = Source(name, "\n".join(f"    {line.strip()}" for line in lines))
     with not_too_deep(shown):
+        # Blank lines stand in for the spec, so that only the scenario is parsed.
         part = Source(whole.name, "\n" * (first - 1) + "\n".join(whole.lines[first - 1 :]))
         tree, problems, unparsed_names = recover(part)
         loader = Loader(read_once(model.source).tree, model.source, Report(model.source))
@@ -518,7 +534,7 @@ class Phrases:
     ) -> ir.Expr:
         """Parses and type-checks an expression. Raises SpecErrors.
 
-        scope: what it may read; see `Scope.where`.
+        scope: what it may read; see the table in `Loader`.
         name: what error messages call its text, in place of a file.
         names: the types of additional names in scope, possibly `self`. Each becomes a Local of the
             same name.
@@ -539,6 +555,7 @@ class Phrases:
         infer = Infer(loader.names, loader.types, inner_scope)
         infer.report = loader.types.report = report
         with not_too_deep(source):
+            # `qualify` rewrites `queue.items`, a member of an imported module, to one name.
             typed = infer.expr(loader.imports.qualify(parse_expression(source)))
         no_value = [
             Diagnostic("E307", "this has no value", at, source) for at in report.placeholders

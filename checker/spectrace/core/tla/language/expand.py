@@ -17,6 +17,11 @@ The terms are not finished: primes.py removes their primes, and functions.py tur
 that a recursive function uses into parameters. Each definition that is an action leaves an ACTION
 term, from which formulas.py names the steps of traces. Its data is the definition's name, the names
 of its parameters and its `Context`.
+
+The *configuration* is the model's `.cfg` file. The *level* of a term says what it depends on:
+CONSTANT < STATE < ACTION < TEMPORAL. A `Value` is what a name stands for: a term, or a `Closure`,
+which is an operator with its frame. `make(kind, *operands, data=...)` builds a term, and
+`new_bound` a fresh bound name. A FAIL term is an error only when it is evaluated.
 """
 
 from __future__ import annotations
@@ -225,6 +230,8 @@ class Expander:
         result = make(Kind.FAIL, data=message, location=case.location)
         arms = [each.location for arm in case.arms for each in arm if each]
         has_other = case.arms[-1][0] is None
+        # The location lists each condition and value, and then OTHER. Without an OTHER, the last
+        # value fills that position.
         case.location.arms = tuple(arms if has_other else [*arms, arms[-1]])
         for condition, value in reversed(case.arms):
             term = self.expand(value, frame)
@@ -325,7 +332,7 @@ class Expander:
     def apply_original(
         self, symbol: Symbol, arguments: tuple[Value, ...], frame: Frame, location: Location
     ) -> Term:
-        """Like `apply`, but ignores the replacements in `by_name`."""
+        """Like `apply`, but ignores the replacements in `overrides.by_name`."""
         self.used.add(symbol)
         if symbol in self.overrides.by_module:
             replacement = self.overrides.by_module[symbol]
@@ -419,7 +426,11 @@ class Expander:
     def apply_definition(
         self, definition: Definition, arguments: tuple[Value, ...], home: Frame, location: Location
     ) -> Term:
-        """Returns the term for a use of a definition: its inlined body, unless it is recursive."""
+        """Returns the term for a use of a definition: its inlined body, unless it is recursive.
+
+        If the definition turns out to need itself, through a replacement in the configuration, this
+        sets its `is_recursive` and starts the expansion anew.
+        """
         key = (definition, home, arguments)
         if key in self._calls:
             return self._calls[key]
@@ -499,6 +510,7 @@ class Expander:
         Arguments that are operators, or that the body primes, cannot be passed as values. They are
         `fixed`: each combination of them has its own `Function`, with them substituted in the body.
         """
+        # `fixed` has an entry for each parameter; None means that its argument is in `passed`.
         fixed: list[Value | None] = []
         passed = []
         for parameter, argument in zip(definition.parameters, arguments, strict=True):
@@ -534,10 +546,11 @@ class Expander:
         return _label(definition, arguments, call, home)
 
     def require_names(self, term: Term, level: Level) -> None:
-        """Notes that a term is primed, or under ENABLED, so that its parameters need names.
+        """Makes the recursive operators take by name the parameters that occur in a term.
 
-        From now on, the parameters of recursive operators that occur in it take arguments of this
-        level or more by name. If that is new, the expansion starts again.
+        It is called for a term that is primed (`level` is STATE), or under ENABLED or a composition
+        of actions (ACTION). From then on, arguments of that level or more are substituted for these
+        parameters, while lower ones stay values. If that is new, it raises `_ExpandAgainError`.
         """
         if not self._open_parameters:
             return
@@ -581,6 +594,8 @@ def _label(definition: Definition, arguments: tuple[Value, ...], body: Term, hom
 
 
 def _flatten_junction(junction: Reference) -> list[Expression]:
+    """Returns the operands of a chain of one infix junction, which is parsed as nested to the
+    left."""
     parts = []
     left: Expression = junction
     while isinstance(left, Reference) and left.name == junction.name:

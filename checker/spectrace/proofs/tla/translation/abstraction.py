@@ -17,7 +17,10 @@ To find other uses, the domain gets a temporary name while the terms are rewritt
 itself still occurs afterwards, the abstraction is given up.
 
 In a `Term`, the kind NEXT is a primed variable, and `free` has the variables and bound names that
-it reads.
+it reads. A binder such as EXISTS, FILTER or FUNCTION has the operands (set, body), and its name in
+`data`. EXCEPT has (function, key, new value), and ACTION wraps the body of a named action.
+`operator(term)` is the name of a library operator, or "". `forms.rewrite` applies a rule to all
+parts of a term, the innermost first. The *keys* of a bag are its domain.
 """
 
 from __future__ import annotations
@@ -53,7 +56,7 @@ def abstract_bag(model: Model, variable: Term) -> Model | None:
     for is_positive in (True, False):
         bag = _Bag(variable, is_positive)
         init = bag.loosen(model.init, variable)
-        starts = list(bag.values)
+        starts = list(bag.values)  # so far these are only the values that Init assigns
         action = bag.loosen(model.next, make(Kind.NEXT, data=variable.data))
         formulas = (*model.invariants, *model.action_properties)
         terms = [init, action, *(bag.read_keys(formula.term) for formula in formulas)]
@@ -93,6 +96,7 @@ class _Bag:
         self.dropped: list[Term] = []
         """The tests and counts that the result does not evaluate."""
         self._choices: list[Choice] = []
+        """The free choices, each a name and its set, that `loosen` has yet to bind."""
 
     def is_in(self, term: Term) -> bool:
         """Does a term still mention the bag itself?"""
@@ -105,7 +109,9 @@ class _Bag:
     def loosen(self, term: Term, target: Term) -> Term:
         """Returns a formula about the domain that follows from an action, or from Init.
 
-        `target` is what it assigns to: the primed variable, or for Init the variable.
+        `target` is what it assigns to: the primed variable, or for Init the variable. This recurses
+        only into operands whose weakening weakens the whole. `target = e` becomes an equation of
+        domains, and elsewhere each test of a count becomes a choice.
         """
         operands = term.operands
         if term.free.isdisjoint(self.domains):
@@ -139,7 +145,11 @@ class _Bag:
         return name
 
     def _guess_tests(self, whole: Term) -> Term:
-        """Replaces each test of a count by a choice, unless it is about a name bound inside."""
+        """Returns the term with a free choice in place of each test of a count, where that is
+        sound.
+
+        The other tests stay, and so make `abstract_bag` give up.
+        """
         whole = self.read_keys(whole)
 
         def guess(term: Term) -> Term:
@@ -152,7 +162,8 @@ class _Bag:
             self.dropped.append(term)
             return self._choose()
 
-        # Within ENABLED or `\cdot`, a test may be evaluated in other states than this one.
+        # Within ENABLED or `\cdot`, a test may be evaluated in other states than this one, so one
+        # choice could not stand for it.
         is_exact = not any(part.kind in (Kind.ENABLED, Kind.COMPOSE) for part in walk([whole]))
         return forms.rewrite(whole, guess) if is_exact else whole
 
@@ -160,6 +171,8 @@ class _Bag:
         """An equal term that uses the domain instead of the bag wherever it can."""
 
         def read(term: Term) -> Term:
+            # The bag is the last operand of `DOMAIN b`, `BagToSet(b)`, `BagIn(e, b)` and
+            # `IsABag(b)`. Only `BagIn` has a second operand, and `IsABag` becomes TRUE.
             keys = self.domains.get(term.operands[-1]) if term.operands else None
             if keys and (term.kind is Kind.DOMAIN or operator(term) == "BagToSet"):
                 return keys
@@ -195,13 +208,17 @@ class _Bag:
                 return make(kind, self._list_keys(operands[0]), make(Kind.SET, operands[1]))
             case "BagRemove":
                 return self._remove_some(operands[0], make(Kind.SET, operands[1]))
-            case "(-)" if self.has_positive_counts(operands[0]):  # it drops all other counts
+            # `(-)` also drops the keys whose counts were not positive before, so none may exist.
+            case "(-)" if self.has_positive_counts(operands[0]):
                 return self._remove_some(operands[0], self._list_keys(operands[1]))
         return forms.domain(bag)
 
     def _push(self, term: Term) -> Term:
-        """Replaces each domain of a bag expression within a condition or set by its `_list_keys`.
-        It does not look under binders."""
+        """Applies `_list_keys` to each `DOMAIN b` or `BagToSet(b)` within a condition or a set.
+
+        It looks only through membership, negation, union and difference, and so never under a
+        binder.
+        """
         if term.kind is Kind.DOMAIN or operator(term) == "BagToSet":
             return self._list_keys(term.operands[0])
         is_plain = term.kind in (Kind.IN, Kind.NOT, Kind.CUP, Kind.DIFFERENCE)

@@ -22,6 +22,18 @@ drop steps that come after an equal one.
 `search` has one thread's fields (../fields.py), and `shared` those of the round (round_fields.py).
 As in insertion.py, a batch of rows is first compared without branches with the *candidates* in
 PLACES, the rows that they probably equal.
+
+Numba compiles this code, which works on raw addresses in bytes; a word has 8. `load(address, i)`
+and `store` access word i, `acquire` reads it atomically, and `get32` and `put32` access the 32-bit
+half-word i. `compare_and_swap(address, i, expected, new)` returns the word that it found. The
+layouts are:
+
+    a slot     half 0: 0 if vacant, state + 1, or FIRST_RECORD + record    half 1: the tag
+    a record   half 0: its parent    half 1: the index of its slot    from byte 8 on: the row
+
+A probe starts in the *home group* of a hash, a cache line of 8 slots, and goes on linearly. A
+*batch* holds the successors that one call of `expand_batch` has made. A row has WORDS words, of
+which the first COMPARED identify the state. The first COMPRESSED states have left the arena.
 """
 
 import numpy as np
@@ -71,6 +83,7 @@ def copy_store_fields(search, shared):
 
 @inlined
 def page_of(shared, record):
+    """Returns the address of the header (FILL, TARGET, ...) of the page with this record number."""
     return load(shared, round_fields.PAGE_TABLE) + 8 * round_fields.PAGE_WORDS * (
         record >> load(shared, round_fields.PAGE_BITS)
     )
@@ -78,6 +91,7 @@ def page_of(shared, record):
 
 @inlined
 def next_slot(search, slot):
+    """Returns the address of the following slot, wrapping around at the end of the table."""
     return search[fields.TABLE] + (
         slot + 8 - search[fields.TABLE] & (fields.GROUP_BYTES << search[fields.BITS]) - 1
     )
@@ -85,6 +99,7 @@ def next_slot(search, slot):
 
 @inlined
 def update_max_probe(search, slot, tag):
+    """Raises MAX_PROBE to the number of groups between a newly filled slot and its home group."""
     offset = slot - search[fields.TABLE] - home_group(np.uint64(tag), search[fields.BITS])
     distance = (offset & (fields.GROUP_BYTES << search[fields.BITS]) - 1) // fields.GROUP_BYTES
     search[fields.MAX_PROBE] = max(search[fields.MAX_PROBE], distance)
@@ -97,7 +112,12 @@ def update_max_probe(search, slot, tag):
 def prefetch_candidates(search, shared, n):
     """Finds and prefetches the candidate of each row of the batch, like `prefetch_rows`.
 
-    A candidate may also be in a record; then its address in PLACES is odd.
+    For row j, SLOTS[j] gets the first slot of its home group that has its tag or is vacant, or else
+    the group's last slot. PLACES[j] gets the address of the row to which that slot refers:
+
+        a state in the arena           its address
+        a record                       the address of its row + 1, so that the odd bit marks it
+        nothing, or a compressed row   the start of the arena, which means "no candidate"
     """
     arena = search[fields.ARENA]
     table = search[fields.TABLE]
@@ -116,6 +136,7 @@ def prefetch_candidates(search, shared, n):
         prefetch(group + 8 * position)
         slot = group + 8 * (position - position // fields.GROUP)  # the last, if none was found
         number = acquire(slot, 0) & NUMBER
+        # `mask_if_less(a, b)` has all bits set if a < b, and is 0 otherwise.
         stored = arena + (number - 1 & mask_if_less(compressed, number)) * width
         staged = first_staged + (number - round_fields.FIRST_RECORD) * (width + 8)
         # This is `staged if number > count else stored`, without a branch.
@@ -131,9 +152,15 @@ def prefetch_candidates(search, shared, n):
 def claim_slot(search, shared, slot, record, entry):
     """Enters a record into the table, as `entry`, at this slot or a later one.
 
-    Returns False if its state is stored, or staged with a parent that is not later. The first word
-    of a record has its parent in half 0, and the index of its slot in half 1. A failed
-    compare-and-swap means that another thread has changed the slot, so that is read again.
+    What happens depends on what each probed slot holds:
+
+        nothing                                    the record takes it; returns True
+        the same state, stored                     returns False
+        the same state, staged by a later parent   the record replaces this `rival`; returns True
+        the same state, staged by any other        returns False
+        another state                              the next slot is probed
+
+    A failed compare-and-swap means that another thread has changed the slot, so that is read again.
     """
     while True:
         found = acquire(slot, 0)
@@ -166,7 +193,16 @@ def claim_slot(search, shared, slot, record, entry):
 
 @inlined
 def stage(search, shared, words, compared):
-    """Stages the rows of the batch that no earlier step has reached, as far as is known."""
+    """Stages the rows of the batch that no earlier step has reached, as far as is known.
+
+    It takes MASK_ROWS rows at a time. A first loop sets a bit in `unknown` for each row that its
+    candidate does not show to be a duplicate. A second one writes each such row to the record
+    `number`, and tries to enter it into the table. If that fails, the next row overwrites the
+    record.
+
+    `words` and `compared` are WORDS and COMPARED. `stage_batch` passes the constants W1 to W3 for
+    short rows, so that the compiler specialises the loops.
+    """
     arena = search[fields.ARENA]
     rows = search[fields.BATCH_BUFFER]
     parents = search[fields.BATCH_PARENTS]
@@ -201,7 +237,7 @@ def stage(search, shared, words, compared):
             is_new = acquire(slot, 0) == 0 and compare_and_swap(slot, 0, 0, entry) == 0
             if is_new or claim_slot(search, shared, slot, record, entry):
                 number += 1
-                if number & page_rows - 1 == 0:
+                if number & page_rows - 1 == 0:  # the page is full
                     store(page_of(shared, number - 1), round_fields.FILL, page_rows)
                     number = -1
     if number >= 0:
@@ -255,7 +291,7 @@ def expand_chunks(search, shared):
 
 @called
 def find_record(search, record, number):
-    """The slot of a record, after the table was doubled."""
+    """Returns the slot of a record whose noted index is stale, since the table was doubled."""
     slot = search[fields.TABLE] + home_group(
         hash_row(record + 8, search[fields.COMPARED]), search[fields.BITS]
     )
@@ -269,7 +305,7 @@ def commit_page(search, shared, first):
     """Moves the rows of the page that begins at a record to the arena, and checks the predicates.
 
     The *live* records, which were not replaced, become the states from the page's TARGET on. Those
-    beyond QUOTA, the limit on states, are dropped.
+    beyond QUOTA, the limit on states, are dropped. The predicates are those in the mask WANT.
     """
     words = search[fields.WORDS]
     table = search[fields.TABLE]
@@ -281,6 +317,7 @@ def commit_page(search, shared, first):
     live = search[fields.PLACES]
     page = page_of(shared, first)
     n = 0
+    # List the live records without a branch: a replaced one is overwritten by the next.
     for number in range(first, first + load(page, round_fields.FILL)):
         store(live, n, number)
         n += get32(records + width * number, 0) != fields.NO_PARENT
@@ -300,7 +337,9 @@ def commit_page(search, shared, first):
             put32(slot, 0, state + 1)
             copy(record + 8, arena + 8 * words * state, words)
             put32(parents, state, get32(record, 0))
-        else:  # a vacant slot would hide those behind it, but any other state does no harm
+        else:
+            # The slot of a dropped record must not become vacant, which would end the probes for
+            # the entries behind it. It refers to state 0 instead, as rows are compared anyway.
             put32(slot, 0, 1)
     if search[fields.WANT] and not load(search[fields.HALT], 0):
         evaluate(search, target, min(target + n, quota))
@@ -308,7 +347,10 @@ def commit_page(search, shared, first):
 
 @kernel("int64(int64[::1], int64)")
 def commit_chunks(search, shared):
-    """Stores the staged rows, also after a halt. A chunk is a range of the pages in ORDER."""
+    """Stores the staged rows, even if the flag HALT asks the search to stop at once.
+
+    In this phase a chunk is a range of ORDER, the page numbers sorted by parent.
+    """
     copy_store_fields(search, shared)
     bounds = load(shared, round_fields.BOUNDS)
     while True:
@@ -326,7 +368,11 @@ def commit_chunks(search, shared):
 
 @kernel("int64(int64[::1], int64, int64, int64, int64, int64)")
 def append(search, shared, rows, parents, first, last):
-    """Stores the rows first..last-1 of an array of distinct new states that follow COUNT."""
+    """Stores `rows[first:last]` and their parents as the states from COUNT + first on.
+
+    The rows must be distinct and new, so each takes the first vacant slot without a comparison.
+    Each thread gets its own range, and the caller raises COUNT afterwards.
+    """
     copy_store_fields(search, shared)
     words = search[fields.WORDS]
     for start in range(first, last, search[fields.BATCH_ROWS]):
