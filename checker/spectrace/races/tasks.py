@@ -1,25 +1,35 @@
 """A thread under the scheduler of a race test, and the functions with which patched code uses it.
 
-scheduler.py runs threads one at a time, so that a schedule decides how they interleave. A patched
-operation finds its `Task` in `local.task`, which is None in threads that are not scheduled. It then
-has two means:
+scheduler.py runs threads one at a time, so that a *schedule*, one series of choices, decides how
+they interleave. Locks, sleeps, sockets and the like are patched. A patched operation finds its
+`Task` in `local.task`, which is None in threads that are not scheduled. It then has two means:
 
 - `switch` is a *point*. The thread could go on, but the scheduler may choose another first.
 - `wait_until` replaces blocking. The thread leaves a condition, and goes on once that is true or
   its timeout has passed in virtual time.
 
 To take a lock, for example, is to switch, and then to wait until the lock is free. So a thread
-never blocks on it while it has the turn. Either means may end in `Stop`, which unwinds the thread
-when the schedule is over.
+never blocks on it while it has the turn. Both means set fields of the task and then call
+`scheduler.hand_over`, which reads them, runs other threads, and returns when this one is chosen.
+Either may end in `Stop`, which unwinds the thread when the schedule is over.
 
 Terms (__init__.py has more):
 
-    caller     a thread that makes the test's *calls* of the code
+    call       one use of the code under test, such as `shop.buy()` or a web request. The context
+               variable `CALL` is set in all threads that are known to work for it
+    caller     a thread that makes the test's calls. Threads that the code starts are *helpers*
+    client     a library through which the code reaches a server, such as that of a database
     gate       a closed lock at which a thread waits for its turn
     settling   the phase in which the calls run, as opposed to `setup`, `observe` and `teardown`
+    place      the file and line at which a lock or the like is used
+    statement  an operation without a place: a query, or any other I/O
     site       an instruction that may touch shared memory, and can be a point
+    relay      a lock or queue with which a framework only passes a call to another thread
     patience   the virtual seconds after which a wait counts as lasting for good
     lasting    said of a thread that outlives the schedule, such as a pool's worker
+
+`scheduler.moves` is increased whenever a thread may have done something that another waits for.
+`scheduler.findings` has what the test has learnt in all schedules so far.
 """
 
 from __future__ import annotations
@@ -91,9 +101,9 @@ class Task:
     deliver: Callable[[], Task] | None = None
     """For an event, such as a timer: makes it happen, and returns the thread of its loop."""
     ready: Callable[[], object] | None = None
-    """What it waits for."""
+    """The condition that it waits for; None if it can run. `bool` means "never": it gives False."""
     due: float | None = None
-    """When its wait times out."""
+    """The virtual time at which its wait times out; None without a timeout."""
     outside: str | None = None
     """What may end its wait in real time, such as a server."""
     is_sleeping: bool = False
@@ -104,9 +114,9 @@ class Task:
     is_impatient: bool = False
     """May its wait time out while other threads can still run?"""
     is_relaying: bool = False
-    """Does it wait where a framework passes work from one thread to another?"""
+    """Does it wait at a relay, as an idle worker does?"""
     successor: int | None = None
-    """The last such thread that it has woken."""
+    """The number of the last relaying thread that it has woken, which carries on its work."""
     serves_call: bool = False
     """Was its latest wait on behalf of a call?"""
     is_inside: bool = True
@@ -118,10 +128,11 @@ class Task:
     is_lasting: bool = False
     """Does it outlive the schedule?"""
     errand: Callable[[], object] | None = None
-    """What a lasting thread has to do in the middle of its wait."""
+    """What a lasting thread has to run in the middle of its wait: `clean_up` or `raise_stop`."""
     cpus: set[int] | None = None
     """The CPUs that it may use, if the thread that has started it was pinned."""
     is_started: bool = True
+    """False for a caller that has not been chosen yet. Its thread is started only then."""
     is_stopped: bool = False
     """Is it being unwound with `Stop`?"""
     is_released: bool = False
@@ -134,9 +145,9 @@ class Task:
     visits: dict[int, int] = field(default_factory=dict)
     """How often it has come to each site in this call. These do not count as `points`."""
     visit: int = 0
-    """The name of the point that it has just reached, if that is at a site."""
+    """The name (`name_visit`) of the point that it has just reached at a site; otherwise 0."""
     need: Need = Need.ALWAYS
-    """Whether a switch is needed at the point that it has just reached."""
+    """Whether the systematic search has to try a switch at the point that it has just reached."""
     has_stepped: bool = False
     """Has it passed a point in this call?"""
     is_spinning: bool = False
@@ -146,14 +157,19 @@ class Task:
     stops: int = 0
     """How often it was told to stop again, up to `MAX_STOPS`."""
     acquired_at: int = -1
-    """Its `points` when it last took a lock."""
+    """Its `points` when it last took a lock. While the two are equal, no point has followed."""
     writes: int | None = None
     """How many system calls of its thread are known to have written, while that is counted."""
     cleanups: dict[Hashable, Callable[[], object]] = field(default_factory=dict)
+    """The functions that `on_exit` has registered, by their keys."""
 
     @property
     def is_under_test(self) -> bool:
-        """Does it run code of the calls? A plain thread does not know which call it serves."""
+        """Does it run code of the calls?
+
+        A plain helper does not inherit `CALL`, so any thread but the main one counts while calls
+        run.
+        """
         if self.is_in_client:
             return False
         return CALL.get(None) is not None or (self.number != MAIN and self.scheduler.is_settling)
@@ -161,8 +177,8 @@ class Task:
     def can_switch(self, place: Place | None = None) -> bool:
         """May another thread be chosen here?
 
-        Not at a framework's lock that only passes calls on, and not in `setup`, `observe` or
-        `teardown` of the main thread.
+        None may at a relay, in `setup`, `observe` or `teardown` of the main thread, or once this
+        thread is stopped or released.
         """
         if self.is_stopped or self.is_released:
             return False
@@ -177,9 +193,15 @@ class Task:
         kind: Kind = Kind.LOCK,
         need: Need = Need.ALWAYS,
     ) -> None:
-        """Lets others run, and then notes the step that follows, if it has a text."""
+        """Lets others run, and then records the operation that follows for the report.
+
+        text: describes that operation. None makes a bare point, such as the one after an operation.
+        place, kind: where and what the operation is. Without a place, it is a statement.
+        need: whether the systematic search has to try a switch here.
+        """
         scheduler = self.scheduler
         scheduler.moves += 1
+        # The recording of memory accesses keeps objects alive. Free those that nothing else uses.
         if scheduler.recording:
             scheduler.recording.release_garbage()
         # If no other task can run (`alone`), the point is only counted, which is faster.
@@ -192,7 +214,11 @@ class Task:
             self.note(text, place, kind)
 
     def switch_at_site(self, site: int, text: str, place: Place) -> None:
-        """Lets others run before an instruction that may touch what they use."""
+        """Lets others run before an instruction that may touch what they use.
+
+        After DENSE_VISITS, most visits are no points, and the schedule is marked as partial. A
+        spinning thread keeps all its points, since only another thread can end its loop.
+        """
         if not self.can_switch():
             return
         visit = self.visits[site] = self.visits.get(site, 0) + 1
@@ -201,18 +227,23 @@ class Task:
             self.scheduler.schedule.is_partial = True
             return
         self.scheduler.moves += 1
-        # A long computation has many such points, and must not pass for an endless loop.
+        # The scheduler takes too many points (MAX_POINTS) for an endless loop. A long computation
+        # has many at sites, so the dense ones are not counted.
         if not (is_late or self.is_spinning):
             self.scheduler.refund_point()
         self.visit = name_visit(site, visit)
         self._offer_turn(Need.ALWAYS, precedes_step=True)
         if self.scheduler.is_settling:
-            self.record(Kind.LINE, text, place, False)
+            self.record(Kind.LINE, text, place, False)  # it is no wait
 
     def _offer_turn(self, need: Need, precedes_step: bool) -> None:
         """Lets the scheduler choose at a point.
 
-        precedes_step: is an access or a lock next? A pause before I/O may reveal a limit.
+        `need` counts only if all accesses to shared memory are traced. No switch is then needed
+        before the first step of a call, as the call might as well not have begun.
+
+        precedes_step: is an access or a lock next? It is False before I/O, where a pause is tried
+        even at the start of a call, since it may reveal something that cannot be scheduled.
         """
         scheduler = self.scheduler
         if scheduler.findings.sees_all_accesses:
@@ -222,7 +253,11 @@ class Task:
         scheduler.hand_over(self)
 
     def hold_back_late_work(self) -> None:
-        """Lets the schedule delay the first step after a response (responses.py)."""
+        """Lets the schedule pause this thread at the first statement after a web response.
+
+        `call.is_late` says that such work is expected now (responses.py). The pause is offered
+        once.
+        """
         if (call := CALL.get(None)) and call.is_late:
             call.is_late = False
             self.scheduler.schedule.hold_back(self.number)
@@ -230,6 +265,7 @@ class Task:
     def switch_around(
         self, operation: Callable[[], Any], text: str, place: Place | None = None
     ) -> Any:
+        """Runs an operation with a point before it and one after it, and returns its result."""
         self.switch(text, place)
         return self.switch_after(operation, place)
 
@@ -246,7 +282,11 @@ class Task:
     def note(
         self, text: str, place: Place | None = None, kind: Kind = Kind.LOCK, is_wait: bool = False
     ) -> None:
-        """Records a step for the report. kind: what is at `place`; without one, a statement."""
+        """Records an operation for the report, if threads can switch at it.
+
+        Without a place, it is a statement, whatever `kind` says. The findings then note whether its
+        text uses a server's clock or timeout, and `loops` counts it if it blocks an event loop.
+        """
         scheduler = self.scheduler
         if place is None:
             kind = Kind.STATEMENT
@@ -257,7 +297,7 @@ class Task:
             self.record(kind, text, place, is_wait)
 
     def record(self, kind: Kind, text: str, place: Place | None, is_wait: bool) -> None:
-        # The main thread, whose number is 0, has no lane of its own.
+        # The main thread (number 0) has no column in the report, and is recorded as a helper.
         event = make_event(self.number or FIRST_BACKGROUND, kind, text, place, is_wait)
         self.scheduler.schedule.events.append(event)
         if self.scheduler.recording and kind is Kind.STATEMENT and not is_wait:
@@ -273,7 +313,13 @@ class Task:
         """Lets others run until `ready()` is true. Returns False if the timeout has passed first.
 
         Others may be chosen even if it is true already. `outside` and `is_relaying` set those
-        fields.
+        fields. When the thread has the turn again, the first of these cases applies:
+
+        1. The schedule or the whole test is over: Stop or Released is raised.
+        2. `ready()` is true: the result is True.
+        3. It is the main thread, and was chosen because nothing can go on: Stuck is raised.
+        4. It has no timeout, so the condition was true but is no longer: the result is True.
+        5. It was chosen so that it times out: virtual time advances, and the result is False.
         """
         if self.is_stopped:
             self.raise_stop()
@@ -297,7 +343,7 @@ class Task:
                 # Only the main thread is chosen while it cannot go on.
                 if self.number == MAIN and (self.scheduler.is_at_rest or self.scheduler.errors):
                     raise Stuck
-                return True  # something outside has been faster, so the caller tries again
+                return True  # something outside has been faster, so the patch tries again
             self.scheduler.advance(self.due)
             return False
         finally:
@@ -311,11 +357,18 @@ class Task:
         timeout: float | None,
         place: Place | None = None,
     ) -> bool:
+        """Like `wait`, but first records the wait for the report, with `text` as its
+        description."""
         self.scheduler.moves += 1
         self.note(text, place, Kind.SLEEP if self.is_sleeping else Kind.LOCK, is_wait=True)
         return self.wait(ready, timeout, is_relaying=self.scheduler.findings.is_relay(place))
 
     def has_moved(self, moves: int) -> bool:
+        """May a thread have done something since `scheduler.moves` had this value?
+
+        It is the condition of a wait for something that cannot be watched, such as a lock of
+        SQLite.
+        """
         return bool(self.scheduler.moves != moves)
 
     def sleep(self, seconds: float, place: Place) -> None:
@@ -327,6 +380,8 @@ class Task:
             self.is_sleeping = self.is_call_asleep = False
 
     def raise_stop(self) -> None:
+        """Raises Stop, or blocks for good if the thread has swallowed that more than MAX_STOPS
+        times."""
         self.stops += self.is_stopped
         if self.stops > MAX_STOPS:  # it has a bare `except` in a loop
             sys.setprofile(None)
@@ -358,7 +413,7 @@ def run_cleanups(cleanups: dict[Hashable, Callable[[], object]]) -> None:
             cleanups.popitem()[1]()
 
 
-# what clients use
+# The interface for adapters of clients, which make queries into points and waits.
 
 
 def is_controlled() -> bool:

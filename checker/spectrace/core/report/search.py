@@ -127,8 +127,10 @@ class SearchReport(CommandResult, ABC):
 
     @abstractmethod
     def list_steps(self) -> list[tuple[str, int | None]]:
-        """Lists the counterexample's labels, each with its action's line in the file of
-        `locate`."""
+        """Lists the steps of the counterexample as (label, line of the action).
+
+        The lines are in the file that `locate` returns.
+        """
 
     @abstractmethod
     def format_explanation(self) -> text.Lines: ...
@@ -139,7 +141,8 @@ class SearchReport(CommandResult, ABC):
 
     @abstractmethod
     def itf(self, trace: Trace, description: str, why: Sequence[str] = ()) -> dict[str, Any]:
-        """A trace that the library returned for this model, as an ITF object."""
+        """Converts a trace of this model to ITF, the JSON format for traces of Apalache and
+        Quint."""
 
     @abstractmethod
     def picture(self) -> Diagram: ...
@@ -154,7 +157,7 @@ class SearchReport(CommandResult, ABC):
 
     @property
     def caveat(self) -> str | None:
-        """What the verdict is for, if that is not what the user may take it for."""
+        """A qualification that is put before the claim of `holds`, if that could be misread."""
         return None
 
     def list_warnings(self) -> list[str]:
@@ -165,7 +168,8 @@ class SearchReport(CommandResult, ABC):
         """The parts of the user's model that the verdict does not cover, with the reasons."""
         entries = list(self.result.omissions)
         if not self.has_failed:  # a counterexample stands, whatever else was left out
-            # Skip what the engine has listed. Entries on states share a subject, but not a reason.
+            # Skip the omissions that the engine has listed already. Those of the kind STATES are
+            # not skipped, since they can have the same subject for different reasons.
             known = {(each.kind, each.subject) for each in entries if each.kind != Unchecked.STATES}
             entries += [x for x in self.list_omissions() if (x.kind, x.subject) not in known]
         if not self.checks_deadlock and self.result.verdict is not Verdict.DEADLOCK:
@@ -274,6 +278,8 @@ class SearchReport(CommandResult, ABC):
             yield ", ".join([*counts, text.format_seconds(self.total)])
 
     def _list_scope(self, verbose: bool) -> Iterator[str]:
+        """Yields the lines that say what the verdict covers, and how far a stopped search has
+        come."""
         result = self.result
         if result.verdict is Verdict.HOLDS:
             yield f"checked: {self.format_checked(verbose)}"

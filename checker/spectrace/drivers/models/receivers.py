@@ -58,7 +58,11 @@ class Receivers:
         self._reads: dict[int, list[str]] = {}
 
     def count_arriving(self, key: Key) -> Counter[Rec]:
-        """The copies of each message that can arrive next: of a fifo channel, only the first."""
+        """Counts the copies of each message that can arrive next; of a fifo channel, only the
+        first.
+
+        `table.readers[name]` reads the value of one variable from a key.
+        """
         copies = Counter[Rec]()
         for name in self._networks:
             content = self.spec.table.readers[name](key)
@@ -75,8 +79,10 @@ class Receivers:
         """The receipt of a message by each of its receivers, with its text."""
         kind = self.instance.messages[message.name]
         for signature, (action, *_) in self.handlers.items():
-            # `own` is the type of the process's identities, or None for a single process. If a
-            # message has an address (`to`), that value follows its fields.
+            # `own` is the type of the process's identities, or None for a single process. The
+            # values of a message are its fields, then its addressee if it has one (`to`), and last
+            # its sender if it has one. A message with an addressee is received only by that
+            # process.
             own = dict(action.params).get("self")
             for me in (types.values(own) if own else [None]) if signature.name == kind.name else ():
                 if me is None or not kind.to or message.values[len(kind.payload.fields)] == me:
@@ -100,7 +106,10 @@ class Receivers:
         return discard is not None and not self._holds(discard, action, label, key)
 
     def is_running(self, label: Label, key: Key) -> bool:
-        """Is the process of a label neither stopped nor Byzantine? Each step of it asks that."""
+        """Is the process of a label neither stopped nor Byzantine?
+
+        All its actions and handlers begin with the guards that say so, so the first one serves.
+        """
         own = (a for a in self.instance.actions if a.process == label.signature.process)
         action = next((a for a in own if a.kind in ("action", "handler")), None)
         if action is None:
@@ -108,7 +117,11 @@ class Receivers:
         return all(self._holds(x, action, label, key) for x in _list_implicit_guards(action))
 
     def _holds(self, guard: ir.Require, action: Transition, label: Label, key: Key) -> bool:
-        """Evaluates a guard for a label, with a cache by the values of the variables it reads."""
+        """Evaluates a guard for a label, with a cache by the values of the variables it reads.
+
+        An evaluation error counts as true. For `require not P`, that means that the message is not
+        taken for discarded.
+        """
         if id(guard) not in self._reads:
             self._reads[id(guard)] = sorted(reads(guard.cond))
         table = self.spec.table
@@ -117,12 +130,15 @@ class Receivers:
             scope = EvaluationScope(self.instance, table.state(key))
             try:
                 self._results[case] = bool(evaluate(guard.cond, bind_message(action, label), scope))
-            except EvaluationError:  # the spec does not say that it discards the message
+            except EvaluationError:
                 self._results[case] = True
         return self._results[case]
 
     def read_variables(self, label: Label, key: Key) -> Hashable:
-        """The values of the receiver's variables, and of those that belong to no process."""
+        """Returns the values of the receiver's variables, and of those that belong to no process.
+
+        Callers use this as a key, to treat states alike that the receiver cannot tell apart.
+        """
         if label.signature.process is None:  # a global action can read every variable
             return (key,)
         values = []
@@ -149,6 +165,7 @@ def _list_implicit_guards(action: Transition) -> list[ir.Require]:
 
 
 def _is_guarded(action: Transition) -> bool:
+    """Can a handler refuse a message, by a `require` or `choose` of its own?"""
     own = action.body[len(_list_implicit_guards(action)) :]
     return any(isinstance(s, ir.Require | ir.Choose) for s in statements(own))
 

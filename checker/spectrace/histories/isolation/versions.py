@@ -66,7 +66,9 @@ class _KeyAccesses:
     """
 
     key: Any
-    kinds: dict[str, Transaction] = field(default_factory=dict)  # the first to write and to append
+    # under "w" and "append", the first transaction that has done that to the key
+    kinds: dict[str, Transaction] = field(default_factory=dict)
+    # the values that each transaction wrote or appended, in order
     writes: dict[Transaction, list[Any]] = field(default_factory=dict)
     # the reader, what it read, and how often it had written the key before
     reads: list[tuple[Transaction, Any, int]] = field(default_factory=list)
@@ -101,7 +103,11 @@ class _KeyAccesses:
 
 
 def find_versions(transactions: list[Transaction], initial: InitialValues) -> list[KeyVersions]:
-    """The versions of all keys. Raises Anomaly, UsageError."""
+    """Returns the versions of all keys. Raises Anomaly, UsageError.
+
+    transactions: those of the history, with the aborted ones (status "fail") last.
+    initial: the initial values that the user has given for registers.
+    """
     keys: dict[Any, _KeyAccesses] = {}
     for transaction in transactions:
         for step, key, value in transaction.accesses:
@@ -220,10 +226,12 @@ def _list_versions(accesses: _KeyAccesses) -> KeyVersions:
     longest_reader, longest, _ = max(reads, key=lambda read: len(read[1]))
     writers = _check_items(accesses, appenders, longest_reader, longest)
     versions.observed = [writer for writer, _ in groupby(writers)]
+    # If T1 appends 1 and 3, and T2 appends 2, a read of [1, 2] shows T1 before T2. But the 3 can
+    # only follow, so T1 is also after T2. It is listed again, which closes a cycle.
     for writer, run in groupby(writers):
         is_cut_short = len(list(run)) < len(accesses.writes[writer])
         if is_cut_short and writer is not versions.observed[-1]:
-            versions.observed.append(writer)  # its other items come later, which closes a cycle
+            versions.observed.append(writer)
     longest_identities = _identify_items(longest)
     for reader, items, own_writes in reads:
         identities = _identify_items(items)
@@ -250,6 +258,7 @@ def _list_versions(accesses: _KeyAccesses) -> KeyVersions:
 
 
 def _identify_items(items: list[Any]) -> list[Any]:
+    """Applies `hashable` to each item. A list of integers needs none, and is returned as it is."""
     return items if {int}.issuperset(map(type, items)) else list(map(hashable, items))
 
 

@@ -108,6 +108,7 @@ def extract_events(
     untimed = (x.written_time is None and x.fields.keys().isdisjoint(CAUSAL) for x in all_events)
     if sum(map(bool, logs)) > 1 and all(untimed):
         report.note("order", "logs without times, which are taken to follow one another", names[0])
+    # The header lists the nodes, and whatever was left out without the rules declaring it.
     named = {key_of(event.fields.get("node")) for event in all_events}
     nodes = sorted(named - {MISSING}, key=str)
     header = {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
@@ -142,7 +143,10 @@ def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[Extra
 
 
 def _log_names(paths: list[Path]) -> list[str]:
-    """The file names of the logs, with as many folders as are needed to make them unique."""
+    """Returns the file names of the logs, with as many folders as are needed to make them unique.
+
+    `x/a/app.log`, `x/b/app.log` and `x/db.log` give `a/app.log`, `b/app.log` and `db.log`.
+    """
     split_paths = [Path(os.path.abspath(p)).parts for p in paths]
     max_depth = max(map(len, split_paths), default=1)
     different = len(set(split_paths))
@@ -159,6 +163,7 @@ def _group_rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
 
     They share the tables of `learn`.
     """
+    # `pieces` has the files of each log, each with a key to sort by. The log itself has (1, "").
     given = {r.path.absolute(): r for r in readers}
     pieces: dict[Path, list[tuple[tuple[int, str], _LogReader]]] = {
         path: [((1, ""), r)] for path, r in given.items()
@@ -177,7 +182,12 @@ def _group_rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
 
 
 class _LogReader:
-    """Reads the events of one file."""
+    """Reads the events of one file.
+
+    A *place* is `file:line`. `report.note(subject, problem, place)` counts a problem for a warning.
+    `WATCHDOG.pattern` is set while a regular expression of the user runs, so that a timer can end a
+    search that takes too long with TooCostly.
+    """
 
     def __init__(
         self, rules: ExtractionRules, path: Path, name: str, report: ExtractionReport
@@ -223,8 +233,14 @@ class _LogReader:
     def _record_events(
         self, record: TextRecord, context: dict[str, Any]
     ) -> Iterator[ExtractedEvent]:
-        """The events in a record. What is left out is counted."""
+        """Yields the events in a record. What is left out is counted.
+
+        context: what expressions can read besides the record: the tables of `learn`, and the groups
+        from the name of the file.
+        """
         place = f"{self.name}:{record.number}"
+        # `objects` has the groups once for each event that the record may hold, which is one unless
+        # the rules have `each`. It is None if the record is not in the format of the rules.
         objects = None if record.groups is None else self.groups.objects(context | record.groups)
         if record.groups is not None and self.groups.has_broken_json:
             self.report.note("broken JSON", "lines with JSON that cannot be read", place)
@@ -280,6 +296,7 @@ class _LogReader:
         `place`: the line, if conditions without a value are to be reported.
         `is_wide`: find a rule that applies only with `widen_groups`.
         """
+        # A `PlainLine` lacks the JSON or logfmt that the rules expect. Only some rules read those.
         is_text = type(groups) is PlainLine
         for index, rule, parts in self.wide_kinds if is_wide else self.kinds:
             if is_text and not rule.reads_text:
@@ -351,7 +368,9 @@ class _LogReader:
     ) -> None:
         """Gives an event the time of its line, or else that of the event before.
 
-        Raises UsageError.
+        `groups` are those of the line, and `fields` also has what the rule's patterns have
+        captured. Raises UsageError for a time that cannot be read, or that is missing although the
+        rules have a pattern for all lines (`line`).
         """
         rules = self.rules
         assert rules.time is not None
@@ -428,7 +447,12 @@ def _has_missing(x: Any) -> bool:
 def _pair_messages(
     rules: ExtractionRules, events: list[ExtractedEvent], report: ExtractionReport
 ) -> None:
-    """Gives each message and its receipt the same `mid`."""
+    """Gives each send and its receipt the same `mid`, and makes the send the receipt's `after`.
+
+    For each `[[pair]]` of the rules, `send` and `receive` select the events, and `sent` and
+    `received` compute their keys. A receipt gets the oldest unpaired send with its key, unless that
+    is later.
+    """
     n = 0
     for pair in rules.pairs:
         sent: dict[Any, deque[ExtractedEvent]] = defaultdict(deque)
@@ -457,6 +481,7 @@ def _merge(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
     while any(queues):
         by_time = sorted(filter(None, queues), key=lambda queue: queue[0].moment)
         ready = (queue for queue in by_time if queue[0].after is None or queue[0].after.done)
+        # Take the earliest event that waits for no send, or the earliest of all if each does.
         event = next(ready, by_time[0]).popleft()
         event.done = True
         yield event

@@ -1,7 +1,10 @@
 """Sets up `spectrace validate` for a TLA+ module, and lists what the run has not checked.
 
-The search itself is in ../validation/, and `TlaValidation` supplies what depends on the language.
-The *binding* is the user's TOML file that maps lines to steps; simple logs need none.
+`validate` decides whether the lines of some logs can be steps of the spec. The search itself is in
+../validation/, and `TlaValidation` supplies what depends on the language. The *binding* is the
+user's TOML file that maps lines to steps; simple logs need none. An *event* is a line as the
+binding reads it, and its *kind* is the rule that it matches. A *configuration* is always TLC's
+`.cfg` file here; the class `Config` is something else, a state that the search still considers.
 
 A configuration for TLC has small constants, and `Init` may have too many states to list. So the
 binding's `[sizes]`, which may come from the log, replace the constants, and if need be `Init` is
@@ -65,9 +68,19 @@ NOT_FOR_TLA = {  # a key of bindings, and what to do instead
 
 
 class TlaValidation(Validation):
+    """The validation of some logs against one TLA+ module. Its constructor raises UsageError.
+
+    `Validation.run` may need several searches. It gets each from `_make_search`, and its first
+    states from `_list_initial`. The public `list_` methods supply parts of the report.
+
+    `instance` is the loaded module with its configuration. `machine` computes its initial states
+    and the steps of an action by name, and has the `properties` that are checked on the way.
+    """
+
     def __init__(self, options: TlaOptions, binding: Binding, logs: list[Log]) -> None:
         _check_keys(binding)
         super().__init__(binding, logs)
+        # For TLA+, the binding's `instance` is the path of a configuration.
         if binding.instance and not options.config:
             options = replace(options, config=Path(binding.instance))
         self.sizes = binding.sizes | find_sizes(binding, logs, self.reader)
@@ -97,19 +110,23 @@ class TlaValidation(Validation):
         if any(map(is_level, terms)):
             what = f'{self.name} reads TLCGet("level"), which a log does not determine'
             raise UsageError(what, "`spectrace check` runs a trace spec")
+        # Accept the notations that only logs have for values, and the binding's own, such as "0"
+        # for `Nil`.
         machine.reader.reads_logs = True
         machine.translate(binding.values.get("all", {}))
         self.presenter = TlaPresenter(machine)
         self._analysis = TlaAnalysis(machine)
         self._all_initial: list[State] = []  # kept for the next search
         self._expressions = TlaExpressionReader(machine, binding, self.reader)
-        self._fixed_readings: dict[str, str] = {}  # by variable
+        self._fixed_readings: dict[str, str] = {}  # for some variables, WHOLE or ENTRY
 
     def _open(self, options: TlaOptions) -> OpenModel:
-        """Opens the module with the constants of `[sizes]`.
+        """Opens the module with the constants of `[sizes]`, except those that `options` already
+        sets.
 
         Names in these are strings, unless the configuration has model values in their place. Then
-        the module is opened a second time, with the quotes removed.
+        the module is opened a second time, with the quotes removed. With `Node = {n1, n2}` in the
+        configuration, the size `["a", "b"]` becomes `Node = {a, b}`.
         """
         sizes = {name: size for name, size in self.sizes.items() if name not in options.constants}
         texts = {}
@@ -120,6 +137,7 @@ class TlaValidation(Validation):
             texts[name] = size if isinstance(size, str) else format_constant(size)
         opened = OpenModel(replace(options, constants={**texts, **options.constants}))
         model = opened.model
+        # This is the text of the second source, the configuration, or of the module if it is alone.
         config = model.sources[:2][-1].text  # the configuration follows the root module
         known = set(model.model_values)
 
@@ -130,8 +148,9 @@ class TlaValidation(Validation):
 
         constants = dict(opened.options.constants)
         for name, text in texts.items():
-            # The first value that the configuration gives this constant, and the names in its new
-            # one.
+            # `words` has the first value that the configuration gives this constant (`n1` in `Node
+            # = {n1, n2}`), and the quoted names in its new value. One model value among them
+            # suffices.
             words = re.findall(rf"\b{name}\s*=[\s{{]*(\w+)", config) + IDENTIFIER.findall(text)
             if isinstance(sizes[name], list) and known.intersection(words):
                 constants[name] = IDENTIFIER.sub(unquote, text)
@@ -140,9 +159,10 @@ class TlaValidation(Validation):
         return OpenModel(replace(options, constants=constants))
 
     def run(self, follow: bool = False) -> LogResult:
-        """Validates the logs.
+        """Validates the logs. With `follow`, waits for more lines at their end.
 
-        Raises UsageError if a pass rests on one of two readings that both fit.
+        Raises UsageError if acceptance rests on one reading of a field, although no line shows that
+        this one is meant (`is_open`) and the binding does not say so.
         """
         result = self._run_with_one_reading(follow)
         assert isinstance(result.search, TlaSearch)
@@ -157,6 +177,11 @@ class TlaValidation(Validation):
         return result
 
     def _run_with_one_reading(self, follow: bool = False) -> LogResult:
+        """Validates the logs so that no acceptance needs both readings of one field.
+
+        If one does, the first such variable is fixed to each reading in turn. The recursion deals
+        with the other variables.
+        """
         with self.machine.session():
             result = super().run(follow)
         assert isinstance(result.search, TlaSearch)
@@ -169,7 +194,7 @@ class TlaValidation(Validation):
             again = copy(self)
             again._fixed_readings = self._fixed_readings | {mixed[0]: reading}
             results.append(again._run_with_one_reading())
-        # If both are rejected, the one that got further is reported.
+        # Prefer a result that is no rejection, and then the one that has explained more events.
         return max(results, key=lambda x: (x.verdict != "reject", x.explained))
 
     def _make_search(self, order: Ordering, thorough: bool) -> TlaSearch:
@@ -180,9 +205,10 @@ class TlaValidation(Validation):
         return TlaSearch(rules, order, thorough, self._analysis)
 
     def _list_initial(self, search: TlaSearch) -> list[Config]:
-        """Returns the initial configurations, with the values that lines give by `set`.
+        """Returns the initial states, with the values that lines give by the `set` of their rule.
 
-        All such lines apply from the start, as an invariant may relate the nodes.
+        All such lines apply from the start, as an invariant may relate the nodes. They are noted in
+        `search.applied`, so that the search does not assign their values again.
         """
         has_settings = any(rule.set for rule in self.binding.event)
         events = self._read_initial_events() if has_settings else []
@@ -191,10 +217,15 @@ class TlaValidation(Validation):
             states = [search.assign(state, decoded) for state in states]
             search.applied[decoded.event.place] = decoded.event.data
         self._analysis.initial_states = states
+        # TLA+ has no messages in flight (None), and the caller adds the budgets of hidden steps.
         return search.tracker.distinct([Config(state, None, ()) for state in states])
 
     def _solve_init(self, search: TlaSearch) -> list[State]:
-        """All initial states, or if these are too many, those that fit the first lines."""
+        """Returns all initial states, or else those that fit the first lines of the logs.
+
+        The second way is taken if there are more than `binding.states`, or none, or if listing them
+        fails. Raises UsageError if that way fails too.
+        """
         limit = self.binding.states
         problem = f"there are more than {limit:,}"
         try:
@@ -215,7 +246,12 @@ class TlaValidation(Validation):
         raise UsageError(f"the initial states of {self.name}: {problem}", hint)
 
     def _list_logged(self, search: TlaSearch) -> Expected:
-        """What the logs say about the initial state."""
+        """Returns what the logs say about the initial state.
+
+        Each entry is (an expression over the state, the values of its names, what it must equal).
+        They come from the `after` of initial events, and from each `set` whose value is a field of
+        the line and not computed by an expression.
+        """
         expected = []
         for decoded in self._read_initial_events():
             expected += search.list_expected({}, decoded, decoded.after)
@@ -225,7 +261,8 @@ class TlaValidation(Validation):
     def _read_initial_events(self) -> list[DecodedEvent]:
         """Returns the events that describe the initial state, and precede the steps of their node.
 
-        Errors are ignored here, since the search reports them.
+        This is a pass of its own over the logs as they are now, so following them is switched off
+        meanwhile. Errors are ignored here, since the search reports them.
         """
         following = [log.follow for log in self.logs]
         self.follow(False)
@@ -234,6 +271,8 @@ class TlaValidation(Validation):
         with suppress(UsageError):
             for e in search.order.events(self.logs):
                 kind = search.rules.kind(e)
+                # `acted` gets the position of each node's first step, with which `is_late`
+                # compares.
                 if kind and kind.acts:
                     search.acted.setdefault(e.node, e.seq)
                 elif kind and kind.is_initial and not search.is_late(e):
@@ -252,15 +291,23 @@ class TlaValidation(Validation):
         return self.presenter.make_coverage({bit: n for bit, n in counts.items() if bit & covered})
 
     def list_guesses(self, search: TlaSearch) -> list[str]:
+        """Says how each field was read that could have had another reading."""
         return [f"`{x.variable}` is read as {' or '.join(sorted(x.used))}" for x in search.readings]
 
     def list_doubts(self, search: TlaSearch) -> Iterator[NotChecked]:
+        """Yields an entry if the search has dropped a candidate state because of an evaluation
+        error."""
         if search.error:
             reason = f"a candidate was dropped, as {search.error}"
             remedy = "correct the module, or list it in `not_checked`"
             yield NotChecked(Unchecked.STATES, "errors", reason, remedy, warning=reason)
 
     def list_omissions(self, search: TlaSearch) -> Iterator[NotChecked]:
+        r"""Yields the parts of the module and its configuration that the verdict does not cover.
+
+        A property such as `[]P /\ <>Q` is both in `machine.properties` and among the temporal
+        ones. Only its safety part is checked, so it is listed too.
+        """
         model = self.instance
         temporal = [formula.name for formula in model.temporal_properties]
         checked = {prop.name for prop in self.machine.properties} - {*temporal}
@@ -270,6 +317,7 @@ class TlaValidation(Validation):
                 entry = replace(entry, reason="its liveness part is not decided step by step")
             yield entry
         yield from self.presenter.list_unapplied()
+        # These are definitions that the binding uses as actions, although `Next` lacks them.
         for name in self.machine.added_actions:
             if name in search.statistics.actions:
                 reason = (
@@ -288,6 +336,7 @@ class TlaValidation(Validation):
         return [*binding, f"properties checked: {checked or 'none'}"]
 
     def list_scope_data(self, result: LogResult) -> list[str]:
+        """Returns the lines of `list_scope` for JSON, with some of what was not checked."""
         temporal = [f"{formula.name} (liveness)" for formula in self.instance.temporal_properties]
         rows = {
             "not checked": [*self.binding.skip, *temporal],
@@ -305,6 +354,7 @@ def _is_constant(size: Any) -> bool:
 
 
 def _check_keys(binding: Binding) -> None:
+    """Raises UsageError for the settings of a binding that work only for `.spec` files."""
     empty = Binding("", "")
     for key, hint in NOT_FOR_TLA.items():
         if getattr(binding, key) != getattr(empty, key):

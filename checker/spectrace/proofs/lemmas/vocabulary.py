@@ -11,11 +11,22 @@ a message or set. Then each term is tested as its type suggests, and compared wi
     log: seq[Value]                log, len(log), log[$0]   log == [], len(log) > 1
 
 Further atoms say that a message was sent, or call a Boolean definition. Each operator adds to the
-*cost* of an atom, and only the cheapest atoms are kept.
+*cost* of an atom, and only the cheapest atoms are kept. All this is a heuristic: an atom too few
+may lose a lemma, and one too many slows the search.
 
 Atoms are total. A partial term has a *guard*, such as `$0 in indices(log)` for `log[$0]`, and an
 atom about it also says that the guard holds. Atoms that do not type check are discarded later
 (atoms.py).
+
+Terms and atoms are both `Pattern(text, slots, cost, guard)`; a term also has a `type`. `slots` has
+the *kind* of each slot, which is its type as text, such as "Node" or ANY_INT. A guard is empty, or
+ends in " and ". A term without guard and cost is *plain*. Patterns are built by:
+
+    followed_by(t, "== none")    appends text, and adds 1 to the cost
+    join(a, " < ", b, 2)         renumbers the slots of b after those of a, so the two share none;
+                                 adds 2 to their costs, and keeps both guards
+    compose(form, guard, a, b)   fills two format strings, with separate slots too; the cost is 2
+    combine("Vote(", fields)     gives the cheapest ways to pick one value for each field
 
 A spec is *crowded* if it has many numeric terms, or a *wide* set: one of records with too many
 values for a slot per field (elements.py). Then only numbers that flow into each other are compared
@@ -72,7 +83,6 @@ class Vocabulary:
     """The terms and atoms of one model, and the traits of the spec that steer the search.
 
     `terms` has the terms, except for the computed sums and their comparisons, which are in `sums`.
-    A `kind` is the type of a slot, as text.
 
     byzantine: the processes that may be Byzantine. The set of those that are is a term too.
     """
@@ -82,8 +92,10 @@ class Vocabulary:
         self.byzantine = byzantine
         stored = [var.type for var in model.vars.values()]
         parts = [part for t in stored for part in types.walk_type(t)]
+        # The key types of all maps. `_of_suffixes` takes a field of such a type for an entry's key.
         self._keys = {t.key for t in parts if isinstance(t, types.MapOf)}
-        # The collections inside messages, elements and options, by their text.
+        # `collections` gets the types of the collections inside messages, elements and options, by
+        # their kind. A slot may range over these. Variables with a wide set are left out.
         plain = [
             part
             for t in stored
@@ -100,14 +112,16 @@ class Vocabulary:
         has_int_sets = any(isinstance(t, types.Set) and is_unbounded(t.elem) for t in parts)
         has_int_keys = any(isinstance(t, types.MapOf) and _is_int(t.key) for t in parts)
 
-        # Has the spec counters or offsets, and not just numbers that it compares?
+        # `counts` says that the spec has counters or offsets, and not just numbers that it
+        # compares. `has_positions` says that some of them index a sequence or a map.
         self.counts = has_sequences or any(map(is_unbounded, parts)) or _does_arithmetic(model)
         self.has_positions = has_sequences or (self.counts and has_int_keys)
         # Are there numbers without bounds that no set in a lemma could list?
         self.needs_any_int = any(map(_hides_integers, stored)) or any(map(is_unbounded, self._sent))
         self._has_int_slots = self.needs_any_int or has_sequences or has_int_sets
 
-        # The types of the offsets that a lemma may have to quantify over.
+        # `number_types` gets the kinds of the offsets that a lemma may have to quantify over. Only
+        # a spec that counts has any.
         numbers = [*(t for whole in stored for t in _element_types(whole)), *self._sent]
         kinds = [*map(type_text, filter(_is_int, numbers)), *[ANY_INT] * self._has_int_slots]
         self.number_types = [kind for kind in dict.fromkeys(kinds) if kind and self.counts]
@@ -133,6 +147,7 @@ class Vocabulary:
         self.terms = [term for term in distinct.values() if term not in self.sums]
 
     def _relates(self, a: Pattern, b: Pattern) -> bool:
+        """May two numbers be compared? In a crowded spec, only if they flow into each other."""
         return self._flow is None or self._flow.relates(a, b)
 
     def can_quantify(self, pattern: Pattern) -> bool:
@@ -148,8 +163,8 @@ class Vocabulary:
     def atoms(self) -> list[Pattern]:
         """The atoms, the simplest first."""
         terms = self.terms
-        # The guard of an item at the position `$0 - 1` has " - 1 in ". Such items are tested, but
-        # not compared with other terms.
+        # An item at the position `$0 - 1` is recognised by its guard, `$0 - 1 in indices(log)`.
+        # Such items are tested, but not compared with other terms.
         patterns = dict.fromkeys(
             [
                 *self._of_slots(),
@@ -164,6 +179,7 @@ class Vocabulary:
         total = [with_guard(pattern) for pattern in patterns if self.can_quantify(pattern)]
         if self._wide:  # the atoms about elements need the room
             total = [pattern for pattern in total if pattern.slots.count(ANY_INT) <= 1]
+        # The atoms about the elements of wide sets come last, and have a MAX_ATOMS of their own.
         about_elements = dict.fromkeys(map(with_guard, self._of_elements()))
         return [
             x for atoms in (total, about_elements) for x in sorted(atoms, key=_rank)[:MAX_ATOMS]
@@ -180,13 +196,20 @@ class Vocabulary:
                 yield TermTemplate(f"byzantine({p})", (), 0, type=types.Set(ident))
         for kind, t in self.collections.items():
             yield from self.list_parts(TermTemplate("$0", (kind,), 0, type=t))
+        # A term that the spec computes is used only if its slots have kinds that the variables, the
+        # messages, the sorts or `number_types` have anyway.
         known = {*map(type_text, self._slot_types([])), *self.number_types}
         for term in find_terms(self.model):
             if known.issuperset(term.slots):
                 yield from self.list_parts(term)
 
     def list_parts(self, t: TermTemplate) -> Iterator[TermTemplate]:
-        """The components of a term: map cells, record fields, items and lengths, recursively."""
+        """Yields the components of a term: map cells, record fields, items and lengths,
+        recursively.
+
+        A map, record or tuple is no term itself. Of a union of records, the fields that all have
+        need no guard, and the others get one such as `m in Vote`.
+        """
         match t.type:
             case types.MapOf(k, e):
                 is_large = isinstance(k, types.Enum) and len(k.members) > MAX_ENUM_KEYS
@@ -212,7 +235,8 @@ class Vocabulary:
                 yield t
                 yield replace(t, text=f"len({t.text})", type=types.INT)
                 for part in chain.from_iterable(map(self.list_parts, self._items(t, e))):
-                    # A saved number often tells by accident which frame it is in.
+                    # A number that is saved in a stack costs one more, since it often tells only by
+                    # accident which frame it is in.
                     is_saved = t.type in self._stacks and _is_int(part.type)
                     yield replace(part, cost=part.cost + is_saved)
             case types.Record(_, fs):
@@ -229,12 +253,15 @@ class Vocabulary:
 
         Offsets in messages may also count from 1, which gives the position `$0 - 1`.
         """
+        # `sent` gets the kinds that occur in messages, or in a variable that is a set, as a spec
+        # may keep its messages there.
         sets = [x.cell for x in self.model.vars.values() if isinstance(x.cell, types.Set)]
         sent = set(map(type_text, chain(self._sent, *map(_scalar_types, sets))))
         slot = f"${len(t.slots)}"
         kinds = [
             x for x in self.number_types if self._relates(Pattern("len("), Pattern("$0", (x,)))
         ]
+        # A position is (its text, the kind of its slot, its extra cost).
         positions = [(slot, kind, 0) for kind in kinds]
         positions += [(f"{slot} - 1", kind, 1) for kind in kinds if kind in sent]
         is_stack = t.type in self._stacks
@@ -259,6 +286,7 @@ class Vocabulary:
         for t in numbers:
             tests = lengths if t.text.startswith("len(") else SMALL_NUMBERS
             yield from (followed_by(t, test) for test in tests)
+        # Those of `sums` that are no numbers are comparisons, and so become atoms by themselves.
         yield from (a for t in self.sums if not _is_int(t.type) for a in self.list_tests(t))
         # Compare the sums with numbers, but not with one of their own summands. `bare` is a sum
         # without its parentheses.
@@ -292,6 +320,8 @@ class Vocabulary:
 
     def _of_elements(self) -> Iterator[Pattern]:
         """The fields of the elements of wide sets, compared with each other and with the state."""
+        # First the atoms `$0 in messages` and `$0 in Vote`. `fields` collects the terms such as
+        # `$0.term` that need no guard besides the latter.
         fields = []
         for stored in self._wide:
             (t,) = types.children(stored.type)
@@ -308,6 +338,7 @@ class Vocabulary:
                 yield from (followed_by(field, test) for test in ("< 0", "== 0"))
             elif not isinstance(field.type, types.Seq):
                 yield from self.list_tests(field)
+            # To compare a field with itself is to compare two elements: `$0.term < $1.term`.
             for other in (field, *state):
                 yield from (replace(x, cost=1) for x in self._compare(field, other))
                 if isinstance(other.type, types.Set) and other.type.elem == field.type:
@@ -326,6 +357,8 @@ class Vocabulary:
                     yield Pattern("$0 < $1", (name, name), 0)
 
     def _slot_types(self, terms: list[TermTemplate]) -> Iterator[types.Type]:
+        """Yields the scalar types in the given terms without cost, in variables and in messages,
+        and all sorts. A type may come more than once."""
         for t in (
             *(x.type for x in terms if not x.cost),
             *(x.type for x in self.model.vars.values()),
@@ -398,7 +431,10 @@ class Vocabulary:
                     yield Pattern("$0", (kind,), 0)
 
     def _pairs(self, terms: list[TermTemplate]) -> Iterator[Pattern]:
-        """Comparisons of two terms of the same kind of type."""
+        """Yields comparisons of two terms with similar types; an option counts as its content.
+
+        A term with slots is also paired with itself, as in `term[$0] < term[$1]`.
+        """
         for i, a in enumerate(terms):
             for b in terms[i:]:
                 t, u = (x.type.elem if isinstance(x.type, types.Option) else x.type for x in (a, b))
@@ -414,6 +450,7 @@ class Vocabulary:
                     yield from self._compare(a, b)
 
     def _compare(self, a: TermTemplate, b: TermTemplate) -> Iterator[Pattern]:
+        """Yields `==` for two identities of one sort, and `==` and `<` for two related numbers."""
         t, u = (x.type.elem if isinstance(x.type, types.Option) else x.type for x in (a, b))
         is_number = _is_int(t) and _is_int(u) and self._relates(a, b)
         if is_number or (isinstance(t, types.Sort) and t == u):
@@ -428,8 +465,13 @@ class Vocabulary:
     def _of_suffixes(self, log: TermTemplate) -> Iterator[Pattern]:
         """Yields atoms about the end of a sequence, or its part from a stored position on.
 
-        They say that another sequence stands there, or that some entry there has a given key, or
-        that an entry is the last one with its key.
+        `other` is a sequence of the same type, and `start` a numeric term. A *key* is a field of
+        the entries whose type is the key type of some map. Without their guards, the atoms are:
+
+            log[len(log) - len(other):] == other
+            starts_with(log[start:], other)
+            exists j in indices(log). log[j].key == $0           also with `and j >= start`
+            log[$1].key == $0 and not (exists j …  and j > $1)   the last entry with its key
         """
         assert isinstance(log.type, types.Seq)
         plain = [t for t in self.terms if not (t.guard or t.cost or _has_collection(t))]
@@ -446,6 +488,7 @@ class Vocabulary:
 
         j = fresh_name("j", declared_names(self.model))
         position = Pattern("$0", (ANY_INT,), 0)
+        # The parts of a term without text are suffixes, such as `.key`.
         for field in self.list_parts(TermTemplate("", (), 0, type=log.type.elem)):
             if field.type not in self._keys or field.slots or not field.text or field.guard:
                 continue
@@ -490,7 +533,13 @@ class Vocabulary:
                 yield replace(x, cost=x.cost + 1)
 
     def _definitions(self) -> Iterator[Pattern]:
-        """Calls of the spec's Boolean definitions, with slots or a quorum as arguments."""
+        """Yields calls of the spec's global Boolean definitions, with slots or a quorum as
+        arguments.
+
+        The first parameter that is a set of a sort gets a quorum, as in
+        `(exists q: Quorum. chosen(q, $0))`. A definition is left out if another parameter can have
+        no slot.
+        """
         quorum = fresh_name("q", declared_names(self.model))
         for definition in self.model.defs.values():
             if (

@@ -69,10 +69,11 @@ class LongIdentities:
     """Names long identities, and collects the data of those that the record does not have yet."""
 
     def __init__(self) -> None:
-        # by `id`, as hashing a long number is slow; the entry keeps the identity alive
+        # Each identity with its quoted name, by `id`, as hashing a long number is slow. The entry
+        # keeps the identity alive, so that its `id` is not reused.
         self.names: dict[int, tuple[Id, str]] = {}
-        self.defined: set[str] = set()
-        self.new: list[str] = []
+        self.defined: set[str] = set()  # the names that this file has, or is about to get
+        self.new: list[str] = []  # the texts `"name":"base64"` that `define` has yet to return
 
     def encode(self, v: Id) -> str:
         if (known := self.names.get(id(v))) is None:
@@ -91,7 +92,13 @@ class LongIdentities:
 
 
 class Encoders:
-    """Generates the encoding function of each type."""
+    """Generates the encoding function of each type.
+
+    plain: the general encoder, which inspects values. It serves for rare types, and to fill caches.
+
+    `namespace` has the globals of the generated code, and `expressions` the expression for each
+    type.
+    """
 
     def __init__(self, plain: JsonEncoder) -> None:
         self.plain = plain
@@ -139,6 +146,9 @@ class Encoders:
             return self._define(
                 "last, given", f"{pattern} = given", f"return f'{prefix}{template}'"
             )
+        # For these types, the pattern is one name. The generated function begins with `old,
+        # last['log'] = last.get('log'), v1`, and writes the whole value if `old` is missing or
+        # empty.
         before = f"old, last[{name}] = last.get({name}), {pattern}", "if old:"
         return self._define(
             "last, " + pattern,
@@ -243,6 +253,8 @@ class Encoders:
             case types.MapOf(_, e):
                 pattern, template = self._template(e)
                 each = f"[f'{{{self._keys()}[k]}}:{template}' for k, {pattern} in v.items()]"
+                # A map with very many keys lists only some, and has one value, `rest`, for all
+                # others. That is written first, under the key REST.
                 if types.is_sparse(t):
                     rest = self.value(e)
                     listed = self._function("v", f"COMMA({each})")
@@ -287,6 +299,8 @@ class Encoders:
         return self._define("given", f"{pattern} = given", f"return {result}")
 
     def _define(self, params: str, *lines: str) -> Callable[..., str]:
+        """Compiles a function and returns it. The lines of its body get an indentation of one
+        space."""
         name = self._name("f")
         exec("\n ".join([f"def {name}({params}):", *lines]), self.namespace)
         return self.namespace[name]  # type: ignore[no-any-return]

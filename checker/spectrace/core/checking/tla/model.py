@@ -1,5 +1,10 @@
 """A TLA+ module with its configuration as a `CheckedModel`, which `check` and `simulate` use.
 
+A check calls `search`, `complete` and `report`, in this order. They pass on a *conclusion*: the
+result, with what is needed to explain it. Beside a long search, `find_lasso` looks for a
+counterexample to liveness and `run_swarm` takes random walks in another process. What these find is
+*adopted* into the conclusion. `end` is always the deadline.
+
 ../interface.py says what each method is for. They pass the work on to search.py (reduction.py for
 `--reduce`), early_liveness.py, walks.py and swarm.py.
 
@@ -76,6 +81,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
                 return self._search_with_hint(options, end)
             return ModelSearch(self.opened, options, end).run()
 
+        # `_PERIODIC` in a configuration names a formula that is evaluated now and then meanwhile.
         if self.opened.model.periodic is None:
             return run(options)
         from spectrace.core.checking.tla.periodic import PeriodicCheck
@@ -83,8 +89,11 @@ class TlaModel(CheckedModel[TlaConclusion]):
         return PeriodicCheck(self.opened.evaluator).accompany(run, options)
 
     def _search_with_hint(self, options: SearchOptions, end: float | None) -> TlaConclusion:
-        """Searches, and suggests a symmetry once that takes long: then, and in the report."""
-        hint: str | None = None
+        """Searches, and looks for a symmetry to suggest once HINT_SECONDS have passed.
+
+        The hint is shown at once with the progress, and again in the report.
+        """
+        hint: str | None = None  # None before the one attempt, and "" if that has found nothing
         errors: dict[str, str] = {}
 
         def watch(progress: Progress) -> None:
@@ -118,6 +127,10 @@ class TlaModel(CheckedModel[TlaConclusion]):
         return conclusion
 
     def drop_failure(self, conclusion: TlaConclusion) -> TlaModel:
+        """Returns a fresh model without the property that has failed, so that a check can go on.
+
+        If the failure has no formula, the check for deadlocks is switched off instead.
+        """
         assert conclusion.failure
         formula = conclusion.failure.formula
         dropped = (*self._dropped, formula.name) if formula else self._dropped
@@ -131,6 +144,10 @@ class TlaModel(CheckedModel[TlaConclusion]):
         return self._restart(model, (*self._dropped, name))
 
     def _restart(self, model: Model, dropped: tuple[str, ...]) -> TlaModel:
+        """Returns a `TlaModel` for a changed model, with the registers from before the search.
+
+        It also makes that the model of this object's `_pristine`.
+        """
         opened = copy(self.opened)
         opened.model = self._pristine.model = model
         opened.evaluator = self._pristine.copy()
@@ -211,10 +228,10 @@ class TlaModel(CheckedModel[TlaConclusion]):
     # ── the walks beside a search ──
 
     def pack(self) -> Callable[[], TlaModel] | None:
-        """A function that loads the model again, for walks beside the search.
+        """Returns a picklable function that loads the model again, in the process of the walks.
 
-        None if the steps write files or depend on chance or registers, or if a property reads the
-        level.
+        Returns None if the steps write files or depend on chance or registers, or if a property
+        reads the depth of a state, `TLCGet("level")`.
         """
         if self.opened.options.allow_writes or not self._inspector.is_repeatable():
             return None
@@ -231,6 +248,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
         from spectrace.core.checking.tla.swarm import ModelSwarm
 
         walks = ModelSwarm(self.opened.model, silence(self.opened.evaluator), options, pace)
+        # A draft is a counterexample that is not fully minimised yet.
         states = walks.run(lambda draft: on_draft(SwarmFailure(walks.result.swarm, draft)))
         return SwarmFailure(walks.result.swarm, states) if states else None
 

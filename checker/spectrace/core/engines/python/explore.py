@@ -80,14 +80,14 @@ class ReferenceSearch:
         self.findings: list[Finding] = []
         # For each `reachable` property, the depth and the key of the first state that satisfies it.
         self.witnesses: dict[str, tuple[int, Key]] = {}
-        self.fired: Counter[str] = Counter()
+        self.fired: Counter[str] = Counter()  # the number of steps of each action
         self.transitions = 0
         self.cut = 0  # steps that leave the bound
         self.excluded = 0  # initial states outside the bound
         self.depth = 0
         self.exhausted = False
-        # The properties to evaluate in every state, by their rank among findings. They include the
-        # bound and `terminal`, only because these may be undefined.
+        # The properties to evaluate in every state, by their `index` in a finding (ranks.py). They
+        # include the bound and `terminal`, only to find evaluation errors in these.
         self.asked = {index: p for p, index in instance.asked()}
         self.step_properties = [p for p in instance.properties if p.kind == "step"]
         self.reachable = [p for p in instance.properties if p.kind == "reachable"]
@@ -234,9 +234,12 @@ class ReferenceSearch:
     ) -> None:
         """Notes a failure. The one with the least (steps, rank of its kind, index) is reported.
 
-        index: the rank of the property, or its position among the step properties.
-        steps: the length of the trace to it.
-        state: a state, or (state, action, outcome) for the failure of a step.
+        kind: "invariant", "step", "fault" or "deadlock", in the order of their ranks.
+        index: orders the findings of one kind. It is the key in `asked`, or the position in
+        `step_properties` (plus STEP_RANK for a fault). It is 0 for a deadlock or the fault of an
+        action.
+        steps: the length of the trace to it. The trace of a fault in a step ends before that step.
+        state: a state, which is a dict, or (state, action, outcome) for the failure of a step.
         """
         location = self.instance.model.place(error.node) if error else None
         error_kind = error.kind if error else None

@@ -44,10 +44,12 @@ class Report:
         self.errors: list[Diagnostic] = []
         self.at: Span | None = None  # the declaration that is being checked
         self._codes_at: dict[Span, set[str]] = {}  # error codes by location
-        # the locations of placeholder expressions (`TypeChecker.placeholder`)
+        # The locations of expressions that could not be typed, and got a placeholder instead
+        # (`TypeChecker.placeholder`). If no error explains them, load.py reports them itself.
         self.placeholders: list[Span] = []
         self.warnings: list[Diagnostic] = []
-        self.not_imported: set[str] = set()  # names that need the actions of their module
+        # The names that an import has left out, as they need the actions of their module.
+        self.not_imported: set[str] = set()
 
     def error(
         self,
@@ -76,10 +78,15 @@ class Report:
         expected: str,
         of: str = "",
     ) -> None:
-        """Reports an unknown name, and suggests the closest known one."""
+        """Reports an unknown name, and suggests the closest known one.
+
+        The text is "unknown KIND `name` of OF", and `expected` says what may stand there.
+        """
         if at.name in self.unparsed_names:
             return
         name = at.name
+        # Importing has given a module's names a prefix: its `x` is `M.x`. An error inside the
+        # module shows the name, and suggests others, without that.
         prefix, dot, last = name.rpartition(".")
         if dot and at.span.line > LINES_PER_MODULE and self.source.snippet(at.span) == last:
             name = last  # as the module writes it
@@ -176,7 +183,11 @@ class Variable:
 
 @dataclass
 class Footprint:
-    """The state that an expression reads, with the location of each first read."""
+    """The state that an expression reads, with the location of each first read.
+
+    `reads` is by the keys of variables. `sent`, `byzantine` and `enabled` have the first use of
+    that operator, or None. `uses_self` says that the value depends on which process evaluates it.
+    """
 
     reads: dict[str, Span] = field(default_factory=dict)
     sent: Span | None = None
@@ -213,7 +224,7 @@ class Definition:
     locals: tuple[tuple[str, Type], ...] = ()
     body: ir.Expr | None = None
     used: bool = False
-    callers: list[Definition] = field(default_factory=list)
+    callers: list[Definition] = field(default_factory=list)  # the definitions that call it
 
     @property
     def type(self) -> Type:
@@ -229,7 +240,7 @@ class Procedure:
     process: Process | None
     params: list[tuple[s.Ident, Type]]
     used: bool = False
-    circular: bool = False
+    circular: bool = False  # it is on a cycle of calls, which has been reported
 
 
 @dataclass(eq=False)
@@ -291,7 +302,7 @@ class Names:
     symbols: dict[str, Symbol] = field(default_factory=dict)
     types: dict[str, Type] = field(default_factory=dict)  # sorts, enums, declared types, records
     params: dict[str, Type] = field(default_factory=dict)
-    members: dict[str, Enum] = field(default_factory=dict)
+    members: dict[str, Enum] = field(default_factory=dict)  # the enum of each member's name
     quorums: dict[str, s.QuorumDecl] = field(default_factory=dict)
     vars: dict[str, Variable] = field(default_factory=dict)  # global ones
     defs: dict[str, Definition] = field(default_factory=dict)  # global ones
@@ -302,12 +313,13 @@ class Names:
     networks: list[str] = field(default_factory=list)  # the spec's kind, then those of instances
     counter: int = 0  # see `fresh`
     busy: list[Definition] = field(default_factory=list)  # definitions whose bodies are being typed
-    uses: Uses = field(default_factory=Uses)
+    uses: Uses = field(default_factory=Uses)  # which declaration each use of a name refers to
     properties: dict[str, Span] = field(default_factory=dict)  # where they are declared
     # the actions outside of any process
     global_actions: dict[str, s.ActionDecl] = field(default_factory=dict)
     actions: dict[str, list[Span]] = field(default_factory=dict)  # action name → its declarations
-    steps: dict[Span, str] = field(default_factory=dict)  # see `steps_by_span`
+    # the name of the `steps` block to which a step or program counter belongs, by its span
+    steps: dict[Span, str] = field(default_factory=dict)
 
     def fresh(self, name: str) -> str:
         """Returns a name for a bound variable that is unique in the model, such as `x#7`."""

@@ -15,6 +15,18 @@ has the actions Tick, Send and Drop, and the last two have the *binder* `n \in N
 
 All terms that come in still have their primes. The parameter `finish` is the last pass of loading,
 which removes primes and labels and so makes a term ready for evaluation.
+
+The `level` of a term is CONSTANT, STATE, ACTION (it has primes) or TEMPORAL, in this order. The
+terms that are taken apart here have these parts:
+
+    term                      operands               data
+    EXISTS, FORALL            set, body              the bound name
+    STEP_OR_STUTTER `[A]_v`   A, v
+    ACTION, as a label        body, arguments…       (name, names of the parameters, context)
+    ACTION, as a leaf         finished body, same    the name
+
+A *leaf* is one action in the relation that a split returns. The context of a label leads to the
+INSTANCE statements through which its definition was reached.
 """
 
 from __future__ import annotations
@@ -70,6 +82,7 @@ def _conjuncts(term: Term, location: Location) -> Iterator[tuple[Term, Location]
     if term.kind is not Kind.AND or term.level is not Level.TEMPORAL:
         yield term, term.location or location
         return
+    # `parts` says where each operand was written, before definitions were inlined.
     parts = term.location.parts if term.location else ()
     for index, operand in enumerate(term.operands):
         yield from _conjuncts(operand, parts[index] if parts else location)
@@ -175,6 +188,8 @@ def split_actions(relation: Formula, finish: Callable[[Term], Term]) -> tuple[Te
     """
     actions = []
 
+    # `label` is the innermost label above the term. `binders` has (bound name, finished set) for
+    # each `\E` above it.
     def split(term: Term, label: Term, binders: tuple[tuple[Term, Term], ...]) -> Term:
         if term.kind is Kind.ACTION:
             return split(term.operands[0], term, binders)
@@ -209,6 +224,9 @@ def mark_definitions(
 
     replaced: for `A <- B` in the configuration, maps B to A, so that B has both names.
     """
+    # `mark_leaves` descends as `split_actions` does, and so meets the actions in their order.
+    # `mark` continues inside an action. `rebuild` applies either to the operands that a step can go
+    # through, and only finishes the rest, such as the condition of an IF.
     leaves = iter(actions)
 
     def mark_leaves(term: Term) -> Term:
@@ -274,6 +292,7 @@ def split_as_tlc(relation: Formula, finish: Callable[[Term], Term]) -> tuple[Ter
         if term.kind is Kind.ACTION and term.location:
             if all(argument.level is Level.CONSTANT for argument in operands[1:]):
                 return split(operands[0], term.location, term, binders)
+            # An argument depends on the state, so this is a leaf, with a name but no arguments.
             label = make(Kind.ACTION, term, data=(term.data[0], ()), location=term.location)
         elif term.kind is Kind.OR:
             places = term.location.parts if term.location else ()

@@ -1,9 +1,10 @@
-"""Translates the TLA+ expressions that read a part of a value: `f[x]`, `r.a`, `DOMAIN f`, `Len(s)`.
+r"""Translates the TLA+ expressions that read a value's parts: `f[x]`, `r.a`, `DOMAIN f`, `Len(s)`.
 
 `prove` translates a TLA+ module into text of spectrace's typed language. In TLA+ all these values
 are functions, but there they are stored as maps, sequences, tuples or records, so `f[x]` has a
 different text for each. A function with infinitely many possible keys is a *table*: a set of (key,
-value) pairs. A type is a set of disjoint *cases*, such as a record or `Nil` (types.py).
+value) pairs. A type is a set of disjoint *cases*, such as a record or `Nil` (types.py). The case
+`Product` is a tuple or record, and `Function` a map or table.
 
 A *leaf* is a TLA+ name that stands for text that is translated already, so that terms can be built
 around that text. `resolve` turns variables, `f[x]` and `DOMAIN f` into leaves and conditionals. If
@@ -12,11 +13,21 @@ m is a record or Nil, then, with leaves in angle brackets,
     m.to   becomes   IF <m != none> THEN <the(m).to> ELSE UNDEFINED
 
 So a simplification that uses the type of a leaf cannot lose the condition under which it is
-defined. That matters because the prover must show that no evaluation error occurs.
+defined. That matters because the prover must show that no evaluation error occurs. UNDEFINED stands
+for such an error, and is the ELSE of `conditional(test, x)`.
 
 Writing all those conditions would bloat the text. One can be left out if it is *known*, because an
 enclosing test has established it, or *checked*, because the text fails by itself without it, as
-`the(m)` does for `none`.
+`the(m)` does for `none`. Conditions are compared as texts.
+
+In this file a `Term` is TLA+, which forms.py builds, and a `str` is translated text, which code.py
+builds. A *constructor* is a term that builds a value, such as `<<a, b>>` or an EXCEPT. The
+operands of the terms that occur here are:
+
+    APPLY      f[x], and r.a          f, x
+    EXCEPT     [f EXCEPT ![x] = e]    f, x, e
+    FUNCTION   [x \in S |-> e]        S, e
+    BUILTIN    Len(f)                 f
 
 `Accessor` is the first of a chain of classes: values.py, sets.py and formulas.py extend it.
 """
@@ -63,7 +74,10 @@ class Accessor(ABC):
         self._facts: frozenset[str] = frozenset([code.TRUE])
         """The conditions that are known where the current text will be evaluated."""
         self.entries: dict[tuple[str, str], str] = {}
-        """For a table and a key that a loop over it has given, the name of that pair."""
+        """Maps (table, "e[0]") to "e" if e is the variable of a loop over that table (sets.py).
+
+        That key is then known to be there, and its value is simply `e[1]`.
+        """
 
     @abstractmethod
     def formula(self, term: Term) -> str: ...
@@ -86,6 +100,7 @@ class Accessor(ABC):
         return name
 
     def new_name(self, stem: str) -> str:
+        """Returns a name of the typed language that nothing else has, such as `x_12`."""
         return self.declared.name(object(), stem)
 
     def text_of(self, term: Term) -> str:
@@ -106,6 +121,7 @@ class Accessor(ABC):
             self._facts = outer
 
     def formula_after(self, conditions: Iterable[object], term: Term) -> str:
+        """Writes a formula that is evaluated only where the conditions hold."""
         with self.assuming(*conditions):
             return self.formula(term)
 
@@ -116,8 +132,9 @@ class Accessor(ABC):
         """Does evaluating the text certainly fail unless the condition holds?"""
         if self.is_known(condition):
             return True
-        # It does if it contains an expression that checks the condition, and nothing else in it
-        # could skip that expression.
+        # It does if it contains an expression that checks the condition, and the rest of it has no
+        # LAZY_WORD that could skip that expression. So `the(m).to + 1` checks `m != none`, but
+        # `ok or the(m).to > 1` does not.
         patterns = (rf"(?<![\w.]){re.escape(part)}(?!\w)" for part in self._checked_by[condition])
         rests = (re.sub(pattern, "", text) for pattern in patterns)
         return any(rest != text and not LAZY_WORD.search(rest) for rest in rests)
@@ -128,7 +145,13 @@ class Accessor(ABC):
         return self.resolve(conditional(self.leaf(condition), value))
 
     def resolve(self, term: Term) -> Term:
-        """An equal term that is a leaf, UNDEFINED, a constructor, or an IF that tests a leaf."""
+        """Returns an equal term whose outermost variable, access, CHOOSE, `Max` or `Min` is
+        translated.
+
+        That is a leaf, UNDEFINED, a constructor, or an IF that tests a leaf. The branches of the IF
+        may still need resolving. A term of any other kind, such as `a + b`, is returned as it is.
+        """
+        # This simplifies `<<a, b>>[1]` to `a`, and likewise for records.
         term = forms.select(term)
         try:
             with forms.locating(term.location):
@@ -175,23 +198,30 @@ class Accessor(ABC):
     def split(self, term: Term, kept: Callable[[t.Case], object] = bool) -> Term:
         """Resolves a term, and turns a leaf with several cases into an IF with a leaf for each.
 
-        The cases that `kept` rejects become UNDEFINED.
+        The cases that `kept` rejects become UNDEFINED. By default all are kept.
         """
         term = self.resolve(term)
         if term not in self.leaves or len(type := self.type_of(term)) == 1:
             return term
         branches = []
         for case in filter(kept, t.list_cases(type)):
+            # For the record in "a record or Nil", these are `m != none` and `the(m)`. For a
+            # literal, the text is empty, and `leaf` gives the literal itself.
             test, text = self.declared.project(self.leaves[term], case, type)
-            # `the(m)` or the field of a wrapper fails for another case. But a record in a union is
-            # read as it is, so its text does not check `m in Record`.
+            # In a union, a value that is no record is stored in a *wrapper*, a record with one
+            # field. `the(m)` or the field of a wrapper fails for another case. But a record in a
+            # union is read as it is, so its text does not check `m in Record`.
             if text and not (t.is_record(case) and " in " in test):
                 self._checked_by[test].add(text)
             branches.append((self.leaf(test), self.leaf(text, case.type)))
         return self.resolve(_chain(branches, is_complete=len(branches) == len(type)))
 
     def _resolve_access(self, term: Term) -> Term:
-        """Resolves `f[x]`, `DOMAIN f`, `Len(f)` or an EXCEPT, by the form and the type of f."""
+        """Resolves `f[x]`, `DOMAIN f`, `Len(f)` or an EXCEPT, by the form and the type of f.
+
+        `whole` is f after resolving, here and in the `_access_` methods. Its cases that are no
+        functions in TLA+, such as `Nil`, have become UNDEFINED.
+        """
         first, *rest = term.operands
         whole = self.split(first, lambda case: t.name_kinds(case.type) == {"function"})
         # Move the access into the branches.
@@ -219,6 +249,7 @@ class Accessor(ABC):
         return self._access_sequence(term, whole, self.types.items_of([case]) or BOOL)
 
     def _list_fields(self, whole: Term) -> dict[int | str, Term]:
+        """Returns the parts of a tuple or record, by their position from 1 or their name."""
         if whole not in self.leaves:
             return list_fields(whole)
         (case,) = self.type_of(whole)
@@ -252,6 +283,7 @@ class Accessor(ABC):
         )
 
     def _access_sequence(self, term: Term, whole: Term, item: Type) -> Term:
+        """Resolves `s[i]`, `DOMAIN s` or `Len(s)` for a sequence with items of the type `item`."""
         text = code.enclose(self.value(whole, t.seq_of(item)))
         length = self.leaf(f"len({text})", INT)
         positions = call("..", number(1), length)
@@ -263,6 +295,7 @@ class Accessor(ABC):
 
     def position(self, index: Term) -> str:
         """Writes a TLA+ index, which counts from 1, for the typed language, which counts from 0."""
+        # The index `i + 1` is written as `i`. Equal terms are one object, hence `is`.
         if forms.operator(index) == "+" and index.operands[1] is number(1):
             return self.value(index.operands[0], INT)
         return self.value(call("-", index, number(1)), INT)
@@ -276,6 +309,7 @@ class Accessor(ABC):
         if term.kind is Kind.DOMAIN:
             return forms.domain(self.leaf(text, case.type))
         if term.kind is Kind.BUILTIN:
+            # `Len` is supported only for a total function on some `1..n`, and is then n.
             keys = self.types.numbers_of(case.key)
             if not (keys and keys.high and t.is_sequence(case)):
                 raise forms.Untranslatable(
@@ -296,9 +330,9 @@ class Accessor(ABC):
         return self._guard(self.fits(key, case.key), cell, item)
 
     def has_entry(self, table: str, key: str, test: str = "") -> str:
-        """Writes the condition that a table has a key.
+        """Writes the condition that a table has a key: `(exists e in table. e[0] == key)`.
 
-        `test` is a suffix such as `[1]`, which must give true when it is appended to the pair.
+        `test` is a suffix for the pair that gives a further condition. `[1]` adds `and e[1]`.
         """
         if (table, key) in self.entries and not test:
             return code.TRUE
@@ -307,11 +341,15 @@ class Accessor(ABC):
         return f"(exists {name} in {code.enclose(table)}. {body})"
 
     def _match_entry(self, table: str, key: str) -> tuple[str, str]:
+        """Returns a name for a pair of the table, and the condition that this pair has the key."""
         name = self.declared.name((table, key), "e")  # so that a repeated test is recognised
         return name, code.infix("==", f"{name}[0]", key)
 
     def _access_table(self, table: str, key: str, case: t.Function, is_key: str) -> Term:
-        """Returns `table[key]`, which is defined under the condition `is_key`."""
+        """Returns `table[key]`, which is defined under the condition `is_key`.
+
+        In general its text is `only({e[1] for e in table if e[0] == key})`.
+        """
         item = case.item - {t.ABSENT}
         if entry := self.entries.get((table, key)):
             cell = f"{entry}[1]"

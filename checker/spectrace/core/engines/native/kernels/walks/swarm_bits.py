@@ -13,6 +13,16 @@ process. A *part* says which bits of a row hold a piece of a feature, such as `v
 that is a bit mask has a fact for each bit that is set, and any other has one for its value, unless
 that is 0. Its *salt* goes into these hashes, and stands for its name. ../../swarm/bits.py lists the
 parts, and swarm_fields.py has the fields of `walker` and the statuses.
+
+The kernels are compiled. `row`, `part` and many fields of `walker` are raw addresses, and
+`load(address, i)` reads word i there. `call_at` calls a function that was generated for the spec:
+
+    SUCCESSORS   writes the successors of a row, and what else it has found to EVENT
+    CHECK        evaluates a mask of predicates, and returns the mask of those that it has hit
+    TOUCHED      returns the mask of the predicates that a step may have changed
+
+AT is the number of steps of the current walk. For each goal, LEAST_STEPS has the fewest steps that
+have reached it, so it is evaluated only where that could be improved.
 """
 
 import numpy as np
@@ -29,8 +39,10 @@ from .swarm_calls import add_fact, mix
 def expand_bits(walker, row):
     """Writes the successors of a row to OUT, and their number for each action to COUNTS.
 
-    Returns a status, with the number of the failure in WHICH. An *overflow* is no error of the
-    spec: a value has exceeded the room that the row has for it.
+    Returns a status. For FAULT, an evaluation error, WHICH gets the number of its site in the spec,
+    and for STEP that of the violated step property. An *overflow* is no error of the spec: a value
+    has exceeded the room that the row has for it. For BUFFER_FULL, NEED gets the number of
+    successors.
     """
     event = walker[fields.EVENT]
     counts = walker[fields.COUNTS]
@@ -60,7 +72,8 @@ def expand_bits(walker, row):
     ):
         return fields.DEADLOCKED
     stuttered = walker[fields.STUTTERED]
-    for action in range(walker[fields.ACTIONS]):  # the upper half counts the stuttering steps
+    # The upper 32 bits of a count are for the steps that change nothing. They go to STUTTERED.
+    for action in range(walker[fields.ACTIONS]):
         store(stuttered, action, load(stuttered, action) | load(counts, action) >> 32)
         store(counts, action, load(counts, action) & 0xFFFFFFFF)
     return fields.FINE
@@ -68,7 +81,11 @@ def expand_bits(walker, row):
 
 @called
 def record_reached(walker, hits):
-    """Records that these predicates are true after AT steps."""
+    """Records that these goals are true after AT steps.
+
+    It also updates MAX_LEAST, the maximum of LEAST_STEPS over the reached goals. From that many
+    steps on, `find_wanted` can skip them all.
+    """
     least = walker[fields.LEAST_STEPS]
     walker[fields.UNREACHED] &= ~hits
     while hits:
@@ -148,7 +165,7 @@ def describe_bits(walker, row, features):
                 while value:
                     n = add_fact(walker, n, place, mix(salt + lowest_bit(value)))
                     value &= value - 1
-            elif value:  # so the size of a scalar says whether it has its first value
+            elif value:  # no fact for 0, so the number of facts tells whether a scalar is 0
                 n = add_fact(walker, n, place, mix(salt + value))
     return n
 
@@ -167,6 +184,7 @@ def compare_bits(walker, row, other):
         changes = load(row, word) ^ load(other, word)
         if changes:
             for index in range(load(ends, word), load(ends, word + 1)):
+                # All ones if one of the triple's bits differs, and otherwise 0.
                 is_changed = -np.int64(changes & load(walker[fields.READERS], 3 * index) != 0)
                 features |= is_changed & load(walker[fields.READERS], 3 * index + 1)
                 groups |= is_changed & load(walker[fields.READERS], 3 * index + 2)
