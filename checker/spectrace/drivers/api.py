@@ -5,6 +5,19 @@ checks the arguments, loads the spec and the driver, and connects the parts that
 describes. It then starts one of four modes: a search for a failure, the replay of a trace,
 overlapping calls in threads, or `write_tour`, which only writes files. Finally, it adds what the
 run has not checked to the result.
+
+A *behaviour* is one sequence of steps on a new instance of the driver. The search plays random ones
+(*walks*), and then a *tour*, which tries every step in every state. The parts are:
+
+    DriverMethods   matches the steps of the spec with the methods of the driver
+    InputGraph      the spec's states, with the steps that the driver can take in each
+    Player          plays one behaviour on the code, and compares it with the spec
+    Runner          chooses the behaviours, and shrinks one that fails
+    FailureStore    saves failures, which the next run plays first
+
+A driver's `_target` has the keywords of its class statement, such as `spec=`. A `NotChecked` entry
+tells the user of something that the verdict does not cover. The driver or the spec can declare such
+a gap as *intended*, and then it gives no warning.
 """
 
 from __future__ import annotations
@@ -105,6 +118,7 @@ def drive(
     Raises what `bind` does, and UsageError if the driver does not fit the spec or compares nothing.
     """
     started = perf_counter()
+    # The positional arguments are the least value that is allowed and, if given, the greatest.
     arguments.check_numbers(0, steps=steps, max_transitions=max_transitions)
     arguments.check_numbers(1, depth=depth, schedules=schedules)
     arguments.check_numbers(2, arguments.MAX_THREADS, threads=threads)
@@ -119,10 +133,11 @@ def drive(
             spec = open_driven(driver, instance, sizes, _list_faults(faults), config=config)
         written = write_files(spec, Path(write_tour), options, started)
         written.add_not_checked(*_list_idle_options({"steps": steps, "seed": seed}, "write_tour"))
+        # Only a `.spec` file has a `source`. A TLA+ module declares its gaps in its configuration.
         where = DeclaredIn.INSTANCE if spec.source else DeclaredIn.CONFIGURATION
         written.declare_intended(spec.machine.intended, where)
         return written
-    warnings: list[str] = []
+    warnings: list[str] = []  # gets one if the program of `command` fails as it ends
     with open_driver(driver, warnings, command, step_timeout, echo) as driver:
         _check_driver(driver)
         with limit_loading(time_limit):
@@ -132,6 +147,7 @@ def drive(
         fixtures = _select_fixtures(driver, fixtures or {})
         store = None
         if saved is not False:
+            # The sizes in the title and the scalar fixtures tell the runs of one driver apart.
             plain = {name: x for name, x in fixtures.items() if type(x) in SCALARS}
             folder = Path(DEFAULT_FOLDER if saved is True else saved)
             store = FailureStore(folder, driver, spec, (spec.title, plain))
@@ -146,6 +162,7 @@ def drive(
                 with runtime:
                     runner = Runner(player, options, started)
                     result = runner.replay(script) if script else runner.search(store)
+    # `result.scenario` is a failure as text for the spec. The remark goes on its first line.
     if result.scenario and spec.source and (sizes or faults):
         remark = "  # with the sizes and faults of this run"
         result.scenario = result.scenario.replace("\n", f"{remark}\n", 1)
@@ -213,6 +230,14 @@ def _load_spec(
     replay: object,
     config: str | Path | None,
 ) -> DrivenModel:
+    """Returns the spec for a run, from the first of these sources that applies:
+
+    1. the instance from which the result or trace in `replay` comes, unless the caller has chosen
+       an instance, sizes, faults or a configuration;
+    2. the record of `spectrace run` that `replay` names, which has its own sizes;
+    3. the driver's spec. The caller's instance and sizes override the driver's, and the faults of
+       both are added up.
+    """
     target = driver._target
     if not (instance or sizes or faults or config) and (origin := open_origin(replay)):
         return origin
@@ -220,7 +245,7 @@ def _load_spec(
         return recorded
     every_fault = _list_faults(target.faults, faults)
     every_size = {**(target.sizes or {}), **(sizes or {})}
-    if not config:  # which replaces the driver's own configuration
+    if not config:  # a TLC configuration from the caller replaces the driver's instance
         instance = instance or target.instance
     return open_driven(target.spec, instance, every_size, every_fault, config=config)
 
@@ -230,6 +255,7 @@ def _list_faults(*given: str | Sequence[str]) -> list[str]:
 
 
 def _list_parameters(method: Callable[..., Any]) -> list[inspect.Parameter]:
+    """Returns the parameters of a method without `self`, `*args` and `**kwargs`."""
     parameters = list(read_signature(method).parameters.values())[1:]
     return [parameter for parameter in parameters if parameter.kind not in VARIADIC]
 

@@ -53,7 +53,8 @@ COLUMNS = {
     "repeated_by": "TEXT",  # the command line that reproduces this run
 }
 RESULT_COLUMNS = ("verdict", "property", "message", "stopped_by", "exit", "seconds", "started")
-# Commits are batched once they take over FREE_COMMIT_SECONDS plus COMMIT_SHARE of the total time.
+# Commits are batched while their total time exceeds FREE_COMMIT_SECONDS plus COMMIT_SHARE of the
+# time since the store was opened.
 FREE_COMMIT_SECONDS = 1.0
 COMMIT_SHARE = 0.05
 COMMIT_DELAY = 0.2  # seconds until a postponed commit
@@ -73,7 +74,7 @@ class RunStore:
         self._commit_seconds = 0.0
         self._pending: list[Row] = []
         self._timer: threading.Timer | None = None
-        self._failed = False
+        self._failed = False  # has a commit of the timer failed? Then each `add` commits at once
         self._lock = threading.RLock()
         with (
             self._reporting_errors("use", "--store names another file"),
@@ -138,13 +139,19 @@ class RunStore:
             row = dict(zip(COLUMNS, values, strict=True))
             if row["key"] in wanted:
                 row |= {name: json.loads(row[name]) for name in ("sizes", "settings", "figures")}
+                # Two entries are stored among the figures, but are no measurements: the hashes of
+                # what the run has read, and what its verdict does not cover.
                 row[DATA] = row["figures"].pop(DATA, {})
                 row[OMISSIONS] = row["figures"].pop(OMISSIONS, None)
                 rows[row["key"]] = row
         return rows
 
     def add(self, key: str, run: SweepRun, spec: str, measured: Row, repeated_by: str) -> None:
-        """Stores a finished run. Raises UsageError."""
+        """Stores a finished run. Raises UsageError.
+
+        `measured` is its result. The entries in RESULT_COLUMNS have columns of their own, and those
+        that name no column are the figures.
+        """
         figures = {name: value for name, value in measured.items() if name not in COLUMNS}
         row = {
             **{name: measured.get(name) for name in RESULT_COLUMNS},
@@ -211,7 +218,9 @@ def is_done(run: SweepRun, row: Row | None, retry: bool) -> bool:
     if row["stopped_by"] == "time":
         return not _is_raised(row["time_limit"], run.time_limit)
     if row["stopped_by"] == "memory":
-        if row["max_memory"] is None:  # the run had a worker's share, which is not stored
+        # Without a limit of its own, the run had a worker's share of the memory. That is not
+        # stored, so any limit that is given now may be higher.
+        if row["max_memory"] is None:
             return run.max_memory is None
         return not _is_raised(row["max_memory"], run.max_memory)
     return True

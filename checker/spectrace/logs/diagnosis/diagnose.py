@@ -9,10 +9,23 @@ flight and postponed events. The diagnosis starts from those before the rejected
 2. Small changes of the log are tried: a line removed, two lines swapped, a step that left no line.
    Those that explain the event and the next few are reported as *remedies*.
 
-Of the `StopPoint` that the search hands over, `past` has the events before the rejected one,
-`later` those read after it, and `ahead` the next ones that have not happened, including postponed
-ones. An event's `kind` is the rule of the binding (the user's map from lines to steps) that matches
-it.
+Events are *read* one by one, and an event's `seq` is its position in that order. Where the log
+leaves the order open, an event that was read may be postponed (`Config.waiting`) and *happen*
+later. An event's `kind` is the rule of the binding (the user's map from lines to steps) that
+matches it. A *hidden* step is one that left no line, such as a *silent* step, which the binding
+allows by a [[silent]] rule.
+
+The search hands over a `StopPoint`:
+
+    event, kind   the rejected event
+    before        the configurations before it
+    past          the events that were read before it, each with the configurations before that
+    later         the events that were read after it
+    ahead         the next events that have not happened, including postponed ones
+
+The diagnosis drives the very `LogSearch` that has failed, and changes its settings for good. Its
+`happen` makes an event happen at once, while `advance` reads one and may postpone it. Both return
+the new configurations, which are none if the event is not explained.
 """
 
 from __future__ import annotations
@@ -33,7 +46,7 @@ from spectrace.logs.validation.search import LogSearch
 from spectrace.logs.validation.validate import LogResult
 
 MAX_STATES = 4  # configurations in which remedies are tried
-MAX_CANDIDATES = 6
+MAX_CANDIDATES = 6  # the most reasons, and the most differing values, that are reported
 LATER_EVENTS = 12  # a remedy counts if it also explains this many later events
 
 RuledEvent = tuple[LogEvent, EventRule]
@@ -67,19 +80,23 @@ class Diagnoser:
         self.stopped = result.stopped
         self.search: LogSearch = result.stopped.search
         self.reasons = result.validation.make_reasons(self.stopped, logs)
-        self.decoded: dict[int, DecodedEvent] = {}  # by position, for the sake of their caches
+        # The first decoding of each event, by its `seq`. It is reused, since it has caches.
+        self.decoded: dict[int, DecodedEvent] = {}
         self.configs = self.stopped.before[:MAX_STATES]
 
     def diagnose(self) -> Diagnosis:
         s = self.stopped
-        # One order that explains an event suffices here, so the search need not keep all of them.
+        # One order that explains an event suffices here. Without the strategy that keeps all
+        # orders, the search follows one greedily.
         self.search.all_orders = None
         self.search.checks_properties = True
+        # A process may take a hidden last step before it restarts, so the search must know which
+        # restarts are still to come: those after `replay_end`, and those in `replay_left`.
         self.search.replay_end = max(e.seq for e, _ in [(s.event, s.kind), *s.later])
         reads_as = self.reasons.reads_as(s.event, s.kind)
         notes, broken = self._reasons()
         remedies = list(self._remedies())
-        is_early = self.reasons.is_early(notes)
+        is_early = self.reasons.is_early(notes)  # the received message is sent only later
         if broken:
             about = "property"
         elif (
@@ -99,21 +116,25 @@ class Diagnoser:
             self._last_events(),
             self.reasons.list_related(),
             [r[0] for r in remedies],
+            # The `what` of a note of the kind "property" is a `BrokenProperty`.
             next((n.what.violation.property.name for n in broken), None),
         )
 
     def _reasons(self) -> tuple[list[RejectionNote], list[RejectionNote]]:
-        """Returns the notes on why steps do not explain the event, and those on the properties that
-        are violated by steps that would.
+        """Returns two lists of notes: why steps do not explain the event, and which properties are
+        violated by steps that would explain it.
 
-        The event is first run without properties. If a step then matches the line, only a property
-        stands in the way, and another run with properties finds it.
+        The event is run up to three times:
+
+        1. Properties are checked only in the hidden steps before it. This gives the first list.
+        2. If that fails and a property has refused a hidden step, it is run without any property.
+        3. If one of these runs explains the event, only a property stands in the way. A run with
+           all properties then gives the second list, which is empty otherwise.
         """
         self.search.checks_properties = False
         self.search.checks_hidden_steps = True  # reasons are about states that the spec can reach
         notes, reached = self._notes()
         self.search.checks_hidden_steps = False
-        # A property has refused an unlogged step before the event. Try without that check too.
         if not reached and any(n.kind == "property" for n in notes):
             _, reached = self._notes()
         self.search.checks_properties = True
@@ -121,6 +142,7 @@ class Diagnoser:
         if not reached:
             return notes, []
         broken = [n for n in self._notes()[0] if n.kind == "property"]
+        # Violations in a state that fits the line are preferred to those of other steps.
         return notes, [n for n in broken if any(n.state == c.state for c in reached)] or broken
 
     def _notes(self) -> tuple[list[RejectionNote], list[Config]]:
@@ -130,7 +152,6 @@ class Diagnoser:
         """
         notes: list[RejectionNote] = []
         self.search.notes = notes
-        # the events that are still to come; the search must know which restarts are among them
         self.search.replay_left = {e.seq for e, _ in self.stopped.ahead}
         configs = self.stopped.before[: self.reasons.max_states]
         try:
@@ -151,8 +172,12 @@ class Diagnoser:
         return []
 
     def _explains(self, configs: list[Config], first: Events, later: Events) -> bool:
-        """Do the `first` events happen in this order, and then the next of the `later` ones in an
-        order that the log allows?"""
+        """Do the `first` events happen in this order, and then LATER_EVENTS of the `later` ones in
+        an order that the log allows?
+
+        An event that is only postponed is not explained yet. So more of `later` are read for as
+        long as one of the needed events waits.
+        """
         self.search.replay_left = {e.seq for e, _ in [*first, *later]}
         configs = self._happen(configs, first)
         needed = {e.seq for e, _ in later[:LATER_EVENTS]}
@@ -186,8 +211,11 @@ class Diagnoser:
     # ── remedies ──
 
     def _remedies(self) -> Iterator[tuple[str, bool]]:
-        """Yields the changes that would explain the event, each with whether it concerns the
-        order."""
+        """Yields up to four remedies, each as its text and whether it blames the order of the log.
+
+        Each `_try_` method gets the rejected event and the events ahead, and yields such pairs. The
+        texts are phrases such as "run.log:7 happening before it".
+        """
         event = self.stopped.event, self.stopped.kind
         after = self.stopped.ahead
         tests = [
@@ -213,6 +241,8 @@ class Diagnoser:
         past = self.stopped.past
         for i in range(1, min(8, len(past)) + 1):
             between = [(p.event, p.kind) for p in past[-i:]]
+            # Only configurations without postponed events serve as a start, so the events that are
+            # left after `between` are exactly those that were read later.
             start = [c for c in past[-i].before if not c.waiting][:MAX_STATES]
             if self._explains(start, [event, *between], self.stopped.later):
                 earlier = [e for e, _ in between]
@@ -223,7 +253,11 @@ class Diagnoser:
                 return
 
     def _try_free_arguments(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
-        """Tries silent steps with other arguments than [names] gives them."""
+        """Tries to let the silent steps take any arguments.
+
+        The binding's table [names] can give their parameters values from the fields of the line.
+        The `plan` of each silent rule, its calls of actions, is freed from these for one trial.
+        """
         for rule in self.search.rules.silent_rules:
             names = sorted({name for call in calls_in([rule.plan]) for name in call.named})
             if not names:
@@ -243,7 +277,8 @@ class Diagnoser:
                 yield f"{text}: `args = {{ {arguments} }}` allows any", False
 
     def _try_missing_step(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
-        """Tries a step that left no line."""
+        """Tries a hidden step before the event: each enabled action, and each fault that the
+        binding could declare, such as a crash."""
         start = self.configs[0]
         for step in chain(
             self.reasons.steps(start, event[0], self.search.machine.actions),
@@ -255,8 +290,9 @@ class Diagnoser:
 
     def _try_drop(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries to leave out the rejected event."""
-        # A record in `killed` has assumed an unlogged last step before a restart. If this
-        # event is that restart, the step has to go with it.
+        # A configuration with a record in `killed` has assumed a hidden last step before a restart.
+        # If the dropped event is that restart, the step has lost its reason, so the configuration
+        # is left out.
         configs = [
             c for c in self.configs if all(g.restart.event.seq != event[0].seq for g in c.killed)
         ]

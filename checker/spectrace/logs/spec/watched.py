@@ -8,8 +8,9 @@ report.
 With `per="Order"`, each order is a *key*, and is checked in an instance that has only one order.
 keys/independence.py first makes sure that orders cannot affect each other.
 
-The code has its own names for identities. The first worker that it names for a key becomes the
-first of the sort, and so on, which is valid because identities are interchangeable.
+A *sort* is a type of interchangeable values, such as `Worker`, and these are its *identities*. The
+code has its own names for them. The first worker that it names for a key becomes the first of the
+sort, and so on. `Names` holds these choices, as in `{("Worker", "ann"): Id("Worker", 0)}`.
 
 A reported variable is usually a part of the spec's. For `status: map Order -> Status`, the report
 above gives the entry of that order. Likewise, a Boolean for a set says whether the subject of the
@@ -69,10 +70,16 @@ def bind_for_watching(
     sizes: dict[str, int | bool | str],
     settings: WatchOptions,
 ) -> Instance:
-    """The instance without capacities and bounds, and with one key."""
+    """Returns the instance that a watcher uses. With `per`, it sets the size of that sort in
+    `sizes` to 1.
+
+    The capacities and bounds that keep a search finite are removed, since running code need not
+    keep to them. So are temporal properties and refinements. Faults stay only if the instance is
+    named.
+    """
     settings.check_skip(model.name, [prop.name for prop in model.properties])
     declared = find_declaration(model, validate_instance_name(model, name))
-    model = model.carried(declared)
+    model = model.carried(declared)  # with the kind of network that this instance declares
     faults = declared.faults if name else ()
     declared = replace(declared, faults=faults, bound=None, steps=None, view=(), hidden=())
     if sort := settings.per:
@@ -85,10 +92,10 @@ def bind_for_watching(
 
 
 class WatchedSpec(WatchedModel):
-    """The `.spec` side of a watcher.
+    """A `.spec` instance as a watcher uses it. The base class describes the methods and attributes.
 
-    With `per`, `_stuttering` checks that a key's state allows the steps of other keys, which leave
-    it unchanged, and which its own instance never sees.
+    In the whole system, a step of another key is a stuttering step for this one. The instance with
+    one key never sees such steps, so with `per`, `_stuttering` checks that each state allows them.
     """
 
     machine: CompiledMachine
@@ -97,7 +104,7 @@ class WatchedSpec(WatchedModel):
     def __init__(self, instance: Instance, options: WatchOptions) -> None:
         self.instance = instance
         self.machine = machine = CompiledMachine(instance, skip=options.skip)
-        machine.compiled  # noqa: B018  its errors must not wait for the first report
+        machine.compiled  # noqa: B018  compiles now, so errors show before the first report
         self.variables = {name: var.type for name, var in instance.vars.items() if not var.hidden}
         self.sorts = instance.model.sorts
         self.overflowed = machine.checker.overflowed
@@ -109,10 +116,11 @@ class WatchedSpec(WatchedModel):
     def read(
         self, name: str, arguments: Given, variables: Given, key: str, names: Names
     ) -> tuple[ReportedStep, Names, bool]:
-        """Converts a report to a step.
+        """Converts a report of the action `name` to a step.
 
-        Also returns the names of identities with any new ones, and whether the result holds for
-        other keys too.
+        `arguments` and `variables` are triples of a name, its type in the spec, and the Python
+        value. Returns the step; `names` with any new identities; and whether the same report would
+        give the same step for another key, which is so unless a value names the key.
         """
         idle = self._idle_readers
         reader = idle.pop() if idle else ValueReader(self.instance, self._sort)
@@ -144,6 +152,8 @@ class WatchedSpec(WatchedModel):
         return SpecPresenter(machine)
 
     def initial_states(self) -> Iterator[State]:
+        # An identity that is a parameter, such as a leader, may be any of the code's names. So it
+        # starts as any identity.
         return start_states(with_free_parameters(self.instance))
 
     def allows_none(self, t: types.Type) -> bool:
@@ -187,6 +197,8 @@ class ObservedPart(NamedTuple):
         return " = ".join(self._format(presenter, self.value))
 
     def contrast(self, presenter: Presenter, state: State) -> tuple[str, str, str]:
+        """Returns three texts: the place, such as `status[a]`, its value in the state, and the
+        reported value."""
         place, expected, actual = self._format(presenter, self._look_up(state), self.value)
         return place, expected, actual
 
@@ -221,7 +233,7 @@ class ValueReader(PlainReader):
     def begin(self, key: str, names: Names) -> None:
         self.key = key
         self.names: Mapping[tuple[str, str], Id] = names
-        self.has_read_key = False  # then the values mean something else for another key
+        self.has_read_key = False  # has a value of this report named the key?
 
     def observe(
         self,
@@ -233,7 +245,14 @@ class ValueReader(PlainReader):
     ) -> list[ObservedPart]:
         """Returns the parts of the state that a reported value gives.
 
-        A dict gives some entries of a map. Another value is the entry that the step is about.
+        `t` is the type of the part of `variable` at `path`, and `arguments` are those of the step,
+        with their types. With the key `a` as the subject of the step:
+
+            for a map, "paid"           the path (a,) has the value paid
+            for a map, {"a": "paid"}    the same; each item of a dict gives an entry
+            for a set, True             the path (a,) has the value True: `a` is a member
+
+        Maps of maps are followed down. Any other value is that of the whole part.
         """
         if value is ...:  # the code leaves this value open
             return []
@@ -253,7 +272,11 @@ class ValueReader(PlainReader):
         return observed
 
     def _lists_entries(self, t: types.MapOf, value: Mapping[Any, Any]) -> bool:
-        """Does a dict list entries of the map, rather than being the value of one entry?"""
+        """Does a dict list entries of the map, rather than being the value of one entry?
+
+        For a map over the keys, it does if it has just this key. For another map it does, unless
+        the entries are records and it has exactly their fields.
+        """
         if self.sort and is_key(t.key, self.sort):
             return [name_of(index) for index in value] == [self.key]
         entry = t.val.elem if isinstance(t.val, types.Option) else t.val
@@ -272,6 +295,7 @@ class ValueReader(PlainReader):
         return matching.pop()
 
     def list_names(self, t: types.Type) -> Mapping[str, Value] | None:
+        # A sort has no fixed names: `read_identity` assigns them as they come.
         return None if isinstance(t, types.Sort) else super().list_names(t)
 
     def read_identity(self, t: types.Sort, given: Any) -> Id:

@@ -1,5 +1,10 @@
 """The solver's part of the lemma search: queries about one instance, with clauses as hypotheses.
 
+The search looks for lemmas that make the invariants of a spec inductive. Its candidates are
+*clauses*, quantified disjunctions, and it tests them on an *instance*, the spec at small sizes.
+There a state is a row of Boolean variables, its *bits*. `Flags` is an array of such rows, with a
+byte for each bit.
+
 The search asks thousands of times whether a step can break a *target*, given some clauses. A target
 is a clause, or a *goal*: all that the proof must show for one property. To let the solver keep what
 it has learnt, each formula is added once, as `switch => formula`, and a query assumes the
@@ -8,6 +13,11 @@ the proof has used, and only those have to be proved in turn.
 
 A *wish* is an assumption about one bit of the state, which is dropped if it conflicts. Wishes steer
 the solver to random initial states, or to a counterexample that resembles an initial state.
+
+Formulas come from the instance's `Template`, where they are about no particular state.
+`template.at(formula, 0)` makes one speak of the state before the step, and 1 of that after it.
+`template.row(n)` has the bits of that state, and `template.inside` says that a state is within the
+instance's bound.
 """
 
 from __future__ import annotations
@@ -36,7 +46,7 @@ from spectrace.proofs.smt.timeouts import NO_TIMEOUT, why_stopped
 
 MAX_INITIAL_STATES = 48  # that are sampled
 
-# What must be proved: a clause, or the queries of the plan of one kind and property.
+# What must be proved: a clause, or a goal, which is named by its key in `InstanceQueries.goals`.
 Target = Clause | Query
 
 
@@ -59,15 +69,21 @@ class Counterexample:
 class InstanceQueries:
     """Incremental solvers for the initial states and for the steps of one instance.
 
+    `_start` has the initial states. `_steps` has the steps from a state that is within the bound
+    and satisfies the spec's own invariants and lemmas. `counterexample` and `name_action` read the
+    model of the latest query of `_steps`, so no other query may come in between.
+
     settled: the goals that are known to need no clause.
     """
 
     def __init__(self, small: SmallInstance, settled: Container[Query] = ()) -> None:
         self.small = small
-        # Each goal is a query without an action, and has the queries of all actions. Those about
-        # initial states are left out, since no lemma helps there.
+        # Each goal is a query without an action, such as `Query(PRESERVED, "Agreement")`, and maps
+        # to the queries of that kind and property for all actions. Those about initial states are
+        # left out, since no lemma helps there, and so are those whether an action is possible.
         self.goals: dict[Query, list[Query]] = {}
         induction = small.induction
+        # With the empty set, no invariant is skipped for being implied by the others.
         for query in induction.plan.rest(frozenset()):
             is_about_step = query.kind not in (p.POSSIBLE, p.START, p.INITIALLY)
             goal = Query(query.kind, query.target)
@@ -97,8 +113,12 @@ class InstanceQueries:
         bits = self.small.template.row(0)
         random = np.random.default_rng(0)
         states: list[Flags] = []
+        # This switch excludes the states found so far. Later queries do not assume it, and so see
+        # all initial states.
         is_new = self._switch(self._start, z3.BoolVal(True))
-        impossible: dict[int, z3.BoolRef] = {}  # most bits are the same in all initial states
+        # The wishes that have conflicted on their own, by their Z3 ids. They are not made again,
+        # which saves many queries, as most bits are the same in all initial states.
+        impossible: dict[int, z3.BoolRef] = {}
         while len(states) < MAX_INITIAL_STATES:
             wishes = []
             # Wishes begin only once there is more than one state. Their share of true bits is
@@ -110,8 +130,10 @@ class InstanceQueries:
             while not (exists := self._check(self._start, [is_new, *wishes])) and wishes:
                 conflict = [bit for bit in self._start.unsat_core() if not bit.eq(is_new)]
                 if len(conflict) == 1:
-                    impossible[conflict[0].get_id()] = conflict[0]  # this keeps the id in use
+                    # The term is kept, since Z3 would give the id of a freed term to another.
+                    impossible[conflict[0].get_id()] = conflict[0]
                 dropped = {bit.get_id() for bit in conflict[len(conflict) // 2 :]}
+                # If the core has no wish, no new state is left at all, so all wishes are dropped.
                 wishes = [bit for bit in wishes if dropped and bit.get_id() not in dropped]
             if not exists:
                 self._has_all_initial_states = True
@@ -137,6 +159,7 @@ class InstanceQueries:
         switches = {clause: self._assume(clause) for clause in given}
         if self._check(self._steps, [self._refute(target), *switches.values()]):
             return None
+        # `ast.value` is the address of a term. Z3 shares equal terms, so it identifies the term.
         core = {switch.ast.value for switch in self._steps.unsat_core()}
         return frozenset(clause for clause, switch in switches.items() if switch.ast.value in core)
 
@@ -147,7 +170,8 @@ class InstanceQueries:
         return not self._check(self._steps, switches)
 
     def find_smallest(self, given: Iterable[Clause]) -> tuple[Cti, Flags] | None:
-        """The smallest counterexample to a goal in spite of the clauses, and its first state."""
+        """Returns a smallest counterexample to induction for the first goal that fails in spite of
+        the clauses, and the bits of its first state. Returns None if none is found."""
         small = self.small
         holds = small.template.at(all_of(map(small.encode_clause, given)), 0)
         for query in chain.from_iterable(self.goals.values()):
@@ -161,7 +185,12 @@ class InstanceQueries:
         return Counterexample(self._read_state(model, 0), self._read_state(model, 1))
 
     def simplify(self, target: Target, given: Iterable[Clause]) -> None:
-        """After `prove` has failed, finds a counterexample that is much like an initial state."""
+        """After `prove` has failed, looks for a counterexample that is much like an initial state.
+
+        It is left as the solver's model, for `counterexample` to read. One conflicting wish is
+        dropped at a time. That ends, since the failed `prove` has shown that there is a model
+        without wishes.
+        """
         switches = [self._refute(target), *map(self._assume, given)]
         wishes = {bit.ast.value: bit for bit in self._like_initial}
         while not self._check(self._steps, [*switches, *wishes.values()]):
@@ -200,7 +229,11 @@ class InstanceQueries:
         return self._assumed[clause]
 
     def _refute(self, target: Target) -> z3.BoolRef:
-        """A switch for a step that refutes the target."""
+        """Returns a switch for a step that refutes the target.
+
+        For a clause, the step leads from a state in which it holds to a state within the bound in
+        which it does not. For a goal, it is a counterexample to one of the goal's queries.
+        """
         if target not in self._refuted:
             template = self.small.template
             if isinstance(target, Clause):

@@ -9,6 +9,16 @@ it with what api.py has checked with the TLA+ evaluator. The verdict is the firs
    inductive";
 3. a `doubt`, such as a trace that could not be replayed, gives "unknown";
 4. otherwise the prover's verdict stands.
+
+The prover's result is `Inductive` for a proof by induction, and `Bounded` for a check up to some
+depth. A proof consists of *queries*, mostly one for each property and action, which the solver has
+"proved" or "refuted", or left "unknown". The *configuration* is TLC's `.cfg` file, and its
+*constraint* limits the states. An *omission* is something that the verdict does not cover; the
+configuration can declare it as intended.
+
+The text has these parts in order: the verdict with its *claim*; the *scope*, which says what was to
+be proved under which assumptions; the cost; the warnings; and then either the counterexample, or
+the unproved queries, the counterexample to induction and the lemmas that `--find-lemmas` has found.
 """
 
 from __future__ import annotations
@@ -158,14 +168,20 @@ class TlaProof(CommandResult):
         return {key: restore(data[key]) for key in SHARED_KEYS if key in data}
 
     def _list_unproved(self, status: str) -> dict[str, list[str]]:
-        """For each property, the actions whose queries have this status."""
+        """Maps each property with queries of this status to their actions, by the module's names.
+
+        `status` is "refuted" or "unknown". A query without an action adds no name, so a list can be
+        empty.
+        """
         rows: dict[str, list[str]] = {}
         if isinstance(self.translated, Inductive):
             proof = self.translated.proof
             for answer in proof.status(status):
+                # The lemma search names its lemmas `Found1`, `Found2` and so on.
                 goal = re.sub(r"^Found\d+$", "a found lemma", typed_report.name_goal(answer.query))
                 goal = self.restore_names(goal)
                 step = self.restore_names(typed_report.name_step(proof, answer) or "")
+                # This appends the step, unless it is empty or listed already.
                 rows[goal] = [*filter(None, dict.fromkeys([*rows.get(goal, []), step]))]
         return rows
 
@@ -196,7 +212,9 @@ class TlaProof(CommandResult):
         scope = "within the constraint" if self.theorem.constraints else "of this configuration"
         if set(self.theorem.arbitrary.values()) - {"not used"}:
             scope = "for all values of the arbitrary constants"
-        # Unlike a constraint, an override may also have strengthened a property.
+        # The proof ignores some entries of the configuration. To ignore a constraint only widens
+        # the claim. But an override (`Op <- Other`, `Op = value`) may have strengthened a property,
+        # so the claim must say that it holds without it.
         if overrides := [x for x in self.theorem.ignored if "<-" in x or "=" in x]:
             scope += f", without {', '.join(overrides)}"
         method = f"{options.k}-induction" if options.method == "k-induction" else "induction"
@@ -249,10 +267,12 @@ class TlaProof(CommandResult):
 
     def _format(self, verbose: bool) -> text.Lines:
         claim = self._format_claim()
+        # A caveat says, for example, that the verdict is for a stale translation of PlusCal.
         if self.configured.caveat and self.verdict is Verdict.HOLDS:
             claim = f"{self.configured.caveat}: {claim}"
         lines = [text.make_title(*self.configured.names, ""), self._with_verdict(claim)]
         lines += [Text(f"  {line}") for line in (*self._list_scope(), *self._list_cost(verbose))]
+        # A warning that belongs to an omission is left to the lines about what was not checked.
         repeated = {entry.warning for entry in self.omissions}
         lines += text.format_warnings(x for x in self.warnings if x not in repeated)
         if report := self.counterexample:
@@ -320,7 +340,7 @@ class TlaProof(CommandResult):
         from spectrace.core.interface.diagrams import render_diagram
 
         diagram = (self.counterexample or self.cti or self.configured).picture()
-        diagram.claim = self.lines()[1]
+        diagram.claim = self.lines()[1]  # the line with the verdict, after the title
         diagram.facts = [*self._list_scope(), *self.format_not_checked(verbose=True)]
         diagram.begin = CTI_HEADING if self.cti else diagram.begin
         return render_diagram(diagram, form)
@@ -329,7 +349,7 @@ class TlaProof(CommandResult):
         options = self.translated.options
         module = self.configured.data()
         failure = self.counterexample.data() if self.counterexample else {}
-        is_partial = bool(self._shared.get("not_found"))
+        is_partial = bool(self._shared.get("not_found"))  # it says why the lemma search has failed
         return {
             **{key: module.get(key) for key in ("spec", "file", "instance", "config", "sizes")},
             **self._shared,
@@ -366,7 +386,8 @@ class TlaProof(CommandResult):
         is_step = self.cti.failure and self.cti.failure.kind == "action_property"
         explored = {"states": 0, "depth": 0, "symmetry": False, "cut": False}
         kind = STEP if is_step else PRESERVED
-        # The prover has no data about a CTI that the evaluator alone has found (splicing.py).
+        # The evaluator can find a counterexample to induction on its own (splicing.py). The prover
+        # has no data about such a one, so these defaults give the JSON the same keys.
         spliced = {"kind": kind, "minimal": False, "reachable": None, "explored": explored}
         own = {key: replayed[key] for key in ("property", "sizes", "trace", "reason")}
         return {**(self.translated.data()["cti"] or spliced), **own}

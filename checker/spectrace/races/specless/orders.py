@@ -10,6 +10,23 @@ That is valid only if an order always has the same outcome. So each is played tw
 seeds, and once more before the first mismatch is reported. Calls of the same function are
 interchangeable, so only one of their orders is played. With an `invariant`, schedules are not
 compared with orders.
+
+The machinery is that of race tests with a spec. A stand-in spec has one action, which is always
+enabled, and its driver (driver.py) makes the user's calls and leaves what they give in
+`subject.outcome`, which each run replaces. A call is named by its *position* in `subject.calls`,
+and runs in thread number position + 1. Its *kind* is the first position of the same function, so
+the calls `[put, get, put]` have the kinds `[0, 1, 0]`. A call *aborts* if it raises an exception
+that the user has declared for that, such as a serialisation failure. It has no result then, and the
+schedule is compared with the orders of the other calls.
+
+A schedule is played by these methods, each of which calls the next:
+
+    play           the base class rules out failures that the scheduler has caused
+    _play          plays the orders if they are not known yet, then the schedule, and compares
+    _play_traced   plays once under the tracer; the orders are played by this method too
+
+The *tracer* (../memory/tracer.py) records accesses to memory. An instruction at which threads
+conflict becomes a *switch*: in later schedules, another thread may take over there.
 """
 
 from __future__ import annotations
@@ -43,24 +60,33 @@ Order = tuple[int, ...]  # positions of calls
 
 
 class AllCalls(Scenarios):
-    """There is one scenario: each call has a thread, and all may overlap."""
+    """The only *scenario* of `race`, that is, the only assignment of calls to threads: each call
+    has a thread of its own, and all may overlap."""
 
     def __init__(self, graph: InputGraph, names: Sequence[str]) -> None:
+        # There are no preconditions (the set) and no identities of callers (the tuple).
         super().__init__(graph, len(names), set(), ())
+        # The steps `Call(number)` of the stand-in spec, by position. Reports show their `text`.
         self.inputs = list(graph.expand(graph.node(graph.starts[0])))
         for input, name in zip(self.inputs, names):
             input.text = name
 
     def make(self, order: Sequence[int], seed: int, prefix: int = 0) -> Scenario:
+        """Returns the scenario of the calls at these positions, from the only initial state.
+
+        The first `prefix` of them are made one after another, and the others may overlap.
+        """
         return Scenario(0, seed, tuple((i + 1, self.inputs[i]) for i in order), prefix)
 
     def draw(self, rng: random.Random, depth: int, writers: int = 0) -> Scenario:
         return self.make(range(len(self.inputs)), rng.getrandbits(32))
 
     def explore(self, scenario: Scenario, starts: Sequence[Node]) -> Orders:
-        """Accepts only the whole scenario, so that shrinking removes no call.
+        """Accepts only the whole scenario, so that shrinking neither removes a call nor moves one
+        into the sequential prefix.
 
-        An invariant may need all calls, and one that is made first and alone may wait.
+        An invariant may need all calls, and a call that is made first and alone may wait for
+        another.
         """
         return Orders(is_valid=len(scenario.calls) == len(self.inputs) and not scenario.prefix)
 
@@ -85,12 +111,14 @@ class OrderSearcher(Searcher):
         self.subject = subject
         super().__init__(player, len(subject.calls))
         self.scenarios = AllCalls(player.graph, subject.names)
+        # These settings of the scheduler are described in ../findings.py.
         self.findings.sees_all_accesses = self.tracer.sees_all
         self.findings.awaits_delayed_work = self.findings.may_suspect_files = True
-        # For each call, the first position of its function, since equal calls have one order.
+        # The kind of each call, by its position.
         self._kinds = [subject.calls.index(call) for call in subject.calls]
         self.outcomes: dict[Order, dict[Order, Outcome]] = {}
-        """For a set of calls, the outcome of each order in which none stays waiting."""
+        """For a set of calls, as their sorted positions, the outcome of each order in which none
+        stays waiting: `{(0, 1): {(0, 1): ..., (1, 0): ...}}`."""
         self._paused_outcomes: dict[Order, list[Outcome]] = {}
         self._is_confirmed = False  # were the orders played again, before the first mismatch?
         counts = map(math.factorial, Counter(self._kinds).values())
@@ -105,13 +133,24 @@ class OrderSearcher(Searcher):
         return AccessTracer(modules if self.subject.names_modules else None)
 
     def _identify(self, scenario: Scenario, call: int) -> object:
+        """Returns the key under which the length of a call is remembered.
+
+        The base class uses the action, but here all calls share one, so the key is the call itself.
+        """
         return scenario.calls[call][1]
 
     def measure_knowledge(self) -> object:
+        """Returns a value that changes whenever a schedule has revealed new places to switch at."""
         own = self.tracer.measure_knowledge(), self.findings.longest_wait
         return super().measure_knowledge(), own
 
     def find_twins(self, run: Run) -> dict[int, int]:
+        """Maps each thread that repeats a function to the number of the choice at which its *twin*,
+        the previous thread with that function, first runs.
+
+        To start the later thread before then would only mirror another schedule. If no choice has
+        started the twin, the number is past the last choice.
+        """
         twins = {}
         latest: dict[int, int] = {}  # the last thread of each function
         for thread, kind in enumerate(self._kinds, 1):
@@ -126,7 +165,12 @@ class OrderSearcher(Searcher):
         return self._play_traced(self.scenarios.make(order, seed, len(order)), Schedule())
 
     def _play_traced(self, scenario: Scenario, schedule: Schedule, *options: Any) -> Run:
+        """Plays a schedule under the tracer, without comparing its outcome with any order.
+
+        `options` are the `grace` and `is_ahead` of `Searcher._play`.
+        """
         schedule.max_streak = LONG_STREAK  # the tracer notices most threads that spin
+        # A preempted thread waits for all others, so one preemption lets a whole request pass it.
         schedule.defers_preempted = True
         with self.tracer.watching(schedule.forced):
             run = super()._play(scenario, schedule, *options)
@@ -139,8 +183,14 @@ class OrderSearcher(Searcher):
         return run
 
     def play(self, scenario: Scenario, schedule: Schedule) -> Run:
-        """Plays a schedule, and again with its accesses recorded if it did anything new."""
+        """Plays a schedule, and repeats it with its accesses recorded if it has taken a new path.
+
+        To record is slow, so not every schedule is. But a new path may have conflicts that call for
+        new switches.
+        """
         run = super().play(scenario, schedule)
+        # `run.order` is the spec's explanation of the calls, and not an `Order`. A run without it
+        # and without an error was excused, since the scheduler may have made it fail.
         if run.order and not run.error and self.tracer.has_new_path:
             again = self.repeat_recorded(run)
             return again if again.error else run
@@ -153,8 +203,13 @@ class OrderSearcher(Searcher):
     def _play(
         self, scenario: Scenario, schedule: Schedule, grace: float = 0.0, is_ahead: bool = False
     ) -> Run:
+        """Plays a schedule, and sets its `error` if no order has its outcome.
+
+        If the code fails in one of the orders, that run is returned instead.
+        """
         try:
             if not self.subject.invariant:
+                # This plays the orders the first time, and is cached afterwards.
                 self._list_outcomes(range(len(self._kinds)))
             run = self._play_traced(scenario, schedule, grace, is_ahead)
             outcome = self.subject.outcome
@@ -163,15 +218,16 @@ class OrderSearcher(Searcher):
                 run.error = self._compare(outcome, run)
         except SequentialFailure as failure:
             run = failure.run
+        # A `Stall` is a call that stays waiting. Its text must not mention the stand-in spec.
         if isinstance(run.error, Stall):
             run.error = Stall(run.error.text.replace(", although the spec enables it", ""))
         return run
 
     def _show_results(self, run: Run, outcome: Outcome) -> None:
-        """Writes the results of the calls into the events of the report.
+        """Writes the results of the calls into the events of the run, for the report.
 
-        The driver returns nothing, since the spec has no results. The line of spectrace that makes
-        a native call is hidden.
+        The events lack them, because the driver returns nothing to the stand-in spec. Events at
+        lines of spectrace itself, such as the one that calls a native function, are hidden.
         """
         positions = {x.thread: self.scenarios.inputs.index(x.input) for x in run.calls.values()}
         events = run.schedule.events
@@ -189,6 +245,8 @@ class OrderSearcher(Searcher):
         """Yields the permutations in which the calls of each function keep their order."""
         if not positions:
             yield ()
+        # Only the earliest call of each kind may come first. In reverse, it is the last to be
+        # entered into the dict, and so stays there.
         for first in {self._kinds[i]: i for i in reversed(positions)}.values():
             others = tuple(i for i in positions if i != first)
             yield from ((first, *order) for order in self._list_orders(others))
@@ -204,7 +262,12 @@ class OrderSearcher(Searcher):
         return self.subject.outcome
 
     def _list_outcomes(self, positions: Iterable[int]) -> list[Outcome]:
-        """Returns the outcomes of all orders of these calls, which omit the aborted ones."""
+        """Returns the outcomes of all orders of these calls, and plays them if they are not known.
+
+        `positions` are all calls, or those that have not aborted in some schedule. Raises
+        SequentialFailure if the code fails in an order, and DriverError if the orders are no use as
+        a reference.
+        """
         key = tuple(sorted(positions))
         if key not in self.outcomes:
             found = {x: self._find_outcome(x, SEEDS[0]) for x in sorted(self._list_orders(key))}
@@ -221,12 +284,15 @@ class OrderSearcher(Searcher):
         """
         if key not in self._paused_outcomes:
             found = self._paused_outcomes[key] = []
+            # Each order is tried with each non-empty set of calls that begin late.
             groups = (x for size in range(len(key)) for x in combinations(key, size + 1))
             plans = ((order, late) for late in groups for order in self.outcomes[key])
             for order, late in islice(plans, MAX_ORDERS):
                 schedule = Schedule()
                 schedule.latecomers = [position + 1 for position in late]
                 run = self._play_traced(self.scenarios.make(order, seed, len(order)), schedule)
+                # The pause is cut if a late call has begun while a timer or outside work was
+                # pending.
                 if run.error is None and not schedule.is_pause_cut:
                     found.append(self.subject.outcome)
         return self._paused_outcomes[key]
@@ -299,7 +365,12 @@ class OrderSearcher(Searcher):
     # the comparison
 
     def _compare(self, actual: Outcome, run: Run) -> Mismatch | None:
-        """Returns the failure of a schedule whose outcome no order has, or None."""
+        """Returns the failure of a schedule whose outcome no order has, or None.
+
+        Two other explanations are tried first. If time has passed in the schedule while a thread
+        could have run (`has_delay`), orders with pauses count too. And before the first mismatch,
+        all orders are played again, which raises DriverError if they do not repeat.
+        """
         outcomes = self._list_outcomes(actual.results)
         if run.schedule.has_delay and not self._is_among(actual, outcomes):
             outcomes += self._list_paused_outcomes(tuple(sorted(actual.results)), run.scenario.seed)
@@ -317,6 +388,7 @@ class OrderSearcher(Searcher):
         expected = join_choices([self._describe(x) for x in outcomes]) or "a call waits"
         text = "no order of the calls gives these results"
         mismatch = Mismatch(text, expected, self._describe(actual))
+        # An exception that no order raises is attached as the cause of the failure.
         known = [result for x in outcomes for result in x.results.values()]
         raised = [x for x in actual.results.values() if isinstance(x, Raised) and x not in known]
         mismatch.__cause__ = raised[0].error if raised else None

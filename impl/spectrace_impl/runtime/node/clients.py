@@ -18,6 +18,11 @@ Request number 0 asks how many commands this node has executed.
 Commands that arrive together share entries of the log, and one sync. The clients of one batch are
 answered together and tend to come back together, so a leader waits a moment for them before it
 submits the next. A client that is alone never waits.
+
+A *session* names a client. A node may accept commands, execute them, or both, as the spec decides.
+`replica.ready` says that it accepts them now, and `replica.executes` that it runs the store. `Core`
+holds the node's state and takes the spec's steps. A `Ready` is one such step, whose changes the
+host, the owner of this handler, still has to save and send.
 """
 
 from __future__ import annotations
@@ -78,7 +83,13 @@ class ClientHandler:
         self.answers: list[tuple[Call, Any]] = []  # to send when they are recorded
 
     def request(self, c: Command, writer: asyncio.StreamWriter) -> None:
-        """Handles one request."""
+        """Handles one request. A command for the store takes the first of these paths that applies:
+
+        1. It was executed before, or its session has expired: it is not executed again.
+        2. The node accepts no commands now: it is passed to the replica at once, without a batch.
+        3. A size limit of the spec leaves no room for it: it is refused.
+        4. It joins the next batch.
+        """
         call = c, writer
         replica = self.replica
         if self.own:
@@ -124,6 +135,12 @@ class ClientHandler:
             self._submit(replica, calls[batch])
 
     def _submit(self, replica: Replica, calls: list[Call]) -> None:
+        """Proposes commands as one entry of the log, and answers those that get no result here.
+
+        `accepted` is the step that appends the entry; or True if this node only waits to execute
+        the commands; or False if it refuses them. The replica calls `_answer` once it has executed
+        one.
+        """
         batch = [(call[0], partial(self._answer, call)) for call in calls]
         try:
             accepted = replica.submit(self.core, batch)
@@ -139,6 +156,11 @@ class ClientHandler:
                 _send(call, False, True)
 
     def _answer(self, call: Call, result: Any) -> None:
+        """Sends a refusal at once, or queues a result for `_send_answers`.
+
+        That flushes the record of the run first, so that no client gets a result that the record
+        lacks.
+        """
         if isinstance(result, Refusal):
             _send(call, None if result.expired else False, result.why)
             return

@@ -57,7 +57,7 @@ from spectrace.core.spec.typed.types import (
 from spectrace.core.spec.typed.values import Value
 from spectrace.core.system.clocks import perf_counter
 
-MAX_STATES = 100_000
+MAX_STATES = 100_000  # that are explored in each instance
 SECONDS = 60.0
 Node = tuple[str, ...]  # (variable,) or (message, field)
 
@@ -81,7 +81,8 @@ class UnusedDeclaration:
 class Unused(CommandResult):
     """The declarations that no instance needs.
 
-    partly: the instances that were not fully explored: they are slow, hit a limit or fail.
+    partly: the instances that were not fully explored: they are declared slow, hit a limit, or
+    violate a property.
     """
 
     model: Model
@@ -131,13 +132,14 @@ def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> U
         if decl.slow or perf_counter() > end:
             report.partly.append(decl.name)
             continue
-        with locating_errors(model, False):
+        with locating_errors(model, False):  # False: no sizes were overridden
             instance = bind(model, decl.name)
         unseen.mark_needed(instance)
         if unseen.needs_search(instance):
             limits = Limits(max_states=MAX_STATES, time_limit=max(0.1, end - perf_counter()))
             with (
                 suppress(UnsupportedError),
+                # False: deadlocks are not checked, and so do not end the search.
                 explore_with(instance, limits, False) as (exploration, result),
             ):
                 unseen.mark_reached(exploration, result.fired)
@@ -183,6 +185,7 @@ class _Unseen:
         self.never_fired = {n: a for n, a in self.never_fired.items() if not fired.get(n)}
         layout = exploration.compiled.layout
         seen = set[tuple[Type, Value]]()
+        # A variable is skipped unless its type contains an enum that still has an unseen member.
         for name, t in layout.types.items():
             if not exploration.search or not any(e in walk_type(t) for e, _ in self.members - seen):
                 continue
@@ -229,6 +232,8 @@ class _Unseen:
 
 
 def _locate(model: Model, finding: UnusedDeclaration) -> UnusedDeclaration:
+    """Gives a finding its file. The number of a line in an imported module has an offset that
+    stands for the module, and that is removed."""
     source, span = model.source.place(Span(finding.line or 0, 1, finding.line or 0, 1))
     return replace(finding, file=source.name, line=span.line or None)
 
@@ -243,11 +248,14 @@ def _line(x: ir.Node) -> int | None:
 def _find_needed(instance: Instance) -> set[Node]:
     """Returns the variables and message fields that the properties and guards depend on.
 
-    `needs` leads from each to those from which it is assigned or sent, and the result is what can
-    be reached from the roots.
+    The *roots* are needed for their own sake: they are read by a property, by the address of a
+    message, or by a statement that neither assigns nor sends, such as a guard. `needs` leads from a
+    variable or field to those from which it is computed: if x is assigned `y + z`, from x to y and
+    z. The result is what can be reached from the roots.
     """
     needs: dict[Node, set[Node]] = {}
     roots = set[Node]()
+    # `asked` yields all that is evaluated in every state, which leaves out the step properties.
     steps = [p.expr for p in instance.properties if p.kind == "step"]
     for e in [*(p.expr for p, _ in instance.asked()), *steps]:
         roots |= _reads(instance, e, {})
@@ -284,6 +292,7 @@ def _reads(instance: Instance, e: ir.Expr, fields: dict[str, Node]) -> set[Node]
     """
     nodes: set[Node] = {(v,) for v in reads(e)} | {fields[n] for n in free_names(e) if n in fields}
     for x in subexpressions(e):
+        # A test for a sent message reads the fields for which it gives a value, and not the others.
         if isinstance(x, ir.Sent):
             declared = instance.messages[x.message].payload.fields
             nodes |= {
@@ -327,9 +336,13 @@ def _collect_members(v: Value, t: Type, seen: set[tuple[Type, Value]]) -> None:
 
 
 def _analyse_discards(instance: Instance) -> Iterator[tuple[UnusedDeclaration, bool]]:
-    """For each `discard` line, a finding and whether the line ever discards anything.
+    """Yields a pair for each `discard` line: a finding, and whether the line discards anything.
 
-    The finding's `why` is empty if the line is needed even with `--reduce`.
+        the line discards nothing             the `why` says so     False
+        `--reduce` drops the same messages    the `why` says so     True
+        the line is needed                    the `why` is empty    True
+
+    Lines for messages that are never sent in this instance are skipped.
     """
     # The analysis of `--reduce` explores each process alone, and merges its local states into
     # classes. For a process `c`, `c.of` has the class of each local state, `c.useful` the messages
@@ -350,6 +363,8 @@ def _analyse_discards(instance: Instance) -> Iterator[tuple[UnusedDeclaration, b
         if classes and not useful:
             yield UnusedDeclaration("discard", a.name, "discards nothing", line), False
         else:
+            # The line is needless only if every message that it discards is known to be useless,
+            # and `--reduce` can drop messages of that kind.
             is_needed = useful != {False} or kind not in analysis.kinds
             reason = "" if is_needed else f"is not needed with --reduce in {instance.name}"
             yield UnusedDeclaration("discard", a.name, reason, line), True
@@ -358,8 +373,9 @@ def _analyse_discards(instance: Instance) -> Iterator[tuple[UnusedDeclaration, b
 def _find_unneeded_discards(model: Model, end: float) -> list[UnusedDeclaration]:
     """Finds the `discard` lines that are needless with `--reduce`, or that never discard.
 
-    The first is judged by the first instance that is not slow. The second must be so in all of
-    these, and is not reported if the time runs out before.
+    Instances that are declared slow are ignored. Whether a line is needless is judged by the first
+    of the others alone. That it never discards must be true of all, and is not reported if the time
+    `end` comes before all are analysed.
     """
     if all(a.receive is None or a.receive.discard is None for a in model.actions):
         return []

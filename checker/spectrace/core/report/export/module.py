@@ -11,6 +11,12 @@ properties. Where TLC's rules differ from spectrace's, the module makes up for i
   checks too.
 - A state in which the spec may stop (`terminal`) gets a stuttering step, so that it is no deadlock.
 - TLC also checks invariants in the first state beyond the bound, so they are written `Bound => P`.
+
+An *instance* gives a spec finite sizes, and its *bound* is a condition that limits the states, like
+TLC's CONSTRAINT. A *sort* is a set of interchangeable *identities*, such as nodes, and each of
+these becomes a model value. A *refinement* claims that the spec implements an *abstract* spec,
+which is exported as a module of its own. Properties of the kinds `reachable` and `recoverable` are
+not exported.
 """
 
 from __future__ import annotations
@@ -56,11 +62,12 @@ class Exporter:
         self.deadlock = deadlock
         self.expressions = ExpressionTranslator(instance)
         self.names = self.expressions.names
+        # `numbers` also collects the warnings, and has the place in the spec that an error names.
         self.numbers = self.expressions.numbers
         self.step_properties = [p for p in instance.properties if p.kind == "step"]
         self.extra_variables = ["fault", "broken"] if self.step_properties else ["fault"]
 
-        # The declarations get their names first, so that bound variables do not take them.
+        # The declarations get their TLA+ names first, so that bound variables do not take them.
         reserve = self.names.name
         invariants = [p for p in instance.properties if p.kind != "reachable"]
         temporal = [t for t in instance.temporal if t.kind != "recoverable"]
@@ -145,6 +152,7 @@ class Exporter:
         yield f"Init ==\n{ActionTranslator(self.expressions, is_init=True).translate_init()}\n"
         yield from self._step_property_definitions()
         yield from (translated.definition for translated in actions)
+        # If deadlocks are not to be reported, every state counts as terminal.
         terminal = self.expressions.translate(self.instance.terminal) if self.deadlock else "TRUE"
         yield f"Terminal == {terminal}"
         yield f"Next ==\n{indent(self._next(actions), 4)}\n"
@@ -163,7 +171,11 @@ class Exporter:
         return "\n".join(disjuncts)
 
     def _step_property_definitions(self) -> Iterator[str]:
-        """Yields the formula of each step property, and `Broken`, the first violated one."""
+        """Yields the formula of each step property, and `Broken`, the next value of `broken`.
+
+        `Broken` is "no value" if a step property has an evaluation error, else the name of the
+        first one that the step violates, else "".
+        """
         if not self.step_properties:
             return
         cases = []
@@ -182,6 +194,7 @@ class Exporter:
         instance = self.instance
         yield self._define_no_fault()
         if instance.bound:
+            # A state in which the bound has no value counts as within it. `NoFault` reports it.
             defined = self._definedness(instance.bound)
             bound = self.expressions.translate(instance.bound)
             yield f"Bound == ({defined}) => {bound}" if defined else f"Bound == {bound}"
@@ -204,6 +217,7 @@ class Exporter:
 
     def _define_no_fault(self) -> str:
         """The invariant that no step and no property has an evaluation error."""
+        # `asked` yields all that is evaluated in every state, including the bound and `terminal`.
         defined = [self._definedness(prop.expr) for prop, _ in self.instance.asked()]
         defined.append(self._definedness(view.view_is_defined(self.instance)))
         conjuncts = ["fault = FALSE"]
@@ -221,11 +235,17 @@ class Exporter:
 
     def _invariant(self, e: Expr) -> str:
         formula = self.expressions.translate(e)
-        if not _reads_state(e):  # TLC rejects an invariant that is constantly false
+        # TLC rejects an invariant that is constantly false, so it is made to mention a variable.
+        if not _reads_state(e):
             formula = f"fault \\in BOOLEAN /\\ {formula}"
         return formula if self.instance.bound is None else f"Bound => ({formula})"
 
     def _view(self) -> str:
+        """Returns the formula for TLC's VIEW: the values by which states are told apart.
+
+        It includes the added variables, so that a state with an error is never taken for one
+        without.
+        """
         values = tla_tuple(map(self.expressions.translate, view.view_expressions(self.instance)))
         if defined := self._definedness(view.view_is_defined(self.instance)):
             values = f"IF {defined} THEN {values} ELSE <<>>"

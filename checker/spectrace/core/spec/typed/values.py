@@ -9,10 +9,12 @@
     set, bag              frozenset, Bag
     map                   Map; Sparse if its keys are a huge range or sort
 
+A *sort* is a type of interchangeable values, such as `Node`, and its values are *identities*.
 lower/layout.py says how a value is packed into bits.
 
 A step usually changes one key of a map, and makes a copy to do so. Most of the code in `Map` and
-`Sparse` serves to find that key again without comparing all values.
+`Sparse` serves to find that key again without comparing all values. `new` gives the changed items
+to those who need only these, such as a running node that writes its state to disk.
 """
 
 from __future__ import annotations
@@ -148,10 +150,14 @@ class Map(dict[Value, Value]):
         return copy
 
     def _changed_key(self, old: Map) -> Value | None:
-        """The only key at which this map can differ from `old`; None if that is unknown."""
+        """Returns the only key at which this map can differ from `old`; None if that is unknown.
+
+        It is known if this map was made from `old` by up to three calls of `set` with the same key.
+        """
         ancestors: tuple[tuple[ref[Map], Value], ...] = getattr(self, "_made", ())
         for ancestor, key in ancestors:
-            # Since this ancestor, two different keys were changed.
+            # `ancestors[0][1]` is the key of the latest change. If this one is another, two keys
+            # were changed since this ancestor, and since all earlier ones.
             if key != ancestors[0][1]:
                 return None
             if ancestor() is old:
@@ -162,10 +168,13 @@ class Map(dict[Value, Value]):
 class Sparse(Map):
     """A map over a huge range or sort, which stores only the values other than the default `rest`.
 
+    Every key can be looked up, but `in`, `len` and iteration see only those with another value.
+
     They are stored in two dicts, so that a change need not copy them all. The small upper one has
-    the latest changes, and overrides the lower one. A changed copy shares the lower one and copies
-    the upper one, which is merged into the lower one when its size exceeds the square root of the
-    lower one's. The inherited dict stays empty, so every lookup goes to `__missing__`.
+    the latest changes, and overrides the lower one; it holds `rest` for a key of the lower one that
+    was reset. A changed copy shares the lower one and copies the upper one, which is merged into
+    the lower one when its size exceeds about the square root of the lower one's. The inherited dict
+    stays empty, so every lookup goes to `__missing__`.
     """
 
     __slots__ = ("_count", "_listed", "_lower", "_upper", "rest")
@@ -240,6 +249,7 @@ class Sparse(Map):
     def new(self, old: Map) -> list[tuple[Value, Value]]:
         if (key := self._changed_key(old)) is not None:
             return [(key, self[key])] if self[key] is not old[key] else []
+        # Maps that share the lower dict can differ only at the keys of their upper ones.
         if isinstance(old, Sparse) and old._lower is self._lower:
             keys = tuple(self._upper | old._upper)
         else:
@@ -262,6 +272,7 @@ class Sparse(Map):
         copy._upper = {**self._upper, key: value}
         if value == self.rest and key not in self._lower:
             del copy._upper[key]
+        # MIN_TRACKED_KEYS only serves as slack here, so that a small map is not merged each time.
         elif len(copy._upper) ** 2 > len(self._lower) + MIN_TRACKED_KEYS:
             copy._lower = copy._merge(copy._upper)
             copy._upper = {}

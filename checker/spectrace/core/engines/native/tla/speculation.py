@@ -2,19 +2,29 @@
 
 `require(condition)` emits the test of an assumption, such as that a value is a small number. If it
 fails, the function jumps to its block `miss`, which hands over to code without assumptions. The
-function is laid out as: a head, a prologue with the tests that are made only once, the body, and
-`miss`.
+function is laid out in this order:
+
+    head       code without branches, which runs once (`_head`)
+    prologue   the tests that are made only once, and the code that needs them (`_prologue`)
+    body       all other code
+    miss       the recovery from a failed test
+
+Code is appended to `_lines`, in the basic block with the label `_block`. That is the body, except
+inside `at_start`.
 
 LLVM's optimiser is too slow for most of this code, so the writer does the cheap optimisations as it
 goes. It folds constants (an operand that is a Python int), computes and tests nothing twice on one
-path, and unrolls short loops.
+path, and unrolls short loops. Two tables say what can be reused: `_available` has results by the
+text of their instruction, and the base class's `known` has the values of TLA+ terms. Both may only
+hold what is computed on every path to the current point, so they are restored after a branch.
 
 Whether unrolling or inlining pays shows only once the code is written. So `attempt` writes it under
 a limit, and takes it back if that is exceeded. Limits are on lines of IR and on *work*, an estimate
 of the instructions that one run executes.
 
 The base class (writer.py) has the plain instructions and control flow. A condition is a register,
-or 0 or 1 if it is known at compile time.
+or 0 or 1 if it is known at compile time. A `Code` is a Python function that writes some code, and
+returns the operand with its result.
 """
 
 from __future__ import annotations
@@ -29,9 +39,9 @@ from math import inf
 
 from spectrace.core.engines.native.tla.writer import Code, Operand, Writer
 
-MAX_UNROLLED = 16  # times
+MAX_UNROLLED = 16  # the most iterations of a loop that is unrolled
 LOOP_WEIGHT = 8  # a guess of how often a loop runs, which BRANCH_SHARE then reduces
-BRANCH_SHARE = 0.4  # and of how often a branch is taken
+BRANCH_SHARE = 0.4  # a guess of how often a branch, or the body of a loop, is entered
 
 # The instructions that count as no work, and those whose results can be reused.
 _FREE = ("getelementptr", "zext", "trunc")
@@ -47,12 +57,13 @@ _OPERATIONS = {
     "lshr": operator.rshift,
 }
 _RELATIONS = {name: getattr(operator, name) for name in ("eq", "ne", "lt", "le", "gt", "ge")}
+# The suffix of a branch that tells LLVM that its first target is nearly always taken.
 _LIKELY = ', !prof !{!"branch_weights", i32 2000, i32 1}'
 
 
 @dataclass(frozen=True, eq=False)
 class _Limit:
-    """How far the function may grow in an attempt."""
+    """The values of `len(_lines)` and of `work` beyond which an attempt fails."""
 
     lines: float
     work: float
@@ -65,7 +76,7 @@ class _TooLong(Exception):
 class SpeculatingWriter(Writer):
     """Writes a function with a block `miss`, which gets control when a test of `require` fails."""
 
-    max_unrolled_lines = 0
+    max_unrolled_lines = 0  # the most lines of IR for one unrolled loop; flat.py sets it
     _revocable: tuple[str, ...] = (
         "known",
         "_available",
@@ -76,7 +87,11 @@ class SpeculatingWriter(Writer):
         "_open_loops",
         "_frequency",
     )
-    """The attributes that an attempt restores."""
+    """The attributes that a failed attempt restores, from shallow copies.
+
+    The exception that ends an attempt skips the code with which `region` and the like undo their
+    changes. So all that they change must be listed here.
+    """
 
     def __init__(self, name_kernel: Callable[[str], str]) -> None:
         super().__init__(name_kernel)
@@ -87,7 +102,7 @@ class SpeculatingWriter(Writer):
         # For each register that holds `constant if condition else 0`: that condition and constant.
         self._optional: dict[Operand, tuple[Operand, int]] = {}
         self._limits: tuple[_Limit, ...] = ()  # of the attempts that are open, outermost first
-        self._is_unrolled = False  # is the innermost open loop unrolled?
+        self._is_unrolled = False  # is the innermost open loop unrolled? flat.py reads it
         self._prologue = ["br label %prologue", "prologue:"]
         # The last block of the prologue, and the results that are available there.
         self._prologue_end: tuple[str, dict[str, Operand]] = "prologue", {}
@@ -105,6 +120,7 @@ class SpeculatingWriter(Writer):
     # instructions
 
     def compute(self, instruction: str) -> Operand:
+        """Returns the result of an instruction. A pure one is folded or reused if possible."""
         if instruction.partition(" ")[0] not in _PURE:
             return self._append(instruction)
         if match := _ON_CONSTANTS.fullmatch(instruction):
@@ -122,6 +138,7 @@ class SpeculatingWriter(Writer):
         self.work += instructions * self._frequency
 
     def _append(self, instruction: str) -> Operand:
+        """Emits an instruction and counts its work. Only here are the limits of attempts tested."""
         self.add_work(not instruction.startswith(_FREE))
         for limit in self._limits:
             if len(self._lines) > limit.lines or self.work > limit.work:
@@ -151,6 +168,8 @@ class SpeculatingWriter(Writer):
     # assumptions
 
     def require(self, condition: Operand) -> None:
+        """Emits a jump to `miss` unless the condition holds, if this path has not tested it yet."""
+
         def test() -> Operand:
             self.leave_unless(condition, "miss")
             return 1
@@ -164,7 +183,11 @@ class SpeculatingWriter(Writer):
         self._start(following)
 
     def rarely(self, is_usual: Operand, usual: Operand, write_rare: Code) -> Operand:
-        """Emits `usual` if `is_usual`, and else the code of `write_rare`, as if it cost nothing."""
+        """Returns an operand that is `usual` if `is_usual` holds, and else the result of
+        `write_rare`.
+
+        The rare code adds no work, and the limits of the open attempts are not tested inside it.
+        """
         before, rare, after = self._block, self._new_label(), self._new_label()
         self._lines.append(f"br i1 {is_usual}, label %{after}, label %{rare}{_LIKELY}")
         self._start(rare)
@@ -178,10 +201,13 @@ class SpeculatingWriter(Writer):
 
     @contextmanager
     def at_start(self, has_tests: bool) -> Iterator[None]:
-        """Returns a block whose code runs once, at the start of the function.
+        """Sends the code of a `with` block to the start of the function, where it runs once.
 
-        Code with tests goes to the prologue, and other code to the head before it.
+        Code with `require` needs `has_tests`, and goes to the prologue. Other code goes to the
+        head, and must not branch. Neither may use a register of the body, which runs later. It adds
+        no work, and stays when an attempt is taken back.
         """
+        # A block within code for the prologue stays there.
         if self._lines is self._prologue:
             yield
             return
@@ -208,7 +234,12 @@ class SpeculatingWriter(Writer):
         self._available, self._frequency = outer
 
     def attempt(self, write: Code, lines: float, work: float = inf) -> Operand | None:
-        """Writes some code. If it exceeds a limit, it is taken back, and the result is None."""
+        """Returns the result of `write`, or takes its code back and returns None if it is too
+        costly.
+
+        lines: the most lines of IR that it may add.
+        work: the most instructions that it may take each time that it is reached.
+        """
         before = {name: copy(getattr(self, name)) for name in self._revocable}
         start = len(self._lines)
         limit = _Limit(start + lines, self.work + work * self._frequency)
@@ -225,7 +256,13 @@ class SpeculatingWriter(Writer):
         return result
 
     def loop(self, times: Operand, body: Callable[[Operand], Operand | None]) -> Operand:
-        # A count that is a constant or 0 becomes a branch around a loop that can be unrolled.
+        """Emits a loop over the indices 0 to `times` - 1, which is unrolled if it is short.
+
+        `body` writes one iteration, and returns the condition for leaving the loop, or None. The
+        result is the index at which the loop is left, or else `times`.
+        """
+        # A count such as `3 if c else 0` becomes a branch on `c` around a loop of 3 iterations,
+        # which can be unrolled.
         if times in self._optional:
             condition, most = self._optional[times]
             return self.choose(condition, lambda: self.loop(most, body), lambda: 0)
@@ -243,6 +280,8 @@ class SpeculatingWriter(Writer):
         outer, self._is_unrolled = self._is_unrolled, False
         work = self.work
         index = super().loop(times, body)
+        # The body has been counted once, and as a region, so at BRANCH_SHARE of its work. With the
+        # factor 2, a known count gives about `times` whole iterations.
         self.work += (self.work - work) * (2 * times if isinstance(times, int) else LOOP_WEIGHT)
         self._is_unrolled = outer
         return index
@@ -254,8 +293,10 @@ class SpeculatingWriter(Writer):
         register.
         """
         after = self._new_label()
+        # For each way out of the loop, its index and its block, as an entry of the final phi node.
         exits: list[str] = []
-        available: dict[str, Operand] = {}  # at the first exit, which all later paths have passed
+        # Only the results at the first exit are available after the loop: every path has these.
+        available: dict[str, Operand] = {}
         last = times
         for index in range(times):
             with self.repetition():

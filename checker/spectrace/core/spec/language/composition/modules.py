@@ -10,6 +10,11 @@ Each name in the module becomes one of three things: a built-in operator, marked
 argument for a sort or parameter; or the name with a prefix, like `queue.items`. That includes
 locals and names that are not declared. The importer cannot declare a name with a prefix, and the
 module is left with none without, so neither can capture a name of the other.
+
+A *sort* is a type of interchangeable values, called *identities*, which the module leaves to its
+importer to choose. Nothing is type checked here. A use of a parameter becomes an `Argument` node,
+which wraps its value, and `ArgumentDecl` nodes make the type checker test later that the arguments
+fit. Errors go to `report`, which collects them without raising, so the code goes on with stand-ins.
 """
 
 from __future__ import annotations
@@ -47,6 +52,7 @@ def find_shared_names(d: s.ImportDecl, module: s.File, importer: s.File) -> list
     They are those that the importer declares too, and that no line below the `import` sets.
     """
     available = set(declared_names(importer.decls))
+    # An import inside a process can also take the definitions of that process.
     for process in each(importer, s.ProcessDecl):
         if any(member is d for member in process.members):
             available.update(x.name.name for x in process.members if isinstance(x, s.DefDecl))
@@ -68,12 +74,18 @@ def _imported_declarations(module: s.File, report: Report) -> list[s.Decl]:
     while left_out := [d for d in decls if _is_definition_with(d, missing)]:
         missing.update(declared_names(left_out))
         decls = [d for d in decls if d not in left_out]
+    # With these names, without their prefixes, an error about a use can say why the name is
+    # missing.
     report.not_imported.update(name.rpartition(".")[2] for name in missing)
     return decls
 
 
 def _is_definition_with(d: s.Decl, names: set[str]) -> bool:
-    """Is `d` a definition whose body uses one of these names, or the keyword `enabled`?"""
+    """Is `d` a definition whose body uses one of these names, or the keyword `enabled`?
+
+    "enabled" in `names` stands for the built-in operator, so only a call matches it, and not a
+    plain name.
+    """
     if not isinstance(d, s.DefDecl | s.ProcedureDecl):
         return False
     return any(
@@ -85,13 +97,19 @@ def _is_definition_with(d: s.Decl, names: set[str]) -> bool:
 
 
 class _ModuleResolver(Copy):
-    """Copies parts of a module, with their names resolved."""
+    """Copies parts of a module, with their names resolved. `bind` must be called first.
+
+    The base class's `copy` calls `node` for each node of a tree. `copy_fields(x, "name")` copies
+    the children of `x` in that way, but leaves its field `name` as it is.
+    """
 
     def __init__(self, d: s.ImportDecl, module: s.File, report: Report) -> None:
         self.d = d
         self.report = report
         self.sorts = [name.name for x in each(module, s.SortDecl) for name in x.names]
         self.params = {x.name.name: x for x in each(module, s.ParamDecl)}
+        # A declaration of the module hides the built-in operator of its name. Only a definition
+        # hides a reserved one.
         shadowed = set(declared_names(module.decls)) - RESERVED
         self.built_in = BUILT_IN - shadowed - {x.name.name for x in each(module, s.DefDecl)}
         self.types: dict[str, str] = {}  # the importer's name for each sort
@@ -152,6 +170,7 @@ class _ModuleResolver(Copy):
         for name in names:
             param = self.params[name]
             value = self._argument(name, param.name.span)
+            # For a parameter whose type is no sort, this is a new list, which is thrown away.
             earlier = identities.get(param.type.name, []) if isinstance(param.type, s.Named) else []
             decls.append(s.ArgumentDecl(param.span, self.copy(param.type), value, list(earlier)))
             earlier.append(value)
@@ -172,7 +191,7 @@ class _ModuleResolver(Copy):
 
     def _missing(self, at: Span) -> s.Expr:
         """Returns a stand-in for a value that was reported as missing. It causes no more errors."""
-        self.report.unparsed_names |= {""}
+        self.report.unparsed_names |= {""}  # these names are never reported as unknown
         return s.Name(at, "")
 
     # ── names ──
@@ -181,6 +200,8 @@ class _ModuleResolver(Copy):
         match x:
             case s.Name() if x.name in self.params:
                 return self._argument(x.name, x.span)
+            # `Name` is a use in an expression, `Named` a use as a type, and `Ident` a name that is
+            # not an expression, as in a declaration.
             case s.Name() | s.Named():
                 return replace(x, name=self.types.get(x.name) or self._prefix(x.name))
             case s.Ident():
@@ -206,8 +227,9 @@ class _ModuleResolver(Copy):
         return self.copy_fields(x)
 
     def _declared_name(self, x: s.Ident) -> s.Ident:
-        # The type checker finds all other shadowing. It cannot find this, because sorts and
-        # parameters are replaced by their values before it runs.
+        # A declaration must not hide a sort or parameter. The type checker finds all other
+        # shadowing, but not this, because sorts and parameters are replaced by their values before
+        # it runs.
         if x.name in self.params or x.name in self.sorts:
             kind = "sort" if x.name in self.sorts else "parameter"
             text = f"`{x.name}` hides the {kind} `{x.name}`"

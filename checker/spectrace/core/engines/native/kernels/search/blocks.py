@@ -16,6 +16,12 @@ bytes: first all lengths, in half a byte each, then the bytes. For rows of one w
 For each block, the *index* has its first and last row, its offset in the file, its size in bytes,
 and its number of rows (block_fields.py). So a block that cannot contain any of the wanted rows is
 never read.
+
+Numba compiles these functions. A `@kernel` is called from Python, and `@called` and `@inlined` ones
+from kernels. `get(address, i)` and `put` access word i after an address as an unsigned number,
+`load` and `store` as a signed one. `copy` takes its source first. `width` is the size of a row in
+bytes, so an entry of the index has its first row at `index`, its last row at `index + width`, and
+its numbers at `index + 2 * width`.
 """
 
 import numpy as np
@@ -37,9 +43,9 @@ from . import block_fields as fields
 
 ONE = np.uint64(1)
 ZERO = np.uint64(0)
-MULTIPLIER = np.uint64(0x9E3779B97F4A7C15)
-# up to this ratio of new rows to stored ones, both lists are merged; above it, each stored row is
-# searched
+MULTIPLIER = np.uint64(0x9E3779B97F4A7C15)  # for checksums: 2**64 divided by the golden ratio
+# Up to this ratio of new rows to stored ones, `mark` walks through both lists. Above it, it looks
+# for each stored row by binary search.
 MERGE_RATIO = 16
 
 
@@ -91,6 +97,8 @@ def group_by_digit(rows, n, words, digit, ends, cursors):
         cursors[d] = total
         total += ends[d]
         ends[d] = total
+    # `cursors[d]` is the first place in group d that is not final. The row there is swapped into
+    # its own group, until one that belongs to d arrives.
     for d in range(fields.DIGITS):
         while cursors[d] < ends[d]:
             row = rows + cursors[d] * width
@@ -107,7 +115,8 @@ def sort(rows, n, words, spare, groups, todo):
 
     spare: scratch for one row.
     groups: scratch with 2 rows of DIGITS numbers.
-    todo: scratch for n // SHORT_RUN + 1 unsorted groups.
+    todo: scratch for a stack of n // SHORT_RUN + 1 unsorted groups. Each is its first row, its
+        number of rows, and the first byte in which they may differ.
     """
     width = 8 * words
     pending = 1
@@ -123,6 +132,7 @@ def sort(rows, n, words, spare, groups, todo):
         if size <= fields.SHORT_RUN:
             insertion_sort(start, size, words, spare)
             continue
+        # Bytes in which all rows agree are skipped. If none is left, the rows are equal.
         while digit < width and not group_by_digit(start, size, words, digit, groups[0], groups[1]):
             digit += 1
         if digit == width:
@@ -160,7 +170,10 @@ def count_less(rows, n, words, row):
 
 @kernel("int64(int64, int64, int64, int64, int64, int64)")
 def merge(a, n, b, m, words, out):
-    """Writes the rows of two sorted lists to `out`, each once, and returns their number."""
+    """Writes the union of two sorted lists to `out`, and returns its number of rows.
+
+    Neither list may repeat a row. A row that is in both is written once.
+    """
     i = 0
     j = 0
     k = 0
@@ -215,7 +228,10 @@ def pack_block(rows, n, words, out):
 
 @inlined
 def unpack_word(sizes, k, cursor):
-    """Word number k of a block, and how many bytes it has."""
+    """Returns word number k of a block, still XORed, and how many bytes it has.
+
+    `sizes` is the address of the block's lengths, and `cursor` that of the word's bytes.
+    """
     size = get_byte(sizes + (k >> 1)) >> (k & 1) * 4 & 15
     # The mask takes two shifts, since a single one by 64 bits would be undefined.
     half = np.uint64(4 * size)
@@ -299,7 +315,8 @@ def compute_checksum(block, size):
 def checksums(data, start, index, blocks, words, update):
     """Counts the blocks that differ from their checksums. With `update`, it stores the new ones.
 
-    `data` and `start` are as for `unpack`.
+    A checksum is kept in the index, in the upper half of the word whose lower half is the block's
+    size in bytes. `data` and `start` are as for `unpack`.
     """
     different = 0
     for block in range(blocks):
@@ -371,6 +388,7 @@ def mark_known(data, start, index, blocks, words, rows, n, marks, scratch):
     for _ in range(blocks):
         size = load(index + 2 * width, fields.ROWS)
         unpack_block(data + load(index + 2 * width, fields.OFFSET) - start, size, words, scratch)
+        # Only the rows from the block's first row to its last one can be in it.
         first = lower_bound(rows, 0, n, words, index)
         last = lower_bound(rows, 0, n, words, index + width)
         mark(rows, first, last + 1 if last < n else n, words, scratch, size, marks)
@@ -383,6 +401,7 @@ def drop(rows, n, words, marks):
     """Removes the marked rows, and returns how many are left."""
     kept = 0
     width = 8 * words
+    # Every row is copied, without a branch. A marked one is overwritten by the next.
     for i in range(n):
         copy(rows + i * width, rows + kept * width, words)
         kept += 1 - np.int64(marks[i])
