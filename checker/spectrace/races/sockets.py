@@ -13,7 +13,17 @@ A *scheduled* thread runs only when the scheduler chooses it. There are two kind
   request that may have released the lock, such as `COMMIT`, and when no thread can run.
 
 Libraries with an *adapter* in clients/ are left alone, since that switches at their calls.
-A wrapper gets the `Task` of the current thread, the original function, and then its arguments.
+
+A *schedule* is one run of the test, in which the user's *driver* makes concurrent *calls* of the
+code. A wrapper gets the `Task` of the current thread, the original function, and then its
+arguments. It uses these parts of the scheduler:
+
+    task.switch(text)    lets other threads run, and then notes `text`, unless None, as a step
+    task.wait(ready, timeout, outside)
+                         lets others run until `ready()`, or until a timeout in virtual time;
+                         `outside` names what may end the wait in real time
+    uncontrolled()       is a block without switches, and with real locks and clocks
+    run_known(task, f)   calls f, whose writes are not reported as I/O that no patch has seen
 """
 
 from __future__ import annotations
@@ -43,9 +53,11 @@ from spectrace.races.patching import WRAPPER_DEPTH, Patch, wrapping_all
 from spectrace.races.tasks import MAIN, Task, uncontrolled
 
 ANSWER_SECONDS = 0.1  # after which a request is taken to wait
-HTTP_SECONDS = 1.0
+HTTP_SECONDS = 1.0  # the same for an HTTP request
 # The next three find a readable text in what is sent. COMMAND keeps passwords out of the report.
-HTTP = re.compile(rb"([A-Z]+ \S+) HTTP/\d|\x17\x03\x03")  # an event loop sends only TLS records
+# HTTP matches a request line, or the header of an encrypted TLS record, which is all that shows
+# when an event loop sends over TLS.
+HTTP = re.compile(rb"([A-Z]+ \S+) HTTP/\d|\x17\x03\x03")
 SQL = re.compile(
     rb"(?i)(?:select|insert|update|delete|with|begin|start|commit|rollback|set|lock|unlock"
     rb"|replace|merge|call|savepoint|release|create|alter|drop|truncate)\b[\s -~]*"
@@ -69,7 +81,7 @@ class Channel:
     is_asking: bool = False
     """Has a request been sent whose answer the code has not got yet?"""
     event: Task | None = None
-    """The arrival of the answer at an event loop."""
+    """If an event loop reads the socket: what the scheduler chooses to let the answer arrive."""
 
 
 class Sockets:
@@ -110,6 +122,8 @@ class Sockets:
         return [channel for channel in found if channel and channel.socket.fileno() >= 0]
 
     def note_answer(self, channel: Channel) -> None:
+        """Ends a channel's request. If that may have released a lock, waiting ones are polled
+        again."""
         channel.is_asking, channel.event = False, None
         self.releases += not KEEPS_LOCKS.match(channel.text)
 
@@ -120,6 +134,7 @@ def _find_port(address: Any) -> object:
 
 def is_unscheduled() -> bool:
     """Does the I/O of this thread belong to logging, or to a library that has an adapter?"""
+    # Walk outwards from the caller of the patched function, up to the module that runs the test.
     frame: FrameType | None = sys._getframe(WRAPPER_DEPTH)
     if frame and str(frame.f_globals.get("__package__")).endswith("races.clients"):
         return True
@@ -147,7 +162,12 @@ def is_readable(source: Any, seconds: float = 0) -> bool:
 def await_answer(task: Task, channel: Channel, poll: Callable[[float], object]) -> Any:
     """Waits in real time for as long as an answer usually takes.
 
-    Returns None if it has come, or else a condition for the scheduler to wait for.
+    Returns None if it has come, or else a condition for the scheduler to wait for. To keep
+    schedules repeatable, that condition polls only at certain times. It does so without waiting if
+    no thread can run (`is_idle`) or no request is open. After an answer on any channel that may
+    have released a lock, it waits for the usual time once more.
+
+    poll: waits for at most the real seconds that it is given, and says whether there is input.
     """
     scheduler = task.scheduler
     sockets = scheduler.sockets
@@ -174,7 +194,12 @@ def wait_for_input(
 ) -> bool:
     """Waits in the scheduler until one of the descriptors has input. False after the timeout.
 
-    poll: waits for at most the real seconds that it is given.
+    If there is no input yet, the wait depends on the socket. For a channel whose input is needed,
+    `await_answer` first waits in real time. For an inner socket, or a thread that only listens,
+    others run at once, and the scheduler polls without waiting.
+
+    poll: waits for at most the real seconds that it is given, and says whether there is input.
+    timeout: in virtual seconds; None for no limit.
     """
     sockets = task.scheduler.sockets
     channel = max(sockets.list_channels(fds), key=lambda each: each.is_asking, default=None)
@@ -188,7 +213,7 @@ def wait_for_input(
     if ready is None:
         return True
     source = f"an answer from {channel.peer}" if channel else "input"
-    task.scheduler.moves += 1
+    task.scheduler.moves += 1  # this thread may have done something that another one waits for
     if is_needed:
         task.note(source, is_wait=True)
     is_outside = not sockets.inner.keys() >= set(fds)
@@ -201,12 +226,19 @@ def wait_for_input(
 
 
 def _send(task: Task, original: Callable[..., Any], socket: Any, data: Any, *args: Any) -> Any:
+    """Wraps the methods that send: it lets other threads run before the data goes out.
+
+    It does not switch if an event loop wakes itself, or in a function that the driver has declared
+    as one step (`is_in_client`), or for I/O that `is_unscheduled`.
+    """
     is_wake_up = sys._getframe(2).f_code.co_name == "_write_to_self"  # of an event loop
+    # `sendmsg` takes an iterable of buffers, which may be readable only once.
     if original.__name__ == "sendmsg":
         data = [b"".join(data)]
     if not (is_wake_up or task.is_in_client or is_unscheduled()):
         start = memoryview(data[0] if isinstance(data, list) else data)[:1000]
-        if socket.gettimeout() == 0:  # an event loop does not block here
+        # A non-blocking send is not counted among the statements that block an event loop.
+        if socket.gettimeout() == 0:
             task.scheduler.loops.blocking_steps.pop(task, None)
         _switch_at_request(task, task.scheduler.sockets.find_channel(socket), bytes(start))
     with uncontrolled():
@@ -214,7 +246,11 @@ def _send(task: Task, original: Callable[..., Any], socket: Any, data: Any, *arg
 
 
 def _switch_at_request(task: Task, channel: Channel | None, data: bytes) -> None:
-    """Switches before data is sent, and notes what stays hidden in an unscheduled server."""
+    """Switches before data is sent, and notes what stays hidden in an unscheduled server.
+
+    The step is named by the readable part of the data, such as `GET /items` or `COMMIT`. A channel
+    is marked as waiting for an answer. `channel` is None for an inner socket.
+    """
     http = HTTP.match(data)
     found = http or COMMAND.match(data) or SQL.search(data)
     text = (
@@ -223,7 +259,7 @@ def _switch_at_request(task: Task, channel: Channel | None, data: bytes) -> None
     if channel is None:
         task.switch(text or "send")
         return
-    if channel.is_http and channel.is_asking:  # it is the body
+    if channel.is_http and channel.is_asking:  # the data continues an open HTTP request
         return
     findings, sockets = task.scheduler.findings, task.scheduler.sockets
     if http and any(x.is_http and x.is_asking for x in sockets.list_channels(sockets.channels)):
@@ -235,10 +271,12 @@ def _switch_at_request(task: Task, channel: Channel | None, data: bytes) -> None
     elif not http and task.scheduler.has_calls:
         note_server(task, channel.peer)
     channel.is_asking, channel.is_http, channel.text = True, bool(http), text or channel.text
+    # Unreadable data is shown as a step only on a channel that has never had a readable request.
     task.switch(text or (None if channel.text else f"send to {channel.peer}"))
 
 
 def note_server(task: Task, peer: str) -> None:
+    """Lists among the report's unchecked things that races inside this server stay hidden."""
     reason = f"each round trip to {peer} is one step, so races within one stay hidden"
     task.scheduler.findings.omit(Unchecked.IO, f"server:{peer}", reason, AS_ONE_STEP)
 
@@ -246,6 +284,13 @@ def note_server(task: Task, peer: str) -> None:
 def _receive(
     task: Task, original: Callable[..., Any], socket: Any, *args: Any, **kwargs: Any
 ) -> Any:
+    """Wraps the methods that receive or accept, so that a thread blocks only in the scheduler.
+
+    - Unscheduled I/O, and a non-blocking socket that is no known channel, are passed through.
+    - A blocking call waits in `wait_for_input`, unless TLS has data in its buffer.
+    - A call that need not wait reads at once. But in an event loop, a channel with an open request
+      seems to have no data until the scheduler lets the answer arrive (loops.py).
+    """
     receive = partial(original, socket, *args, **kwargs)
     timeout, sockets = socket.gettimeout(), task.scheduler.sockets
     if (timeout == 0 and socket.fileno() not in sockets.channels) or is_unscheduled():
@@ -267,6 +312,7 @@ def _receive(
 
 
 def _listen(task: Task, original: Callable[..., Any], socket: Any, *args: Any) -> None:
+    """Wraps `listen`. It notes the port, so that connections to it count as inner sockets."""
     original(socket, *args)
     task.scheduler.sockets.listening.add(_find_port(socket.getsockname()))
     task.scheduler.sockets.find_channel(socket)
@@ -275,6 +321,11 @@ def _listen(task: Task, original: Callable[..., Any], socket: Any, *args: Any) -
 def _wait_in(
     task: Task, sources: list[Any], poll: Callable[..., Any], timeout: float | None
 ) -> Any:
+    """Does the work of a `select` or `poll`: waits in the scheduler, and returns what is ready.
+
+    sources: the sockets or descriptors to wait for.
+    poll: the original call, as a function of its timeout in seconds.
+    """
     if timeout is None or timeout > 0:
         for source in sources:
             if isinstance(source, _socket.socket):
@@ -288,6 +339,7 @@ def _wait_in(
 def _select(task: Task, original: Callable[..., Any], *args: Any) -> Any:
     if is_unscheduled():
         return original(*args)
+    # The arguments are the lists for reading, writing and errors, and an optional timeout.
     lists = [list(each) for each in args[:3]]
     return _wait_in(task, lists[0] + lists[1], partial(original, *lists), (*args, None)[3])
 
@@ -296,13 +348,16 @@ def _poll(task: Task, original: Callable[..., Any], poller: Any, timeout: Any = 
     if timeout == 0 or is_unscheduled():
         return original(poller, timeout)
     seconds = None if timeout is None or timeout < 0 else timeout / 1000
-    unknown = [-1, *task.scheduler.sockets.channels]  # it does not tell its descriptors
+    # A poll object does not tell its descriptors, so it is taken to wait for any channel. The -1 is
+    # no inner socket, so the wait counts as one for the outside even without channels.
+    unknown = [-1, *task.scheduler.sockets.channels]
     return _wait_in(task, unknown, lambda limit: original(poller, limit * 1000), seconds)
 
 
 def _use_selector(
     task: Task, original: Callable[..., Any], selector: Any, timeout: Any = None
 ) -> Any:
+    """Wraps the `select` of a selector. That of a running event loop is left to loops.py."""
     poll = partial(original, selector)
     loop = asyncio._get_running_loop()
     if getattr(loop, "_selector", None) is selector:

@@ -8,6 +8,10 @@ The nodes keep their databases there too, so a later start must be of the same c
 A folder keeps the text of a *shipped* spec, one that comes with spectrace, even if a later version
 ships another text. A user's own spec file is read again at each start.
 
+The *run file*, `NAME.run.toml` beside a spec, has its settings for running, and is stored too.
+Folders of older versions stay usable, and `format` says which layout one has. A folder is a *copy*
+if nodes had run in it before it was copied, and none has since.
+
 Invariant: a start that fails leaves the folder as it was.
 """
 
@@ -67,7 +71,7 @@ WITH_SECRET = 3  # the first format in which a folder has a secret
 
 @dataclass
 class ClusterConfig:
-    """The content of `cluster.json`."""
+    """The content of `cluster.json`. The first four fields are what the user gave (`IDENTITY`)."""
 
     spec: str
     instance: str | None
@@ -92,7 +96,7 @@ class ClusterConfig:
     # Whether the folder is from a release in which any spec got the settings of the shipped spec
     # with the same name. It keeps getting them.
     by_name: bool = False
-    max_data: int | None = None  # None: MAX_DATA
+    max_data: int | None = None  # the limit on a node's durable bytes; None for MAX_DATA
 
     def list_addresses(self) -> dict[str, str]:
         """The endpoints as users write them."""
@@ -115,7 +119,8 @@ def read_config(folder: Path) -> ClusterConfig | None:
         return None
     except OSError as why:
         raise UsageError(f"{file} cannot be read: {(why.strerror or str(why)).lower()}") from None
-    # format 0 left an empty file when the disk was full; the files of the nodes are valid
+    # Versions that wrote format 0 left an empty file when the disk was full. It counts as missing,
+    # so that it is written again; the files of the nodes are still valid.
     if not data:
         return None
     try:
@@ -172,7 +177,11 @@ def load_cluster_model(cluster: ClusterConfig) -> Model:
 
 
 def load_cluster_plan(cluster: ClusterConfig) -> ClusterPlan:
-    """Compiles the spec with the text, sizes and settings that the cluster's folder stores."""
+    """Compiles the spec with the text, sizes and settings that the cluster's folder stores.
+
+    Without a stored run file, a folder that is `by_name` first tries that of the shipped spec with
+    the same name. The last resort is the spec's own run file.
+    """
     model = load_cluster_model(cluster)
     shipped = spec_files.shipped_specs().get(model.name) if cluster.by_name else None
     if cluster.run_file is None and (file := shipped and spec_files.run_file(str(shipped))):
@@ -194,9 +203,13 @@ def prepare_folder(
 ) -> ClusterConfig:
     """Writes `cluster.json`, the secret, and a certificate if one is needed. Raises UsageError.
 
-    If the folder already has this cluster, the text of a shipped spec is kept, and the endpoints
-    that `cluster` does not give. A copy of a used folder becomes a new cluster, unless it is
-    prepared for some nodes `alone`.
+    Returns what it has written. If the folder already has this cluster, the text of a shipped spec
+    is kept, and so are the endpoints that `cluster` does not give.
+
+    plan: the compiled spec and its nodes.
+    cluster: the user's options.
+    alone: only some of the nodes start here, and the others elsewhere. Without it, a copy of a used
+        folder gets a new secret, and so becomes a new cluster.
     """
     try:
         folder.mkdir(parents=True, exist_ok=True)
@@ -268,13 +281,16 @@ def _complete_config(
             cluster.by_name = True
             cluster.roles = cluster.roles or old.roles
         cluster.max_data = cluster.max_data or old.max_data
+        # `text` is the text that the folder was made with, or None for a user's own spec.
         text = text_of(model.name, msgspec.to_builtins(old)) if is_shipped(model) else None
         if text is not None:
             cluster.text = text
         if cluster.text == old.text and (text is not None or cluster.run_file == old.run_file):
             cluster.sizes = old.sizes
         elif cluster.text != model.source.packed:
-            # format 0: the sizes have to be computed from the old text
+            # The text is neither the stored nor the current one: the folder has format 0, which
+            # stored none, and `text_of` has supplied it. The sizes are computed from that text,
+            # which `load_cluster_plan` does only while `sizes` is None.
             cluster.sizes = None
             cluster.sizes = sizes_to_json(load_cluster_plan(cluster).nodes.instance)
     elif not cluster.endpoints:

@@ -10,6 +10,10 @@ An async step need not finish. While its task is in `asyncio.sleep`, virtual tim
 waits for anything else, such as a lock, the step is over, and the task goes on in later steps.
 `setup`, `observe` and `teardown` do have to finish.
 
+A *turn* of the loop runs the callbacks that are ready, but not those that they schedule. The loop
+is *at rest* if none is ready. The driver's `max_turns` limits how long a call may keep it busy.
+A `Mismatch`, such as a `Malfunction`, blames the code under test, and a `DriverError` the driver.
+
 Two questions have no public answer in asyncio, so private attributes are read where they exist.
 Without the one that says whether a task's exception was retrieved, it is reported when the task is
 freed. Without the one that says what a step awaits, time passes only while the step itself sleeps,
@@ -48,12 +52,13 @@ class Runtime:
     _scheduler: Scheduler
     _loop: VirtualLoop
     scope: Scope
+    """Collects the errors that the behaviour's tasks, callbacks and threads raise."""
 
     def __init__(self, step_timeout: float | None = 10.0) -> None:
         self.watchdog = Watchdog(step_timeout)
         self.steps_with_values: set[str] = set()
         """The steps whose methods have returned something."""
-        self._calls = 0  # numbers the calls for the watchdog
+        self._calls = 0  # numbers the calls; `watchdog.call` is the running one, or else 0
         self.background = Background(self._is_in_code)
 
     def __enter__(self) -> Runtime:
@@ -129,7 +134,11 @@ class Runtime:
         return self.at_rest and not self.has_timers
 
     def act_as(self, process: Hashable | None) -> None:
-        """Makes the tasks that the next calls start belong to a process, or to none."""
+        """Makes the tasks that the next calls start belong to a process of the spec, or to none.
+
+        An *incarnation* is the life of a process between two crashes. Tasks inherit it through the
+        context variable INCARNATION, so that a crash can kill those of one process.
+        """
         incarnation = None if process is None else self._loop.incarnation(process)
         if INCARNATION.get() is not incarnation:  # much faster than setting it
             INCARNATION.set(incarnation)
@@ -182,6 +191,7 @@ class Runtime:
         )
 
     def _evaluate(self, function: Callable[..., Any], args: tuple[Any, ...]) -> Any:
+        """Calls a function to its end, settles the loop, and raises any error of the background."""
         result = function(*args)
         if type(result) is CoroutineType:
             result = self._await_result(result)
@@ -215,11 +225,16 @@ class Runtime:
     def _step(
         self, method: Callable[..., Any], args: tuple[Any, ...]
     ) -> asyncio.Future[Any] | None:
+        """Calls the method of a step, and goes on according to what it has returned.
+
+        - A coroutine or other awaitable is started as a task, which is returned. If the driver
+          settles, time passes while it sleeps.
+        - A future is returned as the step's task if `_adopt` accepts it.
+        - Any other value but None is noted in `steps_with_values`, since nothing compares it here.
+        """
         result = method(*args)
         loop = self._loop
         task: asyncio.Future[Any] | None = None
-        # A method may return a future, another awaitable, or a plain value. The last is noted for
-        # the report, since nothing compares it here.
         if result is not None and type(result) is not CoroutineType:
             refuse_generator(result)
             if asyncio.isfuture(result):
@@ -304,6 +319,8 @@ class Runtime:
             raise self.scope.errors.pop(0)
 
     def _collect_finished(self) -> None:
+        """Removes the finished tasks from the loop, and reports the errors that nothing has
+        taken."""
         loop = self._loop
         finished = [task for task in loop.tasks if task.done()]
         if finished:
@@ -322,7 +339,8 @@ class Runtime:
             self._collect_finished()
         if not loop.tasks and not loop.has_generators:
             return
-        # After a crash, the `finally` blocks of a process run only here.
+        # Errors from here on give a warning. After a crash they are ignored (the scope None), since
+        # the `finally` blocks of the killed tasks run only here.
         loop.on_error = partial(_warn_of_cleanup, None if loop.has_killed else self.scope)
         try:
             self._watch(lambda cancel, _: cancel(), self._cancel_tasks)
@@ -331,7 +349,7 @@ class Runtime:
 
     def _cancel_tasks(self) -> None:
         loop = self._loop
-        loop.revive()
+        loop.revive()  # tasks that a crash has killed must run again to be cancelled
         for _ in range(CANCEL_ROUNDS):
             for task in loop.tasks:
                 task.cancel()
@@ -347,6 +365,11 @@ class Runtime:
 
 
 def _add_loop_error(scope: Scope, context: dict[str, Any]) -> None:
+    """Records the error that asyncio's exception handler has got in `context`.
+
+    An error is *timely* if the same steps raise it at the same time. That of a future is not, since
+    asyncio reports it only when the future is freed.
+    """
     if (error := find_loop_error(scope, context)) is not None:
         scope.add(error, is_timely="future" not in context)
 
@@ -371,6 +394,7 @@ async def _await(awaitable: Any) -> Any:
 
 def refuse_generator(result: Any) -> None:
     """Raises DriverError if a method has returned a generator, whose body would never run."""
+    # What a `@contextmanager` function returns has its generator in `gen`.
     is_context = type(result).__module__ == "contextlib"
     generator = getattr(result, "gen", None) if is_context else result
     is_new = type(generator) is GeneratorType and not generator.gi_suspended and generator.gi_frame
@@ -411,6 +435,7 @@ def _is_sleeping(future: Any, waiters: tuple[Any, ...] = ()) -> bool:
 
 
 def innermost_frame(task: asyncio.Task[Any]) -> FrameType | None:
+    """Returns the frame in which a task waits, at the end of its chain of awaited coroutines."""
     frame = None
     awaited: Any = task.get_coro()
     while type(awaited) is CoroutineType:

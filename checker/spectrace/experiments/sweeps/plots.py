@@ -130,8 +130,10 @@ def _draw_series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
     largest = max(abs(m.value) for m in means)
     if unit == "s" and "y" in logs:
         largest = min(largest, 1.0)  # powers of ten of a second, not of an hour
+    # The values are shown in multiples of `factor`, such as minutes for a column of seconds.
     factor, unit_name = choose_scale(largest, unit)
     for index, (name, points) in enumerate(lines.items()):
+        # On an axis that is not numeric, the x values stand at 0, 1, 2 and so on.
         positions = {x if numeric else xs.index(x): m.scaled(factor) for x, m in points.items()}
         _add_series(axes, plot.kind, name, index, len(lines), positions, "y" in logs)
     _set_scales(axes, logs, xs, numeric, round(CHARACTERS_PER_CM * plot.width))
@@ -157,7 +159,11 @@ def _draw_series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
 def _add_series(
     axes: Any, kind: str, name: str, index: int, count: int, points: Mapping[Any, Mean], log: bool
 ) -> None:
-    """Draws one of `count` lines, or sets of bars. log: the y axis is logarithmic."""
+    """Draws one line, or one set of bars, as number `index` of `count`.
+
+    points: the mean at each position on the x axis.
+    log: is the y axis logarithmic?
+    """
     xs = sorted(points)
     values = [points[x].value for x in xs]
     above = [points[x].deviation or 0.0 for x in xs]
@@ -373,6 +379,7 @@ def _format_cell(values: list[Any], numbers: list[float], figure: Figure | None)
 
 
 def _figures_of_rows(rows: Sequence[Row]) -> Mapping[str, Figure]:
+    """Returns the `Figure` of each measured number that the rows may have, by its column."""
     available = figures_of_commands(row["command"] for row in rows)
     columns = dict.fromkeys(name for row in rows for name in row)
     return available | select_figures(columns, available)

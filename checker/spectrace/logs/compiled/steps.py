@@ -11,6 +11,11 @@ it has them.
 
 A compiled action returns the next state, the sent messages and a bit mask of the branches that it
 took. If it is not enabled, it returns an int: the number of the statement that refused the step.
+`run_all` runs it for all parameters, messages and choices that are not given, and yields each such
+result, or the EvaluationError in its place.
+
+A `Transition` is an action of the instance. An `Action` describes it in the terms of
+`StateMachine`, which do not depend on the spec's language, and has it as its `origin`.
 """
 
 from __future__ import annotations
@@ -71,12 +76,14 @@ class CompiledMachine(SpecMachine):
         self.network_outside = network_outside
         self.valuations = Valuations(instance)
         self._skip = skip
-        # action → its parameters with their numbers of values, if there are too many in all
+        # Maps the id of an action to the names of its parameters, each with its number of values.
+        # The list is empty if there are at most MAX_VALUES combinations, so that no check is
+        # needed.
         self.large_params: dict[int, list[tuple[str, int]]] = {}
         for action in instance.actions:
             sizes = [(name, card(t)) for name, t in action.params]
             self.large_params[id(action)] = sizes if prod(n for _, n in sizes) > MAX_VALUES else []
-        # id of a handler → the `require` into which its `discard` is compiled
+        # Maps the id of a handler to the `require` into which its `discard` is compiled.
         self.discard_guards = {
             id(action): _guard(action)
             for action in instance.actions
@@ -86,10 +93,11 @@ class CompiledMachine(SpecMachine):
             isinstance(var.type, MapOf) and card(var.type.key) >= MIN_LAYERED_KEYS
             for var in instance.vars.values()
         )
-        # In the coverage of a run, the bits of the actions follow those of the branches.
+        # The mask `Step.covered` has two bits for each `if`, for true and false, and after these
+        # one for each action.
         first_bit = 2 * len(number_branches(instance))
         self.action_bits = {id(a): 1 << i for i, a in enumerate(instance.actions, first_bit)}
-        # the number of a `require` or `choose` → how often it refused a step
+        # Counts how often each `require` or `choose` has refused a step, by the statement's number.
         self.refusals: Counter[int] = Counter()
 
     @cached_property
@@ -139,7 +147,7 @@ class CompiledMachine(SpecMachine):
                     self.refusals[result] += 1
                 else:
                     after, sent, branches = result
-                    if self.has_large_maps:
+                    if self.has_large_maps:  # so that later steps need not copy them whole
                         after = layer_large_maps(after)
                     covered = self.action_bits[id(transition)] | branches
                     yield Step(each, choices, after, None, received, tuple(sent), covered)
@@ -182,7 +190,11 @@ class CompiledMachine(SpecMachine):
         return self.compiled.deliverable_messages(m, state, receiver)
 
     def discarded(self, before: State, after: State, sent: Iterable[Rec]) -> Iterator[Rec]:
-        """The messages that a step discarded from the network."""
+        """Yields the messages that a step has discarded from the network.
+
+        These are the ones that it removed, and those that it sent but that are not there
+        afterwards.
+        """
         for var in self.discarding:
             if after[var] is not before[var]:
                 yield from before[var] - after[var]
@@ -192,7 +204,10 @@ class CompiledMachine(SpecMachine):
                 yield message
 
     def discards(self, action: Transition, given: Env, message: Rec, state: State) -> bool:
-        """Does a handler discard this message, that is, stop at the guard of its `discard`?"""
+        """Does a handler discard this message, that is, stop at the guard of its `discard`?
+
+        given: the known values of the handler's parameters, by name.
+        """
         net = self.instance.messages[message.name].var
         guard = self.discard_guards[id(action)]
         # The message may be gone already. It is put back, so that the handler can be run on it.
@@ -236,7 +251,7 @@ class CompiledMachine(SpecMachine):
 
 
 def _guard(action: Transition) -> Require:
-    """The guard of a discarding handler: its first `require` that is not implicit."""
+    """The guard of a discarding handler: its first `require` that has a place in the source."""
     return next(s for s in action.body if isinstance(s, Require) and s.span is not None)
 
 

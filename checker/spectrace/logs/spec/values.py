@@ -1,8 +1,12 @@
 """Reads the JSON values of a log as values of the spec, with the notations of `[values.TYPE]`.
 
-`PlainReader` makes a converter for each type of the spec. `Decoder` adds what logs need:
+A *converter* is a function from a logged value (`given`) to a value of one type of the spec, and
+raises ConversionError if there is none. `PlainReader` makes a converter for each type, and
+`FieldDecoder` turns its errors into messages about a field of an event. `Decoder` adds what logs
+need:
 
-- The user's binding may translate spellings: under `[values.RMState]`, `done = "committed"`.
+- The *binding*, the user's TOML file that maps events to steps of the spec, may translate
+  spellings: under `[values.RMState]`, `done = "committed"`.
 - Some other notations are understood, such as null for an empty collection.
 - With `validate --per Order`, each order (a *key*) is checked in an instance that has only one. So
   every name of an order is read as that one identity, and is noted in `keys_read`.
@@ -37,7 +41,8 @@ MAX_CACHED = 1000  # values for each field
 class Decoder(PlainReader, FieldDecoder):
     """Reads JSON as values of one instance.
 
-    `written`: type → notation in the log → notation in the spec.
+    written: the binding's `[values.TYPE]` tables, which map a spelling in the log to one in the
+        spec, as in `{"RMState": {"done": "committed"}}`.
     """
 
     reads_logs = True  # it also takes the notations of `_read_otherwise`
@@ -79,6 +84,10 @@ class Decoder(PlainReader, FieldDecoder):
         self._converters.clear()
 
     def list_names(self, t: types.Type) -> Mapping[str, Value] | None:
+        """Returns the values of a type by their names, or None if it has no fixed list of names.
+
+        For the sort of the keys it is None, so that `read_identity` reads them.
+        """
         is_key = isinstance(t, types.Sort) and t.name == self.key_sort
         return None if is_key else super().list_names(t)
 
@@ -93,6 +102,8 @@ class Decoder(PlainReader, FieldDecoder):
         return "a missing value" if given is MISSING else truncate(json_text(given), 60)
 
     def suggest(self, t: types.Type, error: ConversionError) -> str:
+        """Returns the hint for the message about a value that is not of type `t`; it may be
+        empty."""
         if not self.gives_hints:
             return ""
         if error.given is MISSING:
@@ -133,11 +144,16 @@ class Decoder(PlainReader, FieldDecoder):
         return self._repeated_set
 
     def _find_notations(self, t: types.Type) -> dict[str, str] | None:
+        """Returns the `[values.TYPE]` table for a type, or for the value of an option, if any.
+
+        For a range of numbers, the table with its declared name precedes `[values.int]`.
+        """
         element = t.elem if isinstance(t, types.Option) else t
         declared = element.declared if isinstance(element, types.Int) else None
         return self.written.get(declared or "") or self.written.get(_type_name(t) or "")
 
     def _literal(self, t: types.Type, text: str) -> Value:
+        """Reads the right side of an entry of `[values.TYPE]`, without translating it again."""
         if isinstance(t, types.Option):
             return None if text == "none" else self._literal(t.elem, text)
         if isinstance(t, types.Bool) and text in ("true", "false"):
@@ -163,6 +179,7 @@ class Decoder(PlainReader, FieldDecoder):
                 if len(cache) < MAX_CACHED and not self.keys_read:
                     cache[encoded] = value
                 return value
+            # Once the field has been read successfully, a number needs no conversion.
             if kind is int and is_number and key in self.readable_fields:
                 return encoded
             return self.field(event, t, encoded, text)
@@ -171,6 +188,8 @@ class Decoder(PlainReader, FieldDecoder):
 
 
 def _with_notations(t: types.Type, convert: Converter) -> Converter:
+    """Returns a converter that tries again with `_read_otherwise` whenever `convert` fails."""
+
     def convert_either(given: Any) -> Value:
         try:
             return convert(given)
@@ -198,6 +217,7 @@ def _read_otherwise(t: types.Type, given: Any) -> Any:
 
 
 def _type_name(t: types.Type) -> str | None:
+    """Returns the TYPE by which `[values.TYPE]` refers to a type, or None if it has no name."""
     match t:
         case types.Option(element):
             return _type_name(element)

@@ -16,6 +16,12 @@ examples:
 
 A *cursor* is a stored number that the actions use as a position in a sequence. The proposals are
 guesses: those that do not type check are dropped later.
+
+A `Pattern` (patterns.py) holds such a text. Its `slots` are the types of `$0`, `$1` and so on, as
+texts such as "Node", each called a `kind`. Its `guard` is empty or ends in " and ", so that it can
+be put in front of a condition. A *test* is a condition on one term, such as `phase[$0] == idle`.
+The `cost` of a pattern grows with its operators, and the simplest tests have the cost 1. A *sort*
+is a type of interchangeable identities, such as `Node`.
 """
 
 from __future__ import annotations
@@ -59,7 +65,7 @@ LINEAR = ("add", "sub", "mul")
 
 
 class Role(Enum):
-    """Where a number comes from. An equation uses the earlier ones if there is a choice."""
+    """Where a number comes from. An equation prefers quantities whose role is listed earlier."""
 
     STORED = auto()
     """A variable, or the length of a sequence."""
@@ -80,7 +86,8 @@ class Role(Enum):
 
 @dataclass(frozen=True)
 class Quantity:
-    """A number. Its slots have different types."""
+    """A number that a lemma may mention. `list_quantities` keeps those whose slots differ in
+    type."""
 
     pattern: Pattern
     role: Role
@@ -96,19 +103,21 @@ def list_quantities(vocabulary: Vocabulary) -> list[Quantity]:
             continue
         if isinstance(term.type, types.Int) and has_amounts:
             found += _selected_sums(term, vocabulary)
-        # Of the partial terms, only numbers are taken, except for items at a position `$0 - 1`.
+        # A term with a guard is a quantity only if it is a number. An item at the position before a
+        # slot, whose guard is like `$0 - 1 in indices(log)`, is left out.
         if not term.guard:
             found += [*_of_term(term, model), *_of_elements(term, vocabulary, has_amounts)]
         elif isinstance(term.type, types.Int) and " - 1 in " not in term.guard:
             found.append(Quantity(term, Role.STORED))
-    # Count the values for which a message was sent, or for which a record is in a set.
+    # Count the values for which a message was sent, or for which a record or tuple is in a set. A
+    # test of the latter kind is known by its text, as in `Vote($0) in votes`.
     sets = [t for t in vocabulary.terms if isinstance(t.type, types.Set) and not t.slots]
     records = [x for t in sets for x in vocabulary.list_tests(t) if ") in " in x.text]
     for message in (*vocabulary.list_messages(), *records):
         if message.cost == 1 and len(message.slots) == 1:
             found += _count(message, model)
     for selection in _list_groups(vocabulary):
-        found += _count(selection, model, 1)
+        found += _count(selection, model, 1)  # the members `$0` of each group `$1`
     found += _of_conditions(model)
     found += [Quantity(Pattern("$0", (kind,)), Role.SLOT) for kind in vocabulary.number_types]
 
@@ -125,6 +134,7 @@ def adds_amounts(model: Model) -> bool:
     nodes = walk_with_definitions(model, *model.actions, *model.properties)
     amounts = (x for action in model.actions for _, x in list_increments(model, action))
     has_sum = any(isinstance(node, ir.Fold) and node.kind == "sum" for node in nodes)
+    # An amount varies if it reads the state or a local name.
     return has_sum or any(map(free_names, amounts))
 
 
@@ -174,6 +184,7 @@ def list_moduli(model: Model) -> dict[int | str, bool]:
                     moduli |= {d: True for d in (*range(2, MAX_DIVISOR), n) if n > 1 and n % d == 0}
                 case ir.Param() | ir.Size():
                     text = operand.name if isinstance(operand, ir.Param) else f"len({operand.sort})"
+                    # `node` is an Apply only if it is a remainder.
                     moduli[text] = moduli.get(text) or isinstance(node, ir.Apply)
     return moduli
 
@@ -183,6 +194,8 @@ def merge_counts(summands: list[str]) -> Iterator[str]:
 
     The counts of `phase[n] == a` and of `phase[n] == b` become that of `phase[n] in {a, b}`.
     """
+    # Maps the text of a count before its `==` to the members after it. Any other summand is a key
+    # as a whole, and has no members.
     members: dict[str, list[str]] = {}
     for text in summands:
         match = ENUM_COUNT.fullmatch(text)
@@ -227,7 +240,11 @@ def _role(operand: ir.Expr) -> Role | None:
 
 
 def _of_term(term: TermTemplate, model: Model) -> Iterator[Quantity]:
-    """Yields the value, size or counts of a term that is always defined, as its type allows."""
+    """Yields the value, size or counts of a term that is always defined, as its type allows.
+
+    For an identity or a set in a map, it also counts the keys that have each value, which gets a
+    new slot: `vote[$0]` of type `Node?` gives `len({n for n in Node if vote[n] == $0})`.
+    """
 
     def about(text: str, *more: str) -> Pattern:
         return Pattern(text, (*term.slots, *more))
@@ -262,7 +279,12 @@ def _unwrap_options(terms: list[TermTemplate]) -> Iterator[TermTemplate]:
 
 
 def _selected_sums(number: TermTemplate, vocabulary: Vocabulary) -> Iterator[Quantity]:
-    """The sums of a number where it is defined, or where a test of the same key holds."""
+    """Yields sums of a numeric term over only some keys.
+
+    A term with a guard counts where the guard holds. Any other counts where a simple test of the
+    same key holds, as in `sum((size[j] if running[j] else 0) for j in Job)`, or where the key
+    belongs to a group (`_list_groups`), which gives a sum for each group.
+    """
     conditions = [Pattern(number.guard.removesuffix(" and "), number.slots)]
     if not number.guard:
         conditions = _list_filters(vocabulary, number.slots)
@@ -288,9 +310,11 @@ def _list_filters(vocabulary: Vocabulary, slots: tuple[str, ...]) -> list[Patter
 
 
 def _list_groups(vocabulary: Vocabulary) -> Iterator[Pattern]:
-    """Yields the conditions that `$0` belongs to `$1`, which has a counter.
+    """Yields the conditions that `$0` is a member of the *group* `$1`.
 
-    An example is `host[$0] == $1 and running[$0]`, beside a variable `load[$1]`.
+    Any simple test with two slots of different types will do, in either order, if the spec stores a
+    number for each `$1`. Beside a variable `load[$1]`, that may be `host[$0] == $1`. It is yielded
+    alone, and with each simple test of `$0`, as in `host[$0] == $1 and running[$0]`.
     """
     keys = {t.slots[0] for t in _list_numbers(vocabulary) if len(t.slots) == 1}
     for test in chain(*map(vocabulary.list_tests, vocabulary.terms), vocabulary.list_messages()):
@@ -309,11 +333,17 @@ def _of_elements(
 ) -> Iterator[Quantity]:
     """Yields counts and sums over the items of a sequence: all of them, or those from a cursor on.
 
-    A count is of the items that pass a test, and is written as a sum of ones.
+    A count is of the items that pass a test, and is written as a sum of ones:
+
+        sum((1 if x.done else 0) for x in queue)
+        sum(queue[x].amount for x in indices(queue) if x >= head)
+
+    The slots of a result are those of the sequence, of the test and of the cursor, in this order.
     """
     if not isinstance(term.type, types.Seq):
         return
     name = fresh_name("x", declared_names(vocabulary.model))
+    # The item is treated as a variable `x`, whose parts are terms such as `x.amount`.
     parts = list(vocabulary.list_parts(TermTemplate(name, (), 0, type=term.type.elem)))
     numbers = [x for x in parts if isinstance(x.type, types.Int) and not x.slots]
     tests = [test for x in parts if x not in numbers for test in vocabulary.list_tests(x)]
@@ -336,6 +366,7 @@ def _of_elements(
         if not (cursors and condition):  # the fewer sums a lemma has, the sooner it is proved
             yield Quantity(Pattern(f"sum({summand} for {name} in {term.text})", slots), Role.TOTAL)
         for cursor in cursors:
+            # From a cursor on, `x` is a position, so the item `x` becomes `queue[x]`.
             by_position = NAME.sub(
                 lambda x: f"{term.text}[{name}]" if x[0] == name else x[0], summand
             )
@@ -355,14 +386,21 @@ def _list_cursors(vocabulary: Vocabulary) -> list[TermTemplate]:
 
 
 def _count(condition: Pattern, model: Model, kept: int = 0) -> Iterator[Quantity]:
-    """Yields the number of values of a slot for which a condition holds; without slots, 1 or 0."""
+    """Yields the number of values of a slot for which a condition holds; without slots, 1 or 0.
+
+    Each slot is counted over in turn, except the last `kept`.
+    """
     if not condition.slots:
         yield Quantity(Pattern(f"(1 if {condition.text} else 0)"), Role.AGGREGATE)
     yield from _aggregate(condition, model, "len({{{name} for {name} in {kind} if {body}}})", kept)
 
 
 def _aggregate(body: Pattern, model: Model, form: str, kept: int = 0) -> Iterator[Quantity]:
-    """Yields a sum or count (`form`) over each slot of the body in turn, except the last `kept`."""
+    """Yields a sum or count (`form`) over each slot of the body in turn, except the last `kept`.
+
+    The other slots remain, and are numbered anew. The sum of `owes[$0][$1]` over its first slot is
+    `sum(owes[n][$0] for n in Node)`. A slot of type `int` has no end, so it is not summed over.
+    """
     for bound, kind in enumerate(body.slots[: len(body.slots) - kept]):
         if kind == ANY_INT:
             continue

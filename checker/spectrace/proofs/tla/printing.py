@@ -16,6 +16,11 @@ because the way back depends on it. A type is a set of alternatives, its *cases*
 - A record (`Variant`) gets back its constant fields, such as the type of a message.
 - TLC cannot quantify over an infinite type. So such a variable is eliminated (equations.py), or
   ranges over a finite set that the body implies, where that is possible.
+
+A *literal* is a case with one value, such as a string or `Nil`. A *sort* is a constant that stands
+for any finite set, such as `Node`. The *configuration* is the module's `.cfg` file. Two helpers
+recur: `layout_of(type).none` is the literal that `none` stands for in a type, if there is one, and
+`t.name_kinds(type)` tells a "set" from a "function", which includes sequences.
 """
 
 from __future__ import annotations
@@ -88,7 +93,10 @@ class Printed:
     """For a negation, its operand."""
 
     def within(self, outer: str = "*") -> str:
-        """Returns the text as an operand of `outer`, in parentheses if it needs them."""
+        """Returns the text as an operand of `outer`, in parentheses if it needs them.
+
+        The default is an operator of the tightest level, so any text with a `sign` gets them.
+        """
         is_chain = self.sign == outer and outer in ASSOCIATIVE
         is_tight = not self.sign or is_chain or _level(self.sign) > _level(outer)
         return self.text if is_tight else f"({self.text})"
@@ -119,7 +127,18 @@ def print_type(bridge: Bridge, type: Type) -> str:
 
 
 class _Printer:
-    """Writes one lemma or type. Its methods raise Unprintable."""
+    """Writes one lemma or type. Its methods raise Unprintable.
+
+    `constants` knows the module's constants and their configured values, and `types` the inferred
+    TLA+ types. `meanings` maps each generated name to one of these:
+
+        Member      a member of an enum, which stands for a literal
+        Variant     a record type, or a record that only wraps one alternative of a union
+        Field       a field, as its key and type; the key is None in such a wrapper
+        frozenset   any other type, as the set of its cases
+        Family      the subsets `q` of a sort that satisfy a condition on `len(q)`, such as quorums
+        Term        a constant or a variable, as a TLA+ expression
+    """
 
     def __init__(self, bridge: Bridge) -> None:
         self.constants = bridge.constants
@@ -130,6 +149,8 @@ class _Printer:
         self.bound: dict[str, Printed] = {}  # the TLA+ for each bound name that is in scope
 
     def _new_name(self, stem: str) -> str:
+        """Returns and reserves an unused name: `n`, or else `n2`, `n3` and so on, for the stem
+        `n_4`."""
         stem = stem.rstrip("_0123456789")
         name = next(
             x for x in chain([stem], (f"{stem}{n}" for n in count(2))) if x not in self.taken
@@ -143,7 +164,10 @@ class _Printer:
         return f"{self.bound[name].text} \\in {domain.within('=')}"
 
     def print(self, e: s.Expr, expected: Type = NOTHING) -> Printed:
-        """Writes an expression. The type `expected` gives `none` its meaning."""
+        """Writes an expression. The type `expected` gives `none` its meaning.
+
+        A table is turned into the set of its pairs, since that is how the lemma uses it.
+        """
         printed = self._print(e, expected)
         case = t.only_case(printed.type)
         if not (isinstance(case, t.Function) and t.is_table(case)):
@@ -212,7 +236,12 @@ class _Printer:
         raise Unprintable
 
     def _show(self, value: Value) -> str:
-        """Writes a value. A model value or a set is written as the name of its constant."""
+        """Writes a value, by the name of a constant if possible.
+
+        That is done for a model value or a non-empty set that is the configured value of a
+        constant. The constants in `constants.terms` do not count, since the proof leaves their
+        values open.
+        """
         if isinstance(value, ModelValue) and value.name in self.constants.module.names:
             return value.name
         fixed = [
@@ -234,14 +263,15 @@ class _Printer:
         """
         if name == TOP:
             raise Unprintable
+        # `intervals` has the least element of each. For `Slot = 3..n`, n is its size plus 2.
         if (low := self.constants.intervals.get(name, 1)) != 1:
             return f"(Cardinality({name}) + {low - 1})".replace("+ -", "- ")
         is_set = name in self.constants.sorts or name in self.constants.intervals
         return f"Cardinality({name})" if is_set else name
 
     def _print_name(self, name: str) -> Printed:
-        """Writes a generated name by what it stands for: a member of an enum, a type, a family of
-        quorums that is defined by sizes, a constant or a variable."""
+        """Writes a generated name by its entry in `meanings`. A type becomes the set of its
+        values."""
         match meaning := {"int": INT, "bool": BOOL}.get(name) or self.meanings.get(name):
             case Member(_, case):
                 return Printed(self._show(case.value), case.type)
@@ -254,9 +284,12 @@ class _Printer:
                 test = self.print(parse_expression(Source("<lemma>", condition)))
                 self.bound = outer
                 return Printed(f"{{{head} : {test.text}}}", subsets.type)
+            # The term is a number that bounds of ranges may use.
             case Term() if self.types.bounds.read(meaning):
                 return Printed(self._print_size(symbol_name(meaning)), INT)
-            # A negative index marks a variable that the translation has added for a fixed value.
+            # Only constants have a `symbol_name`, so this is a variable. A negative index marks one
+            # that the translation has added for a *frozen* value, which is arbitrary but never
+            # changes.
             case Term() if not symbol_name(meaning) and meaning.data.index < 0:
                 return Printed(self._name_frozen(meaning), self.types.type_of(meaning))
             # The translation has kept only the elements of this bag.
@@ -267,7 +300,11 @@ class _Printer:
         raise Unprintable
 
     def _name_frozen(self, variable: Term) -> str:
-        """The name of a fixed value: a constant, or a CHOOSE that is a whole definition."""
+        """Returns the module's name for a frozen value: a constant, or a definition by CHOOSE.
+
+        The variable for a CHOOSE has its source location. If that is only a part of a definition,
+        the value has no name.
+        """
         location = variable.data.location
         if location is None:
             return str(variable)
@@ -286,10 +323,12 @@ class _Printer:
         return replace(_infix("\\cup", *parts), type=t.set_of(type))
 
     def _print_case(self, case: t.Case) -> Printed:
+        """Writes the set of the values of one case that is no literal."""
         parts = [self._print_type(part) for part in t.list_parts(case)]
         match case:
-            # The range is `Nat` or `Int`. If the configuration replaces an alias of it by a finite
-            # set, that alias is written, so that TLC can list it.
+            # The range is `Nat` or `Int`. The configuration may replace an alias of it by a finite
+            # set, as `Ballot <- Few` does for `Ballot == Nat`. Such entries are `dropped` from the
+            # proof, but the alias is written, so that TLC can list it.
             case t.Range(low, high) if high == GREATEST:
                 names = [x.name.text for x in self.constants.dropped if x.name.text != "Seq"]
                 module = self.constants.load({})
@@ -299,7 +338,9 @@ class _Printer:
                 )
                 return Printed(next(aliases, whole))
             case t.Range(low, high) if low and high:
-                # A constant such as `Slot = 1..n` is its own name for the range.
+                # A bound is an `offset` plus multiples of constants (`factors`), in which the name
+                # of an interval such as `Slot = 1..n` stands for n. So the range from 1 to that
+                # bound is `Slot`.
                 if self.constants.intervals.get(high.show()) == low.offset and not low.factors:
                     return Printed(high.show())
                 return Printed(
@@ -349,6 +390,8 @@ class _Printer:
 
     def _compare_options(self, sign: str, left: Printed, right: Printed) -> Printed:
         """Writes `<` and its like. In the typed language, `none` is less than every number."""
+        # `tests` gets the condition "is not none" for the smaller side and then for the larger one.
+        # It is empty for a side that needs no test.
         tests = []
         for side in (left, right) if "<" in sign else (right, left):
             none = layout_of(side.type).none
@@ -363,7 +406,8 @@ class _Printer:
         # With A and B for "a is not none" and "b is not none":
         #     a <= b   is   A => (B /\ a <= b)
         #     a < b    is   B /\ (A => a < b)
-        # A `none` that stands for -1 needs no test.
+        # A `none` that stands for -1 needs no test. The loop wraps the comparison from the inside
+        # out, so for `<=` it starts with B.
         steps = list(zip(("=>", "/\\"), tests, strict=True))
         result = _infix(sign, left, right)
         for connective, test in reversed(steps) if "=" in sign else steps:
@@ -375,11 +419,13 @@ class _Printer:
         if isinstance(index, s.Number):
             return str(index.value + 1)
         offset = self.print(index)
+        # `i - 1 + 1` is written as `i`.
         if offset.sign == "-" and offset.text.endswith(" - 1"):
             return offset.text.removesuffix(" - 1")
         return f"{offset.within('+')} + 1"
 
     def _print_index(self, whole: Printed, index: s.Expr) -> Printed:
+        """Writes `whole[index]`. The keys of a function stay, and positions are shifted by 1."""
         case = t.only_case(whole.type)
         if isinstance(case, t.Function):
             key = self.print(index, case.key)
@@ -397,6 +443,12 @@ class _Printer:
         return self._apply("elems", [printed]) if is_sequence else printed
 
     def _print_quantifier(self, e: s.Quantified) -> Printed:
+        """Writes `forall` or `exists`, with finite sets for its names where possible.
+
+        For a name of an infinite type there are three attempts. `_simplify` may remove it, and the
+        result is printed instead. Or `_find_sources` finds a finite set for it in the body.
+        Otherwise it ranges over the infinite set, which TLC cannot list.
+        """
         sign = "\\A" if e.kind == "forall" else "\\E"
         outer = dict(self.bound)
         # A binder has a set (`domain`) or else a type. `types` has the set of each such type.
@@ -430,7 +482,8 @@ class _Printer:
         self, e: s.Quantified, infinite: list[str], types: dict[str, Printed]
     ) -> s.Expr | None:
         """The quantifier without one of its infinite variables, if something determines one."""
-        inner = copy(self)  # it only finds types, and must not use up names
+        # A copy of the printer finds the types of subexpressions, so that no names are used up.
+        inner = copy(self)
         inner.taken, inner.bound = set(self.taken), dict(self.bound)
         for x in e.binders:
             for name in (ident.name for ident in x.names):
@@ -443,6 +496,8 @@ class _Printer:
         return simpler or range_over_items(e, infinite, type_of, self.meanings)
 
     def _print_domain(self, type: s.TypeExpr | None) -> Printed:
+        """Writes a type expression of the lemma as the set of its values."""
+
         def read(part: s.TypeExpr) -> Type:
             return self.types.items_of(self._print_domain(part).type)
 
@@ -467,6 +522,7 @@ class _Printer:
         for test in list_conditions(e, truth):
             if not (isinstance(test, s.Binary) and test.op == "in"):
                 continue
+            # The set must not depend on a name that is bound only later.
             if all(x in self.bound or x in self.meanings for x in list_names(test.right)):
                 yield from self._project(name, test.left, self._print_elements(test.right))
 
@@ -477,6 +533,7 @@ class _Printer:
         in `Vote(a, (b, n))`.
         """
         cases = self.types.items_of(items.type)
+        # Each part of the pattern comes with its selector, such as `[2]` or `.bal`, and its type.
         parts: list[tuple[s.Expr, str, Type]] = []
         match pattern, t.only_case(cases):
             case s.Name(name=own), _ if own == name:
@@ -488,7 +545,7 @@ class _Printer:
             ):
                 pairs = zip(call.args, kind.fields, strict=True)
                 parts = [(x, f".{key}" if key else "", type) for x, (key, type) in pairs]
-                if len(cases) > 1:
+                if len(cases) > 1:  # only the items of this variant have its fields
                     items = _infix("\\cap", items, self._print_type(kind.type))
         for part, selector, type in parts:
             if name in list_names(part):
@@ -507,6 +564,8 @@ class _Printer:
         return self.bound[name].text, domain
 
     def _print_set(self, body: s.Expr, generators: Sequence[s.Generator]) -> Printed:
+        """Writes a set comprehension. Each generator but the last gives a UNION of the inner
+        sets."""
         name, domain = self._print_generator(generators[0])
         element = self._print_set(body, generators[1:]) if generators[1:] else self.print(body)
         text = f"{{{element.within()} : {name} \\in {domain.text}}}"
@@ -515,11 +574,12 @@ class _Printer:
         return domain if element.text == name else Printed(text, t.set_of(element.type))
 
     def _print_call(self, e: s.Call) -> Printed:
+        """Writes a record that is built, a sum over a set, or a call of a built-in function."""
         name = e.name.name
         if isinstance(variant := self.meanings.get(name), Variant):
             pairs = zip(variant.fields, e.args, strict=True)
             given = {field.key: self.print(argument, field.type) for field, argument in pairs}
-            if None in given:
+            if None in given:  # the record only wraps a value, which TLA+ has without it
                 return given[None]
             texts = {key: self._show(value) for key, value in list_tags(variant.type).items()}
             texts |= {key: value.text for key, value in given.items()}

@@ -2,8 +2,9 @@
 
 A *swarm* is a set of random walks that vary their weights and restart from states with new
 coverage. `simulate --swarm` uses it, and so does `check` beside a long search.
-engines/native/swarm/ has the method. A `Hunt` takes the walks, and a *space* is the compiled
-instance.
+engines/native/swarm/ has the method. An *instance* is a spec with its sizes, and a *space* is the
+compiled instance. A `Hunt` takes the walks in numbered batches, its *runs*, and adds up their
+statistics in its `tally`.
 
 Where a spec leaves a size open, machine code needs a guess, the *capacity* (sizing/__init__.py). A
 walk that overflows one has found no bug: the capacity is enlarged, the instance is compiled again,
@@ -84,6 +85,13 @@ class InstanceSwarm:
         return self.space.exploration.replay(self.hunt.deepest)
 
     def _find_failure(self, on_draft: Callable[[Result], None] | None) -> Result:
+        """Hunts until there is a counterexample or the hunt ends, and deals with overflows.
+
+        `hunt.search` returns the path of a walk that fails or overflows, and the next call repeats
+        the run of that walk. An overflow widens the capacities if they may still grow. If not, the
+        hunt is told to end overflowing walks silently. An overflow that comes even then has its run
+        skipped.
+        """
         hunt = self.hunt
         space = self.space = self._compile()
         while len(space.initial):
@@ -109,6 +117,7 @@ class InstanceSwarm:
         return self._result.with_(message=NO_START)
 
     def _compile(self) -> BitSpace:
+        """Compiles the instance, after enlarging any capacity that its initial states exceed."""
         options = self.options
         max_memory = memory_limit(options.limits.setup_memory)
         with enforce_limits(self.hunt.pace.end, max_memory), reporting_unsupported():
@@ -122,8 +131,9 @@ class InstanceSwarm:
     def _widen(self, needed: dict[str, int]) -> bool:
         """Enlarges the capacities and returns True, or returns False if they have grown enough.
 
-        `needed` has the sizes by the capacities' names. One for an end of a range of numbers is
-        known by its prefix; any other limits the elements of a collection.
+        `needed` maps the name of each capacity that has overflowed to the size that it needs. A
+        name with LOWER_PREFIX or UPPER_PREFIX is an end of a range of numbers, which may be
+        negative. Any other limits the number of elements of a collection.
         """
         for name, size in needed.items():
             is_number = name.startswith((LOWER_PREFIX, UPPER_PREFIX))
@@ -136,7 +146,10 @@ class InstanceSwarm:
         return True
 
     def _enlarge(self, needed: dict[str, int]) -> None:
-        """Enlarges capacities without caching them, since the search must not inherit them."""
+        """Replaces `instance` by one with larger capacities.
+
+        They are not cached, since the exhaustive search of `check` must not inherit them.
+        """
         instance = self.instance
         capacities = {**instance.model.capacities, **widening.capacities_of(instance)}
         for name, size in needed.items():
@@ -151,6 +164,7 @@ class InstanceSwarm:
         tally = self.hunt.tally
         witnesses = self._result.witnesses
         # `watched` has the `reachable` properties that the machine code looks for, by their bits.
+        # For each that a walk has reached, `witnesses` keeps the fewest steps that this took.
         for bit, name in space.watched.items():
             if (steps := int(tally.least_steps[bit])) < witnesses.get(name, f.NEVER):
                 witnesses[name] = steps
@@ -164,7 +178,7 @@ class InstanceSwarm:
     def _report(
         self, space: BitSpace, path: FailingPath, on_draft: Callable[[Result], None] | None
     ) -> Result:
-        """The result for an overflow, or with a minimised counterexample."""
+        """Returns the result for a path that a walk has found. It minimises all but an overflow."""
         assert self._result.swarm
         result = self._result.with_(swarm=replace(self._result.swarm, found_steps=path.steps))
 

@@ -86,7 +86,11 @@ class VariableNames:
 
 
 class ExpressionTranslator:
-    """Translates the expressions of one instance, and holds what its whole module shares."""
+    """Translates the expressions of one instance, and holds what its whole module shares.
+
+    `names` gives the TLA+ identifiers, `values` writes values and the sets of the values of types,
+    and `numbers` collects warnings about numbers that are too large for TLC.
+    """
 
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
@@ -94,13 +98,15 @@ class ExpressionTranslator:
         self.names = Naming(instance)
         self.numbers = NumberChecker(instance.model.source)
         self.values = ValueTranslator(instance, self.names, self.numbers)
-        # The names of constant sets of sets, such as quorums. TLC evaluates a definition only once.
+        # Maps the text of each constant set of sets, such as the quorums, to the name of a
+        # definition for it. TLC evaluates a definition only once.
         self.constants: dict[str, str] = {}
         primed = {variable: f"{name}'" for variable, name in self.names.vars.items()}
         self.top_level = VariableNames(dict(self.names.vars), primed)
 
     def translate(self, e: ir.Expr, scope: VariableNames | None = None) -> str:
         """Translates an expression, by default outside any action. Adds parentheses if needed."""
+        # Warnings about numbers that are too large for TLC name the innermost source position.
         outer_span = self.numbers.span
         self.numbers.span = e.span or outer_span
         self.numbers.warn_of_overflow(e)
@@ -151,11 +157,11 @@ class ExpressionTranslator:
                 return sub(subst(e.body, {e.name: e.value}))
             case ir.Let():
                 return f"(LET {local(e.name)} == {sub(e.value)} IN {sub(e.body)})"
-            case ir.Fit():
+            case ir.Fit():  # a conversion, such as from T to T? or to another range
                 if isinstance(e.type, types.BagOf) and not isinstance(e.value.type, types.BagOf):
                     return "NoItems"  # `{}` as a bag
                 return sub(e.value)
-            case ir.Sent():
+            case ir.Sent():  # `sent M(…)` is rewritten to a test of the network's variable
                 return sub(self.lowering.sent(e))
             case ir.Apply():
                 return self._apply(e, scope)
@@ -182,10 +188,11 @@ class ExpressionTranslator:
         return f"(IF {cond} THEN {then} ELSE {self.translate(e.orelse, scope)})"
 
     def _fold(self, e: ir.Fold, name: str, domain: str, scope: VariableNames) -> str:
-        """Translates a fold whose bound name and domain are translated already.
+        """Translates a fold, which combines `body` over the elements of a domain that satisfy
+        `where`.
 
         Its kind is "sum", "concat", "union", "min", "max", or "only" for the value at the single
-        element.
+        element. `name` and `domain` are translated already.
         """
         selected = f"{{{name} \\in {domain} : {self.translate(e.where, scope)}}}"
         body = self.translate(e.body, scope)
@@ -204,8 +211,16 @@ class ExpressionTranslator:
         return f"(CHOOSE {x} \\in {results} : \\A {y} \\in {results} : ~ {is_better})"
 
     def _apply(self, e: ir.Apply, scope: VariableNames) -> str:
+        """Translates an operator by its expansion, by its template, or by the types of its
+        operands.
+
+        `e.attr` is what an operator needs besides its operands: the name of a field or a variant, a
+        position in a tuple, or a type.
+        """
         expand = TABLE[e.op].expand
         if expand is not None and e.op not in DIRECT:
+            # An expansion may use an operand twice, so compound operands are bound by a `let`
+            # first.
             expanded = with_named_arguments(
                 e.args, lambda *operands: expand(replace(e, args=operands))
             )

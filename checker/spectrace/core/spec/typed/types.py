@@ -42,7 +42,8 @@ class Bool(Type):
 class Int(Type):
     """The integers lo..hi, both included.
 
-    None: no bound (only between operators, never stored).
+    A bound of None means that there is none. Only intermediate results have such a type, and no
+    stored value does.
     """
 
     lo: Bound = None
@@ -134,7 +135,10 @@ class MapOf(Type):
 
 
 def is_sparse(t: MapOf) -> bool:
-    """Are the values of this map type `Sparse`, because it has too many keys?"""
+    """Has this map type so many keys that its values are `Sparse`?
+
+    Such a map stores a default, and only the entries that differ from it.
+    """
     if isinstance(t.key, Sort):
         return (t.key.size or 0) > MAX_DENSE_KEYS
     return (
@@ -251,7 +255,7 @@ def _card(t: Type) -> int:
 
 
 def _power(base: int, n: int) -> int:
-    """base ** n, at most HUGE."""
+    """Returns base ** n, or HUGE without computing it if it is sure to be larger."""
     return HUGE if base > 1 and n * (base.bit_length() - 1) > 4096 else int(base**n)
 
 
@@ -439,7 +443,11 @@ def _show_capacity(cap: Any) -> str:
 
 
 def _is_left_out(b: Any) -> bool:
-    """Does the spec leave this size out?"""
+    """Does the spec leave this size out, as in `int` or `seq[T]`?
+
+    A model then has an `OpenSize` in its place, and an instance has a `Capacity`, an int that the
+    checker has chosen. Both have the attribute `left_out`.
+    """
     return b is None or getattr(b, "left_out", False)
 
 

@@ -51,8 +51,8 @@ class TooWide(Exception):
 class Move:
     """One step of a walk: the instances that were tried, and the state that was reached.
 
-    Each instance comes with the state of the random generator before it. `state` is None if the
-    step has failed.
+    Each instance comes with the state of the spec's random generator before it. `state` is None if
+    the step has failed. The first move of a walk leads to its initial state.
     """
 
     attempts: list[tuple[Instance, int]]
@@ -62,12 +62,22 @@ class Move:
 class Simulator:
     """Runs the walkers of one simulation: one for each thread, and an extra one for `repeat`.
 
-    A walker's array `q` has the fields that it shares with the machine code of the walks, which
-    returns an *outcome* such as PAUSED or WRONG (../kernels/walks/tla_fields.py).
+    Call `prepare` once, then `run_round` as often as wanted, and `repeat` to see a walk.
+
+    A walker's array `q` has the fields that it shares with the machine code of the walks
+    (../kernels/walks/tla_fields.py), and its `bank` has its registers. The kernel `WALKS.advance`
+    takes the walker's walks with numbers below the field END. It returns early with an *outcome*:
+
+        PAUSED     the heap exceeds the field MAX_HEAP after a step; the next call goes on
+        HALTED     the time limit or an interrupt has stopped the walks
+        TOO_WIDE   an instance has more successors than the field MAX_WIDTH allows
+        WRONG      the walk has failed with a violation, an error or a deadlock
+
+    A spec may also *exit*, that is, end the simulation with `TLCSet("exit", TRUE)`.
 
     The methods raise TooWide, NotCompilable, and the exceptions of limits and interrupts.
 
-    settings: values for some fields of each walker.
+    settings: values for some fields of each walker, by their indices in `q`.
     inherits: may a walk depend on earlier ones, through the registers?
     end: the time limit, as a time of `perf_counter`.
     """
@@ -93,7 +103,9 @@ class Simulator:
         self._evaluator = machine.fallback.evaluator
         self._inherits = inherits
         self._end = end
-        # The walks of a round, which grow if it is short. `_PERIODIC` is evaluated between rounds.
+        # The number of walks in the next round, which grows while rounds are short. It starts at 1
+        # if the model has TLC's `_PERIODIC` expression, since that is evaluated only between
+        # rounds.
         self._round_walks = 1 if machine.model.periodic else threads
         # Each thread's checkpoints: at the start, before the last round, and after a repeated walk.
         self._first: list[Checkpoint] = []
@@ -118,7 +130,12 @@ class Simulator:
         return any(walker.has_exited for walker in self.walkers)
 
     def prepare(self) -> bool:
-        """Lists the initial states, unless walks draw them. Returns whether they are correct."""
+        """Lists the initial states, and gives all walkers the registers that result from that.
+
+        Nothing is listed if the initial predicate, the first instance, draws random values: each
+        walk then makes its own initial state. Returns False if the listing fails, as `listing` then
+        shows.
+        """
         walker = self.walkers[0]
         if not self.machine.instances[0].draws_values:
             rows = np.zeros((MAX_INITIAL, self.machine.state_words), np.uint64)
@@ -135,12 +152,16 @@ class Simulator:
         for number, other in enumerate(self.walkers):
             self._first.append(replace(walker.save(), walk=number))
             other.restore(self._first[-1])
+        # What the heap holds so far, such as the initial states, survives all collections.
         self._kept_bytes = self.machine.heap.close_blocks()
         self._plan_collection()
         return True
 
     def run_round(self, max_walks: int | None) -> None:
-        """Takes some more walks, up to a failure or an exit."""
+        """Takes some more walks, up to a failure or an exit, and updates `finished` and `failure`.
+
+        max_walks: the limit on the walks of all rounds together.
+        """
         started = perf_counter()
         end = self.finished + self._round_walks
         end = end if max_walks is None else min(end, max_walks)
@@ -149,7 +170,7 @@ class Simulator:
         ended = self._advance(self.walkers, end)
         self.finished = ended.walk if ended else end
         if ended and ended.q[fields.OUTCOME] != fields.WRONG:
-            self._check(ended.q[fields.OUTCOME])
+            self._check(ended.q[fields.OUTCOME])  # raises unless the spec has exited
         elif ended:
             self.failure = ended
             # The totals must not show how far the other threads happened to get. So they repeat the
@@ -165,7 +186,11 @@ class Simulator:
             self._round_walks *= 4
 
     def _advance(self, walkers: Sequence[Walker], end: int) -> Walker | None:
-        """Runs the walks below `end`. Returns the walker of the first that ends the simulation."""
+        """Runs the walks with numbers below `end`, and collects garbage whenever the walkers pause.
+
+        If some walks fail, exit or are too wide, returns the walker of the one with the least
+        number, whose field OUTCOME says which it is. Otherwise returns None.
+        """
         for walker in walkers:
             walker.q[fields.END] = end
         ended: list[Walker] = []
@@ -190,8 +215,13 @@ class Simulator:
         return min(ended, key=lambda walker: walker.walk, default=None)
 
     def _call(self, kernel: Callable[[Walker], int], walkers: Sequence[Walker]) -> list[int]:
-        """Runs a kernel for each walker, and optimises the code meanwhile."""
+        """Runs a kernel for each walker in a thread of its own, and returns their outcomes.
+
+        Meanwhile this thread optimises the model's code, and updates the seconds that the spec
+        reads with `TLCGet("duration")`. A halt is raised as KeyboardInterrupt or TimeLimitExceeded.
+        """
         halt = HaltFlag()
+        # The machine code watches this word of the heap, so a halt has to set it too.
         halt.others = {self.machine.heap.address + 8 * heap_fields.HALT}
         with halt(self._end), start_pool(len(self.walkers)) as pool:
             calls = [pool.submit(kernel, walker) for walker in walkers]
@@ -231,7 +261,8 @@ class Simulator:
     def repeat(self, number: int) -> tuple[dict[Value, Value], list[Move]]:
         """Takes a walk again, and returns the registers at its start, and its moves.
 
-        Call it within `rehearse`, so that the walk's side effects are not seen twice.
+        Call it within `rehearse`, which keeps the evaluator from printing and writing files, so
+        that the walk's side effects are not seen twice.
         """
         walker = self._repeater
         thread = number % len(self.walkers)
@@ -242,9 +273,11 @@ class Simulator:
         while walker.walk < number:
             if self._resume(number, self._max_heap) == fields.WRONG:
                 raise ReplayError("the walks before it cannot be repeated")
+        # The failure may depend on the time, so the walk sees the duration at which it failed.
         if self.failure and number == self.failure.walk:
             walker.set_duration(self.failure.bank[STATISTIC + "duration"])
         registers = {**walker.bank, STATISTIC + "generated": int(walker.q[fields.GENERATED])}
+        # A heap limit of 0 makes the walker pause after each step, so that its state can be read.
         moves = []
         while (outcome := self._resume(number + 1, 0)) == fields.PAUSED:
             moves.append(Move(walker.list_attempts(), walker.state))
@@ -269,5 +302,6 @@ class Simulator:
 
 
 def _copy_totals(walker: Walker) -> dict[int, Any]:
+    """Returns a copy of the walker's statistics that a checkpoint lacks, for `Walker.set`."""
     arrays = {field: walker.buffers[field].copy() for field in (fields.TAKEN, fields.ENABLED)}
     return {**arrays, fields.LONGEST: walker.q[fields.LONGEST]}

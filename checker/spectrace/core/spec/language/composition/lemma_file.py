@@ -14,6 +14,9 @@ Invariant: the merged spec has the behaviours of the spec, with more ghosts and 
 Otherwise its proof would say nothing about the spec. So the file may not guard or choose, assign
 anything but its own ghosts, or change what a name of the spec means. Its `assume` excludes
 instances, and a proof for any size reports that. See docs/how-to/lemma-files.md.
+
+A *step* is an action, a message handler or an `on restart` block. The *channel ghosts* record the
+order of messages. A lemma file uses them without declaring them, and channel_ghosts.py adds them.
 """
 
 from __future__ import annotations
@@ -45,7 +48,8 @@ Step = s.ActionDecl | s.Handler | s.Restart
 def add_lemmas(spec: s.File, imports: Imports, report: Report) -> tuple[s.File, bool]:
     """Returns the spec with the declarations of its lemma file. Its imports must be expanded.
 
-    Also returns whether it has the ghosts that record the order of messages (channel_ghosts.py).
+    Also returns whether the channel ghosts were added. Errors go to `report`. If there is no lemma
+    file, or it breaks a restriction, the spec is returned unchanged.
     """
     lemmas = imports.read_lemmas()
     if lemmas is None:
@@ -70,6 +74,7 @@ class _Restrictions:
         self.report = report
         self.decls = list(with_members(lemmas.decls))
         self.ghosts = {d.name.name for d in self.decls if isinstance(d, s.VarDecl)}
+        # The named blocks of statements that the lemma file declares. It may run only these.
         self.blocks = {d.name.name for d in self.decls if isinstance(d, s.ProcedureDecl)}
         self.spec_names = _used_names(spec)
         self.channel_ghost = self._find_channel_ghost()
@@ -110,6 +115,7 @@ class _Restrictions:
     def _check_statement(self, statement: s.Stmt) -> None:
         match statement:
             case s.Assign():
+                # The first name in a target such as `owner[n]` is the variable that is assigned.
                 names = [x.name for x in nodes(statement.target) if isinstance(x, s.Name)]
                 if not names or names[0] not in self.ghosts:
                     what = f"assign `{names[0]}`" if names else "assign this"
@@ -131,6 +137,10 @@ class _Restrictions:
                 self._refuse(f"declare `{name}`, which the spec uses", decl.span, "another name")
 
     def _check_channel_ghosts(self) -> None:
+        """Refuses a use of the channel ghosts if the spec cannot have them.
+
+        That includes a clash with a name that their generated declarations need.
+        """
         use = self.channel_ghost
         if use is None:
             return
@@ -160,6 +170,7 @@ class _Restrictions:
         A message stores its sender once something asks for it. Equal messages from two senders then
         count as two.
         """
+        # Searching the text errs on the safe side: the word also counts in a comment.
         if "in_flight" not in self.report.source.whole:
             return
         stored = {x.message.name for x in _asking_for_senders(self.spec)}
@@ -196,7 +207,12 @@ def _asking_for_senders(tree: s.File) -> Iterator[s.Handler | s.Sent]:
 
 
 def _merge(own: list[s.Decl], added: list[s.Decl], report: Report) -> list[s.Decl]:
-    """The declarations of the file or of one process, with those of the lemma file."""
+    """Returns the spec's declarations (`own`) merged with the lemma file's (`added`).
+
+    It is called for the top level, and then for the members of each process. Steps extend their
+    namesakes, and all other declarations are appended. A process, action or handler that the spec
+    lacks is an error.
+    """
     extender = _Extender(added, report)
     merged: list[s.Decl] = []
     for decl in own:
@@ -240,7 +256,12 @@ def _parameters(step: Step) -> list[str]:
 
 
 class _Extender(Copy):
-    """Appends the statements of the lemma file to the steps with the same head."""
+    """Copies a declaration of the spec, and appends the lemma file's statements to its steps.
+
+    A step gets the bodies of the lemma file's steps with the same `_head`, and then, unless it is a
+    restart, a call of the `after_step` block if there is one. `unused` has the lemma file's steps
+    that have matched none so far.
+    """
 
     def __init__(self, added: list[s.Decl], report: Report) -> None:
         self.report = report
@@ -259,6 +280,7 @@ class _Extender(Copy):
         for extension in self.extensions:
             if _head(extension) != _head(x):
                 continue
+            # The appended statements use the spec's names, so the head repeats all or none.
             if _parameters(extension) not in ([], _parameters(x)):
                 expected = f"`{_head(x)}` alone, or with {', '.join(_parameters(x)) or 'nothing'}"
                 self.report.error(CODE, "the spec has other names here", extension.span, expected)

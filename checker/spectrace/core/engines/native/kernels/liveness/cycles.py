@@ -1,12 +1,15 @@
 """Kernels that find fair cycles in the state graph (graph.py), and paths to them.
 
-A liveness property is violated if a fair behaviour can stay forever among certain states.
-These come with marks (graph_fields.py), and ../../liveness/lassos.py drives the search:
+A liveness property is violated if a fair behaviour can stay forever among certain states. The
+caller, ../../liveness/lassos.py, gives these as bits in `marks`: a counterexample BEGINS in one
+set, then STAYS in a second, and VISITS a third infinitely often. It also marks as STOPS those where
+no fair step is enabled, so that a behaviour may stutter. The search has three steps:
 
 1. `components` finds the strongly connected components of one *zone*, a numbered subset of nodes.
 2. `mark_fair` examines each. If a weakly fair action is enabled throughout and never taken, no
    cycle in the component is fair. If a strongly fair action is never taken, the nodes that enable
-   it are removed, and the rest goes back to step 1 as a new zone. Otherwise the component is fair.
+   it are removed, and the rest goes back to step 1 as a new zone. Otherwise the component is fair,
+   and its nodes are marked RECURRENT.
 3. `nearest` finds short paths to the fair components, for the counterexample.
 
 Fairness applies to a *label*: an action with the values of its parameters, such as `send(n1)`.
@@ -24,6 +27,11 @@ renames the identities, such as n1 and n2. That has two consequences:
   them are.
 
 Without symmetry there is one case at a time, a node is a state, and each label is its own class.
+
+The kernels are compiled with Numba, and the caller allocates all their arrays. It passes them in
+the named tuples of graph_fields.py. In `graph`, the edges of a state are the numbers from
+ends[state] to before ends[state + 1]. Each has a state in `targets` and, with symmetry, the number
+of a permutation in `edge_perms`. The array `progress` holds the counters that outlast a call.
 
 E. A. Emerson and A. P. Sistla, Utilizing symmetry when model checking under fairness assumptions,
 1995.
@@ -73,7 +81,8 @@ def components(graph, found, stack, own_zone, todo):
     components, 2016.
 
     todo: the nodes to consider, which must be exactly those with zone[node] == own_zone.
-    found: gets the components (graph_fields.py). `low` then tells a node's component.
+    found: has `zone`, and gets the result. Component i is members[bounds[i]:bounds[i + 1]], and two
+        nodes of the zone are in one component if they have the same `low`.
     stack: scratch. At each depth, `path` has a node, `indices` the index of its visit, and
         `next_edges` the edge to go on with.
     """
@@ -158,8 +167,20 @@ def components(graph, found, stack, own_zone, todo):
 # fairness
 #
 # To be compared, the labels of all nodes of a component are renamed to the identities of its first
-# node. frames[node] is that renaming, followed by a flag that says whether it is known yet. `facts`
-# has a row for each label, and holds the classes as a union-find forest.
+# node. That renaming is a node's *frame*: frames[node, x] is what the first node calls identity x.
+# If the edge from the first node exchanges n1 and n2, `send(n2)` in its target counts as
+# `send(n1)`. The last column of `frames` says whether the frame is known yet.
+#
+# Labels are numbered, and `facts` has a row for each, with these columns:
+#
+#     COMPONENT       the component that the row is about; the row is stale for any other
+#     CLASS           the label's parent in a union-find forest, whose trees are the classes
+#     SEEN            the last node in which the label was counted as enabled
+#     SIZE            at the root of a class: its number of labels
+#     FAIRNESS        at the root: WEAK or STRONG
+#     ENABLED         at the root: how often its labels are enabled, summed over the nodes
+#     TAKEN           at the root: has the class a step that stays in the component?
+#     FOUND, LISTED   two lists of roots, indexed by position and not by label (`count_enabled`)
 #
 # A permutation is applied to a label as a series of swaps of adjacent identities. So one table
 # serves all permutations: exchanged[label, i] is the label with identities i and i + 1 swapped.
@@ -187,7 +208,11 @@ def find_class(facts, label):
 
 @called
 def to_swaps(names, scratch, swaps):
-    """Writes a permutation to `swaps` as adjacent transpositions; returns their number."""
+    """Writes a permutation to `swaps` as adjacent transpositions; returns their number.
+
+    names[x] is the image of x. An entry j of `swaps` exchanges j and j + 1. The entries are the
+    swaps that an insertion sort of `names` makes: [2, 0, 1] gives 0 and then 1.
+    """
     n = len(names)
     count = 0
     for i in range(n):
@@ -227,7 +252,9 @@ def merge_classes(facts, exchanged, swaps, count):
 def was_merged(names, merged, component):
     """Was `merge_classes` already called for the permutation `names` in this component?
 
-    It also enters the permutation into `merged`, the cache that answers this.
+    It also enters the permutation into `merged`, the cache that answers this. A row of it is a
+    component and a permutation, packed with 4 bits for each element. A collision overwrites the
+    row, which only makes the caller repeat a merge.
     """
     if len(names) > MAX_PACKED:
         return False
@@ -247,8 +274,8 @@ def find_classes(graph, found, label_classes, nodes, component):
 
     A breadth-first search gives each node the frame of the first path to it. Any other edge to that
     node may give another frame. The two differ by a permutation that a cycle of the component
-    applies, so each label is merged with its image under it. Classes cannot be larger than orbits,
-    so merging ends when there are as few.
+    applies, so each label is merged with its image under it. An *orbit* has all renamings of a
+    label, and no class is larger. So merging ends once there are only `orbit_count` classes.
     """
     ends, targets, edge_perms, moves = graph
     zone, low, _, _ = found
@@ -276,6 +303,7 @@ def find_classes(graph, found, label_classes, nodes, component):
             target = node_after(targets, edge_perms, moves, edge, node % cases)
             if target < 0 or zone[target] != zone[node] or low[target] != low[node]:
                 continue
+            # Identity x of `node` is identity permutations[perm, x] of `target`.
             perm = edge_perms[edge]
             if not frames[target, n]:
                 for x in range(n):
@@ -284,6 +312,7 @@ def find_classes(graph, found, label_classes, nodes, component):
                 queue[tail] = target
                 tail += 1
             elif classes > orbit_count:
+                # `names` maps the frame that this edge would give to the one that the target has.
                 for x in range(n):
                     names[frames[node, x]] = frames[target, permutations[perm, x]]
                 if not was_merged(names, merged, component):
@@ -299,12 +328,19 @@ def find_classes(graph, found, label_classes, nodes, component):
 def count_enabled(graph, found, steps, classes, nodes, progress):
     """Counts where each class of labels is enabled in a component, and notes whether it is taken.
 
-    A step is taken if its edge stays in the component. MISSED gets the number of classes that are
-    enabled throughout and never taken, which make the component unfair. Without strong fairness, it
-    stops as soon as every class is taken, or disabled somewhere. Returns a status.
+    A step is taken if its edge stays in the component. There are two results, each a column of
+    `facts` with its length in `progress`:
 
-    `expand` writes a *row* for each step: the successor, its fairness and its label (graph.py). The
-    rows that differ from the state are its edges, in the same order.
+    - FOUND, of length CLASSES, has the classes that are enabled somewhere. It may lack weakly fair
+      ones that are disabled in the first node, since they cannot make the component unfair.
+    - LISTED, of length MISSED, has those that are enabled throughout and never taken, which do.
+
+    If no action is strongly fair, the count stops as soon as LISTED is empty. Returns DONE, HALTED
+    if the search is told to stop, or BUFFER_FULL if a state has too many successors for the buffer.
+
+    `expand` copies a state to the address program[ROW], and writes a *row* for each step from
+    program[OUT] on. A row is WIDTH words of 8 bytes: the successor, its fairness (0 for none) and
+    its label. The rows whose successor differs from the state are its edges, in the same order.
     """
     ends, targets, edge_perms, moves = graph
     zone, low, _, _ = found
@@ -343,6 +379,8 @@ def count_enabled(graph, found, steps, classes, nodes, progress):
             fair = load(row, program[fields.FAIR])
             if not fair:
                 continue
+            # Look up the label's number, and rename it by the node's frame. Passing the table as
+            # full keeps `intern_row` from adding to it.
             label = intern_row(row + 8 * program[fields.LABEL], labels, slots, len(labels))
             label = rename(exchanged, label, swaps, count)
             # Without symmetry, `facts` is cleared only for the labels that occur in this component.
@@ -388,7 +426,8 @@ def count_enabled(graph, found, steps, classes, nodes, progress):
 def remove_unfair(cases, zone, steps, classes, nodes, next_zone, remaining, progress):
     """Removes the nodes that enable a strongly fair class that is never taken.
 
-    The other nodes of the component are listed in `remaining`.
+    They get the zone -1. The other nodes of the component get `next_zone`, and are appended to
+    `remaining`. It reads the `facts` that `count_enabled` has left for this component.
     """
     search, program, labels, slots, _ = steps
     facts, _, exchanged, _, frames, _, _, scratch = classes
@@ -430,6 +469,11 @@ def mark_fair(graph, found, steps, classes, marks, count, next_zone, remaining, 
     Their nodes get the mark RECURRENT and a negative zone. If only strong fairness rules a
     component out, a part of it may still be fair: its nodes are listed in `remaining`, with the
     zone `next_zone`.
+
+    It examines the components of `found` from progress[AT] to before `count`, and returns a status
+    of `count_enabled`. After BUFFER_FULL, the caller enlarges the buffer and calls it again. Each
+    attempt at a component has a new number, progress[EXAMINED], which makes all older rows of
+    `facts` and `merged` stale.
     """
     zone, _, members, bounds = found
     facts = classes.facts
@@ -468,7 +512,7 @@ def mark_fair(graph, found, steps, classes, marks, count, next_zone, remaining, 
     return fields.DONE
 
 
-# names
+# the table of how permutations change cases
 
 
 @kernel("int64(int32[:, ::1], int32[:, ::1], int32[:, ::1], int32[:, ::1])")
@@ -491,9 +535,9 @@ def rename_all(permutations, exchanged, scratch, moves):
 def nearest(graph, marks, levels, predecessors, queue, nearest_nodes):
     """Finds the nearest nodes marked STOPS or RECURRENT, by paths from BEGINS within STAYS.
 
-    Returns their number.
+    Writes them to `nearest_nodes`, nearest first, until that is full, and returns their number.
 
-    levels: where the states of each depth end.
+    levels: states are numbered breadth-first, and those up to depth d are below levels[d].
     predecessors: gets the predecessor + 1 of each node, or -1 at the start of a path.
     """
     ends, targets, edge_perms, moves = graph
