@@ -65,6 +65,7 @@ REASONS = {
     "wr": "{after} read what {before} wrote to {key}",
     "rw": "{before} read {key} without the write of {after}",
 }
+# What is printed after a transaction, by its status.
 OUTCOMES = {"ok": "", "fail": ", aborted", "info": ", outcome unknown"}
 OPEN_ORDER = "* No read shows the order of these writes, but every other order also gives a cycle."
 
@@ -141,6 +142,7 @@ class IsolationResult(AccountedResult):
         assert anomaly is not None
         names = self._names()
         if not anomaly.cycle:
+            # Without a cycle, `explanation` is a template for these two names and the details.
             first, last = (names[anomaly.transactions[i]] for i in (0, -1))
             return [anomaly.explanation.format(first, last, *anomaly.details)]
         lines = []
@@ -275,6 +277,7 @@ def check_isolation(
     """Checks a history that has been read against an isolation level. Raises UsageError.
 
     whole: the user has confirmed that all transactions are on one store.
+    initial: the values with which the keys begin. With `anything`, they are unknown.
     started, deadline: times of `perf_counter`.
     """
     transactions = read_transactions(history, whole)
@@ -300,8 +303,11 @@ def check_isolation(
     elif result.reason:
         result.verdict = "inconclusive"
     keys = [access.key for t in transactions for access in t.accesses]
+    # A doubt is an entry for the list of what the verdict does not cover, which `_settle`
+    # completes.
     doubts = [doubt(Unchecked.ASSUMPTION, "initial", x) for x in assumptions]
-    # Without real time, reads of the initial values fit even if every write is lost.
+    # These levels ignore real time, so a reader may be ordered before all writers. A history that
+    # reads only initial values is therefore accepted even if the store loses every write.
     if result.verdict == "accept" and not has_observed_write(transactions):
         reason = "no transaction reads a value that another one wrote"
         remedy = f"let the clients read what they write, or {DECLARE}"

@@ -7,6 +7,19 @@ A *query* asks the solver whether, say, an action can break an invariant. A refu
 *counterexample to induction* (CTI), whose first state may be unreachable; then a lemma is missing.
 `proof.scope` is None for a proof of one instance. A proof for any size fixes only the *switches*,
 the Boolean and enum parameters.
+
+The fields of a `Proof` (proof.py) that decide what is reported are:
+
+    counterexample   the report of a real violation, whose trace begins in an initial state
+    cti, cti_report  a CTI and its explanation; `reachability` is the search for its first state
+    obligations      the answers to the queries that must be proved. IMPLIED queries are not among
+                     them: they only ask whether an invariant follows from the others
+    assumed          inferred capacities of collections or numbers that are not proved to suffice
+    vacuous          why there is no initial state to prove anything about, or ""
+    relevant         the variables and messages on which the CTI depends
+    suspects         some of these, whose values in the CTI no sampled state has together
+
+A *spec fault* is an evaluation error, and the *bound* is the instance's state constraint.
 """
 
 from __future__ import annotations
@@ -137,6 +150,7 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
     if proof.interrupted:
         yield "stopped by Ctrl-C"
     if proof.assumed:
+        # This line continues the claim, which lists the assumed sizes.
         yield "a lemma can limit them, and --unbounded needs none"
     if lemma_file := _lemma_file(proof):
         yield f"with the lemmas in {lemma_file}, which have to be proved too"
@@ -160,7 +174,8 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
 def list_undecided_facts(proof: Proof, has_limits: bool = False) -> Iterator[str]:
     """Yields what is known of an undecided proof.
 
-    has_limits: a size stands for the end of the numbers.
+    has_limits: a range stands for `Nat` in the configured instance, as in a translation of TLA+.
+    Capacities and a bound are limits too, and are found here.
     """
     if proof.stopped and not proof.interrupted:
         yield "stopped by the time or memory limit"
@@ -172,6 +187,7 @@ def list_undecided_facts(proof: Proof, has_limits: bool = False) -> Iterator[str
 
 
 def _fits(detail: str) -> bool:
+    """Does a line below the verdict fit into the width, with its indentation of two spaces?"""
     return len(detail) + 2 <= text.COLUMNS
 
 
@@ -186,7 +202,10 @@ def _format_proved(proof: Proof, verbose: bool) -> str:
 
 
 def _format_switches(proof: Proof, verbose: bool) -> str:
-    """`with eager = false`. If they do not fit into a line, the defaults are only counted."""
+    """Returns a line such as `with eager = false`.
+
+    If it would be too long, the switches that have their default values are only counted.
+    """
     params = proof.instance.model.params
     line = f"with {format_sizes(proof.switches)}"
     changed = {
@@ -202,7 +221,7 @@ def _format_switches(proof: Proof, verbose: bool) -> str:
 
 
 def _format_footer(proof: Proof) -> text.Lines:
-    """`lock.spec:16: not inductive: Mutex`, which editors can follow."""
+    """Returns the last line, which editors can follow: `lock.spec:16: not inductive: Mutex`."""
     if proof.counterexample:
         return proof.counterexample.format_footer()
     if proof.cti is None or proof.cti_report is None:
@@ -265,6 +284,7 @@ def _summarise(proof: Proof, answers: list[Answered]) -> Text:
 
 
 def name_step(proof: Proof, answer: Answered) -> str | None:
+    """Returns where a query applies: "initially", an action's name, or None if it has neither."""
     is_initial = answer.query.kind in (p.START, p.INITIALLY)
     return "initially" if is_initial else _action_name(proof, answer)
 
@@ -277,6 +297,10 @@ def _action_name(proof: Proof, answer: Answered) -> str | None:
 
 
 def _format_cti(proof: Proof, advice: str) -> text.Lines:
+    """Returns the CTI's trace, why it fails, and what is known of its first state's reachability.
+
+    advice: the hint to give if that state was searched for.
+    """
     if proof.cti_report is None or proof.cti is None or proof.reachability is None:
         reason = "before Ctrl-C" if proof.interrupted else "in time: increase --timeout"
         return paragraph([Text(f"no counterexample was constructed {reason}")])
@@ -293,6 +317,7 @@ def _format_cti(proof: Proof, advice: str) -> text.Lines:
     lines += paragraph([Text(format_reachability(proof.reachability), text.BOLD)])
     lines += format_suspects(proof)
     if not proof.reachability.why_not:
+        # `reachable` is None if the search was incomplete and did not find the state.
         condition = "" if proof.reachability.reachable is False else "if it is unreachable, "
         lines.append(Text(f"hint: {condition}{advice}"))
     if _has_duplicate_messages(proof.cti_instance, trace.initial):
@@ -307,7 +332,10 @@ def mark_variables(trace: text.Lines, names: Sequence[str]) -> text.Lines:
 
 
 def format_suspects(proof: Proof, rename: Callable[[str], str] = str) -> Iterator[Text]:
-    """What the missing lemma is about. rename: gives a translation the user's names."""
+    """Yields the lines that say which variables the missing lemma is about.
+
+    rename: for a translated spec, replaces the generated names in a text by the user's.
+    """
     if proof.relevant:
         yield Text(f"the failure depends on {rename(', '.join(proof.relevant))} (marked *)")
     if proof.suspects:

@@ -18,6 +18,22 @@ Step 4 happens whatever has gone wrong, so that the next schedule finds no lock 
 The rest of the file explains failures. A call may hang through no fault of its own, for example if
 it waits in native code for a thread that we have paused. Such a failure gets a `Limit`, which makes
 the verdict inconclusive instead of a rejection.
+
+Terms (scheduler.py has more):
+
+    task       the scheduler's record of a thread, or of an event such as a timer (tasks.py)
+    point      a moment at which the running thread lets the scheduler choose another
+    prefix     the scenario's first calls, which run one after another; the rest may overlap
+    patience   the seconds of virtual time after which a wait counts as lasting for good
+    due        the virtual time at which a wait times out
+    relaying   said of a thread that waits where a framework passes calls on, as an idle worker
+    watchdog   a thread that raises `Interrupted` in the main one after `step_timeout` real
+               seconds without a point
+
+The base class `Run` (playing.py) records and judges the calls. It keeps the first failure in
+`error`, the calls that have begun in `calls`, and those that have not ended in `waiting`. A failure
+is a `Mismatch` with the spec, such as a `Stall` (a wait that should have ended), or an exception
+of the code. A `DriverError` is a mistake in the test itself.
 """
 
 from __future__ import annotations
@@ -92,6 +108,8 @@ class _NoEventLoop:
 class ThreadRun(Run):
     """One schedule with threads. `AsyncRun` adds an event loop, which the main thread runs.
 
+    tracer: makes threads also switch in plain Python code, if there is one.
+    findings: what the test has learnt in all its schedules so far.
     grace: the real seconds that threads outside the scheduler get to end a wait.
     counts_writes: whether to look for I/O that no patch sees, which is slow.
     """
@@ -109,25 +127,31 @@ class ThreadRun(Run):
         super().__init__(player, scenario, schedule)
         self._watchdog = player.runtime.watchdog
         patience = player.graph.methods.driver.patience
+        # The scope collects the exceptions of threads, callbacks and finalizers.
         scope = player.runtime.background.begin(_list_allowed)
         self._scheduler = Scheduler(schedule, self._watchdog, scope, findings, patience, grace)
         self._scheduler.tracer = tracer
         self._scheduler.recording = self.recording = tracer.recording if tracer else None
         self._callers: list[Task] = []
+        # Only `AsyncRun` sets `_awaiting`, `_run_loop` and `_has_lost_call`.
         self._awaiting: dict[int, Any] = {}  # for each caller, the asyncio task of its call
-        self._run_loop: Callable[[], object] | None = None
-        self._stacks = ""  # of the threads that wait or hang in the failure
-        self._has_lost_call = False  # it has blocked the loop, and was ended by force
+        self._run_loop: Callable[[], object] | None = None  # runs the event loop while settling
+        self._stacks = ""  # the printed stacks of the threads that wait or hang in the failure
+        self._has_lost_call = False  # a call has blocked the event loop, and was ended by force
         self._is_judged = False
-        # When the last of the long timers is due that calls have left, and a later call may cancel.
+        # The latest due time of the timers beyond the patience that ended calls have left behind.
         self._latest_due = 0.0
-        # The numbers from 0 to that of the calls that have ended. Once judged, it is empty.
+        # The set {0, ..., n} after n calls have ended, so `k in _stages` means that at least k
+        # have. It is emptied after the judgement, so that no further call begins.
         self._stages = {0}
         self._counts_writes = counts_writes
+        # `futures` maps each asyncio task and executor job to whether a call has started it. If one
+        # was cancelled, a coroutine that is never awaited is a warning and not a failure.
         futures = self._scheduler.loops.futures
         scope.has_cancelled = partial(_has_cancelled, futures)
 
     def _make_controls(self) -> Any:
+        """Returns the object behind the driver's `self.advance`, `self.spawn` and the like."""
         return _NoEventLoop()
 
     def _play(self) -> None:
@@ -145,6 +169,7 @@ class ThreadRun(Run):
                 self._end_calls()
                 self._tear_down()
         finally:
+            # `close` stops all threads but the lasting ones, and returns those that do not end.
             self.stopped += [x.thread.name for x in scheduler.list_threads() if not x.is_lasting]
             left = scheduler.close()
             scheduler.main.clean_up()
@@ -153,6 +178,7 @@ class ThreadRun(Run):
         self.was_helped = scheduler.was_helped
         self.has_parallel_jobs = scheduler.loops.has_parallel_jobs
         self._abandon_threads(left)
+        # The schedule has used an event loop.
         if scheduler.loops.futures:
             self.schedule.switches = _count_switches(self.schedule.events)
             _list_unread(scheduler)  # or asyncio would log them
@@ -178,7 +204,11 @@ class ThreadRun(Run):
                 self.warnings.append(f"the thread {task.thread.name} blocks, and cannot be stopped")
 
     def _find_limit(self) -> Limit | None:
-        """Returns why the failure may be due to the scheduler or the test, or None."""
+        """Returns why the failure may be due to the scheduler or the test, or None.
+
+        `unanswered` names something outside the scheduler that has not ended a wait in time. A
+        limit's third argument, `is_final`, says that further schedules would be slow or useless.
+        """
         scheduler = self._scheduler
         if scheduler.unanswered and isinstance(self.error, Mismatch):
             reason = f"waits for {scheduler.unanswered}, which is not scheduled"
@@ -195,7 +225,13 @@ class ThreadRun(Run):
         return scheduler.excuse
 
     def _control(self, function: Callable[[], Any]) -> Any:
-        """Calls a function in the main thread, with the patches and the watchdog switched on."""
+        """Calls a function in the main thread, with the patches and the watchdog switched on.
+
+        The patched locks, sleeps and sockets use the scheduler only while `local.task` is set. The
+        watchdog is on while its counter `call` is not 0, and copies that to `late_call` when it
+        finds a hang. So a changed `late_call` reveals a hang even if the code has caught
+        `Interrupted`. A hang is raised as a `Malfunction`.
+        """
         scheduler = self._scheduler
         tracer, began = sys.gettrace(), time.thread_time()
         try:
@@ -213,14 +249,15 @@ class ThreadRun(Run):
                 if sys.gettrace() is not tracer:
                     sys.settrace(tracer)
                 if scheduler.late_call != self._watchdog.late_call:
-                    raise Interrupted  # whatever the code has made of the first one
+                    raise Interrupted  # replaces the function's result or exception
         except Interrupted:
             raise self._describe_hang(time.thread_time() - began) from None
 
     def _describe_hang(self, cpu_seconds: float) -> Malfunction:
-        """The failure for a thread that has not come back to the scheduler within `step_timeout`.
+        """Returns the failure for a thread that has not reached a point within `step_timeout`.
 
-        It also notes what may excuse that: native code, another program, or a paused thread.
+        It also notes for `_find_limit` what may excuse that: native code, another program, or a
+        paused thread. `cpu_seconds` is what the main thread has used in `_control`.
         """
         scheduler = self._scheduler
         self.is_hanging = True
@@ -232,7 +269,8 @@ class ThreadRun(Run):
         if any(code in PROGRAM_WAITS for code, _ in frames):
             scheduler.unanswered = "another program"
         others = [task for task in scheduler.list_threads() if task is not scheduler.running]
-        # Another thread could have gone on, so the running one may only be waiting for that.
+        # A thread that is not between two calls, and has no wait or one with a timeout, could have
+        # gone on. So the running one may only be polling for what that thread would do.
         if any(task.is_inside and (task.ready is None or task.due) for task in others):
             scheduler.excuse = Limit(
                 f"spins in `{frames[-1][0].co_name}` while a thread is paused",
@@ -252,6 +290,11 @@ class ThreadRun(Run):
         self._control(partial(self._scheduler.settle, self._run_loop))
 
     def _evaluate(self, function: Callable[[], Any]) -> Any:
+        """Calls the driver's `__init__`, `setup`, `observe` or `teardown` in the main thread.
+
+        Raises Stall if it waits for good, unless an exception of a thread or a lock in a database
+        explains that better.
+        """
         try:
             return self._control(partial(self._complete, function))
         except Stuck as stuck:
@@ -275,6 +318,7 @@ class ThreadRun(Run):
                 raise error
 
     def _make_calls(self) -> None:
+        """Starts the callers, lets them settle, and has the calls judged, if need be twice."""
         scheduler = self._scheduler
         for number, positions in sorted(self._list_positions().items()):
             thread = threading.Thread(name=f"caller {number}")
@@ -294,12 +338,18 @@ class ThreadRun(Run):
             self._settle_and_judge()
 
     def _settle_and_judge(self) -> None:
+        """Runs the threads until all have ended or wait, and compares the outcome with the spec.
+
+        An exception that has escaped from the code is raised in preference to a mismatch.
+        """
         with counting_writes(self._scheduler) if self._counts_writes else nullcontext():
             self._settle()
         self._counts_writes = False  # a call may wait in the middle of known writes now
+        # `children` are the processes that the code has started.
         self._scheduler.children.judge_pipes(self._scheduler.findings)
         if not self.has_threads:
             tasks = self._scheduler.tasks.values()
+            # Has the code started a thread? A task with `deliver` is only an event.
             self.has_threads = any(x.number >= FIRST_BACKGROUND and not x.deliver for x in tasks)
         self._raise_errors()
         if self._scheduler.findings.awaits_delayed_work and not self.waiting:
@@ -310,7 +360,9 @@ class ThreadRun(Run):
         try:
             observation = self._observe()
         except Stall:
-            if not self.waiting:  # else one of them may rightly hold a lock
+            # A waiting call may rightly hold a lock that `observe` needs. The calls are then
+            # judged without an observation.
+            if not self.waiting:
                 raise
         self._raise_errors()
         self._raise_unread()
@@ -330,7 +382,7 @@ class ThreadRun(Run):
             raise
 
     def _note_delayed_work(self) -> None:
-        """Lists the timers and sleepers that are left, whose work `observe` misses."""
+        """Reports as not checked that timers or sleepers are left, whose work `observe` misses."""
         scheduler = self._scheduler
         in_threads = any(map(_has_delayed_work, scheduler.list_threads()))
         is_cancelled = scheduler.now < self._latest_due
@@ -348,6 +400,7 @@ class ThreadRun(Run):
         return False
 
     def _describe_waits(self) -> str:
+        """Returns the lines, each after a line break, that say where the unfinished calls wait."""
         text = ""
         if self._scheduler.is_spinning:
             text += f"\nthe threads still run after {MAX_POINTS:,} points at which they can switch"
@@ -374,23 +427,27 @@ class ThreadRun(Run):
             self._call(task, position)
             task.is_inside = False
             try:
-                # It lives on after its last call, since its connections and locks do.
+                # The thread lives on after its last call, since its connections and locks do. It
+                # then waits for `bool()`, which is never true, until it is stopped.
                 task.wait(bool if following is None else self._make_condition(following))
             except Stop:
                 return
 
     def _make_condition(self, position: int) -> Callable[[], bool]:
-        """Returns a test for whether the prefix, whose calls run alone, lets a call begin.
+        """Returns a test for whether the call at a position of the scenario may begin.
 
-        The scheduler asks at each choice, so the test is a lookup in C.
+        A call of the prefix waits for all earlier calls, and any other for the whole prefix. With a
+        prefix of 2, the calls 0, 1, 2 and 3 need 0, 1, 2 and 2 ended calls. The scheduler asks at
+        each choice, so the test is a set lookup that runs no Python code.
         """
         return partial(self._stages.__contains__, min(position, self.scenario.prefix))
 
     @uncontrolled()
     def _begin(self, position: int) -> Input:
         scheduler = self._scheduler
-        # This call may cancel a long timer that an earlier one has left, whose work is then never
-        # seen. Remember its time for `_note_delayed_work`.
+        # `has_calls` says that a call is running, and `expects_calls` that timers may fire between
+        # calls because another is yet to come. This call may cancel a long timer that an earlier
+        # one has left, whose work is then never seen. Remember its time for `_note_delayed_work`.
         if scheduler.expects_calls and not scheduler.has_calls:
             threads = (x for x in scheduler.list_threads() if x.is_of_call and not x.is_relaying)
             dues = [x.due for x in threads if x.due] + scheduler.loops.list_dues()
@@ -402,10 +459,13 @@ class ThreadRun(Run):
         return super()._begin(position)
 
     def _call(self, task: Task, position: int) -> None:
+        """Makes one call in its caller's thread. Raises Stop if the schedule is over meanwhile."""
         step = self._begin(position)
         self.has_threads = True
         scheduler = self._scheduler
-        # The other callers wait for a call of the prefix to end, and the main thread for them.
+        # The other callers wait for a call of the prefix to end, and the main thread for them. So
+        # without further tasks, parked lasting threads or an event loop, this caller is `alone`:
+        # its points are only counted, which is faster than choosing.
         if position < self.scenario.prefix and len(scheduler.tasks) == 1 + len(self._callers):
             scheduler.alone = None if scheduler.findings.parked or self._run_loop else task
         result = error = None
@@ -423,6 +483,7 @@ class ThreadRun(Run):
     def _finish(self, position: int, result: Any, error: BaseException | None) -> None:
         """Records how a call has ended, and lets the calls begin that have waited for it."""
         scheduler = self._scheduler
+        # A call has ended rightly if it has returned, or raised one of the driver's `aborts`.
         is_right = self._end(position, result, error)
         self._stages.add(self._ended)
         if error is not None and is_right:
@@ -436,7 +497,11 @@ class ThreadRun(Run):
         return [task for task in self._scheduler.list_threads() if task.is_lasting]
 
     def _end_calls(self) -> None:
-        """Leaves the loops and workers that outlive the schedule ready for the next one."""
+        """Stops the callers, and readies the loops and lasting threads for the next schedule.
+
+        A lasting thread cannot be unwound. It is given an `errand` instead, a function that it runs
+        in the middle of its wait, and `_drain` gives it the turn for that.
+        """
         scheduler = self._scheduler
         loops = scheduler.loops
         self._is_judged = True
@@ -484,13 +549,15 @@ class ThreadRun(Run):
 
 
 def _has_delayed_work(task: Task) -> bool:
-    """Does a thread wait for its time?
+    """Does a thread wait for a timeout after which it may do work that `observe` would miss?
 
-    A periodic worker of `setup` always does, so it counts only if its wait is too long to end.
-    A thread from before the schedule counts only if it has taken work and then slept.
+    Any timed wait counts in a thread that a call has started. A periodic worker of `setup` always
+    has one, so it counts only if its wait is too long to end. A thread from before the schedule
+    counts only if, besides, it has taken work and then slept.
     """
     if task.due is None or task.is_relaying:
         return False
+    # An impatient wait is one that may time out while other threads can still run.
     is_late = task.due > task.scheduler.now + task.scheduler.patience or not task.is_impatient
     has_work = not task.is_lasting or (task.is_sleeping and task.points > 1)
     return task.is_of_call or (is_late and has_work)
@@ -514,12 +581,14 @@ def _refuse_locked_table(method: str, stuck: Stuck) -> None:
 
 def _list_unread(scheduler: Scheduler) -> list[BaseException | None]:
     """The exceptions of the jobs and asyncio tasks whose outcome nobody has read."""
-    # Their methods take a lock, which may be held.
+    # The methods of a job take a lock, which may be held. asyncio keeps `_log_traceback` set until
+    # the exception of a future has been read.
     jobs = [job._exception for job in scheduler.jobs]
     return [*jobs, *(each.exception() for each in scheduler.loops.futures if each._log_traceback)]
 
 
 def _has_cancelled(futures: Mapping[Any, bool]) -> bool:
+    """Is any future cancelled, or being cancelled? Without `cancelling`, `int()` gives 0."""
     return any(each.cancelled() or getattr(each, "cancelling", int)() for each in futures)
 
 

@@ -4,6 +4,11 @@
 subclass supplies what depends on the language: traces, the explanation of a failure, and whether
 the result is the one that the instance declares under `expect`. The explanation is computed on
 demand and under a deadline, and a bug in it does not lose the verdict.
+
+An *instance* is a spec with values for its sizes and parameters. A *witness* is a trace that
+reaches a state in which a `reachable` property is true. A *lasso* is a trace that ends in a loop,
+the counterexample to a temporal property. The methods without a docstring mostly implement those of
+`SearchReport`, which describes them.
 """
 
 from __future__ import annotations
@@ -85,6 +90,8 @@ class SpecReport(SearchReport):
 
     def __post_init__(self) -> None:
         result = self.result
+        # A result from the library may have traces whose identities were wrapped to compare equal
+        # to their names. Explaining a trace evaluates it, which needs the engines' plain values.
         if result.trace is not None or result.witness_traces:
             trace = None if result.trace is None else strip_names(result.trace)
             witness_traces = {name: strip_names(t) for name, t in result.witness_traces.items()}
@@ -96,6 +103,7 @@ class SpecReport(SearchReport):
             return Exit.DISAGREE
         if self.result.stopped_by == StopCause.INTERRUPT:
             return Exit.INTERRUPTED
+        # NEVER is the exit code for a violation of liveness.
         return Exit.NEVER if self._violates_liveness else VERDICTS[self.result.verdict]
 
     @property
@@ -173,6 +181,9 @@ class SpecReport(SearchReport):
         return self.instance.intended
 
     def locate(self) -> tuple[str, int | None]:
+        """Returns the file and line of the failure: the result's own place, or else the declaration
+        of the violated property, or `terminal` for a deadlock. The line is None if there is none.
+        """
         model = self.instance.model
         file, _, line = (self.result.place or "").rpartition(":")
         if line.isdecimal():  # a generated expression has no line
@@ -385,6 +396,7 @@ class SpecReport(SearchReport):
         if self.fault:
             return {
                 "where": self.fault.where,
+                # Lines of the n-th imported module are numbered from n * LINES_PER_MODULE.
                 "line": self.fault.span.line % LINES_PER_MODULE if self.fault.span else None,
                 "values": dict(self.fault.values),
             }

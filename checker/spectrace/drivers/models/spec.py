@@ -13,6 +13,13 @@ not called. In other networks, the message is forged and received in one step. T
 an ordinary receipt, whose message is rebuilt from the parameters of that step.
 
 The values of a message are its fields, then its receiver and its sender, if the spec has them.
+
+`self.table` computes the steps of the spec. It knows a state by a `Key`, from which
+`table.readers[name]` reads a variable. It numbers the distinct steps without their states, and
+`table.labels[number]`, called `found` here, is the engine's `StepLabel` from which a `Label` is
+made. The parameter `self` of an action is the identity of its process; a *single* process has none.
+The *bound* is the instance's state constraint. `ir.base_name` turns a unique name of the compiler,
+such as "v#3", back into the user's.
 """
 
 from __future__ import annotations
@@ -95,7 +102,11 @@ def _identify(instance: Instance, action: Transition) -> tuple[str, str, str | N
 
 
 class DrivenSpec(DrivenModel):
-    """A driver's view of an instance. native: False if no state will be expanded."""
+    """A driver's view of an instance.
+
+    bound: the instance; it is not used if a `presenter` is given, which has its own.
+    native: False if no state will be expanded.
+    """
 
     def __init__(
         self, bound: Instance, native: bool = True, presenter: SpecPresenter | None = None
@@ -139,6 +150,10 @@ class DrivenSpec(DrivenModel):
         return self._shapes[t]
 
     def _list_identities(self) -> dict[str, list[Any]]:
+        """Returns the plain identities of each sort and each kind of process.
+
+        A sort that is too large to list has none, and a single process has its own name.
+        """
         identities: dict[str, list[Any]] = {
             sort: [self._display.identity(Id(sort, i)) for i in range(size)]
             if size <= types.MAX_DENSE_KEYS
@@ -237,6 +252,7 @@ class DrivenSpec(DrivenModel):
 
         The last parameters are the fields; the sender comes before them, if it is not single.
         """
+        # The action is named "byzantine SENDER MESSAGE".
         _, sender_kind, name = action.name.split()
         kind = self.instance.messages[name]
         given = [value for _, value in found.choices[: len(action.params)]]
@@ -253,11 +269,16 @@ class DrivenSpec(DrivenModel):
         label.is_forged = True
 
     def _add_message(self, label: Label, message: Rec) -> None:
-        """Gives a label the sender of its message, and its fields or, for a fault, its receiver."""
+        """Completes a label from its message.
+
+        It sets the sender, if the message has one. For a lost or duplicated message, the receiver
+        becomes the `actor`. For a received one, the fields are added to the `values`.
+        """
         kind = self.messages[message.name]
         if kind.sender:
             label.sender = self._plain(message.values[-1])
         if label.signature.kind in MESSAGE_FAULTS:
+            # The receiver follows the fields.
             label.actor = self._plain(message.values[len(kind.fields)])
         else:
             fields = zip(kind.fields.items(), message.values)
@@ -286,7 +307,9 @@ class DrivenSpec(DrivenModel):
         if number in self._recorded:
             self._uncounted[found.action] += 1
             return
-        if found.branches is not None:  # so the label says all about the way through the action
+        # Without `branches`, the label does not say which arms of the action's `if`s run, so each
+        # of its transitions has to be recorded with its state.
+        if found.branches is not None:
             self._recorded.add(number)
         received = found.message if action.receive else None
         self._coverage.record(action, self.table.state(source), dict(found.choices), received)
@@ -308,7 +331,8 @@ class DrivenSpec(DrivenModel):
     def encode_arguments(self, label: Label) -> dict[str, Any]:
         """Returns a step's parameters, choices and fields, and its `process`, `message` and `from`.
 
-        They are values of ITF. A name of the spec that clashes with these three gets an underscore.
+        They are encoded as in ITF, the JSON format of traces. A name of the spec that clashes with
+        these three gets an underscore.
         """
         from spectrace.core.interface.diagrams import ItfCodec
 
@@ -336,7 +360,11 @@ class DrivenSpec(DrivenModel):
         return "\n".join([head, *(f"    {line}" for line in lines)])
 
     def _describe_start(self, initial: State) -> Iterator[str]:
-        """An `expect` for each location whose initial value is chosen."""
+        """Yields the `expect` lines that fix a scenario's initial state, if there are several.
+
+        There is one for each variable whose initial value is chosen, or for each entry if it is a
+        map.
+        """
         if len(list(islice(self.table.initial(), 2))) == 1:
             return
         for var in self.instance.vars.values():

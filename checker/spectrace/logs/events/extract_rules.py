@@ -60,10 +60,12 @@ TIMES = (
     "eventTime",
     "__REALTIME_TIMESTAMP",
 )
-# a negated class, an escape, a line break
+# Matches, in the text of a pattern, a negated class such as `[^\n]`, an escape, or a line break.
+# The class is matched whole, so that `spans_lines` does not take its `\n` for a line break.
 PATTERN_PART = re.compile(r"\[\^\]?(?:\\.|[^\]\\])*\]|\\.|\n", re.DOTALL)
 
-# what a named group holds if it is one number or word, as in `(?P<free>\d+)`
+# Matches a named group that holds one number or word, such as `(?P<free>\d+)`, `(?P<n>-?\d+)` or
+# `(?P<id>[a-f]+)`. Its group 1 is the opening, `(?P<free>`.
 WORD_GROUP = re.compile(r"(\(\?P<\w+>)(?:-\?)?(?:\\[dw]|\[[^\]^]+\])\+\)")
 
 BUILT_IN = {*WORDS, "missing", "_"}
@@ -80,7 +82,7 @@ class ExtractionRule:
     at: int = 0  # its line in the file
     reads_text: bool = False  # it also applies to whole lines that are not JSON
     title: str = ""  # its patterns and its condition, which name it in `not_checked`
-    unread_groups: list[str] = field(default_factory=list)  # of `match`; no expression reads them
+    unread_groups: list[str] = field(default_factory=list)  # captured by `match`, never read
 
 
 @dataclass
@@ -110,7 +112,7 @@ class ExtractionRules:
     give: dict[str, Getter]  # fields of every event
     events: list[ExtractionRule]
     pairs: list[MessagePairing]
-    not_checked: list[str]  # the entries that are intended
+    not_checked: list[str]  # the gaps that the user declares as intended
 
     @property
     def name(self) -> str:
@@ -139,7 +141,11 @@ def widen_groups(pattern: Pattern) -> Pattern:
 
 
 class _RuleParser:
-    """Parses a file of rules."""
+    """Parses a file of rules, and raises UsageError for a mistake in it.
+
+    A parameter `near` locates the error: it is a line number, a text to look for in the file, or
+    None. `reader.read` compiles an expression, which may use the names defined in `[fields]`.
+    """
 
     def __init__(self, path: str | Path) -> None:
         self.source = TomlFile(str(path), read_toml(path))
@@ -238,6 +244,7 @@ class _RuleParser:
         logfmt = self.names("logfmt", [])
         json = self.names("json", [] if line or logfmt else ["line"])
         time: Getter | None = None
+        # Without a key `time`, the time is in a field with a usual name, or in the group `time`.
         if "time" not in self.data and (json or logfmt):
             time = _usual_time
         elif "time" in self.data or any("time" in p.groupindex for p in line):
@@ -273,7 +280,9 @@ class _RuleParser:
         # `of_line` has the names that every rule can use, and `known` also those that some rule's
         # `match` captures.
         of_line = {name for p in (*rules.line, rules.file) for name in p.groupindex}
-        self.reader.optional = set(of_line)  # a group that took no part in a match
+        # Such a group is null in a line where it took no part in the match. An expression that
+        # fails on that null then gives MISSING, and not an error.
+        self.reader.optional = set(of_line)
         of_line |= {table for rule in rules.events for table in rule.learn}
         if not rules.line:
             of_line.add("line")
@@ -287,8 +296,11 @@ class _RuleParser:
             learned = [x for entry in data.get("learn", {}).values() for x in entry.values()]
             own = [*data.get("give", {}).values(), *learned, data.get("when")]
             expressions = [*common, *own, self.data.get("time")]
+            # `matched` has the groups that the rule's patterns are applied to, and `read` those
+            # that its expressions use.
             matched = {part.split(".")[0] for part, _ in rule.match}
             read = set[str]().union(*(_names_in(x, self.reader) for x in expressions))
+            # A group also has a use if it is the time, or if its pattern refers back to it.
             rule.unread_groups = [
                 name
                 for _, p in rule.match
@@ -308,6 +320,7 @@ class _RuleParser:
 
     def check_pairs(self, rules: ExtractionRules, pairs: list[dict[str, Any]]) -> None:
         """Raises UsageError if a [[pair]] reads a field that no event has."""
+        # The first three are fields that extract.py adds by itself.
         given = {"ts", "at", "mid", *rules.give}.union(*(rule.give for rule in rules.events))
         reader = FieldCompiler()
         for expression in (x for pair in pairs for x in pair.values()):
@@ -354,6 +367,7 @@ def _names_in(expression: Any, reader: FieldCompiler) -> set[str]:
     if not isinstance(expression, str):
         return set()
     names = set(free_names(parse_expression(expression)))
+    # `defined` maps each name of `[fields]` to all names that it uses, directly or not.
     defined = reader.names.uses
     names = names.union(*(defined[name] for name in names & defined.keys()))
     return names - defined.keys() - reader.budget.functions.keys() - BUILT_IN

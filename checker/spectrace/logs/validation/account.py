@@ -11,7 +11,17 @@ line is checked or dropped for a reason, and each rule, step and comparison of t
 or listed. The kind `rule` is only for what a run need not exercise. A step or a comparison that its
 own lines never use has another kind, so that declaring `rule` cannot hide it.
 
-In the code, a variable named `kind` is usually a compiled rule (`EventRule`).
+The entries are derived from what the validation has recorded in a `LogResult`:
+
+    result.binding          the TOML file as it was parsed
+    result.rules.kinds      the compiled rules (`EventRule`, rules.py). A variable or attribute
+                            `kind` is usually one of these, and its `rule` is the parsed [[event]]
+    seen                    of a rule or a comparison: for how many events it was used
+    result.rules.given      (call, names of the arguments given...) → the first such event. A *call*
+                            is an action in a rule's `do`, such as `Pay(amount = sum)`
+    result.survey.samples   triples that begin with a `DecodedEvent`, whose `kind` is its rule.
+                            There is one for the first line with each sort of value
+    result.survey.judged    the log's values in groups, with their `path` and whether they are read
 
 An `Account` collects entries with `supply`, and lists those that `use` has not struck out.
 `DECLARE` is the remedy of listing an entry in `not_checked`.
@@ -50,7 +60,10 @@ KEYS_OF_TIME = ("uncertainty", "until", "loose", "sent", "received")  # in [orde
 
 
 def list_not_checked(result: LogResult) -> list[NotChecked]:
+    """Returns all gaps of a validation, with those that the user has declared marked as
+    intended."""
     entries = [*_list_lines(result), *result.validation.list_omissions(result.search)]
+    # A log of whole states (ITF) is compared as it is, so it has no fields or rules to account for.
     if not result.validation.compares_states:
         entries += _list_fields(result)
         if result.verdict == "accept":  # otherwise the rest of the log may have used them
@@ -86,6 +99,7 @@ def count_totals(result: LogResult) -> dict[str, int]:
 def _list_unused_keys(result: LogResult) -> Iterator[NotChecked]:
     """Yields the settings of the binding that have no effect, or name another spec."""
     binding = result.binding
+    # The class `OrderSection` has the defaults, so this finds the keys that the user has changed.
     for key in KEYS_OF_TIME if binding.order.by != "time" else ():
         if getattr(binding.order, key) != getattr(OrderSection, key):
             reason = f"it has no effect, as the order is by {binding.order.by}"
@@ -99,13 +113,15 @@ def _list_unused_keys(result: LogResult) -> Iterator[NotChecked]:
 
 
 def _list_lines(result: LogResult) -> Iterator[NotChecked]:
-    """Yields what was left out while the lines were read."""
+    """Yields the gaps from reading the logs: lines that were ignored, cut off or lost, and values
+    or an order of files that had to be guessed."""
     rules = result.rules
     logs = rules.reader.logs
     present = set(list_keys([decoded.event.data for decoded, _, _ in result.survey.samples]))
     for condition, count in rules.ignored.items():
         reason = f"{format_count(count, 'line')} ignored"
-        # Ignoring lines is intended, unless the condition reads a field that may be misspelt.
+        # Ignoring lines is intended, unless the condition reads a field that may be misspelt: one
+        # that neither an ignored line (`rules.absent`) nor any other (`present`) has.
         if absent := rules.absent[condition] - present:
             reason += f", but no line has `{min(absent)}`"
         remedy = f"correct `ignore`, {DECLARE}"
@@ -128,6 +144,7 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
         for warning in log.warnings.values():
             yield NotChecked(Unchecked.FIELD, log.name, warning, "correct it", warning=warning)
         yield from log.list_not_extracted()
+        # `gaps` counts what the spans and records of an OpenTelemetry log lack.
         losses = {
             x: f"{log.name}: {format_count(n, 'event')} with {x}" for x, n in log.gaps.items()
         }
@@ -153,11 +170,13 @@ def _list_fields(result: LogResult) -> Iterator[NotChecked]:
     """Yields the fields of the log that nothing reads, and adds them to `result.unread`."""
     judged = result.survey.judged
     read = {x.path for x in judged if x.is_read}
-    # An empty list or object is a value, and its field is read where it has parts.
+    # If `a.b[]` is read, then `a` and `a.b` count as read too. They have paths of their own where
+    # they are an empty object or list.
     read |= {path[: sign.start()] for path in read for sign in re.finditer(r"[.\[]", path)}
     misspelt = find_misspelt_fields(result.rules.reader.logs[0], [x.path for x in judged])
     clock = result.binding.order.clock
-    # By path, such as `items[].v`. The entries of a vector clock count as one field.
+    # The unread values by path, such as `items[].v`. The entries of a vector clock count as one
+    # field. A path can be both here and in `read`, if only some rules or items read it.
     unread: dict[str, list[JudgedValues]] = {}
     for x in judged:
         if not x.is_read:
@@ -171,6 +190,7 @@ def _list_fields(result: LogResult) -> Iterator[NotChecked]:
         )
         if path in read:
             entry = _describe_partly_read(entry, values, result.binding.not_checked)
+        # The field's name occurs as a string in one of the tables under [sizes].
         elif repr(path) in str([x for x in result.binding.sizes.values() if type(x) is dict]):
             entry = replace(entry, reason="only [sizes] reads it")
         name = path.rpartition(".")[2]
@@ -188,7 +208,11 @@ def _list_fields(result: LogResult) -> Iterator[NotChecked]:
 def _describe_partly_read(
     entry: NotChecked, unread: list[JudgedValues], declared: list[str]
 ) -> NotChecked:
-    """The entry for a field that is read elsewhere. `term of Vote` declares it for one rule."""
+    """Returns the entry for a field that is read in some lines or items, but not in `unread`.
+
+    The user can declare it for one rule, as `term of Vote`. The entry is intended if that is done
+    for all rules in `unread`, and otherwise names the remaining ones.
+    """
     path = entry.subject
 
     def is_declared(rule: EventRule) -> bool:
@@ -207,12 +231,14 @@ def _describe_partly_read(
 
 
 def _list_clock(result: LogResult) -> Iterator[NotChecked]:
-    """What lets the lines of different nodes pass each other, and the lines that are missing."""
+    """Yields an entry where vector clocks or times leave the lines of different nodes unordered, or
+    where the clocks show that lines are missing."""
     order = result.search.order
     name = result.binding.order.clock
     # A field that is compared is a variable of the spec, which may count in its own way.
     is_variable = any(name in log.checked_fields for log in result.rules.reader.logs)
     if order.kind == "clock" or not is_variable:
+        # With `only_ties`, the lines are also ordered by their times, except for equal ones.
         is_only_order = order.kind == "clock" and not order.only_ties
         yield from order.clock_account.list_omissions(name, is_only_order)
     yield from order.time_account.list_omissions(result.binding.order.time)
@@ -228,6 +254,7 @@ def _list_arguments(result: LogResult) -> list[NotChecked]:
     rules = result.rules
     account = Account()
     for (call, *given), event in rules.given.items():
+        # A suffix after "#" only makes the name of an action unique.
         step = call.action.name.partition("#")[0]
         # A parameter that the `where` condition reads is not open either.
         selected = [*given, *(call.where.names if call.where else ())]
@@ -237,21 +264,33 @@ def _list_arguments(result: LogResult) -> list[NotChecked]:
             reason = "the line does not give it, so any value that fits is accepted"
             remedy = f"log it and give it in `args`, {DECLARE}"
             entry = NotChecked(Unchecked.ARGUMENT, f"{step}.{name}", reason, remedy, event.place)
+            # `self` is the process that takes the step. `call.named` has the parameters that take
+            # their values from the binding's [names].
             if name == "self" and name not in (*call.args, *call.named):
                 problem = f"which process takes {step} is not read from the log"
                 entry = replace(entry, warning=f"{problem}: give `self` in [names]")
             # The binding can leave a parameter open on purpose, by giving it the field `missing`.
+            # An argument is a triple (type, getter, text in the binding).
             is_intended = name in call.args and call.args[name][2] == "missing"
             account.supply(replace(entry, intended=is_intended))
     return account.list_unused()
 
 
 def _list_steps(result: LogResult) -> Iterator[NotChecked]:
-    """The optional steps and alternatives that no line took, and the lines that took none."""
+    """Yields the optional steps and alternatives that no line took, and the lines that took none.
+
+    A call is optional in `A?` or `A | B`, and a rule `may_be_idle` if it can explain an event
+    without any of its steps. There are three cases:
+
+    - Such a rule has never taken a step. That is one entry for the whole rule.
+    - Otherwise, each optional call that was never taken is an entry.
+    - If only some events took no step, they are counted in an entry that needs no declaration.
+    """
     remedy = f"check its arguments and its guard, {DECLARE}"
     for rule in [kind for kind in result.rules.kinds if kind.seen]:
         place = f"{result.binding.file}:{rule.rule.at}" if rule.rule.at else result.binding.file
-        # The shortcut of spec/direct.py reports its handlers only in `given`.
+        # The shortcut for simple lines (spec/direct.py) records the message handlers that it runs
+        # only in `given`, and not in `taken_calls` or `with_optional_steps`.
         handlers = {call for call, *_ in result.rules.given if call.action.kind == "handler"}
         calls = rule.optional_calls
         taken = {call.text for call in calls if call in rule.taken_calls or call in handlers}
@@ -263,7 +302,8 @@ def _list_steps(result: LogResult) -> Iterator[NotChecked]:
         for title in dict.fromkeys(untaken):
             subject = f"{title} of {rule.brief_title}"
             yield NotChecked(Unchecked.RULE, subject, "no line takes this step", remedy, place)
-        # With `per`, equal events are explained only once, so they are not counted.
+        # With `per`, which checks the identities of a sort one by one, equal events are explained
+        # only once. So the counts would be wrong.
         idle = rule.seen - rule.with_optional_steps
         if rule.may_be_idle and idle and not result.binding.per and handlers.isdisjoint(calls):
             reason = f"{idle:,} of {rule.seen:,} events took no step"
@@ -306,6 +346,8 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
                 supply(subject, reason, at, kind=Unchecked.RULE if is_named else Unchecked.EVENT)
             else:
                 supply(subject, "no line matches it", at, kind=Unchecked.RULE)
+        # Several rules may have the same comparison. It is "never compared" only if none of them
+        # has used it. If another has, this rule gets an entry of its own where `_lacks` says so.
         for comparison in (*kind.before, *kind.after) if kind.seen else ():
             subject = " = ".join(filter(None, [comparison.text, comparison.field]))
             reason = "never compared: the field was never there"
@@ -315,9 +357,12 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
             if (comparison.text, comparison.field) in compared and _lacks(result, kind, comparison):
                 reason = "no line of this rule has the field"
                 supply(f"{subject} of {kind.short_title}", reason, kind.rule.at)
+    # An [[agree]] demands that lines with the same value of `of` have the same `field`.
     for n, rule in enumerate(binding.agree):
         if n not in result.search.order.agreement.applied:
             supply(rule.field, f"no two lines with it have the same `{rule.of}`", rule.at)
+    # An event checks nothing if its rule has no steps (`plans`), and it has no comparison, no
+    # request or reply of a client (`calls`), and no part of the initial state (`sets`).
     for decoded, _, _ in result.survey.samples:
         compares = decoded.before or decoded.after or decoded.calls
         if not (any(decoded.kind.plans) or compares or decoded.sets):
@@ -355,9 +400,12 @@ def _list_conjuncts(condition: str) -> dict[str, ast.expr]:
 def _lacks(result: LogResult, kind: EventRule, comparison: StateComparison) -> bool:
     """Does a comparison apply to some lines of a rule, none of which has its field?"""
     lines = [decoded for decoded, _, _ in result.survey.samples if decoded.kind is kind]
+    # `general` has the comparisons of the top-level [before] and [after], which the rules share. A
+    # line need not have all their fields, so it is enough that some line of the rule is compared.
     general = [x for table in result.rules.general for x in table]
     if any(x is comparison for x in general) and any(d.before or d.after for d in lines):
-        return False  # the top-level tables are for lines that each have some of their fields
+        return False
+    # It applies to a line that has a value (in `env`) for each of the [names] that it uses.
     applies = any(comparison.expr.names <= decoded.env.keys() for decoded in lines)
     return applies and all(x is not comparison for d in lines for x, _ in (*d.before, *d.after))
 

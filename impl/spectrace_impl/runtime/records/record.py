@@ -63,15 +63,22 @@ class ConstantParts(NamedTuple):
     """The parts of an action's lines that are constant for a node and its persisted variables."""
 
     head: str  # the node, event and action; unless it `varies`, also empty params and choices
-    # There are parameters or choices, or all variables are written in full
+    # Does each line need `_encode_varying`? It does if the action has parameters or choices, or if
+    # its variables are written in full and not as differences.
     varies: bool
     spontaneous: bool  # the action receives no message, so its line has a `cause`
-    persisted: str
+    persisted: str  # the names of the durable variables that the step changes, as JSON
     last: dict[str, Any]  # the last recorded value of each variable of the node
 
 
 class Recorder:
     """Writes the lines of a run with `write`, in batches.
+
+    A step arrives as a `Ready` (runtime/core.py), and is encoded only in `drain`. The encoders
+    return pieces of JSON text, often the members of an object without its braces, as does
+    `to_json(...)[1:-1]`. `COMMA` joins such pieces. `encoders.long.define()` returns the key
+    `values` for the long identities that were first encoded since its last call, so it must come
+    last in a line.
 
     `whole`: each step has all variables of its node.
     """
@@ -92,14 +99,19 @@ class Recorder:
             m.name: self.encoders.message(m.name, m.payload.fields)
             for m in plan.nodes.instance.messages.values()
         }
-        self.params: dict[int, Encode] = {}  # by the id of the action
+        # The encoders of parameters, by the `id` of the action.
+        self.params: dict[int, Encode] = {}
         own = plan.nodes.instance.vars.items()
+        # A `keyed` variable is a map over all processes, of which a node has only its own entry.
         local = {
             n: v.type.val if v.keyed and isinstance(v.type, types.MapOf) else v.type for n, v in own
         }
+        # Each of these takes the node's `last` and a value, and returns `"name":...`. For a
+        # sequence or a map, it may write a difference from `last`, and updates that.
         self.variables = {n: self.encoders.variable(n, t) for n, t in local.items()}
         # node → variable → last recorded value
         self.last: dict[str, dict[str, Any]] = {n: {} for n in plan.addresses}
+        # (node, id of the action, names of the persisted variables...) → the parts of such a line
         self.constant_parts: dict[tuple[Any, ...], ConstantParts] = {}
         # id of a message's fields → its name, its text, and the fields, which keep that id in use
         self.contents: dict[int, tuple[str, str, Any]] = {}
@@ -207,7 +219,7 @@ class Recorder:
         fields = None
         message = None
         for e in r.send:
-            # else it is the same message to another node
+            # The same message to a further node reuses `content` from the previous round.
             if e.fields is not fields or e.message != message:
                 fields = e.fields
                 message = e.message

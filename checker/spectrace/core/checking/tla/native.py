@@ -52,6 +52,7 @@ class NativeModelSearch:
         self.evaluator = inspector.evaluator
         self.options = options
         self.end = end
+        # These two tell the caller (search.py) how to go on if the memory was full.
         self.needs_paging = False  # would a second search with its memory in files help?
         self.overflowed: SearchFolder | None = None
         """The folder of a search on disk in which the steps of one state have filled the memory."""
@@ -62,13 +63,18 @@ class NativeModelSearch:
         checkpoints: SearchFolder | None,
         spill: Callable[[], SearchFolder] | None,
     ) -> TlaConclusion:
-        """Searches the model in machine code.
+        """Searches the model in machine code, and runs the checks that follow.
+
+        exploration: compiles the model, searches it and holds its states. It is closed at the end.
+        checkpoints: the folder in which finished levels are saved, or from which they are resumed.
+        spill: returns the folder in which the search continues when the memory is full.
 
         Raises UsageError, AuditError, and NotCompilable if it needs the reference search.
         """
         options = self.options
         exploration.on_actions = options.on_actions
         exploration.depth_first = options.depth_first
+        # To archive is to store growing values compactly, which is switched off for a profile.
         exploration.may_archive &= not options.profile
         conclusion = TlaConclusion(Result(Verdict.UNKNOWN, generated_states=0))
         try:
@@ -81,6 +87,7 @@ class NativeModelSearch:
                 exploration.machine, outcome.search.cpu_seconds
             )
             is_full = conclusion.result.stopped_by == StopCause.MEMORY
+            # A `disk_obstacle` is a feature of the model that forbids moving the search to disk.
             self.needs_paging = is_full or exploration.disk_obstacle is not None
             if is_full and exploration.machine.heap.has_too_many_atoms:  # files cannot help
                 self.needs_paging = False
@@ -130,6 +137,8 @@ class NativeModelSearch:
             levels=[] if self.options.depth_first else list(outcome.levels),
             depth_first=self.options.depth_first,
         )
+        # EVENT means that a failure was found, so any other cause is a limit or a request to stop.
+        # `levels` has the number of new states at each depth.
         if result.stopped_by not in (None, StopCause.EVENT) and exploration.search:
             # A forecast would take an unfinished level for a shrinking one.
             del result.levels[max(1, len(exploration.search.finished_levels)) :]
@@ -148,6 +157,7 @@ class NativeModelSearch:
         statistics.diameter = search.depth + 1 if search.distinct else 0
         statistics.distinct_initial = sum(outcome.levels[:1])
         if not exploration.is_sequential:
+            # The size of the last level stands for the length of the queue.
             statistics.queue = sum(outcome.levels[-1:]) if result.stopped_by else 0  # at least
         threads = search.threads if self.options.all_cores else outcome.threads
         return TlaConclusion(result, threads=threads)
@@ -155,7 +165,11 @@ class NativeModelSearch:
     def _confirm(
         self, exploration: TlaExploration, outcome: TlaOutcome, conclusion: TlaConclusion
     ) -> None:
-        """Replays a counterexample; or else checks the temporal properties, and audits `holds`."""
+        """Replays a counterexample; or else checks the temporal properties, and audits `holds`.
+
+        The results go into `conclusion`. Each check may end `conclusion.holds`, by a failure or a
+        limit, and the later ones are then skipped.
+        """
         # A sequential search stores each successor at once, on one thread. Any other may have gone
         # on after the spec's request to exit.
         has_exited = self.evaluator.context.exit_requested and not exploration.is_sequential
@@ -164,14 +178,17 @@ class NativeModelSearch:
         if outcome.kind:
             with conclusion.catch_limits():  # no limit hides what has been found
                 conclusion.failure = self._replay(outcome, exploration.is_sequential)
-        if conclusion.holds and exploration.model is not self.model:  # see possibilities.py
+        # The searched model differs if it was stripped of the constraints that count how often the
+        # predicates of `_POSSIBLE` are true. They are run on witnesses instead (possibilities.py).
+        if conclusion.holds and exploration.model is not self.model:
             with conclusion.catch_limits():
                 track_witnesses(self.evaluator, exploration, conclusion.threads)
         # For a spec that validates a log, the deepest states show how far the log was followed.
         if conclusion.holds and may_follow_log(self.model):
             with recording_bugs(conclusion.result.internal_errors, "hint"):
                 conclusion.deepest = exploration.list_deepest(MAX_DEEPEST)
-        # Without --ray, a model with temporal properties never moves its states to disk.
+        # Temporal properties cannot be checked on a `serialised_search`, whose values are on disk.
+        # A model that has some gets such a search only with --ray, which uses several machines.
         if conclusion.holds and self.model.temporal_properties and exploration.serialised_search:
             name = self.model.temporal_properties[0].name
             conclusion.stop(StopCause.MEMORY)

@@ -16,6 +16,10 @@ that can raise an error, has not grown while its body was written.
 The IR has no `and`, `or` or `implies`: they are `If` nodes. An *atom* is a text that is a name or a
 number, and so can be used twice (lines.py). operators.py writes the plain operators, loops.py the
 domains of loops, and hoisting.py moves invariant expressions out of them.
+
+The base class (lines.py) collects the statements in `out`. Its `temp` assigns a text to a new local
+and returns the name, `checked_temp` also counts it in `checks`, and `env` maps the IR's bound names
+to their Python texts. The `add_` methods of `module` make an object a global of the generated code.
 """
 
 from __future__ import annotations
@@ -82,6 +86,8 @@ class ExpressionWriter(FunctionWriter):
 
     def expr(self, e: ir.Expr) -> str:
         """Returns the text of an expression, and writes the lines that must run before it."""
+        # `level` is the outermost open loop on whose element the expression does not depend.
+        # Hoisting computes it only once for each run of that loop.
         if self._nest.loops and type(e) not in LEAVES and is_costly(e):
             level = self._nest.find_level(e)
             if level is not None:
@@ -205,6 +211,8 @@ class ExpressionWriter(FunctionWriter):
             where = e.body.cond
         else:
             where = TRUE
+        # `sources` says in which fields of sent messages an element must occur to matter. The
+        # `True` below is `allow_repeats`, as a quantifier may visit an element twice.
         sources = find_source_fields(e.name, e.body, not is_forall) if self.log else None
         iterable = self.domains.write_relevant(e.name, e.domain, where, True, sources)
         element = self.name(e.name)
@@ -289,6 +297,7 @@ class ExpressionWriter(FunctionWriter):
             items = self.temp("[]")
             loop.write_loop(self, f"{items} += {loop.value}")
             return f"{constructor}({items})"
+        # If each value is a sequence of one item, that item is collected directly.
         if isinstance(e.body, ir.Apply) and e.body.op == "seq" and len(e.body.args) == 1:
             item = loop.value[1:-2]  # without the "(" and ",)" of its tuple
             return f"{constructor}([{item} {loop.format_clauses()}])"
@@ -306,6 +315,8 @@ class ExpressionWriter(FunctionWriter):
             case ir.Apply(op="index", args=(function, args)) if self._is_recursive(function):
                 return self.checked_temp(f"{self.expr(function)}[{self.expr(args)}]")
             case ir.Apply(op="index", args=(sequence, ir.Local(name=index))):
+                # `indexed` maps the variable of a loop over the indices of a sequence to that
+                # sequence, as IR and as an atom.
                 indexed = self.domains.indexed.get(index)
                 if indexed and indexed[0] == sequence:  # the index is known to be in range
                     return f"{indexed[1]}[{self.env[index]}]"
@@ -368,6 +379,8 @@ class ExpressionWriter(FunctionWriter):
         if message.sender:
             pattern.append(e.sender)
         fields = {i: self.atom(self.expr(x)) for i, x in enumerate(pattern) if x is not None}
+        # `seen` gives the values that the sent messages have at the positions that are not
+        # wildcards.
         if self.log:
             log = "LOG.after" if e.primed else "LOG"
             seen = self.query_log(f"{log}.seen({message.name!r}, {tuple(fields)!r})")

@@ -7,7 +7,17 @@ of each message, and builds its declaration for the model.
 
 Addressees and senders are *identities*: the values that tell the processes of one kind apart. A
 `single process` has none. An instance may change the kind of network, so the rules of each kind
-that is used must be met.
+that is used must be met. In a `set` network, messages stay for good and several kinds of process
+may handle one. In the others, such as `fifo`, exactly one kind must handle a message that is sent.
+
+A `Message` (names.py) has its sites in three lists:
+
+    sends        each with its `process` (None in a global action), and the type of its `to` or None
+    handlers     pairs of a process and its `on`. `process.ident` is the type of its identities
+    sent_sites   each with `to` and `sender`, which are pairs (type, span) or None
+
+`report.error` takes a code, a text, a span, what was expected, and a hint. It does not raise.
+No error claims that a name in `report.unparsed_names` is unused, as its use may not have parsed.
 """
 
 from __future__ import annotations
@@ -89,7 +99,7 @@ class Network:
         return self._receiver_type(msg, first)
 
     def _receiver_type(self, msg: Message, site: SendSite) -> Type | None:
-        """The identity type of the receivers.
+        """Returns the type of a message's addressee, given its first `send` with a `to`.
 
         Checks that every process with a handler has identities of the type of `to`.
         """
@@ -123,10 +133,13 @@ class Network:
             )
         if not isinstance(site.to, Int):
             return idents[0] if idents else site.to
-        # A number may address processes over several ranges (addresses.py).
+        # Kinds of process may be numbered by different ranges (addresses.py). The type is then the
+        # least range that includes those of all handlers.
         if ranges := ranges_of(p for p, _ in msg.handlers):
             return enclose(ranges)
-        ranges = ranges_of(self.names.processes.values())  # nobody handles it
+        # No numbered process handles it. If every `send` has the range of one kind of process, that
+        # is the type. Otherwise any numbered process may be meant.
+        ranges = ranges_of(self.names.processes.values())
         if not ranges or (site.to in ranges and all(x.to == site.to for x in msg.sends)):
             return site.to
         return enclose(ranges)

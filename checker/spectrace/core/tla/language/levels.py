@@ -54,7 +54,7 @@ class Estimate(NamedTuple):
 _CONSTANT = Estimate()
 _ACTION = Estimate(Level.ACTION)
 _TEMPORAL = Estimate(Level.TEMPORAL)
-# The highest level of the operands, and the level of the result.
+# For each of these operators: the highest level of its operands, and the estimate of its result.
 _SIGNATURES = {
     "'": (Level.STATE, _ACTION),
     "UNCHANGED": (Level.STATE, _ACTION),
@@ -110,6 +110,7 @@ class LevelChecker:
 
     def check_module(self, module: syntax.Module) -> None:
         for unit in module.units:
+            # A definition for which a built-in operator stands is not resolved, so it is skipped.
             if unit not in module.replaced:
                 self.check_unit(unit)
 
@@ -119,7 +120,7 @@ class LevelChecker:
                 self.estimates[unit] = self.estimate(unit.body)
             case syntax.Statement():
                 self.check_unit(unit.definition)
-                if unit.is_checked:
+                if unit.is_checked:  # it is an ASSUME
                     estimate = self.estimates[unit.definition]
                     # An assumption must be constant as it is written. The first call only raises
                     # that error, so an INSTANCE may still replace its constants by anything but
@@ -177,6 +178,7 @@ class LevelChecker:
                 self.limit(parts[1], estimates[1], Level.ACTION, "the action")
                 return _TEMPORAL
         elif isinstance(expression, syntax.Binding):
+            # A binding is a quantifier or the like. Its parts are its domains, and then its body.
             if expression.is_temporal:
                 return _TEMPORAL
             if estimates[-1].base is Level.TEMPORAL:

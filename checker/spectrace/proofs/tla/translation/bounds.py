@@ -63,7 +63,8 @@ GREATEST = Linear(0, ((TOP, 1),))
 class Bounds:
     """What is known about the arbitrary numbers and sizes: a least value for some of them.
 
-    sizes: their configured values. sorts: the names that are sets.
+    sizes: the value of each number, or the size of each set, in the TLC configuration.
+    sorts: the names among these that are sets.
     """
 
     def __init__(self, sizes: Mapping[str, int], sorts: Collection[str]) -> None:
@@ -72,11 +73,11 @@ class Bounds:
         # The least value of each constant for which one is known. A set is never empty.
         self.least = dict.fromkeys(sorts, 1) | {TOP: 0}
         self.below_top: list[Linear] = []
-        """What TOP is assumed to reach. That is sound, since only its large values matter."""
+        """The bounds assumed to be at most TOP. That is sound, as only its large values matter."""
 
     def read(self, term: Term) -> Linear | None:
         """The value of a term, if it is linear in the constants."""
-        if term.free:
+        if term.free:  # it depends on a state variable or a bound name
             return None
         if term.kind is Kind.NUMBER:
             return Linear(term.data)
@@ -86,12 +87,13 @@ class Bounds:
             return Linear(0, ((name, 1),))
         if operator(term) not in ("+", "-", "-.", "*"):
             return None
-        # "-." is the unary minus, which is read as `0 - x`.
+        # "-." is the unary minus. It has one operand, so ZERO stays as the left one: `0 - x`.
         left, right = [ZERO, *map(self.read, term.operands)][-2:]
         if left is None or right is None:
             return None
         if operator(term) != "*":
             return left.plus(right, 1 if operator(term) == "+" else -1)
+        # A product is linear only if one side is a plain number, which is moved to the left.
         if left.factors:
             left, right = right, left
         return None if left.factors else ZERO.plus(right, left.offset)
@@ -168,12 +170,14 @@ class Bounds:
         """Takes a least value from an assumption such as `N > 1` or `N \\in Nat \\ {0}`."""
         sign = operator(assumption)
         if sign in COMPARISONS:
+            # `a > b` is read as `b < a`. If the comparison is strict, `high` is at least 1 greater.
             low, high = assumption.operands[:: 1 if "<" in sign else -1]
             self._raise_least(high, self._least_value(low), int("=" not in sign))
         elif assumption.kind is Kind.IN:
             self._raise_least(assumption.operands[0], self._least_element(assumption.operands[1]))
 
     def _raise_least(self, constant: Term, least: int | None, gap: int = 0) -> None:
+        """Notes that a term is at least `least + gap`, if it is a constant and `least` is known."""
         if least is not None and (name := symbol_name(constant)) in self.sizes:
             self.least[name] = max(least + gap, self.least.get(name, least))
 

@@ -15,7 +15,10 @@ the *group* of one process or in COMMON. A sketch has a word for each group, in 
 flips two bits. The XOR of the sketches before and after a step thus depends only on the facts that
 it changes, and the distance of two steps is the number of bits in which these XORs differ.
 
-`walker` has the fields of swarm_fields.py, and a *row* is a state. swarm_calls.py calls the spec.
+`walker` is an array with the fields of swarm_fields.py, many of which are addresses. A *row* is a
+state as 8-byte words, and `load(address, i)` reads word i. swarm_calls.py calls the spec: `judge`
+evaluates the properties in a row, and `expand` lists its successors, which `find_successor` gives
+by *position*, sorted by action. Both return a *status*: FINE, a failure, or a reason to stop.
 """
 
 import numpy as np
@@ -28,7 +31,8 @@ from .swarm_calls import describe, draw_below, expand, find_successor, judge
 
 ANY_STEP = -1  # in a plan: a random step
 OTHER_GROUP = 1 << 10  # the distance if only one of two steps changes a group
-# The distances from which a trial imitates no step: mostly, the process must be the same.
+# Each trial draws one of these, and imitates a step only at a smaller distance. So one in eight
+# needs equal changes, six need the same processes, and one takes any step of the action.
 TOLERANCES = (1, *[OTHER_GROUP] * 6, fields.NEVER)
 NOISE = 3  # the random part of a distance is below this
 WINDOW = 8  # a trial lets fewer steps than this wait until they can be imitated
@@ -54,6 +58,8 @@ def sketch(walker, row, words):
     for group in range(walker[fields.GROUPS]):
         store(words, group, 0)
     for index in range(describe(walker, row, (1 << walker[fields.FEATURES]) - 1)):
+        # A fact is two words: one whose low bits are its group, and a hash. Five bits of the hash
+        # select a bit in the low half of the group's word, and the next five in the high half.
         group = load(walker[fields.FACTS], 2 * index) & (1 << fields.GROUP_BITS) - 1
         hashed = load(walker[fields.FACTS], 2 * index + 1)
         store(words, group, load(words, group) ^ 1 << (hashed & 31) ^ 1 << (32 | hashed >> 5 & 31))
@@ -95,6 +101,7 @@ def imitate(walker, model, record, tolerance):
     """
     action = load(model, fields.RECORD_ACTION)
     first = find_first(walker, action)
+    # SKETCHES has two buffers, and the second is for the changes of each candidate.
     changes = walker[fields.SKETCHES] + 8 * fields.MAX_GROUPS
     least = tolerance
     for position in range(first, first + load(walker[fields.COUNTS], action)):
@@ -215,7 +222,11 @@ def mutate(walker, size):
 
 @inlined
 def take_planned_step(walker, record, first, size, tolerance):
-    """Records the first step of the plan that can be imitated. Returns its position, or -1."""
+    """Records the first step of `plan[first:size]` that can be imitated.
+
+    Returns its position in the plan, or -1. The current state must be expanded and sketched, as for
+    `imitate`.
+    """
     successors = find_first(walker, walker[fields.ACTIONS])
     for position in range(first, size if successors else first):
         entry = load(walker[fields.PLAN], position)
@@ -236,8 +247,10 @@ def follow_plan(walker, at, size):
     """
     tolerance = TOLERANCES[draw_below(walker, fields.RANDOM, len(TOLERANCES))]
     window = draw_below(walker, fields.RANDOM, WINDOW)
+    # The plan's entries from `first` on are still to be taken. One that is taken is removed, and up
+    # to `window` that it has overtaken stay, to be tried again in the next state.
     first = at
-    before = np.int64(0)
+    before = np.int64(0)  # the previous row, or 0 for none
     while True:
         row = find_row(walker, fields.TRIAL, at)
         status = judge(walker, row, before)
