@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import random
 from collections.abc import Iterator
+from itertools import islice
 from pathlib import Path
 from typing import Any
 
@@ -136,6 +137,55 @@ def test_clauses_agree_with_the_interpreter(instance: Instance) -> None:
         seen[want] += 1
         before = after
     assert seen[True] > 50 and seen[False] > 50
+
+
+DEFINITIONS = """
+def at_most(x: int, y: int) = x <= y
+def differs(y: int, x: int) = x != y
+def has_room(l: seq[Entry, 9], k: int, x: int) = k >= len(l) or x <= l[k]
+def is_low(n: Node, x: int) = x <= done[n]
+def either(p: bool, q: bool) = p or q
+"""
+
+
+def draw_number(rng: random.Random, nodes: list[str]) -> str:
+    n = rng.choice(nodes)
+    return rng.choice(["i", "i + 1", "log[a][i]", f"done[{n}]", f"len(log[{n}])", "2"])
+
+
+def draw_condition(rng: random.Random, nodes: list[str], depth: int) -> str:
+    """A condition on the index `i`. Each call of a definition becomes some `let`s."""
+    x, y, n = draw_number(rng, nodes), draw_number(rng, nodes), rng.choice(nodes)
+    if not depth:
+        calls = [f"at_most({x}, {y})", f"differs({x}, {y})", f"has_room(log[{n}], i, {x})"]
+        return rng.choice([*calls, f"is_low({n}, {x})", f"{x} <= {y}", f"up[{n}]"])
+    new = f"n{depth}"
+    p, q = (draw_condition(rng, nodes, depth - 1) for _ in range(2))
+    of_new = draw_condition(rng, [*nodes, new], depth - 1)
+    return rng.choice(
+        [
+            f"either({p}, {q})",
+            f"({p} or {q})",
+            f"(exists {new}: Node. {of_new})",
+            f"(exists k{depth} in indices(log[{n}]). at_most({x}, k{depth}) or {p})",
+        ]
+    )
+
+
+@pytest.mark.mostly_slow(every=10)
+@pytest.mark.parametrize("seed", range(40))
+def test_random_scans_agree_with_the_interpreter(seed: int, tmp_path: Path) -> None:
+    rng = random.Random(seed)
+    body = draw_condition(rng, ["a"], rng.randrange(3))
+    file = tmp_path / "logs.spec"
+    text = f"{DEFINITIONS}invariant P: forall a: Node. {EACH} {body}"
+    file.write_text(SPEC.format(properties=text))
+    instance = bind(load(str(file)), "three")
+    (p,) = instance.properties
+    properties = PropertyChecker(Valuations(instance), [])
+    for state in islice(changes(next(initial_states(instance)), rng), 400):
+        want = bool(evaluate(p.expr, {}, EvaluationScope(instance, state, None)))
+        assert (properties.breach(None, state) is None) == want, body
 
 
 def test_an_invariant_with_a_sum_is_not_cheap(tmp_path: Path) -> None:

@@ -457,9 +457,10 @@ def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> It
         case ir.Let(name=n, value=v, body=body) if i not in free_names(body) and _offset(v, i) == 0:
             yield from _inputs(body, n, names)
         # The parts of any other binding form cannot be evaluated without its bound variable. So
-        # each state variable in it is an input, whose change restarts the scan.
+        # each state variable in it is an input, whose change restarts the scan. So is each name
+        # from outside, since a `let` may have bound it to a part of the state.
         case ir.Quant() | ir.Fold() | ir.SetOf() | ir.Mapping() | ir.Let():
-            yield from (ClauseInput("value", x) for x in _reads(e))
+            yield from (ClauseInput("value", x) for x in _reads(e, free_names(e) - {i}))
         case _:
             for x in parts(e):
                 yield from _inputs(x, i, names)
@@ -487,11 +488,12 @@ def _quantified_parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
     return (e.body,) if isinstance(e, ir.Quant) else (e.where, e.body)  # type: ignore[attr-defined]
 
 
-def _reads(e: ir.Expr) -> Iterator[ir.Read]:
-    if isinstance(e, ir.Read):
+def _reads(e: ir.Expr, names: frozenset[str] = frozenset()) -> Iterator[ir.Expr]:
+    """Yields the uses of state variables in an expression, and of the locals with these names."""
+    if isinstance(e, ir.Read) or (isinstance(e, ir.Local) and e.name in names):
         yield e
     for x in parts(e):
-        yield from _reads(x)
+        yield from _reads(x, names)
 
 
 def reads_messages(e: ir.Expr) -> bool:
