@@ -74,6 +74,9 @@ CASES = {
             r"<<>> \in UNION {Seq(IF n = 1 THEN {} ELSE Part) : n \in 1..2}",
         )
     },
+    "an error in a constant set that an empty intersection does not need": Case(
+        rf"x < 4 /\ {{n \in {{<<1>>}} : x = 7}} \cap Seq(<<{{1}}>>[3]) = {{}} /\ {COUNT}", "error"
+    ),
     "an error in a view": Case(
         rf"x < 4 /\ {COUNT}", "error", definitions=r"View == 1 \div (2 - x)", config="VIEW View"
     ),

@@ -181,10 +181,7 @@ class Rewriter:
             condition = make(Kind.NOT, condition)
         filtered = make(Kind.FILTER, left, condition, data=name)
         # The filter evaluates `right` only if `left` has an element, but the original always does,
-        # and may fail there. Unless `right` is constant, `{} \subseteq right`, which is true,
-        # forces that.
-        if not right.free:
-            return filtered
+        # and may fail there. `{} \subseteq right`, which is true, forces that.
         return make(Kind.IF, make(Kind.SUBSETEQ, make(Kind.SET), right), filtered, left)
 
     def _simplify_effect(self, term: Term) -> Term:
