@@ -1,6 +1,7 @@
 """`new --binding` tries its guess on the log, and says what is left to edit."""
 
 import json
+import tomllib
 
 import pytest
 
@@ -139,3 +140,17 @@ def test_a_time_with_more_digits_than_a_float(tmp_path, capsys):
     log.write_text('{"node": "r1", "ev": "prepare", "ts": 1772618401.123456789}\n')
     assert run(["new", "--binding", str(log), "-o", "-"]) == 0
     assert "number: 1772618401.123456789" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("event", ["recv", "step"])
+def test_a_binding_for_messages_without_ids_is_valid_toml(event, tmp_path, capsys):
+    prepare = {"type": "Prepare"}
+    rows = [
+        {"node": "a", "ev": "prepare", "sent": [{"to": "b", "msg": prepare}]},
+        {"node": "b", "ev": event, "msg": prepare, "sent": []},
+    ]
+    log = tmp_path / "log.ndjson"
+    log.write_text("".join(json.dumps(row) + "\n" for row in rows))
+    assert run(["new", "--binding", str(log), "--spec", "paxos", "-o", "-"]) == 0
+    when = tomllib.loads(capsys.readouterr().out)["receive"]["when"]
+    assert when == ('ev == "recv"' if event == "recv" else "false")

@@ -468,7 +468,7 @@ def _sent_and_received(stats: FieldStatistics, model: Model) -> list[str]:
     when = (
         f"has({s.id})" if s.id else " or ".join(f"{stats.event} == {ev}" for ev in stats.receiving)
     )
-    out += ["", "[receive]", f'when = "{when}"'.replace('""', '"')]
+    out += ["", "[receive]", f"when = {quote(when or 'false')}"]
     out += [
         f'message = "{payload}"'
         if payload
