@@ -1,16 +1,22 @@
 """`drive --replay`: takes the steps of a given trace in real code, such as a counterexample.
 
-A trace may come from a result, an ITF file, a scenario or a record of `spectrace run`. Each is
-first turned into a *script*: a path in the spec's own graph, found by matching the states, and the
-names of the steps where several fit.
+A trace may come from a result, an ITF file (the JSON traces of Apalache and Quint), a scenario, or
+a *record*, the log that `spectrace run` writes. `read_script` first turns it into a *script*: a
+path in the spec's own graph, found by matching the states, and the names of the steps where several
+fit.
 
-A path is a first state and a list of edges, each with the number of a step and the next state.
-States are given by their compact *keys*.
+A path is `(first, [(number, key), ...])`. A *key* is the compact form of a state, and a number
+stands for a *label*, a step without its states, such as `Take(w1)`. `spec.table.expand(key)` lists
+the `(number, key)` edges of a state. A label's *signature* is its kind of step, such as `Take`.
 
-Only the *inputs* of that path can be played: the steps that the test takes. The code takes the
-others, its *outputs*, by itself, and may decide otherwise than the trace did. So `play_script` also
-says whether the code has arrived at the last state; if it has not, the replay does not show the
-trace's violation in the code.
+The *driver* is the user's class that connects the test to the code; `methods` tells which role it
+gives to each signature. Only the *inputs* of a path can be played: the steps that the test takes.
+The code takes the others, its *outputs*, by itself, and may decide otherwise than the trace did. So
+`play_script` also says whether the code has arrived at the last state; if it has not, the replay
+does not show the trace's violation in the code.
+
+A *request* is a call by a client of the spec. Either it causes an action, and the test makes the
+request to take that action, or it is a *read*, which takes no step.
 """
 
 from __future__ import annotations
@@ -47,13 +53,17 @@ class Script:
 
     path: KeyPath
     violation: str | None
-    """The property that it violates, or "deadlock"."""
+    """The property that it violates, or "deadlock"; None if nothing is wrong with it."""
     exit: int
     """The exit code of `check` for that."""
 
 
 def open_recorded(spec: Any, source: object, has_own_sizes: bool) -> DrivenRecord | None:
-    """The model for a file that `spectrace run` has written, if `source` is one."""
+    """Returns the model for a file that `spectrace run` has written, or None for another source.
+
+    has_own_sizes: the user has chosen an instance, sizes or faults. A record is then a UsageError,
+    since it brings its own, and an ITF file of a run is read like any other.
+    """
     if not (_names_file(source) and os.path.isfile(str(source))):
         return None
     return load_record(spec, str(source), has_own_sizes)
@@ -67,6 +77,8 @@ def _follow_record(spec: DrivenRecord, methods: DriverMethods) -> Script:
     """
     run = spec.run
     signatures = dict(zip(run.actions, spec.signatures))
+    # The machine offers the recorded steps and their alternatives. For that it must know which
+    # actions the code takes by itself, and which parameters and choices the test fixes.
     run.outputs = [action for action, s in signatures.items() if s in methods.outputs]
     run.dictated = {
         action: methods.list_given(s) + methods.list_dictated(s) for action, s in signatures.items()
@@ -81,6 +93,7 @@ def _follow_record(spec: DrivenRecord, methods: DriverMethods) -> Script:
             if run.is_recorded(table.make_step(edge[0], {}), position)
         )
         edges.append((number, key))
+    # `rejection` is the violation with which the recorded run has ended, if any.
     violation = run.rejection and run.rejection.property
     if not violation:
         return Script((first, edges), None, Exit.OK)
@@ -118,7 +131,7 @@ def _names_file(source: object) -> bool:
 
 
 def _find_trace(spec: DrivenModel, source: Any) -> Trace:
-    """A trace as the library returns it."""
+    """Returns the `Trace` of a scenario, a result or a trace. Raises UsageError."""
     if isinstance(source, str | list | tuple):
         return _follow_scenario(spec, source)
     trace = getattr(source, "trace", source)
@@ -146,9 +159,15 @@ def _follow_scenario(spec: DrivenModel, steps: str | Sequence[str]) -> Trace:
 def _find_path(
     spec: DrivenModel, states: Sequence[State], steps: Sequence[Step | dict[str, Any]]
 ) -> KeyPath:
-    """Returns the path in the spec through these states, by these steps where several fit."""
+    """Returns the path in the spec through these states. Raises UsageError if there is none.
+
+    `steps[i]` describes the step to `states[i + 1]`, in a form that `_is_step` takes. It only
+    decides between several edges that lead to such a state; if it fits none of them, the first is
+    taken.
+    """
     hint = "is it from another spec or instance?"
     first = next((key for key in spec.table.initial() if spec.has_values(key, states[0])), None)
+    # A state that has none of the spec's variables could match any initial state.
     if first is None or not states[0].keys() & spec.machine.variables.keys():
         raise UsageError(f"the trace does not begin in an initial state of {spec.title}", hint)
     edges: list[tuple[int, Key]] = []
@@ -208,7 +227,10 @@ def _list_keys(path: KeyPath) -> list[Key]:
 
 
 def _list_recorded_reads(graph: InputGraph) -> dict[int, list[AbstractInput]]:
-    """The requests without an action that a record has before each of its steps."""
+    """Returns the reads of a record, by the position of the step before which they were made.
+
+    Reads after the last step have the length of the path as their position.
+    """
     requests = graph.methods.requests
     if not (requests and isinstance(graph.spec, DrivenRecord)):
         return {}
@@ -219,7 +241,11 @@ def _list_recorded_reads(graph: InputGraph) -> dict[int, list[AbstractInput]]:
 
 
 def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:
-    """Plays the steps that are the test's. Also returns whether the code has reached the end."""
+    """Gives the inputs of a script to the code. Raises UsageError for a step that is skipped.
+
+    Returns the outcome of playing them, and whether the code has followed the script: it has taken
+    all inputs without an error, and has passed through the last state.
+    """
     graph = player.graph
     first, edges = script.path
     inputs: list[AbstractInput] = []
@@ -238,23 +264,29 @@ def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:
             step = graph.spec.describe(label, ())
             raise UsageError(f"the trace has the step `{step}`, which the driver skips")
     inputs += reads.get(len(edges), [])
-    remaining = inputs[::-1]
+    remaining = inputs[::-1]  # a stack, with the next input at its end
     every_read = {read for own in reads.values() for read in own}
     turns = iter(range(MAX_TURNS))
 
     def choose(situation: Situation, is_busy: bool) -> AbstractInput | None:
-        # The event loop comes to rest before each input. The replay ends at an input that is not
-        # possible in the situation that the code has reached.
+        # The player calls this for each next input, and stops at None. `situation.inputs` has those
+        # that the spec allows in all states in which the code may be. While the code's event loop
+        # has work (`is_busy`), it gets a turn instead, so it comes to rest before each input.
         if is_busy and next(turns, None) is not None:
             return TURN
-        while remaining and remaining[-1] in every_read:  # also if the spec holds it back
+        # A read is made even if the spec would refuse it now, unless the driver wants only accepted
+        # requests of this kind (`unrefused`). It is then passed over.
+        while remaining and remaining[-1] in every_read:
             read = remaining.pop()
             if read in situation.inputs or read.signature not in graph.methods.unrefused:
                 return read
+        # The replay ends at any other input that is not possible here.
         return remaining.pop() if remaining and remaining[-1] in situation.inputs else None
 
+    # The plan names the initial state, and the seed 0 for the code's use of `random`.
     behaviour = player.play(Plan(graph.starts.index(first), 0), choose)
     last = keys[-1]
-    # The code may have gone on by itself, and what it does then is not part of the trace.
+    # Each link ends a path of the spec that explains what the code has done. The code may have gone
+    # on by itself after the trace, so the last state may be anywhere on such a path.
     has_arrived = any(last in _list_keys(link.path()) for link in behaviour.links)
     return behaviour, has_arrived and not remaining and behaviour.error is None

@@ -4,6 +4,14 @@ search.py and simulation.py each work with one `Session`. It loads the model wit
 and keeps the spec's own output (from `Print`) in the right order among those. At the end it writes
 the failure, or why the run was cut short. It also warns of *omissions*, the parts of the spec or of
 its states that were not checked, unless the configuration declares them as *intended*.
+
+The spec's output goes from `_print` into `_batch`, which is flushed before each of TLC's messages.
+At the start of a run, callers set `held` to a list, which collects the output instead until
+`release_output`: TLC prints its count of the initial states before the output of any step.
+
+An `Outcome` is an exit code with the messages that explain it. `writer.tool` is TLC's `-tool` mode,
+whose messages are for programs, and SANY is TLC's parser. Within `rehearse`, expressions are
+evaluated again without printing, writing files, or lasting changes to the registers of `TLCSet`.
 """
 
 from __future__ import annotations
@@ -72,15 +80,16 @@ class Session(TlaLoader):
         self.result: Result | None = None
         """The result of the first search, or of the simulation."""
         self.verdict = "error"
+        """The verdict for callers of the library. It stays "error" if the run reaches no other."""
         self.seed = choose_seed(settings.seed)
         self.configuration: dict[str, Any] = {"seed": str(self.seed)}
         """What `TLCGet("config")` says of the command line."""
         self.held: list[str] | None = None
         """The output of the spec that waits for the message on the initial states."""
-        self._omissions: list[NotChecked] = []  # beside those of the result
+        self._omissions: list[NotChecked] = []  # in addition to `result.not_checked`
         self._has_checked_postconditions = False
         self._print_line = print_line
-        self._printed = 0  # lines
+        self._printed = 0  # the number of lines that the spec has printed
         self._batch: list[str] = []
         self._flushing = threading.Lock()
         # Each message first flushes the spec's output, which keeps the two in order.
@@ -126,6 +135,7 @@ class Session(TlaLoader):
             if writer.tool:
                 writer.write(Code.SANY_END, "SANY finished.")
             writer.write(Code.STARTING, f"Starting... ({format_now()})")
+        # These are the Java properties of `-Dname=value`, which the spec reads with `TLCGet`.
         opened.evaluator.context.registers.update(self.settings.properties)
         opened.evaluator.statistics.configuration = self.configuration
         self._write_warnings(opened.model)
@@ -144,6 +154,8 @@ class Session(TlaLoader):
 
         Even -nowarning does not hide that the verdict may not be on the PlusCal algorithm.
         """
+        # A "stale" translation does not match its algorithm. `urgent` has the beginnings of the
+        # warnings that are written even with -nowarning.
         algorithms = (each for each in model.algorithms if each.translation == "stale")
         urgent = tuple(f"{algorithm.location.place}: " for algorithm in algorithms)
         for algorithm in model.algorithms:
@@ -162,6 +174,7 @@ class Session(TlaLoader):
             self.writer.write_warning(text, is_urgent=warning.startswith(urgent))
 
     def describe_exception(self, error: Exception) -> Outcome:
+        """Returns TLC's exit code and messages for an exception, such as an error in loading."""
         if isinstance(error, SpecErrors):
             if not failures.is_in_module(error.diagnostics[0]):
                 return failures.describe_configuration(error.diagnostics[0])
@@ -248,7 +261,10 @@ class Session(TlaLoader):
         return status
 
     def write_stop(self, cause: str, remark: str = "") -> int:
-        """Says that there is no verdict, and returns the exit code."""
+        """Says that the run was cut short, and returns the exit code.
+
+        `cause` is a `StopCause`, or words such as "an error". `remark` becomes a second line.
+        """
         self.release_output()
         if self.verdict == "error":
             self.verdict = "unknown"
@@ -265,9 +281,12 @@ class Session(TlaLoader):
         return Status.ERROR
 
     def list_omissions(self) -> list[NotChecked]:
+        """Returns what was not checked, with the entries marked that the configuration intends."""
         model = self.opened.model if self.opened else None
         entries = self.result.not_checked if self.result else []
         if model and self._has_checked_postconditions:
+            # The result of a simulation lists the postconditions as unchecked, but this session has
+            # evaluated them afterwards.
             names = {each.name for each in model.postconditions}
             entries = [x for x in entries if x.subject not in names or x.reason != NOT_IN_WALKS]
         return mark_intended(
@@ -292,7 +311,12 @@ class Session(TlaLoader):
     def check_postconditions(self, found: Failure | None, has_counts: bool = True) -> int:
         """Evaluates the postconditions after a violation, a limit or a simulation, unlike `check`.
 
-        has_counts: has the run counted the predicates of `_POSSIBLE`? They are checked last.
+        Writes the first that fails, and returns the exit code.
+
+        found: the run's failure, if any. The postconditions can read its counterexample.
+        has_counts: has the run counted how often each predicate of the configuration's `_POSSIBLE`
+        was true? Each must have been at least once, which is checked after the other
+        postconditions. Without counts, such a failure is ignored.
         """
         self.set_quiet(False)
         if found and found.behaviour and self.evaluator.model.postconditions:

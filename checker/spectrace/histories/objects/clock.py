@@ -57,8 +57,7 @@ SECONDS_PER_UNIT |= {"µs": 1e-6, "m": 60.0, "h": 3600.0}
 
 
 class HistoryClock:
-    """Reads times.
-
+    """Reads the times of one history. The first time sets the notation and the guessed unit.
     `units`: for each file, and each field whose name has a unit, the decimal places of that unit (3
         for milliseconds).
     `uncertainty`: the seconds by which two clocks may differ.
@@ -67,15 +66,16 @@ class HistoryClock:
     def __init__(self, units: dict[str, dict[str, int]], uncertainty: float = 0.0) -> None:
         self.units = units
         self.uncertainty = uncertainty
-        # Half of the uncertainty in ticks, rounded to nanoseconds.
+        # Half of the uncertainty in ticks, rounded to nanoseconds. Each operation is widened by
+        # this at both ends (histories.py).
         self.margin = round(uncertainty * 5e8) * 10 ** (TICK_PLACES - 9)
         # the unit of times in all other fields, guessed from the first such time
         self.places: int | None = None
         self.dated = False  # the times are Unix times or dates
-        self.notation = ""  # of the first time; see `_check_notation`
+        self.notation = ""  # of the first time; see `_parse_date`. A number is "absolute".
 
     def read(self, line: LogLine, name: str) -> int | None:
-        """The time in a field; None if there is none. Raises UsageError."""
+        """The time in a field, in ticks; None if there is none. Raises UsageError."""
         x = line.data.get(name)
         if (number := _number(x)) is not None:
             self._check_notation(line, name, "absolute")
@@ -105,6 +105,8 @@ class HistoryClock:
             line = columns.lines[values.index(numbers[0])]
             self.read(line, name)  # the first time decides the unit
             places = self.units[line.file].get(name, self.places or 0)
+            # If they are Unix times, each may have its own unit, so both extremes must fit this
+            # one.
             seconds = (x // 10**places for x in (min(numbers), max(numbers)))
             if not self.dated or all(x in UNIX_SECONDS for x in seconds):
                 scale = _scale(1, places)
@@ -129,7 +131,10 @@ class HistoryClock:
     def _unit(self, x: int) -> int:
         """Guesses the decimal places of a time whose field has no unit in its name.
 
-        The first number decides for all, except that Unix times may each have their own unit.
+        The first number decides for all, and sets `places` and `dated`. It gets the coarsest of
+        seconds, milliseconds, microseconds and nanoseconds in which it is below MAX_SECONDS. The
+        exception is a history of Unix times: there a later number gets its own unit if it is a Unix
+        time only in that. So after 1700000000, in seconds, 1700000000500 is read as milliseconds.
         """
         if self.places is not None and (not self.dated or x // 10**self.places in UNIX_SECONDS):
             return self.places
@@ -141,9 +146,9 @@ class HistoryClock:
         return places if self.dated and is_unix_time else self.places
 
     def length(self, line: LogLine, name: str) -> int | None:
-        """The duration in a field: a number, or a string such as `1.5ms`. Raises UsageError.
+        """Returns the duration in a field, in ticks, or None if it is empty. Raises UsageError.
 
-        None if the field is empty.
+        The field has a number, or a string such as `1.5ms`.
         """
         x = line.data.get(name)
         if is_blank(x):
@@ -203,6 +208,7 @@ def _parse_date(text: str) -> tuple[datetime, str] | None:
     moment = parse_date(f"1970-01-01 {hour:02}:{rest}Z")
     if moment is None:
         return None
+    # Only the time of day is kept. That is enough, since all times must then name the same day.
     if AMBIGUOUS_DAY.fullmatch(day):
         return moment, day
     for form in DAY_FORMATS:

@@ -116,8 +116,11 @@ class Log(metaclass=_LogType):
         # the last line of an earlier pass; warnings about the lines up to it were already made
         self._read_before = 0
         self.columns: list[str] = []  # of a table, once it is read
-        self.table_rows: list[tuple[int, Any]] | None = None  # kept for the next pass
-        # the fields that a binding reads, and of those the ones that it checks
+        # (line number, fields) for each row of a table, kept for the next pass
+        self.table_rows: list[tuple[int, Any]] | None = None
+        # The fields that the binding reads, and of those the ones that it checks. (A binding is the
+        # user's file that maps lines to steps of the spec.) A table's columns are renamed to the
+        # used fields if they differ only in spelling, as `ORDER ID` and `order_id` do.
         self.used_fields: set[str] = set()
         self.checked_fields: set[str] = set()
         self.truncated_line = 0  # number of a truncated last line: the writer was killed
@@ -175,7 +178,7 @@ class Log(metaclass=_LogType):
             raise UsageError(f"{self.name}: {describe_error(why)}") from None
 
     def limit_json(self, content: Raw) -> Raw:
-        """The whole content, for a JSON decoder. Raises UsageError."""
+        """Returns the JSON content unchanged. Raises UsageError if it is nested too deeply."""
         try:
             return limit_json(content)
         except NestingError as error:
@@ -238,6 +241,11 @@ class Log(metaclass=_LogType):
             raise UsageError(f"{self.name}: after line {self.at}: {describe_error(why)}") from None
 
     def _lines(self) -> Iterator[LogLine]:
+        """Tells the format from the first bytes, and yields the lines.
+
+        OTLP is tried first, then an array or a table. What is none of these is read as NDJSON,
+        which also reports the error for content that is no log at all.
+        """
         with self.open() as f:
             start = f.peek(START_BYTES)  # type: ignore[attr-defined]
             encoding = encoding_of(start[:64])
@@ -275,7 +283,7 @@ class Log(metaclass=_LogType):
             try:
                 data = decode_line(raw)
             except UnicodeError:
-                self.at = number - 1
+                self.at = number - 1  # `_read` reports the error for the line after `at`
                 raise
             except msgspec.DecodeError as why:
                 if number == 1 or raw.endswith(b"\n"):
@@ -337,7 +345,10 @@ class Log(metaclass=_LogType):
             yield line
 
     def _layout(self, start: str) -> Iterator[tuple[int, Any]] | None:
-        """The rows of a JSON array or a table; None for NDJSON."""
+        """Returns (number, object) for each row of a pandas table, a JSON array or a CSV table.
+
+        `start` is the beginning of the text. Returns None if the content is none of these.
+        """
         if start.startswith("{"):
             return pandas_rows(self.limit_json(self.bytes()))
         if start.startswith("["):
@@ -391,7 +402,9 @@ class MemoryLog(Log):
         self.lines = lines
 
     def __iter__(self) -> Iterator[LogLine]:
-        if names := match_columns(self.columns, self.used_fields):  # read before the binding was
+        # The lines may have been read before the binding had set `used_fields`, and then still have
+        # the table's own spelling of the columns.
+        if names := match_columns(self.columns, self.used_fields):
             for line in self.lines:
                 line.data = rename_fields(line.data, names)
         return iter(self.lines)
@@ -400,7 +413,8 @@ class MemoryLog(Log):
 def flatten_otlp(request: LogLine, reader: otlp.Reader, serial: str = "") -> list[LogLine]:
     """The spans and log records in a line of OTLP JSON. Raises UsageError.
 
-    `serial` tells it from other lines at the same place.
+    `serial` is appended to the line's `file:number`, where that alone may not be unique, as in a
+    log that is followed while it is written (following.py).
     """
     try:
         items = reader.flatten(request.data, request.place + serial)

@@ -1,21 +1,33 @@
-"""Describes a rejection: values that differ, violated properties, and the enabled steps.
+"""Puts into words why `validate` rejects a line of a log, and which steps were possible instead.
+
+A *binding* is the user's file that maps lines to steps of the spec, and an *event* is a line as the
+binding reads it. The search keeps every *configuration* that the events so far allow: a state of
+the spec, with the messages in flight.
 
 When no configuration explains an event, the search runs that event again, and leaves a *note*
 wherever a candidate step fails (`RejectionNote` in configs.py). There may be hundreds. The user
 wants the step that came closest, so the kinds of notes are ranked: that a step was taken but left
-another value says more than that another step was disabled.
+another value says more than that another step was disabled. A note's `call` is the binding's call
+of the action that was tried, if any, and its `what` has details that depend on the kind:
 
-    foreign         a field has a value outside its type
-    property        the step violates a property
-    after           a logged value differs from the spec's after the step
-    fault           the step has an evaluation error
-    call            the line fits no open request of a client
-    blocked         the step is disabled
-    before          a logged value differs from the spec's before the step
-    late            the line gives the initial state, but steps have been taken
-    early           the clock of the line contradicts the order of the events
+    kind      meaning                                          `what`
+    foreign   a field has a value outside its type             the UsageError of reading it
+    property  the step violates a property                     BrokenProperty(violation, before)
+    after     a logged value differs after the step            Difference(comparison, want, got)
+    fault     the step has an evaluation error                 FaultyCall(arguments, error)
+    call      the line fits no open request of a client        the reason, as text
+    blocked   the step is disabled                             TriedCall(arguments, selection)
+    before    a logged value differs before the step           Difference(comparison, want, got)
+    late      the line gives the initial state after a step    None
+    early     the line contradicts its clock or another event  None
 
-The other kinds are about messages, and are described by the subclass for `.spec` files.
+In a `Difference`, `want` is the logged value, or MISSING if the log says that it did not change.
+`got` is the spec's value, or the ModelError of its evaluation. The `comparison` sets an expression
+of the spec against a field of the line. If `comparison.want`, the function that reads this field,
+is None, then the expression is a condition that must be true.
+
+Subclasses describe "blocked". The other kinds in RANK are about messages, and are described by the
+subclass for `.spec` files.
 """
 
 from __future__ import annotations
@@ -42,12 +54,15 @@ MAX_LINES = 14
 
 
 class EnabledStep(NamedTuple):
-    """A step that a diagnosis offers."""
+    """A step that the report lists as possible in place of the rejected event.
+
+    `enabled` groups such steps by `action`, and treats those with equal `arguments` as one.
+    """
 
     label: str
-    after: Config
-    action: Hashable  # with its process, if it has one
-    arguments: Hashable  # and the received message, but not what the step chooses
+    after: Config  # the configuration to which it leads
+    action: Hashable  # identifies the action, and the process that takes it, if any
+    arguments: Hashable  # its arguments and the received message, without the values it chooses
     receives: bool = False
 
 
@@ -61,7 +76,9 @@ class Reasons(ABC):
         self.event = event
 
     @abstractmethod
-    def value(self, v: Value, t: Type = None) -> str: ...
+    def value(self, v: Value, t: Type = None) -> str:
+        """Formats a value of the spec. `t` is its type, if known."""
+        ...
 
     @abstractmethod
     def _label(self, call: ActionCall, args: dict[str, Value]) -> str: ...
@@ -77,19 +94,25 @@ class Reasons(ABC):
         """Some enabled steps of the event's process."""
 
     def faults(self, config: Config, e: LogEvent) -> Iterator[EnabledStep]:
-        """The enabled steps of the faults that the binding could declare."""
+        """Yields the enabled steps of faults, such as a crash, that the binding could declare.
+
+        These are faults of the system, unlike the evaluation error of a note "fault".
+        """
         return iter(())
 
     def list_related(self) -> list[str]:
-        """What other lines say about the received message."""
+        """Returns what other lines say about the message that the event receives."""
         return []
 
     def is_early(self, notes: list[RejectionNote]) -> bool:
-        """Is the received message sent only later?"""
+        """Is the message that the event receives sent only later in the log?"""
         return False
 
     def describe(self, notes: list[RejectionNote], limit: int) -> list[str]:
-        """At most `limit` distinct reasons, best first. Some have several lines."""
+        """Returns the lines of at most `limit` distinct reasons, best first.
+
+        A reason may have several lines, and the result is cut off after MAX_LINES.
+        """
         reasons: dict[str, None] = {}
         for n in sorted(notes, key=lambda n: RANK.index(n.kind)):
             with suppress(UsageError, TooManyOpenValues):
@@ -105,6 +128,7 @@ class Reasons(ABC):
         return list(unique.values())[:limit]
 
     def _record_difference(self, n: RejectionNote) -> dict[str, Any] | None:
+        """Returns a note "before" or "after" as data, or None unless it has two values."""
         comparison, want, got = n.what
         if isinstance(got, ModelError) or comparison.want is None or want is MISSING:
             return None
@@ -155,6 +179,8 @@ class Reasons(ABC):
         )
 
     def _describe_violation(self, n: RejectionNote) -> str:
+        # `bindings` has the (name, value) pairs for which the property `p` fails. `error` is set if
+        # it could not be evaluated, and `before` is None in an initial state.
         (p, error, bindings), before = n.what
         assignment = ", ".join(f"{k} = {self.value(v)}" for k, v in bindings)
         who = f"{self._label(n.call, {})}: " if n.call else ""
@@ -165,16 +191,22 @@ class Reasons(ABC):
         return f"{who}the {p.kind} {p.name} ({p.place}) is false {when}{case}"
 
     def reads_as(self, e: LogEvent, kind: EventRule) -> str:
-        """How the binding reads a line."""
+        """Describes how the binding reads a line, given the rule `kind` that has matched it.
+
+        The text has the rule's title, its place in the binding, and the values of the names that it
+        takes from the line.
+        """
         names = self.search.rules.phrase_reader.readable_env(e)
         assignment = ", ".join(f"{n} = {self.value(v)}" for n, v in names.items())
         at = f", {self.search.binding.file}:{kind.rule.at}" if kind.rule.at else ""
         return f"{kind.short_title}{at}" + (f", with {assignment}" if assignment else "")
 
     def enabled(self, config: Config, e: LogEvent) -> list[str]:
-        """The steps that the process of the event (or any, if unknown) could take.
+        """Returns the labels of steps that the event's process (or any, if unknown) could take.
 
-        At most two for each action, and one for steps that differ only in a choice.
+        There are at most two for each action, and one for steps that differ only in a choice. Of
+        these, eight are returned, first those that receive a message. Actions that the binding
+        allows only without a line in the log (`unlogged_only`) are left out.
         """
         by_action: dict[Hashable, dict[Hashable, EnabledStep]] = {}
         logged_actions = [

@@ -8,7 +8,9 @@ as a template over three groups of solver variables, and `at(term, n)` renames t
     selectors   a bit for each *rule*, which is an action with fixed choices (rules.py). It says
                 that the step takes this rule. The `ladder` bits allow at most one.
 
-A *fault* is an evaluation error, such as an index out of range.
+A *fault* is an evaluation error, such as an index out of range. A `Bit` is a Boolean term of Z3, or
+a Python bool if its value is known. `pre` and `post` each have the solver's variables as `bits`,
+and as `state` the symbolic values of the spec's variables, which are built from these.
 
 Invariant: if no selector is true, the step changes nothing. So the relation never constrains the
 state before it, and asserting one more step does not hide a deadlock.
@@ -74,7 +76,7 @@ class Bad:
     when: Bit  # the condition under which it occurs
     property: str | None = None
     site: ErrorSite | None = None  # for a fault, its place in the spec
-    action: int | None = None
+    action: int | None = None  # for a fault in an action, the index of that action
 
 
 class Template:
@@ -84,8 +86,9 @@ class Template:
         self.program = program
         self.pre = declare_row(program.vars)
         self.post = declare_row(program.vars, "next ")
-        self._steps: dict[int, SymbolRenaming] = {}
-        self._rows: dict[int, list[z3.BoolRef]] = {}
+        self._steps: dict[int, SymbolRenaming] = {}  # by the number of a step of a path
+        self._rows: dict[int, list[z3.BoolRef]] = {}  # the bits of each state of a path
+        # These translate expressions over one state, and over the two states of a step.
         self._here = FiniteExpressions(self.pre.state)
         self._step = FiniteExpressions(self.pre.state, self.post.state)
 
@@ -120,6 +123,7 @@ class Template:
     @cached_property
     def is_state(self) -> Bit:
         """The condition that `pre` is a valid state, and satisfies the invariants of always.py."""
+        # `pre.rules` are no rules of steps, but the conditions under which the bits encode values.
         return all_of([*self.pre.rules, *list_builtin_invariants(self.program, self.pre.state)])
 
     @cached_property
@@ -181,11 +185,16 @@ class Template:
             defined, faults = self._definedness(s)
             violated = both(defined, negation(self._step.value(s.expr, {})))
             violations.append(Bad("step", i, violated, s.name))
+            # The offset ranks these after the faults of predicates.
             violations += [Bad("fault", STEP_RANK + i, bit, s.name, site) for bit, site in faults]
         return violations
 
     def _definedness(self, s: StepCheck) -> tuple[Bit, list[tuple[Bit, ErrorSite]]]:
-        """The condition that a step property is defined, and that of each of its faults."""
+        """Returns the condition that a step property has no fault, and (condition, place) for each.
+
+        The property's checks are evaluated in order, so a fault occurs only if all before it have
+        passed.
+        """
         defined: Bit = True
         faults = []
         for c in s.checks:
@@ -202,6 +211,7 @@ class Template:
 
         At most one rule is selected; its guard is true, and only the bits that it writes change.
         """
+        # For each bit of the state, the selectors of the rules that write it.
         writers: list[list[z3.BoolRef]] = [[] for _ in self.pre.bits]
         constraints = _at_most_one(self.selectors, self.ladder)
         for rule, s in zip(self.rules, self.selectors, strict=True):

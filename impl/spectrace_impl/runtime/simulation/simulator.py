@@ -15,6 +15,16 @@ Each completed step goes to the `Shadow`, which takes it in the whole spec and c
 properties, and to the `Recorder`, which logs it. There are two kinds of clients: `clients` use the
 built-in key-value store, and `callers` make the spec's *own requests*, which its settings declare.
 The store's answers must be linearizable, and so must the others if the settings name an `object`.
+
+A step arises from a message or an *eager* action, which has no delay (`work`), from a timer
+(`_expire`), or from a client (`request`, `call`). It goes to `_take`, waits for the disk if it
+must, and takes effect in `_complete`. Each *spontaneous* action, one that receives no message, may
+have a timer, or one for each value of some of its parameters, which are then the timer's
+*arguments*.
+
+"Fault" has three senses here. `faults` has the rates of simulated crashes, losses and partitions.
+`budgets` has the faults of messages that the spec's instance declares, and how often each may still
+happen. A `SpecFault` is an error in evaluating the spec.
 """
 
 from __future__ import annotations
@@ -73,7 +83,8 @@ class SimulatedNode:
     undelivered: list[Envelope] = field(default_factory=list)  # messages for the next start
     replica: Replica | None = None  # its copy of the key-value store
     server: RequestServer | None = None  # serves the spec's own requests
-    burst: tuple[float, int] = (0.0, 0)  # an instant, and the messages that bypassed the network
+    # the last instant at which it sent messages that bypass the network, and their number then
+    burst: tuple[float, int] = (0.0, 0)
     # an action, with its arguments if it has a timer for each → the number of its current timer
     timers: dict[str | TimerKey, int] = field(default_factory=dict)
 
@@ -86,7 +97,7 @@ class RunOutcome:
     seconds: float = 0.0
     steps: int = 0
     counts: Counter[str] = field(default_factory=Counter)
-    # A violated property or a divergence.
+    # A violated property, or a divergence: a node's step that disagrees with the whole spec.
     finding: PropertyFinding | None = None
     fault: SpecFault | None = None
     witnesses: dict[str, int] = field(default_factory=dict)
@@ -143,9 +154,10 @@ class Simulator:
         }
         # node → its side of the current partition; empty without one
         self.sides: dict[str, int] = {}
+        # (source, target) → the messages that are under way in a reliable network
         self.channels: dict[tuple[str, str], deque[Envelope]] = {}
-        self.budgets: Budgets = {}  # set by a caller that wants the instance's faults of messages
-        self.lagging: list[Envelope] = []  # among the messages of the last step
+        self.budgets: Budgets = {}  # set from outside, to inject the instance's faults of messages
+        self.lagging: list[Envelope] = []  # the messages of the last step that get LAG_FACTOR
         timed = {
             p.name: [(n, plan.protocol.timer(n)) for n in p.spontaneous]
             for p in plan.nodes.processes.values()
@@ -325,7 +337,12 @@ class Simulator:
             self.work(node)
 
     def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
-        """Called once a step is on disk: records and checks it, and sends its messages."""
+        """Called once a step is on disk: records and checks it, and sends its messages.
+
+        It also restarts the timers that the step resets, and lets the store and the server answer
+        their clients. `stop` calls it for a step that survives a crash. `node.core` is then None,
+        and `send` says whether its messages survive too.
+        """
         node.disk = {**(node.disk or {}), **ready.persist}
         node.clock = ready.clock
         self.outcome.steps += 1
@@ -420,7 +437,8 @@ class Simulator:
             self.history.begin(name, call.key, call.request, call.arguments, self.number)
         else:
             self.history.end(name, call.key, outcome, self.number)
-            self.outcome.counts[event] -= outcome.status is not Status.OK  # it is no answer
+            # `note` has counted the event, but only calls that succeed count as answered.
+            self.outcome.counts[event] -= outcome.status is not Status.OK
             self.outcome.refusals += outcome.status is Status.REFUSED
 
     # timers
@@ -490,6 +508,10 @@ class Simulator:
         return 2 if self._inject("duplicated", self.faults.duplicate, envelope) else 1
 
     def _inject(self, event: str, probability: float, envelope: Envelope) -> bool:
+        """Draws whether a message is "lost" or "duplicated" (`event`), if a budget still allows it.
+
+        If so, it uses up one of that budget, and tells the record and the shadow.
+        """
         fault = find_fault(self.budgets, event, envelope.message)
         if fault is None or self.outcome.finding or self.rng.random() >= probability:
             return False
@@ -517,8 +539,8 @@ class Simulator:
     def _local_delay(self, node: SimulatedNode) -> float:
         """Returns the delay of a message that bypasses the network.
 
-        It is zero, until the node has sent MAX_STEPS of them at one instant. Such a loop would keep
-        the simulated time from advancing.
+        It is zero, until the node has sent MAX_STEPS of them at one instant, and RETRY_DELAY for
+        the rest of the run. Such a loop would keep the simulated time from advancing.
         """
         at, count = node.burst
         if count < MAX_STEPS:

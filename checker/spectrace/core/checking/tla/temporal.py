@@ -20,6 +20,10 @@ values are known. A property is *exact* if no remaining effect bears on it. Any 
 `EffectRule.obstacles`: it may be found violated, but is never said to hold.
 
 `confirm_temporal` is the audit of a `holds`: it repeats step 3 in Python (audit_temporal.py).
+
+`searched` is the result of the first search: a `TlaSearchResult` from the *reference search*, which
+uses the reference evaluator, or a `TlaExploration` from the *native* one, in machine code. A
+*level* is a position in a behaviour, counted from 1, as `TLCGet("level")` gives it.
 """
 
 from __future__ import annotations
@@ -132,10 +136,12 @@ def check_temporal(
 def confirm_temporal(
     evaluator: Evaluator, searched: TlaSearchResult | None, is_alone: bool = False
 ) -> bool:
-    """Checks the temporal properties again without machine code, on the active meter.
+    """Checks the temporal properties again without machine code.
 
-    Returns whether they were decided. Raises Refuted if one is violated.
+    Returns whether they were decided. Raises Refuted if one is violated. The work counts against
+    the *meter* that the caller has made active, which limits the cost of an audit.
 
+    searched: a reference search that has kept its graph; with None, one is run here.
     is_alone: there is no other check, so they are undecided if a condition lacks a value anywhere.
     """
     check = TemporalCheck(evaluator, Limits(), threads=1)
@@ -158,7 +164,7 @@ class StepChooser:
 
     def __init__(self) -> None:
         self.is_random = False
-        self.had_choice = False
+        self.had_choice = False  # could another choice have led to another state?
         self._random = random.Random(0)
 
     def choose(self, steps: list[Step], stored: State) -> Step:
@@ -281,11 +287,17 @@ class TemporalCheck:
         fairness: Formula,
         properties: list[tuple[Property, Formula]],
     ) -> TemporalOutcome:
-        """Looks for a lasso for each property in turn, and stops at the first failure."""
+        """Looks for a lasso for each property in turn, and stops at the first failure.
+
+        If the replay of a lasso fails, a property that is not exact is passed over. With a VIEW the
+        verdict is unknown, unless a later property is violated. Otherwise the ReplayError is
+        raised.
+        """
         from spectrace.core.checking.tla.graphs import PartialGraph
         from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
 
         graph = PartialGraph(built, self.translator)
+        # `ends` has one entry more than the graph has states.
         self.caveats = [SYMMETRY_CAVEAT.format(len(graph.ends) - 1)] if self.has_symmetry else []
         formula_search = FormulaSearch(graph, fairness)
         unconfirmed = []  # caveats for lassos whose replay has failed because of the VIEW
@@ -312,6 +324,8 @@ class TemporalCheck:
         """Yields the properties that hold vacuously, such as `P ~> Q` if `P ~> FALSE` holds too."""
         from spectrace.core.checking.tla.graphs import UndefinedAtom
 
+        # Vacuity is judged only on a complete graph, and if all properties are exact. `drop_goal`
+        # puts FALSE in the place of a property's goal, as in the example above.
         is_exact = not (self.accepted_stops or self.rule.obstacles)
         doubtful = list_doubtful_properties(self.model) if is_exact else []
         properties = [(each, formula) for each, formula in properties if each in doubtful]
@@ -354,6 +368,7 @@ class TemporalCheck:
             place = undefined.error.place or self.current.location
             self.caveats.append(UNDEFINED_CAVEAT.format(place, self.current.name))
             return None
+        # The error stands. Show a path to the state, or through the step, where the atom has it.
         path = graph.find_path(undefined.source)
         if undefined.target is not None:
             path.append(undefined.target)
@@ -437,7 +452,11 @@ class TemporalCheck:
         formula: Formula,
         chooser: StepChooser,
     ) -> TemporalOutcome:
-        """Replays a lasso, and evaluates the fairness and the property on it."""
+        """Replays a lasso, and evaluates the fairness and the property on it.
+
+        Returns the violation. Raises ReplayError unless the behaviour is fair and violates the
+        property.
+        """
         # The stem ends in the state at which the cycle starts, and `cycle` leads back to it.
         cycle = [state for state, _ in lasso.cycle]
 
@@ -478,6 +497,8 @@ class TemporalCheck:
             self.evaluator.level = level
             return canonicalizer.key(state)
 
+        # Yields the steps from `state` to the VIEW of the next stored state. That is
+        # `stored[level]`, since `level` is that of `state` and counts from 1.
         def match(state: State, level: int) -> Iterator[Step]:
             for step in inspector.list_steps(state, level):
                 is_same = key(step.state, level + 1) == key(stored[level], level + 1)
@@ -524,7 +545,11 @@ class _JudgedLasso:
         return holds_on_lasso(formula, self.length, self.loop, self._truth)
 
     def find_prefix(self, formula: Formula) -> Behaviour | None:
-        """The start of the behaviour after which the formula is true, whatever follows."""
+        """Returns the start of the behaviour after which the formula is true, whatever follows.
+
+        Returns None if no such start is found, as for a violation of liveness that needs the whole
+        cycle.
+        """
         from spectrace.core.checking.tla.prefixes import find_decisive_prefix, measure_nesting
 
         steps = self._behaviour.steps

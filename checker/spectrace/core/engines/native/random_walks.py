@@ -179,17 +179,27 @@ class NativeWalker(WalkingExploration):
         depth = int(loop.q[k.AT])  # -1 if this walk has not begun
         if status in EVENTS:
             event = SearchEvent(EVENTS[status], int(loop.q[k.WHICH]), walk, depth)
+            # With more properties than bits, several share one, so the state must tell which fails.
             if has_shared_bits(self.program):
                 event = self.shared_bits.identify(event, self.last_row(walk))
             self.failing_rows = self._rows(walk)
             result = self.shorten(self._report_events(result, [event]))
+        # The current walk counts if it has begun.
         return result, walk + (depth >= 0)
 
     def _run_walks(
         self, loop: WalkKernel, watchers: list[WitnessWatcher], number: int, end: float | None
     ) -> tuple[StopCause | None, int]:
-        """Calls the kernel in chunks. Returns the limit that was hit, if any, and its status."""
+        """Calls the kernel in chunks until `number` walks are done, one fails, or the time is up.
+
+        Returns the cause of an early stop (the time limit or Ctrl-C) or None, and the kernel's last
+        status, such as `k.DONE` or a key of EVENTS. `end` is the deadline, as a time of
+        `perf_counter`.
+        """
         KERNELS.load()  # now, not within the time limit
+        # Machine code cannot be interrupted, so it polls flags. At the deadline or on Ctrl-C,
+        # `halt` sets its `cell`, which the kernel polls, and the `others`, which the spec's
+        # functions poll.
         halt = HaltFlag()
         status = k.DONE
         halt.others |= set(self.compiled.halts)
@@ -205,6 +215,8 @@ class NativeWalker(WalkingExploration):
                 remaining = (now - began) * (number - walked) / max(1, walked)  # an estimate
                 if end is not None:
                     remaining = min(remaining, end - now)
+                # Optimising pays if the walks take longer than this. It is infinite once that is
+                # done.
                 break_even = self.compiled.break_even_seconds
                 if remaining > break_even and now - began > break_even * HEAD_START:
                     # The halt flag reports these exceptions in the next walk.
@@ -233,8 +245,11 @@ class NativeWalker(WalkingExploration):
         for a, n in zip(self.program.actions, loop.buffers[k.TAKEN], strict=False):
             result.fired[a.name] += int(n)
         for a, statistics in zip(self.program.actions, loop.buffers[k.STATS_UNION], strict=False):
-            # An action that has only stuttering steps counts as fired. They are in the high half.
+            # An action that has only stuttering steps counts as fired once. Such steps are noted in
+            # the upper 32 bits of its word of statistics.
             result.fired[a.name] = result.fired[a.name] or int(statistics >> 32 != 0)
+        # A `reachable` property never shares its bit, so the first predicate of a bit identifies
+        # it.
         least = loop.least_steps([members[0] for members in predicate_bits(self.program)])
         for watcher in watchers:
             least |= watcher.least_steps(watcher.predicates)
@@ -285,7 +300,11 @@ class NativeWalker(WalkingExploration):
 
 
 class WalkKernel(KernelArguments):
-    """The arguments and buffers of the kernel, for the walks from `number` on."""
+    """The arguments and buffers of the kernel, for the walks from `number` on.
+
+    `set` and `allocate` store the address of an array in `q`, and keep the array in `buffers` under
+    the same index. kernels/walks/random_fields.py explains each index.
+    """
 
     def __init__(self, walker: NativeWalker, number: int) -> None:
         super().__init__(len(k.FIELDS))
@@ -359,6 +378,7 @@ class WitnessWatcher(WalkKernel):
         self.predicates = predicates
         self.code = walker.shared_bits.compile_predicates(predicates)
         self.use(self.code)
+        # No predicate ends these walks, and for each the fewest steps are recorded.
         self.q[k.STOP] = 0
         self.q[k.WATCH] = (1 << len(predicates)) - 1
 

@@ -10,7 +10,10 @@ order and any number of times. This over-approximates the protocol, but leaves o
 never sent. So each process has an inbox that only grows, and every local state is tried with every
 message in it, until no new state or message appears.
 
-A *fault* of a step is an evaluation error. Such a step is an edge without a target.
+A *fault* of a step is an evaluation error. Such a step is an edge without a target. A message is a
+`Rec`. A *note* is a pseudo-message that stands for an assignment to a ghost variable, and has the
+local values that it reads. Notes appear on edges, so that states with different ones are not
+merged, but no process receives them.
 """
 
 from __future__ import annotations
@@ -99,9 +102,12 @@ class TooManyLocalStates(Exception):
 def explore_processes(
     instance: Instance, processes: list[IsolatedProcess], unknown: set[str]
 ) -> list[LocalGraph]:
-    """The graphs of these processes.
+    """Returns the graphs of these processes. Raises TooManyLocalStates.
 
-    `unknown`: kinds of messages that may arrive with any content. Raises TooManyLocalStates.
+    A kind of process with several identities has one graph if they are symmetric, and else one for
+    each.
+
+    `unknown`: kinds of messages that may arrive with any content.
     """
     first = next(initial_states(instance), None)
     if first is None:
@@ -129,7 +135,10 @@ def explore_processes(
 
 
 def _without_faults(instance: Instance, state: State) -> State:
-    """Returns the state with no process marked as stopped or Byzantine, which would block steps."""
+    """Returns the state with no process marked as stopped or Byzantine, which would block steps.
+
+    Here "fault" means such a failure of a process, which the checker tracks in hidden variables.
+    """
     fault_sets = [
         v.name
         for v in instance.vars.values()
@@ -176,6 +185,7 @@ def _list_starts(instance: Instance, process: IsolatedProcess) -> list[State]:
     """The initial values of the variables of a process. Raises TooManyLocalStates."""
     # One process represents all, so it may or may not be the value of an identity parameter.
     instance = with_free_parameters(instance)
+    # Keep only the process's variables, and those that their initial values read, transitively.
     names = set[str]()
     worklist = list(process.variables)
     while worklist:
@@ -239,6 +249,7 @@ class _ProcessExplorer:
         self.base = base
         self.own = () if graph.me is None else (graph.me,)  # the argument for `self`, if any
         self.handled = {a.receive.message for a in graph.process.actions if a.receive}
+        # for each symmetric copy, the function that swaps it with `me` in a message
         self.others = [exchange(graph.me, x) for x in graph.identities[1:]]
         self.steps = compiled.steps[: len(graph.process.actions)]
         tests = compiled.steps[len(graph.process.actions) :]
@@ -257,6 +268,7 @@ class _ProcessExplorer:
     def _extract_local(self, state: State) -> Local:
         process = self.graph.process
         me = self.graph.me
+        # If the process has identities, each of its variables is a map from them to values.
         if process.keyed:
             return tuple([state[v][me] for v in process.variables])
         return tuple([state[v] for v in process.variables])
@@ -298,6 +310,7 @@ class _ProcessExplorer:
                 continue
             progressed = True
             edges = self._expand(number)
+            # Only real messages are delivered; notes are not among the instance's.
             sent = {m for edge in edges for m in edge.sent if m.name in self.instance.messages}
             send(sent)
             for rename in self.others:
@@ -356,8 +369,13 @@ class _ProcessExplorer:
         return None if isinstance(result, int) else True
 
     def _run(self, step: CompiledAction, state: State, message: Rec | None) -> Any:
-        """Runs a step without choices. Returns (next state, sent), or a number if it is
-        disabled."""
+        """Runs an action that has no choices. Raises EvaluationError.
+
+        Returns (next state, sent messages), or if it is disabled, the number of the statement that
+        disables it.
+        """
+        # The arguments of `run` are the state, the parameters, the fields and the sender of the
+        # received message, and the function that makes choices, which is not needed here.
         receive = step.action.receive
         if receive is None or message is None:
             return step.run(state, self.own, (), None, None)

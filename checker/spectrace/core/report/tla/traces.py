@@ -40,7 +40,13 @@ ALIAS_ERROR = "ALIAS"  # the name under which a state shows why its alias has no
 
 @dataclass(frozen=True)
 class ShownBehaviour:
-    """A behaviour with what is needed to show it."""
+    """A behaviour with what is needed to show it.
+
+    State 0 is the initial one, and `calls[n]` names the step from state n to state n + 1 by its
+    action and arguments. `Values` maps the names of variables, or the fields of an ALIAS, to their
+    values. Before each evaluation, `evaluator.level` is set to what `TLCGet("level")` is in that
+    state, which is n + 1.
+    """
 
     model: Model
     evaluator: Evaluator
@@ -88,6 +94,11 @@ class ShownBehaviour:
         return self.evaluator.evaluate(term, states[number], states[following])
 
     def _evaluate_alias(self, alias: Term, number: int) -> Values:
+        """Returns the fields of the ALIAS in a state.
+
+        If it fails or is no record, returns the variables, and the error or value under
+        ALIAS_ERROR.
+        """
         try:
             record = self._evaluate(alias, number)
         except EvaluationError as error:
@@ -128,8 +139,10 @@ class ShownBehaviour:
         return text.lay_out_trace(first, steps, self.behaviour.loop, has_details=not head)
 
     def _format_origin(self, call: Call) -> Lines:
-        """Returns a line such as `process Worker = 2, label take, line 14` for a step of
-        PlusCal."""
+        """Returns a line such as `process Worker = 2, label take, line 14` for a step of PlusCal.
+
+        Any other step has no `origin`, and gets no line.
+        """
         if call.origin is None:
             return []
         file, label = call.origin
@@ -158,7 +171,11 @@ class ShownBehaviour:
         return {"process": label.process, "self": identity, "pluscal": place}
 
     def data(self) -> list[dict[str, Any]]:
-        """The initial state as step 0, then each step with the state after it."""
+        """Returns the rows for JSON: the initial state as step 0, then each step with its state.
+
+        The rows have the keys of a `.spec` trace. TLA+ has no messages, so `received` and `sent`
+        are empty.
+        """
         rows: list[dict[str, Any]] = [{"step": 0, "action": None, "label": "initially"}]
         for call in self.calls:
             rows.append(
@@ -201,11 +218,15 @@ class ShownBehaviour:
         return make_document(source, meta, self._variables[0], states, self.behaviour.loop)
 
     def trace(self, fault: str | None = None) -> results.Trace:
-        """The behaviour in plain Python values."""
+        """Returns the behaviour in plain Python values, for users of the library.
+
+        fault: the text of an evaluation error with which it ends.
+        """
         initial, *states = map(_to_python, self._variables)
         steps = []
         for call, state in zip(self.calls, states, strict=True):
             choices = tuple(_to_python(call.arguments).items())
+            # The step has no process, no received message and no sent ones.
             steps.append(results.Step(call.action, "action", None, choices, None, (), state))
         return results.Trace(initial, tuple(steps), fault, self.behaviour.loop, drawer=self)
 
@@ -225,6 +246,7 @@ class ShownBehaviour:
         display = self.display
         actors = [self._find_actor(call) for call in self.calls]
         owned = _find_owned(self._shown, {actor for actor in actors if actor is not None})
+        # A variable with a value for each actor is shown entry by entry, as in `pc[r1]`.
         cells = [display.cells(values, owned) for values in self._shown]
         steps = []
         for number, (call, actor) in enumerate(zip(self.calls, actors, strict=True)):
@@ -260,6 +282,7 @@ def _find_owned(states: Sequence[Values], actors: set[Value]) -> list[str]:
     """The variables that are functions of some actor in every state."""
 
     def has_actor(value: Value) -> bool:
+        # A tuple is a function on 1..n, as for processes that are numbered.
         if type(value) is tuple:
             return not actors.isdisjoint(range(1, len(value) + 1))
         return type(value) is Function and not actors.isdisjoint(value)

@@ -10,6 +10,12 @@ whether the refinement holds is decided by a search.
 A mapping expression is typed in the scope of a property, and may also name the types of the
 abstract spec. If both specs declare an enum member or record of the same name, the expected type
 decides which is meant, and a value of this spec's type is converted (conversion.py).
+
+Throughout, *this spec* is the refining one. `s.*` are nodes of the syntax tree, `ir.*` typed
+expressions, and `m.*` declarations of a checked spec. `names` is this spec's symbol table, and
+`names.uses` the index by which editors go from a name to its declaration; an `ExternalDecl` points
+into the abstract spec. Errors are collected in `report`, not raised. What has an error gets the
+type `Unknown`, and reading goes on.
 """
 
 from __future__ import annotations
@@ -67,6 +73,7 @@ class Refinements:
         return Mapping(self, d, spec).read() if spec else None
 
     def _spec(self, d: s.RefinesDecl) -> m.Model | None:
+        """Loads the abstract spec. Reports an error and returns None if it cannot be used."""
         path = self._find(d)
         if path is None:
             return None
@@ -97,7 +104,7 @@ class Refinements:
         return abstract
 
     def _find(self, d: s.RefinesDecl) -> Path | None:
-        """The file of the abstract spec."""
+        """Returns the file of the abstract spec, or reports an error and returns None."""
         file = spec_files.find_abstract_spec(self.names.source.name, d.written)
         if file is None and spec_files.is_named_spec(Path(d.written)):
             path = self.here.parent / d.written
@@ -131,6 +138,9 @@ class Mapping:
     spec: the abstract spec.
     lines: the lines of the mapping, by the abstract name.
     unmapped: the abstract names with no line and no namesake here, which are reported together.
+    sorts: for each abstract sort, the type of this spec that stands for it.
+    params: the values of the abstract parameters, except those that keep their defaults.
+    extended: the symbol table for the expressions of variables, which `_extend` sets.
     """
 
     def __init__(self, of: Refinements, d: s.RefinesDecl, spec: m.Model) -> None:
@@ -145,6 +155,11 @@ class Mapping:
         self.params: dict[str, ir.Expr] = {}
 
     def read(self) -> m.RefinementDecl:
+        """Checks the lines, and maps the sorts, the parameters and the variables.
+
+        The sorts must come first, since `translate_type` needs them. Ghost variables of the
+        abstract spec are not mapped.
+        """
         spec = self.spec
         variables = {name: v for name, v in spec.vars.items() if not v.ghost}
         mappable = [*spec.sorts, *spec.params, *variables]
@@ -164,6 +179,8 @@ class Mapping:
         self._extend()
         mapping = {name: self._variable(name, v) for name, v in variables.items()}
         self.report.not_set("E704", self.unmapped, self.d.spec.span, self.d.name.name)
+        # References to abstract types and members were recorded without the name of their spec, as
+        # NOWHERE or `ExternalDecl("", name)`. This fills it in.
         uses.mark_external(self.d.written, self.report.source)
         uses.refer(self.d.spec.span, ExternalDecl(self.d.written, ""))
         return m.RefinementDecl(
@@ -200,6 +217,13 @@ class Mapping:
         return target or types.Unknown()
 
     def _param(self, name: str, p: m.ParamDecl) -> None:
+        """Sets the value of an abstract parameter in `params`.
+
+        It comes from a line, or else from a global parameter or definition of the same name.
+        Without either, the parameter keeps its default, or is unmapped if it has none. If it keeps
+        its default although something else here has its name, such as a variable, that is a
+        warning.
+        """
         line = self.lines.get(name)
         if line or name in self.names.params or name in self.names.defs:
             e = line.value if line else s.Name(self.d.spec.span, name)
@@ -207,7 +231,9 @@ class Mapping:
                 self.names, self.reader, Scope("constant", what="the value of a parameter")
             )
             infer.expect(e, p.type)
-            infer.partial = True  # only the value that an instance gives must be a member
+            # This spec's enum may have members that the abstract one lacks. That is an error only
+            # if an instance gives the parameter such a value.
+            infer.partial = True
             self.params[name] = value_of(infer, e, f"`{name}`", p.type)
         elif p.default is None:
             self.unmapped.append(name)
@@ -216,12 +242,17 @@ class Mapping:
 
     def _has_namesake(self, name: str, t: Type) -> bool:
         """Is there a definition of this name, or a variable of this name and kind of type?"""
+        # `cell` is a variable's declared type, without the map over the identities of its process.
         kinds = {type(v.cell) for v in self.names.all_vars() if v.name == name}
         return type(t) in kinds or any(d.name == name for d in self.names.all_defs())
 
     # ── variables ──
 
     def _variable(self, name: str, v: m.VarDecl) -> ir.Expr:
+        """Returns the expression over this spec's state that gives an abstract variable's value.
+
+        Without a line, it is the variable or definition of the same name.
+        """
         line = self.lines.get(name)
         t = self.translate_type(v.type)
         e = line.value if line else s.Name(self.d.spec.span, name)
@@ -235,13 +266,18 @@ class Mapping:
         )
         infer.expect(e, t)
         what = f"`{name}` of {self.d.name.name}"
+        # A type with an earlier error, such as an unmapped sort, is not checked against.
         value = infer.expr(e) if has_unknown(t) else infer.expr_as(e, t, what)
         # `extended` is a copy, so take over its counter, or fresh names would be used twice.
         self.names.counter = self.extended.counter
         return value
 
     def translate_type(self, t: Type) -> Type:
-        """A type of the abstract spec, in terms of the refining spec."""
+        """Returns a type of the abstract spec in terms of this spec.
+
+        Each sort becomes the type to which it is mapped. Bounds and capacities may mention
+        parameters and the sizes of sorts, which `_constant` translates.
+        """
         match t:
             case types.Sort(name):
                 return self.sorts[name]
@@ -252,10 +288,16 @@ class Mapping:
         return types.rebuild(t, self.translate_type)
 
     def _translate_bound(self, bound: Any) -> Any:
+        """Translates the end of a range, or a capacity, if it is an expression and not a number."""
         return rewrite(bound, self._constant) if isinstance(bound, ir.Expr) else bound
 
     def _constant(self, e: ir.Expr) -> ir.Expr:
-        """A parameter or size of the abstract spec, in terms of the refining spec."""
+        """Translates one node of a bound, if it is a parameter or the size of a sort.
+
+        The parameter `N` of the abstract spec `lock` is renamed to `N of lock`, so it is distinct
+        from an `N` of this spec. A size becomes the number of values of the type to which the sort
+        is mapped.
+        """
         if isinstance(e, OpenSize):  # a size that the abstract spec leaves out stays open
             return e
         if isinstance(e, ir.Param):
@@ -271,6 +313,7 @@ class Mapping:
         Where names clash, those of this spec win.
         """
         names = self.names
+        # name → (the kind of its symbol, its type); the type of a "member" is its enum
         added = dict[str, tuple[str, Type]]()
         for name, t in self.spec.types.items():
             kind = {Enum: "enum", types.Record: "record", types.Sort: "sort"}.get(type(t), "type")
@@ -287,7 +330,16 @@ class Mapping:
 
 
 class MappingTyping(Infer):
-    """Types an expression whose value has a type of the abstract spec."""
+    """Types an expression whose value has a type of the abstract spec. Call `expect` first.
+
+    `Infer`, the ordinary type checker, calls `expr` for each subexpression, and `fit` where a value
+    must have a declared type. Both are overridden to convert the values of this spec.
+
+    Suppose that both specs declare an enum `Phase` with a member `done`. Where the abstract `Phase`
+    is expected, the name `done` is the abstract member, and a variable of this spec's `Phase` is
+    converted member by member. In the condition of an `if` no abstract type is expected, so there
+    `done` is this spec's member.
+    """
 
     expected: dict[int, Type]  # the abstract types of subexpressions, by id() of their nodes
     partial: bool  # a member that the abstract enum lacks is an error only when it is evaluated
@@ -295,10 +347,16 @@ class MappingTyping(Infer):
     def expect(self, e: s.Expr, t: Type) -> None:
         """Prepares to type `e` as a value of t."""
         self.expected = dict(expected_types(e, t))
-        # An `if` may keep the members that the abstract enum lacks from being converted.
+        # An `if` may ensure that members which the abstract enum lacks never reach the conversion,
+        # so they are no type error if the expression has one.
         self.partial = any(isinstance(x, s.Ternary) for x in nodes(e))
 
     def expr(self, e: s.Expr) -> ir.Expr:
+        """Types a subexpression, as a value of the abstract type if one is expected there.
+
+        A member of the expected enum, unless a local name hides it, and a constructor of the
+        expected record are the abstract ones. Anything else is typed as usual, and then converted.
+        """
         t = self.expected.get(id(e))
         if t is None:
             return super().expr(e)
@@ -332,6 +390,7 @@ class MappingTyping(Infer):
             return self.placeholder(span)
 
     def _abstract_record(self, e: s.Call, t: types.Record) -> ir.Expr:
+        """Types a constructor of the abstract record `t`, and records its names for editors."""
         record = check_record(self, e, t)
         self.names.uses.refer(e.name.span, ExternalDecl("", e.name.name))
         for a in e.args:

@@ -94,21 +94,28 @@ def fill(words: Iterable[str], separator: str, width: int, indent: int = 0) -> l
 
 
 def list_names(names: Iterable[str], width: int) -> Text:
+    """Lists one or more names with commas, in lines of about this width."""
     *lines, last = fill(names, ", ", width)
     return stack(*(f"{line}, " for line in lines), last)
 
 
 def substitute(text: Text, replacements: Mapping[str, Text]) -> Text:
-    """Replaces names, except the fields of records. Bound names are replaced like any others.
+    r"""Replaces names, except the fields of records. Bound names are replaced like any others.
 
     A line moves to the right as far as the token above its start does. So it stays to the left of,
-    below, or to the right of each bullet, as it was.
+    below, or to the right of each bullet, as it was. Replacing `x` by `x[self]` moves the first
+    bullet here by six columns, and so the second line too:
+
+        x = 1 \/ /\ a        becomes        x[self] = 1 \/ /\ a
+                 /\ b                                      /\ b
     """
-    words = ["", *split_tokens(text), ""]
+    words = ["", *split_tokens(text), ""]  # padded, so that each token has two neighbours
     if replacements.keys().isdisjoint(words):
         return text
     result: list[Line] = []
-    shifts: list[dict[int, int]] = []  # for each line, how far the token in each column has moved
+    # For each line so far: the old column of a token → how far it has moved to the right. Only
+    # tokens with which a later line may be aligned are entered.
+    shifts: list[dict[int, int]] = []
     indents = [len(line.text) - len(line.text.lstrip()) for line in text]
     position = 0  # of the current token in `words`
     for number, line in enumerate(text, 1):
@@ -117,10 +124,12 @@ def substitute(text: Text, replacements: Mapping[str, Text]) -> Text:
         shifts.append({})
         # No later line starts to the right of this column.
         last_start = max(indents[number:], default=-1)
+        # The new text of this line. A replacement of several lines makes it several, too.
         written: Text = (Line(" " * (end + shift), line.origin),)
         for token in TOKEN.finditer(line.text):
             position += 1
             width = len(written[-1].text)
+            # The new column keeps the old gap after the previous token.
             column = width + token.start() - end
             if token.start() <= last_start or (token[0] in _BULLETS and number < len(text)):
                 # Later lines depend on it, so it must not move left after a shorter replacement.

@@ -15,6 +15,22 @@ A *leaf* is a TLA+ name that stands for text that is translated already (access.
 set of disjoint *cases*, and a *table* is a function that is stored as a set of (key, value) pairs
 (types.py). A *sort* is a constant set of arbitrary size, and a *family* a set of its subsets, such
 as the quorums. `stem` is the beginning of a generated name.
+
+A `Term` is TLA+, which forms.py builds, and a `str` is translated text, which code.py builds. A
+term that binds a name, such as the FILTER `{x \in S : P}` or the MAP `{e : x \in S}`, has the name
+as its `data`, and the operands S and the body; `body_at` puts a value into that body. UNDEFINED is
+the term for an evaluation error, and NoValue is raised for an expression that always has one.
+These inherited members do the rest of the translation:
+
+    value(term, type)   writes a term as a value of a type; `formula(term)` writes a condition
+    leaf(text, type)    makes a leaf, by default a Boolean one; `leaves[leaf]` is its text
+    resolve(term)       turns an outermost variable or access, such as `f[x]`, into a leaf or an IF
+    split(term, kept)   also turns a leaf of several cases into an IF with one branch for each;
+                        a case that `kept` rejects becomes UNDEFINED
+    assuming(*texts)    takes conditions as known, so that they need not be tested again
+    types               the inferred types; `types.bounds` reads symbolic bounds such as `N - 1`
+    declared            the declarations of the output: `type(t)` writes a type, and `name` declares
+                        something on its first use
 """
 
 from __future__ import annotations
@@ -119,7 +135,16 @@ class SetWriter(ValueWriter):
                 return [Generator((UNDEFINED,), UNDEFINED)]
 
     def _generate(self, term: Term, stem: str) -> list[Generator]:
-        """Returns the generators of a resolved set by its form. Raises NoValue."""
+        """Returns the generators of a resolved set. Raises NoValue.
+
+        The first of these ways that applies is taken:
+
+        1. A set that has all values of a type is listed as that type.
+        2. A set that is built from others, such as a union or a filter, combines their generators.
+        3. The domain of a table is listed by a loop over its pairs.
+        4. A set within a finite type is listed as that type, with a test of membership.
+        5. Any other set gets a loop over its own text. So does a leaf, unless it has small records.
+        """
         if t.name_kinds(self.type_of(term)) != {"set"}:
             raise NoValue
         item = self.types.element_of(term)
@@ -161,7 +186,9 @@ class SetWriter(ValueWriter):
         if t.is_finite(item) and not is_stored:
             return [x.where(is_in(x.element, term)) for x in self._list_patterns(item, stem)]
         steps, element = self._loop(stem, item, self._write_domain(term, item), is_type=False)
-        if operator(term) == "..":  # the test is redundant, but saves one at each index
+        # The test is redundant. But it makes the bounds known, so that they need not be tested
+        # again where the element is used as an index.
+        if operator(term) == "..":
             return [Generator(steps, element).where(is_in(element, term))]
         return self._split_variants(steps, element)
 
@@ -172,6 +199,7 @@ class SetWriter(ValueWriter):
         text = self.leaves[table]
         steps, entry = self._loop(stem, t.entry_of(case), text, is_type=False)
         name = self.leaves[entry]
+        # `table[e[0]]` is then written as `e[1]`, without a test that the key is there.
         self.entries[text, f"{name}[0]"] = name
         return self._split_variants(steps, self.leaf(f"{name}[0]", case.key))
 
@@ -180,6 +208,7 @@ class SetWriter(ValueWriter):
         item = self.type_of(element)
         if not all(map(t.is_record, item)):
             return [Generator(steps, element)]
+        # For each case: the test that the element is of that case, and its text as such a value.
         variants = {
             x: self.declared.project(self.leaves[element], x, item) for x in t.list_cases(item)
         }
@@ -202,6 +231,7 @@ class SetWriter(ValueWriter):
         raise forms.Untranslatable("this set may be infinite, and its elements are needed")
 
     def _loop(self, stem: str, type: Type, domain: str, is_type: bool) -> Generator:
+        """Returns the generator of a single loop over `domain`, whose fresh name is the element."""
         name = self.new_name(stem)
         leaf = self.leaf(name, type)
         return Generator((Loop(name, leaf, domain, is_type),), leaf)
@@ -209,8 +239,12 @@ class SetWriter(ValueWriter):
     def _list_patterns(self, type: Type, stem: str, splits_options: bool = True) -> list[Generator]:
         """Generates all values of a finite type, with a loop for each field of a record.
 
-        With `splits_options`, each case gets its own generators, unless all are literals. Fields
-        are not split, since the generators of a record are all combinations of theirs.
+        For a record with the fields `type`, always "vote", and `from`, a node, the generator is a
+        loop of n over the nodes, with the element `[type |-> "vote", from |-> n]`.
+
+        splits_options: a type of several cases gets generators for each, unless all are literals.
+        This is off for the type of a field, since a record has a generator for each combination of
+        its fields' generators.
         """
         case = t.only_case(type)
         if isinstance(case, t.Literal):
@@ -248,10 +282,16 @@ class SetWriter(ValueWriter):
         return combine(self._quantify(kind, steps, body(x)) for steps, x in generators)
 
     def _quantify(self, kind: Kind, steps: tuple[Loop | Term, ...], body: Term) -> str:
-        """Writes the quantifier for one generator, from the body outwards."""
+        """Writes the quantifier for one generator, from the body outwards.
+
+        The steps "loop x over T, test P" give `(forall x: T. P implies body)` or
+        `(exists x: T. P and body)`.
+        """
         is_universal = kind is Kind.FORALL
         steps, body = self._eliminate_loops(steps, body, is_universal)
         written = self.write_steps(steps)
+        # The value over an empty set. A quantifier with this as its body has that value for any
+        # set.
         neutral = code.truth(is_universal)
         text = neutral if code.FALSE in written else self.formula_after(written, body)
         for step in reversed(written):
@@ -287,8 +327,11 @@ class SetWriter(ValueWriter):
         """
         loops = {step.leaf: step for step in steps if isinstance(step, Loop)}
         tests = [step for step in steps if not isinstance(step, Loop)]
+        # Only values that satisfy this formula matter: the witnesses of `\E`, or the
+        # counterexamples of `\A`. So any equation that it implies may be assumed.
         witness = make(Kind.AND, *tests, negation(body) if is_universal else body)
-        # No substitution reaches what is translated already.
+        # Substitution works on terms, and does not reach into translated text. So a loop must stay
+        # if its name occurs in the text of another leaf, or in the domain of a loop.
         texts = [self.leaves.get(name, "") for name in witness.free - loops.keys()]
         texts += [loop.domain for loop in loops.values()]
         for name, value in _list_equations(witness, True):
@@ -314,7 +357,11 @@ class SetWriter(ValueWriter):
         return steps, body
 
     def set_value(self, term: Term, item: Type) -> str:
-        """Writes a resolved set whose elements are to have the type `item`."""
+        """Writes a resolved set whose elements are to have the type `item`.
+
+        The text is a list of elements, the name of a whole type, an operation on two sets, or else
+        a union of one comprehension for each generator.
+        """
         operands = term.operands
         if term.kind is Kind.SET:
             return f"{{{', '.join(self.value(element, item) for element in operands)}}}"
@@ -342,6 +389,7 @@ class SetWriter(ValueWriter):
         except NoValue:
             # The element has no value, so the set is defined only if the generator gives nothing.
             is_empty = code.negate(self._quantify(Kind.EXISTS, generator.steps, TRUE))
+            # `require` gives a text that has an evaluation error unless the condition holds.
             return self.require(is_empty, "{}")
         before, loops = self._write_loops(written)
         if before == code.FALSE:
@@ -350,7 +398,10 @@ class SetWriter(ValueWriter):
         return text if before == code.TRUE else code.choose(before, text, "{}")
 
     def _write_loops(self, steps: list[Loop | str]) -> tuple[str, str]:
-        """The test before the first loop, and the rest as ` for x in S if P …`."""
+        """Returns the test before the first loop, and the other steps as ` for x in S if P …`.
+
+        A false test inside the loops makes the first result false, since the set is then empty.
+        """
         text = ""
         test = code.TRUE
         for step in reversed(steps):
@@ -371,7 +422,8 @@ class SetWriter(ValueWriter):
         """
         keys = self.resolve(forms.domain(function))
         item_at = partial(body_at if function.kind is Kind.FUNCTION else forms.apply, function)
-        if listed := self._list_elements(keys):  # some of them may be equal
+        # Listed keys may be equal, as in `{a, b}`, so one that repeats an earlier key adds 0.
+        if listed := self._list_elements(keys):
             repeats = [is_in(x, make(Kind.SET, *listed[:n])) for n, x in enumerate(listed)]
             items = map(forms.conditional, repeats, repeat(number(0)), map(item_at, listed))
             return code.infix("+", *(self.value(item, INT) for item in items))
@@ -392,7 +444,9 @@ class SetWriter(ValueWriter):
         key = self.leaf(name, type)
         summand = item_at(key)
         if type == INT and operator(keys) == "..":
-            # It counts from 0, as the solver must find the very positions of a sequence.
+            # TLA+ indices count from 1, and those of the typed language from 0. The range is moved
+            # down by one, so that `s[k + 1]` is written `s[k]`: the solver must find the very
+            # positions of the sequence.
             domain = f"({code.infix('..', *map(self.position, keys.operands))})"
             summand = item_at(forms.call("+", key, number(1)))
         elif not t.is_finite(type) or type == t.BOOL:
@@ -426,7 +480,10 @@ class SetWriter(ValueWriter):
 
 
 class Family(NamedTuple):
-    """The meaning of the name of a family that is defined by sizes."""
+    r"""A family of the form `{q \in SUBSET sort : condition}`, where the condition tests `len(q)`.
+
+    It is the key under which the family is declared, so that equal ones share a name.
+    """
 
     sort: str
     condition: str
@@ -462,6 +519,7 @@ def _list_equations(formula: Term, truth: bool) -> Iterator[tuple[Term, Term]]:
         for operand in operands:
             yield from _list_equations(operand, truth)
     elif formula.kind is Kind.NOT or (formula.kind is Kind.IMPLIES and not truth):
+        # A false `A => B` needs A true and B false. A negation has no second operand.
         yield from _list_equations(operands[0], not truth)
         for conclusion in operands[1:]:
             yield from _list_equations(conclusion, False)
