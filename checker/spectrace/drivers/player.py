@@ -1,5 +1,7 @@
 """Plays one *behaviour* of `drive`: a sequence of steps on fresh objects of the code under test.
 
+`drive` tests real code against a spec: it takes steps in both, and compares what they do.
+
 A `Chooser` picks the steps, the `Runtime` calls the user's driver class, which takes them in the
 code, and `Candidates` follows them in the spec. These terms matter here (__init__.py has all):
 
@@ -8,6 +10,10 @@ code, and `Candidates` follows them in the spec. These terms matter here (__init
     candidate   a state of the spec in which the code may be; a *link* also has the path to it
     situation   all candidates between two inputs
     refused     said of an input that the code gets although the spec disables it
+    label       a step of the spec with its values; its *signature* names the action and its kind
+    request     an input that is a client's call, to which the code owes a *reply*
+    evidence    counts and flags from which the final report says what was not checked
+    scope       the errors and threads of one behaviour, which may outlive it (aio/background.py)
 
 A behaviour goes like this:
 
@@ -157,8 +163,9 @@ class Player:
         self.checks_history = True
         """Are the replies of each behaviour checked for linearizability? That takes longer than
         its steps."""
-        # The runner repeats the following plans with time passing, to see what timers would do.
         self.has_time_passed = False
+        """Has the loop's clock advanced during the inputs of any behaviour?"""
+        # The runner repeats the following plans with time passing, to see what timers would do.
         self.with_timers: Plan | None = None
         """The longest behaviour that has ended with timers that steps may have set."""
         self.with_calls: dict[tuple[str, str], Plan] = {}
@@ -168,7 +175,8 @@ class Player:
         self._start_groups: dict[frozenset[str], dict[tuple[Any, ...], list[Node]]] = {}
 
     def play(self, plan: Plan, choose: Chooser, fires_timers: bool = False) -> Behaviour:
-        """Plays one behaviour, with the start and the seed of a plan.
+        """Plays one behaviour, with the start and the seed of a plan. The inputs come from
+        `choose`.
 
         fires_timers: let time pass after the last step, and compare only replies then.
         Raises DriverError and other errors of spectrace.
@@ -182,10 +190,13 @@ class Player:
             if inputs := run.behaviour.plan.inputs:
                 error.text += f" (in step {len(inputs)}, `{inputs[-1].text}`)"
             raise
+        # This wrapper has carried an error of spectrace past the handlers for errors of the code.
         except SpecSideError as carrier:
             assert carrier.__cause__
             raise carrier.__cause__ from None
-        if self.offers_refused:  # the other behaviours take the steps that such doubts leave out
+        # `was_uncertain` warns that an input was left out, because only some candidates allowed it.
+        # A behaviour with refused inputs must not set it: the other behaviours take those steps.
+        if self.offers_refused:
             self.evidence.was_uncertain = was_uncertain
         elif self.is_covering and run.behaviour.error is None:
             run.candidates.mark_transitions()
@@ -245,7 +256,8 @@ class _Run:
         # The tasks of async methods that got their `result` as an argument, with their steps.
         self.given_results: dict[asyncio.Future[Any], Label] = {}
         self.observes = graph.methods.driver.observe is not Driver.observe
-        self.blind_steps: set[int] = set()  # by their numbers: `observe` has returned no value
+        # The numbers, from 1, of the steps after which `observe` has returned no value.
+        self.blind_steps: set[int] = set()
 
     def play(self, choose: Chooser) -> None:
         self._play_on_new_driver(choose)
@@ -262,6 +274,8 @@ class _Run:
     def _play_on_new_driver(self, choose: Chooser) -> None:
         methods = self.graph.methods
         random.seed(self.behaviour.plan.seed)
+        # `_set_up` calls `__init__` later, when the driver has its session and the runtime is
+        # active.
         self.driver = driver = methods.driver.__new__(methods.driver)
         mailbox = Mailbox(self.graph.spec, driver.translate, methods.ignored_messages)
         self.session = Session(self.graph.spec, self.start, mailbox, methods.dispatch)
@@ -308,7 +322,7 @@ class _Run:
         yet."""
         try:
             function(*args)
-        except CannotFollow:
+        except CannotFollow:  # the behaviour ends here, through no fault of the code
             pass
         except BaseException as error:  # also `SystemExit` and `pytest.fail`
             if self.behaviour.error is None:
@@ -324,6 +338,7 @@ class _Run:
         self._set_up()
         situation = self._compare()
         situations.append(situation)
+        # Until here, an observed value that cannot be converted counts as a mistake in the driver.
         self.candidates.is_first = False
         self.player.observer.begin(self.candidates.links[0].node.key)
         began = runtime.now
@@ -333,7 +348,7 @@ class _Run:
             self.inputs.append(input)
             self.player.steps += 1
             if input is TURN:
-                self.candidates.forget_sent()
+                self.candidates.forget_sent()  # the last step's messages have been compared
                 runtime.turn()
                 situation = self._compare()
             else:
@@ -387,13 +402,19 @@ class _Run:
         self.candidates.begin(starts)
 
     def _perform(self, input: AbstractInput, before: Situation) -> None:
-        """Takes an input in the candidates and in the code, and notes whether its call ended."""
+        """Takes an input in the candidates and in the code, and notes whether its call ended.
+
+        `runtime.step` calls a method of the driver. It returns a task if that is async, and
+        otherwise None. A task that has not ended is added to `waiting`.
+        """
         self.candidates.take(input)
         label = input.label
         assert label is not None
         # A Byzantine process has no code. Its step only adds a message to the spec's network.
         if label.signature.kind == "byzantine":
             return
+        # The tasks that the step starts belong to its process, so that a crash of that can kill
+        # them.
         self.runtime.act_as(label.actor if label.signature.process else None)
         self.runtime.scope.step = label.signature.name
         self.player.evidence.refused += input.is_refused
@@ -423,13 +444,16 @@ class _Run:
             step = make_input(self.graph.methods, self.session, input, label)
             input.call = self.graph.methods.find_constant_call(step)
             task = self.runtime.step(self.driver.perform, step)
-        if task is None or input.is_refused:  # its handler may wait for ever for the right moment
+        # The task of a refused input is not followed: it may wait for ever for the right moment.
+        if task is None or input.is_refused:
             return
         if self.runtime.is_being_cancelled(task):
             self.player.calls.cancelled_at_once.add(input.name)
         elif task.done():
             self.player.calls.ended[input] += 1
         else:
+            # INCARNATION is the current life of the process, between two crashes, as `act_as` has
+            # set it. The call stops counting as waiting if that life ends.
             self.waiting.append(WaitingCall(task, input, before, INCARNATION.get()))
 
     def _make_request(self, input: AbstractInput, label: Label) -> None:
@@ -440,6 +464,8 @@ class _Run:
         assert self.serving
         methods = self.graph.methods
         step = make_input(methods, self.session, input, label)
+        # `candidates.take` has just appended this request to `made`. Its index identifies its
+        # reply.
         step.reply = Reply(len(self.serving.made) - 1, self.session.replies)
         if methods.has_method(label.signature):
             self.runtime.step(methods.dispatch, self.driver, step)
@@ -479,7 +505,11 @@ class _Run:
             ignored[name] = (show_plain(returned), show_result(label))
 
     def _compare(self) -> Situation:
-        """Checks all that the code has done since the last input, and returns the new situation."""
+        """Checks all that the code has done since the last input, and returns the new situation.
+
+        `candidates.compare` keeps the candidates that agree with the code, and raises Mismatch if
+        none does. Then come the checks for what is missing: replies, and outputs that are due.
+        """
         runtime = self.runtime
         if self.observes:
             # `observe` may run the loop, so it comes before the reports and messages are collected.
@@ -488,8 +518,9 @@ class _Run:
                 check_observation(observation)
             self.candidates.compare(self.session, observation)
             observer = self.player.observer
-            # A step is blind if `observe` has returned nothing, or only `...`. `learn` counts such
-            # blank values. It is not needed if all values were recognised, as those are not blank.
+            # A step is blind if `observe` has returned nothing, or only `...`. `converted` has the
+            # values that the observer did not recognise from earlier steps. `learn` remembers
+            # these, and returns how many are blank. Recognised values are never blank.
             has_news = observer.converted or not observation
             if has_news and self.inputs and observer.learn() == len(observation):
                 self.blind_steps.add(len(self.inputs))

@@ -5,6 +5,10 @@ another message and code depending on when TLC meets it. For example, an invaria
 evaluated ends a search with 75 in an initial state and 76 later, and a violated action property
 gives 13, the code of liveness. Much of this module therefore works out at which stage TLC would
 have been.
+
+A *behaviour* is the trace that leads to a failure. A `Code` is the number of one of TLC's messages,
+and a `Status` is an exit code. The `TracePrinter` formats states as TLC does, and also carries the
+model and the settings; the mode "bfs" is a search, as opposed to a simulation.
 """
 
 from __future__ import annotations
@@ -49,12 +53,14 @@ The error occurred when TLC was evaluating the nested
 expressions at the following positions:
 """
 ASSERT_FAILED = "The first argument of Assert evaluated to FALSE; the second argument was:\n"
-# Errors that are located in a module, but that TLC finds after its parser, SANY, has passed it.
+# These errors are located in a module, but TLC finds them after its parser, SANY, has passed it.
+# They are recognised by their code, or by the start of our message.
 CONFIGURATION_CODES = (errors.CONFIGURATION, errors.NO_VALUE, errors.UNSUPPORTED)
 CONFIGURATION_STARTS = ("this conjunct of `", "the property `")
 
 FLAGS_IN_HINTS = {"--config": "-config", "--library": "-DTLA-Library", "--max-memory": "-Xmx"}
-# TLC's words for the common mistakes in a configuration, by ours.
+# For the common mistakes in a configuration (the .cfg file), this maps a pattern for our message to
+# TLC's code and wording.
 CONFIGURATION_ERRORS = {
     r"the constant `(.*)` has no value": (
         Code.CONSTANT_WITHOUT_VALUE,
@@ -130,6 +136,8 @@ def describe_failure(failure: Failure, printer: TracePrinter) -> Outcome:
 
 def is_initial(failure: Failure, model: Model) -> bool:
     """Does TLC find this failure while it computes the initial states?"""
+    # Without a behaviour, it is an error in the initial predicate, or a postcondition, which has a
+    # formula.
     if failure.behaviour is None:
         return failure.formula is None
     on_states = (*model.invariants, *model.initial_properties, *model.constraints)
@@ -173,6 +181,11 @@ def _describe_postcondition(failure: Failure, printer: TracePrinter) -> Outcome:
 
 
 def _describe_error(failure: Failure, error: EvaluationError, printer: TracePrinter) -> Outcome:
+    """Returns the outcome of an evaluation error.
+
+    The first message depends on what was being evaluated. The behaviour follows, if there is one
+    beyond an initial state, and then the positions of the nested expressions.
+    """
     behaviour = failure.behaviour
     if isinstance(error, IncompleteState):
         return _describe_incomplete(error, behaviour, printer)
@@ -202,10 +215,12 @@ def _describe_error(failure: Failure, error: EvaluationError, printer: TracePrin
 
 
 def _choose_status(failure: Failure, printer: TracePrinter) -> Status:
-    """The exit code of an evaluation error.
+    """Returns the exit code of an evaluation error.
 
-    TLC's search repeats the step to find the positions, and ends with the code of that second
-    error. An invariant is not evaluated again in a state that was stored, and keeps its own code.
+    After an error, TLC's search repeats the step to find the positions of the nested expressions.
+    It ends with the code of that second error, which is mostly EVALUATION. But it does not evaluate
+    an invariant again in a state that it has stored, so INVARIANT_ERROR stands. A state that a
+    constraint excludes (`_is_cut`) is not stored.
     """
     model = printer.model
     formula = failure.formula
@@ -239,6 +254,7 @@ def _say_failed(kind: str, formula: Formula | None, reason: str) -> str:
 
 def _explain(error: EvaluationError, printer: TracePrinter) -> str:
     if isinstance(error, AssertionFailed):
+        # Our text is "assertion failed: VALUE", and TLC shows only the value.
         return ASSERT_FAILED + wrap_values(error.text.partition(": ")[2], printer.settings.width)
     return _join_hint(error.text, error.hint)
 
@@ -261,6 +277,8 @@ def _list_positions(error: EvaluationError) -> Message:
 def _describe_incomplete(
     error: IncompleteState, behaviour: Behaviour | None, printer: TracePrinter
 ) -> Outcome:
+    """Returns the outcome for an initial predicate or an action that leaves a variable without a
+    value."""
     state = printer.format_state(error.state)
     if behaviour is None:
         text = f"current state is not a legal state\nWhile working on the initial state:\n{state}"
@@ -303,6 +321,7 @@ def describe_configuration(diagnostic: Diagnostic) -> Outcome:
             message = make_error(code, f"{match.expand(wording)}\n{text}")
             return Outcome(Status.INVARIANT_ERROR if is_level else Status.CONFIGURATION, [message])
     status = Status.CONFIGURATION
+    # These are the messages of our parser of configurations. TLC gives syntax errors another code.
     if diagnostic.message.startswith("expected ") or diagnostic.message.endswith("given twice"):
         status = Status.ERROR
         text = f"TLC found an error in the configuration file at line {span.line}\n{text}"

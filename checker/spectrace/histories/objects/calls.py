@@ -60,7 +60,11 @@ CODES = ("get", "put", "append")  # the numbers of operations in Porcupine's key
 
 
 def read_responses(spans: list[TimedOperation], columns: Columns, statuses: list[str]) -> None:
-    """Completes each operation with the result in its line."""
+    """Completes each operation with the result in its line, and sets the status of its span.
+
+    The three arguments are parallel: a span, the line of its response, and a status such as "ok".
+    The fields in CHANGED say whether the operation has changed anything.
+    """
     may_say_changed = columns.has_any(CHANGED)
     answers = columns.first_filled(ANSWERS)
     for span, line, answer, status in zip(spans, columns.lines, answers, statuses, strict=True):
@@ -84,7 +88,7 @@ def settle_columns(spans: list[TimedOperation], names: set[str]) -> list[str]:
 
     A line is read from the first such field that it fills. That must be the same one for all
     operations of one name in a file, since `"result": null, "response": 1` may be either a read of
-    no value or a read of 1. Raises UsageError otherwise.
+    no value or a read of 1. Raises UsageError otherwise. `names` are the history's field names.
     """
     calls = [span.operation for span in spans]
     answered = [span.operation for span in spans if span.status == "ok"]
@@ -106,7 +110,8 @@ def _list_used_columns(operations: list[ClientOperation], names: list[str], role
 
     Raises UsageError if operations of one name use different ones, and a line has several.
     """
-    used: dict[tuple[str, str], dict[str, LogLine]] = defaultdict(dict)  # a line for each column
+    # For each file and operation name: the fields that were used, each with its first line.
+    used: dict[tuple[str, str], dict[str, LogLine]] = defaultdict(dict)
     contested = set()  # the operations with a line that has several of the columns
     for operation in operations:
         line = operation.done if role == "result" and operation.done else operation.at
@@ -135,8 +140,10 @@ def read_calls(columns: Columns, process_fields: tuple[str, ...]) -> list[Client
     # for its old and new value, and an operation that is numbered or not named.
     if is_nested or columns.has_any(("number", *OLD)) or set(map(type, names)) != {str}:
         return list(map(_operation, columns.rows, columns.lines, processes))
+    # The first name for the new value of a `cas` also serves as a name for any argument.
     given = columns.first_filled((*ARGUMENTS, NEW[0]))
     keys = columns.first(KEYS)
+    # The 0 is a placeholder for `call`, the position of the call in real time.
     return list(map(ClientOperation, names, keys, given, processes, repeat(0), columns.lines))
 
 
@@ -144,7 +151,8 @@ def _operation(data: dict[str, Any], line: LogLine, process: Any) -> ClientOpera
     f, key, given = split_call(data)
     if type(f) is int and 0 <= f < len(CODES):
         f = CODES[f]
-    # some histories leave it out if all operations are transactions
+    # Some histories leave the name out if all operations are transactions, whose argument is a list
+    # of reads and writes.
     if f is None and from_micro_operations(given):
         f = "txn"
     if not isinstance(f, str):
@@ -162,7 +170,12 @@ def _operation(data: dict[str, Any], line: LogLine, process: Any) -> ClientOpera
 
 
 def split_call(data: dict[str, Any]) -> tuple[Any, Any, Any]:
-    """Returns the name of the operation that a line calls, its key and its argument."""
+    """Returns the name of the operation that a line calls, its key and its argument.
+
+    The name and the key are None if the line has none, and the argument is MISSING. The argument
+    comes from an object in `input` or `value`, or from the `args` of a record, which begin with the
+    key, or else from the line's own fields.
+    """
     f = first(data, NAMES)
     key = first(data, KEYS)
     is_named = f is not None
@@ -194,8 +207,9 @@ def split_call(data: dict[str, Any]) -> tuple[Any, Any, Any]:
 def _unpack_input(given: dict[str, Any], f: Any, key: Any, is_named: bool) -> tuple[Any, Any, Any]:
     """Returns the operation, key and argument of a call that is given as an object.
 
-    `f`, `key`: what the line says outside that object; `is_named`: it names the operation there. A
-    field such as `name` or `path` belongs to the argument if the line has that information.
+    `f` and `key` are what the line says outside that object, and `is_named` whether it names the
+    operation there. An inner field such as `name` or `path` could be the operation or the key. It
+    stays a part of the argument if the line gives another operation or key outside.
     """
     parts = normalize_fields(given)
     taken = set[str]()

@@ -6,6 +6,10 @@ or an indented JSON object. Its groups come from the regular expression `line` o
 from parsing some of these as JSON or logfmt (`key=value` pairs). With `each`, a record holds a list
 of objects, and yields one set of groups for each.
 
+For example, `line` may split `12:00 term=3` into the groups `time` and `rest`. If the rules list
+`rest` under `logfmt`, the group `term` is added, with the text "3". Without a pattern, the whole
+text is the group `line`.
+
 Setting `WATCHDOG.pattern` puts a match under the time limit of regex.py, and raising
 `WATCHDOG.number` restarts that limit for the next record.
 """
@@ -40,8 +44,10 @@ class LineGroups:
         self.rules = rules
         self.line_patterns = [(p.match, p.pattern) for p in rules.line]
         self.reads_text = any(rule.reads_text for rule in rules.events)
-        self.has_broken_json = False  # in the last line
-        self.repeated_name = ""  # of logfmt in the last line, as when two writers share a line
+        # These two describe the line that was parsed last.
+        self.has_broken_json = False
+        # A logfmt key that has two different values, as when two writers share a line.
+        self.repeated_name = ""
 
     def all(self, text: str, known: Fields) -> Iterator[Fields]:
         """The groups of each object in a line, added to `known`. Empty if it does not match."""
@@ -63,7 +69,9 @@ class LineGroups:
     def objects(self, groups: Fields) -> list[Fields] | None:
         """Returns the groups of a line once for each object in it, with that object's fields.
 
-        Returns None if the line is in another format than the rules expect.
+        Returns None if the line is in another format than the rules expect. But a line without JSON
+        or logfmt gives one `PlainLine` if some rule reads whole lines. `groups` is changed in
+        place.
         """
         if not self._add_fields(groups):
             return [PlainLine(groups)] if self.reads_text else None
@@ -77,7 +85,8 @@ class LineGroups:
     def _add_fields(self, groups: Fields) -> bool:
         """Parses the groups that hold JSON or logfmt and adds their fields.
 
-        False if the line needs such fields and has none.
+        Returns False if the rules ask for such fields, the line has none, and there is no pattern
+        `line` that could have given it other groups.
         """
         added = not self.rules.json and not self.rules.logfmt
         self.has_broken_json = False

@@ -2,8 +2,9 @@
 
 A log is accepted if any order that its clocks allow is a behaviour of the spec. Listing all would
 take too long, so events are read in one order, in which each has a *position*. Each happens at once
-or *waits*, and waiting events happen after later ones, which *overtake* them. The *frontier* is the
-list of configurations so far, each a state with its waiting events. A *group* is those with the
+or *waits*, and waiting events happen after later ones, which *overtake* them. To *happen* is to
+take the event's steps in the spec. A *configuration* is a state with its waiting events, and the
+*frontier* lists those that the events so far can lead to. A *group* is the configurations with the
 same waiting events. For concurrent events A and B that conflict, from the state s:
 
     after reading A     s with A waiting, and A(s)
@@ -12,7 +13,12 @@ same waiting events. For concurrent events A and B that conflict, from the state
 A `Lookahead` knows which events conflict, and gives each a *horizon*: the position of the last
 event that may overtake it and on which it may depend. Once nothing unread can help a waiting event,
 it is *due* and must happen. An event is *ready* if none of its predecessors waits, and *visible* if
-it changes what a property reads.
+it changes what a property reads. Its *footprint* has the parts of the state that it reads and
+writes. Its position is `event.seq`. A `PendingEvent` names other events by `number`, in three sets:
+
+    predecessors   the events that the log's clocks put before it
+    rivals         the concurrent events on which it may depend
+    dependents     the events that have it as a predecessor or as a rival
 
 There are three strategies:
 
@@ -51,13 +57,23 @@ MAX_GREEDY_WAIT = 4096  # events that may overtake one event in the greedy order
 STATES_PER_ORDER = 10  # `states` divided by this is the limit on the sets of waiting events
 ORDERS_AFTER_LIMIT = 16  # an incomplete search can only accept, so it keeps few
 
-NUMBERS = count()  # of pending events; positions can repeat in the mutants of a log
+# Numbers the pending events. Positions will not do, as they can repeat in mutated copies of a log.
+NUMBERS = count()
 
 Groups = dict[Waiting, list[Config]]
 
 
 class EventStepper(Protocol):
-    """What the orders need of the search."""
+    """What the strategies need of the search that uses them (search.py).
+
+    rules: the *binding*, the user's file that maps the lines of a log to steps of the spec.
+    order: `may_wait(e, f)` says whether the log allows e to happen after f, which was read later.
+    failures: collects why events could not happen, to choose the one that a rejection reports.
+    tracker: removes duplicates from a list of configurations, and keeps it within its limit.
+    checks_properties: whether `happen` checks the properties. The strategies set this.
+
+    `happen` returns the configurations after an event, and none if the spec cannot explain it.
+    """
 
     rules: BindingRules
     order: Ordering
@@ -139,6 +155,7 @@ class GreedyOrder(Orders):
 
     def may_be_helped(self, decoded: DecodedEvent) -> bool:
         """Could an event that has not been read yet explain this one by happening first?"""
+        # If times limit the wait, it is worth trying. Otherwise the footprints decide.
         if decoded.event.deadline != inf:
             return decoded.event.deadline != -inf
         if self.footprints is None:
@@ -149,7 +166,7 @@ class GreedyOrder(Orders):
         return depends_on(self.footprints.of_event(decoded), others, ENABLING)
 
     def _resume(self, configs: list[Config]) -> list[Config]:
-        """Lets waiting events happen for as long as one can."""
+        """Lets ready events happen, the oldest first, until none of those that wait can."""
         while waiting := configs[0].waiting:
             for i in _ready(waiting):
                 if after := self._happen(configs, waiting[i], _without(waiting, i), due=False):
@@ -183,6 +200,12 @@ class AllOrders(Orders):
         self.checked_events = 0  # how many of the events read so far satisfy `_starts_checks`
 
     def advance(self, frontier: list[Config], decoded: DecodedEvent) -> list[Config]:
+        """Returns the frontier after one more event was read.
+
+        Each group goes on in up to two ways. The new event joins the waiting ones, unless it or one
+        of these is due. And it happens at once, if it is ready and either it is due or none is;
+        `_close` then lets the waiting events follow it.
+        """
         self.current = decoded.event
         groups = _by_waiting(frontier)
         event = self._link(decoded, {w for waiting in groups for w in waiting})
@@ -211,10 +234,11 @@ class AllOrders(Orders):
         """
         if self.lookahead is None:
             return groups
-        # An infinite horizon means that the event waits for lines that are not written yet.
+        # `last_overtaker` is the position of the last event that may happen before this one.
         overdue = {
             waiting: {w for w in waiting if w.last_overtaker <= position} for waiting in groups
         }
+        # An infinite horizon means that the event waits for lines that are not written yet.
         kept = {
             waiting: configs
             for waiting, configs in groups.items()
@@ -303,6 +327,9 @@ class AllOrders(Orders):
     def _happen(
         self, configs: list[Config], event: PendingEvent, rest: Waiting, due: bool
     ) -> list[Config]:
+        # `checked_from` is the position from which properties are checked. For None or 0 nothing
+        # has to be switched. Otherwise the checks are on once an event that starts them no longer
+        # waits, that is, if more of those have been read than are in `rest`.
         if self.lookahead and self.lookahead.checked_from:
             # Properties are checked once an event that starts the checks no longer waits.
             self.steps.checks_properties = self.checked_events > sum(map(self._starts_checks, rest))
@@ -357,9 +384,14 @@ class DeferredOrders(AllOrders):
     def __init__(self, steps: EventStepper, lookahead: Lookahead, checked_from: int) -> None:
         super().__init__(steps, lookahead, lambda _: False)
         self.checked_from = checked_from  # properties are checked after the events from here on
-        self.explained: set[int] = set()  # the positions of those that happen in some order
+        self.explained: set[int] = set()  # the positions of the events that happen in some order
 
     def advance(self, frontier: list[Config], decoded: DecodedEvent) -> list[Config]:
+        """Returns the frontier after one more event was read; an empty one after a cut.
+
+        The new event first waits in every group. Then each group lets one event happen in each
+        round, for as long as all groups have a persistent set.
+        """
         self.current = decoded.event
         before = _by_waiting(frontier)
         event = self._link(decoded, {w for waiting in before for w in waiting})
@@ -389,6 +421,8 @@ class DeferredOrders(AllOrders):
         ready = {waiting[i].number: i for i in _ready(waiting)}
         by_number = {w.number: w for w in waiting}
         best: list[int] = []
+        # A set is given up (`break`) if one of its events may depend on an unread one, or if it is
+        # no smaller than the best so far.
         for first in ready:
             numbers = [first]
             for number in numbers:  # `numbers` grows during the loop
@@ -418,7 +452,8 @@ class DeferredOrders(AllOrders):
             is_dead_end = True
             for i in indices:
                 decoded = waiting[i].decoded
-                steps.position = decoded.event.seq  # for what refuses its steps
+                # While it happens, the search is at this event's position. `advance` restores it.
+                steps.position = decoded.event.seq
                 steps.checks_properties = steps.position >= self.checked_from
                 if after := steps.happen(configs, decoded):
                     rest = _without(waiting, i)
@@ -430,6 +465,7 @@ class DeferredOrders(AllOrders):
                 rest = _without(waiting, indices[0])
                 before = [replace(c, waiting=rest) for c in configs]
                 steps.failures.note_failure(waiting[indices[0]].decoded, before, read, True)
+        # The `waiting` fields are out of date. They are cleared, so that equal states are merged.
         for waiting, configs in reached.items():
             if configs[1:]:
                 reached[waiting] = steps.tracker.distinct([replace(c, waiting=()) for c in configs])

@@ -11,6 +11,10 @@ terms.py, so the bits before a step are read as such values, and the new values 
     set of few values    a bit for each possible element
     other set, bag, seq  as many *slots* as its capacity, each a bit "in use" and an item
 
+A `Bit` is a Python bool or a z3 formula. The class of a symbolic value follows its layout: `OneHot`
+maps each value to the bit that says that it is taken, a `Mask` is a set of few values (`is_flat`),
+and a `SlotList` has pairs of a *guard*, the bit "in use", and an item.
+
 So `x: (0..2)?` has the bits `x?`, `x=0`, `x=1` and `x=2`. `CellReader._read`, `_names` and `_bits`
 all walk this layout, and must agree on it.
 
@@ -67,10 +71,11 @@ class CellReader:
 
     bits: Iterator[Bit]
     rules: list[Bit] = field(default_factory=list)
-    # symmetry breaking: sorted slots give each set one encoding
+    # Constraints that the slots of each set or bag are sorted, which gives it a single encoding.
+    # They are apart from `rules`, because the slots that `_bits` writes need not be sorted.
     order: list[Bit] = field(default_factory=list)
-    # Each decoded value with its bits, by its id. A value that is only copied gets these bits
-    # again.
+    # Each decoded value with its bits, by the value's `id`. `_bits` reuses them for a value that a
+    # step only copies. Keeping the value alive prevents another object from getting its `id`.
     origin: dict[int, tuple[Sym, list[Bit]]] = field(default_factory=dict)
     used: list[Bit] = field(default_factory=list)  # the bits that were read so far
 
@@ -132,6 +137,7 @@ class CellReader:
         rows: list[list[Bit]] = []
         for _ in range(cap):
             start = len(self.used)
+            # A slot can be in use only if the one before it is.
             present = self._next(items[-1][0] if items else active)
             items.append((present, self.read(e, present)))
             rows.append(self.used[start:])
@@ -246,7 +252,11 @@ def _unique_name(name: str, seen: set[str]) -> str:
 
 
 def _names(t: types.Type) -> Iterator[tuple[str, str]]:
-    """The name and kind of each bit of a type."""
+    """Yields the name and kind of each bit of a type, in the order of the layout.
+
+    A name is a suffix for the variable's name: `?` for "present", `.0!` for "slot 0 is in use",
+    `[k]` for an element or key, `.f` for a part, and `=v` for a case.
+    """
 
     def inner(part: object, e: types.Type) -> Iterator[tuple[str, str]]:
         return ((f".{part}{n}", k) for n, k in _names(e))
@@ -351,7 +361,13 @@ def _blank(t: types.Type) -> list[Bit]:
 def _compact(
     elem: types.Type, items: list[tuple[Bit, Sym]], origin: Any, cap: int
 ) -> list[tuple[Bit, list[Bit]]]:
-    """Moves the items that are present to the front. Returns the guard and bits of each slot."""
+    """Moves the items that are present to the front. Returns the guard and bits of each slot.
+
+    The layout needs the slots in use to be a prefix, but which items are present is only known to
+    the solver. So an item lands in slot n on the condition that it is present and exactly n earlier
+    ones are. For items a and b with the guards g and h, slot 0 has a if g, and b if h and not g;
+    slot 1 has b if both hold. Slots beyond `cap` are dropped.
+    """
     rows = [(guard, list(_bits(elem, x, True, origin))) for guard, x in items if guard is not False]
     rank: list[Bit] = [True]  # rank[n]: n of the items before this one are present
     slots: list[list[tuple[Bit, list[Bit]]]] = []  # for each slot, the items that may land in it

@@ -4,6 +4,20 @@ Each bug is a subclass of the part that it breaks; the rest of the runtime does 
 They test the checks of a run: the spec that follows it, the validation of its record, the
 properties, and the linearizability of the answers to clients. tests/impl/test_bugs.py says which
 check finds which bug.
+
+These are the parts, and the methods that the bugs override:
+
+    Simulator        The disks, timers and network. A step of a node is a `Ready`. `_take` begins
+                     to sync its `persist`, and holds it in `node.writing` meanwhile. `_complete`
+                     then updates `node.disk` and sends the messages. `_deliver` takes a message
+                     from a reliable channel, and `_arrive` hands one to its node. `_crash` picks
+                     a node for `crash`, and `_expire` fires a timer.
+    Core             The variables of one node. `_run` evaluates an action in a state, and `_apply`
+                     adopts the outcome. `e` is the received message, if there is one.
+    StateMachine     The key-value store. `apply` skips repeated commands, and calls `_execute`.
+    Replica          A node's copy of the store. `request` takes a client's command, and `advance`
+                     executes the entries of the log that were newly committed.
+    SimulatedClient  A client of the store.
 """
 
 from __future__ import annotations
@@ -67,6 +81,8 @@ class TornWrite(Simulator):
     """After a crash, half of a transaction is on disk."""
 
     def _crash(self) -> None:
+        # The crash is put off until some node is writing several variables. `crash` takes that node
+        # instead of the one that was picked, and only the first variable reaches its disk.
         if any(n.writing and len(n.writing.persist) > 1 for n in self.nodes.values()):
             super()._crash()
         else:
@@ -196,6 +212,7 @@ class Overtaken(Simulator):
 class Interleaved(Core):
     """Two handlers run concurrently, and the second overwrites the first one's changes."""
 
+    # The state before the node's previous step, from which a handler sometimes starts.
     before: dict[str, Any] | None = None
 
     def _run(self, action: Any, state: Any, params: Any, e: Envelope | None) -> Ready | None:
@@ -242,6 +259,8 @@ class FalseGuard(Simulator):
 
     @cached_property
     def unguarded(self) -> CompiledProcesses:
+        """The processes, compiled without the `require` statements at the top level of their
+        actions."""
         instance = self.plan.nodes.instance
         actions = [
             replace(a, body=tuple(s for s in a.body if not isinstance(s, ir.Require)))
@@ -272,6 +291,8 @@ class TornTransaction(StateMachine):
     """Only the first write of a transaction is executed."""
 
     def _execute(self, c: Command) -> Any:
+        # The arguments of a `txn` are its conditions and its operations, such as `["put", key,
+        # value]`. Each write after the first is turned into a read.
         if c.op == "txn" and self.pairs.keys():
             writes = [i for i, x in enumerate(c.args[1]) if x[0] == "put"][1:]
             c = replace(
@@ -288,6 +309,8 @@ class Unfenced(StateMachine):
     """The store ignores fencing tokens."""
 
     def _execute(self, c: Command) -> Any:
+        # The clients write the key "count" under a lock (clients.py). The conditions of that
+        # transaction test the lock's token, and are dropped here.
         if c.op == "txn" and any(x[0] == "put" and x[1] == "count" for x in c.args[1]):
             c = replace(c, args=([], c.args[1]))
         return super()._execute(c)
@@ -424,6 +447,8 @@ def simulator_class(bug: str | None) -> type[Simulator]:
     if issubclass(part, Simulator):
         return part
     if issubclass(part, StateMachine):
+        # A part is installed through the `make_` attribute of its owner. A state machine belongs to
+        # a replica, and all other parts to the simulator.
         part = type("Buggy", (Replica,), {"make_machine": part})
     factories = {Core: "make_core", Replica: "make_replica", SimulatedClient: "make_client"}
     factory = next(name for base, name in factories.items() if issubclass(part, base))

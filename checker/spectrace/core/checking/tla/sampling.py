@@ -6,8 +6,9 @@ A simulation does not list all successors. It tries *instances* in random order 
 step. An instance is an action with values for the quantifiers around it, such as `Send(n1)` for
 `\E n \in Node : Send(n)` (tla/semantics/sampling.py). `StepSampler` walks in this way.
 
-`Replay` confirms a walk of machine code, which comes as *moves*. A move has the state that was
-reached, and the instances that were tried for it, each with the state of the random generator. A
+`Replay` confirms a walk of machine code, so that a bug in the compiler cannot give a false
+counterexample. The walk comes as *moves*. A move has the state that was reached (None if the step
+failed), and the instances that were tried for it, each with the state of the random generator. A
 model is *repeatable* if it depends on neither chance nor registers (`TLCSet`, `TLCGet`). Then it
 suffices that the last instance leads to the state. Otherwise all are evaluated again, since even a
 disabled one may have written a register.
@@ -46,8 +47,9 @@ MAX_TRIES = 2_000  # to confirm one step, each with other random numbers
 class StepSampler:
     """Yields the steps from a state in random order, as a `Sampler` of ../reference_walks.py.
 
-    `mode` is that of `WalkOptions`. With `draws_values`, the choices within an instance are tried
-    in random order too, and each step is a group of its own.
+    It yields them in batches, one for each instance. With `draws_values`, the choices within an
+    instance are tried in random order too, and each step is a batch of its own. `mode` is that of
+    `WalkOptions`. `groups` has the instances by the names to which `weights` refers.
     """
 
     def __init__(self, machine: TlaMachine, mode: str, draws_values: bool) -> None:
@@ -99,11 +101,14 @@ class StepSampler:
 
 
 class Replay:
-    """Follows a walk of machine code, with the random numbers that this has used.
+    """Follows a walk of machine code, with the random numbers that the machine code has used.
 
-    If the two should evaluate draws in different orders, it tries other numbers: a step that any of
-    them gives is a step. Its methods raise WalkFailure for what they find wrong, EvaluationError
-    for the initial predicate, and ReplayError.
+    The reference evaluator may draw its random numbers in another order than the machine code. So
+    if a move is not confirmed, other numbers are tried: a step that any of them gives is a step.
+
+    The methods raise WalkFailure for a violation, an error or a deadlock of the spec,
+    EvaluationError for an error in the initial predicate, and ReplayError if they cannot confirm a
+    move.
     """
 
     def __init__(self, machine: TlaMachine, options: WalkOptions) -> None:
@@ -112,6 +117,8 @@ class Replay:
         self._is_repeatable = self._inspector.is_repeatable()
         self._context = machine.evaluator.context
         self._checks = RandomWalks(machine, options)
+        # With a sampler, `check_step` checks the properties in TLC's order. The sampler needs no
+        # `draws_values` (False), since each instance of a move says itself whether it draws.
         self._checks.sampler = self._sampler = StepSampler(machine, options.mode, False)
         self._generator = [0]  # the state of the random generator, which `follow` sets
         self._context.random = SplitMix(self._generator)
@@ -141,7 +148,11 @@ class Replay:
         raise ReplayError("nothing is wrong at its end")
 
     def confirm_listed(self, listing: Move) -> None:
-        """Confirms an initial state, if possible without listing the earlier ones."""
+        """Confirms that the move's state, taken from the machine code's list, is an initial state.
+
+        It first evaluates the initial predicate on the state. Only if that does not confirm it are
+        the initial states enumerated up to this one.
+        """
         assert listing.state and self._machine.model.init
         self._context.level = 0
         with suppress(EvaluationError):
@@ -151,7 +162,11 @@ class Replay:
         self.follow(None, listing)
 
     def _attempt(self, path: Path | None, instance: Instance, wanted: State | None) -> Path | None:
-        """Checks the steps of one instance, and returns the path to `wanted`, if any."""
+        """Checks the steps of one instance, and returns the path to `wanted`, if any.
+
+        `path` is None for the initial predicate, and `wanted` for a move that has failed.
+        `check_step` raises that failure, and otherwise says whether a walk may take the step.
+        """
         if path is None:
             return self._attempt_start(instance, wanted)
         found = None

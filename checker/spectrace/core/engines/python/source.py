@@ -42,6 +42,12 @@ class StatementWriter(ExpressionWriter):
 
     The code of one process (`local`) leaves out assignments to the network, and to *ghosts*, the
     variables that exist only for checking.
+
+    The base classes supply the means of writing (lines.py). `out` has the lines so far, and `env`
+    maps the spec's local names to Python's. `expr` returns the text of an expression, and may first
+    add lines to `out`. `temp` assigns a text to a new local; `atom` does so unless the text is a
+    name or a number, so that it can be used twice. `capture` returns the lines that a function
+    writes, with its result, instead of adding them. `checks` counts the places that can raise.
     """
 
     def write_block(self, body: tuple[ir.Stmt, ...]) -> None:
@@ -87,6 +93,8 @@ class StatementWriter(ExpressionWriter):
         cond = self.expr(s.cond)
         then = self._capture_block(s.then)
         orelse = self._capture_block(s.orelse)
+        # If branches are recorded, each condition has a bit for either outcome (branches.py). The
+        # function then returns the bits that it has set as a third result.
         if self.module.branch_bits and s.span in self.module.branch_bits:
             true_bit, false_bit = self.module.branch_bits[s.span]
             then.append(f"BRANCHES |= {true_bit:#x}")
@@ -96,7 +104,15 @@ class StatementWriter(ExpressionWriter):
             self.add_block("else:", orelse)
 
     def _write_choice(self, s: ir.Choose) -> None:
-        """Writes a call of `pick`, with a generator that filters the options by the condition."""
+        """Writes a call of `pick`, with a generator that filters the options by the condition.
+
+        For a choice of n with the condition `n > x`, that is roughly
+
+            def options_2(every, v0_x=v0_x):
+                for n_1 in every:
+                    if n_1 > v0_x: yield n_1
+            n_1 = pick(site, domain, options_2)
+        """
         iterable = self.domains.try_subrange(s.name, s.domain, s.where)
         iterable = iterable or self._try_lazy_subsets(s)
         iterable = iterable or self.domains.write_ordered(s.domain, lazily=True)
@@ -110,10 +126,14 @@ class StatementWriter(ExpressionWriter):
         name_count = self.name_count
         lines, test = self.capture(lambda: self.expr(s.where))
         body = [*lines, f"if {test}: yield {chosen}"]
-        if self.checks > checks:  # an option whose condition is undefined can be chosen, too
+        # If the condition can raise, an option for which it does is yielded with the error. `pick`
+        # raises that when it takes the option.
+        if self.checks > checks:
             body = ["try:", *indent(body), f"except EvaluationError as why: yield ({chosen}, why)"]
 
         # The generator may be resumed later, so it captures the current values of outer locals.
+        # `locals` numbers the names in the order of their creation, so these are the ones up to
+        # `name_count`.
         mentioned = {name for line in body for name in NAME.findall(line)} - {chosen}
         outer = sorted(n for n in mentioned & self.locals.keys() if self.locals[n] <= name_count)
         generator = self.name("options")
@@ -160,6 +180,7 @@ class StatementWriter(ExpressionWriter):
         After `log += [entry]`, the common prefix of the old and the new log can then be found
         without comparing their items (spec/typed/sequences.py).
         """
+        # Find the expression with which the new sequence begins, below conversions (`Fit`) and `+`.
         while isinstance(e, ir.Fit) or (isinstance(e, ir.Apply) and e.op == "concat"):
             e = e.value if isinstance(e, ir.Fit) else e.args[0]
         match e:

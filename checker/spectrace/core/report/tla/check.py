@@ -73,7 +73,10 @@ class TlaReport(SearchReport):
 
     `model.init` is None if the configuration names no behaviour, so that only assumptions are
     checked. `result.cut` and `result.excluded` count the transitions and the initial states that
-    the constraints (`model.bounds`) have left out.
+    the constraints (`model.bounds`) have left out. `result.viewed` says that states with the same
+    VIEW were merged. The *configuration* is the .cfg file.
+
+    `caveat` (about PlusCal) and `caveats` (about temporal properties) are unrelated.
     """
 
     model: Model
@@ -124,6 +127,7 @@ class TlaReport(SearchReport):
             if not constant.term.has_effects:
                 with suppress(EvaluationError, WorkLimitExceeded), Meter(CONSTANT_UNITS).running():
                     value = self.evaluator.evaluate(constant.term)
+                    # A lazy set with a condition could only be shown by listing its elements.
                     if not isinstance(value, LazySet) or not value.has_condition:
                         values[constant.name] = value
         return values
@@ -144,7 +148,11 @@ class TlaReport(SearchReport):
 
     @cached_property
     def _reason(self) -> Reason | list[BlockedAction] | None:
-        """Why a formula is false, or why each action is disabled."""
+        """Why a formula is false (a `Reason`), or for a deadlock why each action is disabled (a
+        list).
+
+        It is None if there is nothing of this sort to explain, or if the explanation was abandoned.
+        """
         with self._explaining():
             return self._explain(self.failure) if self.failure else None
         return None
@@ -268,6 +276,7 @@ class TlaReport(SearchReport):
         trace = self.result.trace
         if trace is None:
             formula = self.failure and self.failure.formula
+            # The configuration's `_POSSIBLE` lists predicates that must be true at some point.
             if formula and formula.is_possibility:
                 return "it is listed under _POSSIBLE, but was never true"
             is_after_search = self.result.distinct_states and self.result.stopped_by is None
@@ -307,6 +316,11 @@ class TlaReport(SearchReport):
             yield from account.list_untaken(model, self.evaluator, result, self.walked)
 
     def _list_used_formulas(self) -> list[Formula | None]:
+        """Returns the formulas of the configuration that this run has used.
+
+        `list_omissions` reports the others as not checked. None stands for an absent view, symmetry
+        or alias.
+        """
         model = self.model
         if model.init is None:
             return []
@@ -325,6 +339,8 @@ class TlaReport(SearchReport):
             text.format_count(result.distinct_states, "distinct state"),
             f"depth {result.depth}",
         ]
+        # EFFECTS does not cut the search short. It says that a temporal property depends on an
+        # operator such as `TLCGet`.
         if result.stopped_by not in (None, StopCause.EFFECTS):
             counts[1] += " so far"
         if result.cut:
@@ -341,7 +357,10 @@ class TlaReport(SearchReport):
         return self.behaviour()
 
     def list_steps(self) -> list[tuple[str, int | None]]:
-        """Returns the label of each step, and its line if that is in the file of the failure."""
+        """Returns the label of each step, and its line if that is in the file of the failure.
+
+        The line is that of the step's PlusCal label (`call.origin`), or else that of its action.
+        """
         if self.shown is None:
             return []
         file, _ = self.locate()

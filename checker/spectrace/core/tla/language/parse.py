@@ -91,7 +91,12 @@ def _fields(node: Node, name: str) -> list[Node]:
 
 
 class _Reader:
-    """Reads the nodes of one module. `any_numbers`: skip numerals, so that none is too large."""
+    """Reads the nodes of one module. `any_numbers`: skip numerals, so that none is too large.
+
+    A *unit* is a declaration, definition or statement in a module or a LET. The `arities` of an
+    operator have an entry for each parameter: 0 for a value, and otherwise the arity of the
+    operator that it takes. So `F(x, G(_, _))` has `(0, 2)`.
+    """
 
     def __init__(self, code: Code, any_numbers: bool = False) -> None:
         self.code = code
@@ -161,6 +166,8 @@ class _Reader:
 
     def check_hidden_facts(self, node: Node) -> None:
         """Refuses a HIDE of anything but named facts. Apart from that, USE and HIDE are ignored."""
+        # This is the first list after the keyword: the facts (`use_body_expr`), or else the DEF
+        # part.
         body = _children(_children(node)[0])[0]
         if not self.text_of(node).startswith("HIDE") or body.type != "use_body_expr":
             return
@@ -199,6 +206,8 @@ class _Reader:
         return syntax.Instance(name, location, arities, parameters, self.read_word(target), written)
 
     def read_statement(self, node: Node) -> syntax.Statement:
+        """Reads an assumption or a theorem. Only an ASSUME is checked; an AXIOM or a theorem is
+        not."""
         name_node = node.child_by_field_name("name")
         self.definition = name = self.text_of(name_node) if name_node else ""
         body = self.read(_children(node)[1 if name_node else 0])
@@ -267,6 +276,7 @@ class _Reader:
                 items.append(Occurrence(OPERATORS[kind], self.locate(part), is_prefix))
             else:
                 operand = self.read(part)
+                # The operand's own location leaves its parentheses out.
                 location = self.locate(part) if kind == "parentheses" else operand.location
                 items.append(Operand(operand, location))
         return group(items)
@@ -282,6 +292,10 @@ class _Reader:
         return Reference(self.locate(node), first.name, first.arguments, tuple(rest))
 
     def read_selector(self, node: Node) -> syntax.Selector:
+        """Reads one part of a path such as `I(a)!Op!2`, between the exclamation marks.
+
+        A part that has only arguments, as in `Op!(x)`, gets the name "".
+        """
         if node.type in ("subexpr_component", "subexpr_tree_nav"):
             node = node.named_children[0]
         location = self.locate(node)
@@ -396,8 +410,12 @@ class _Reader:
         return [self.read_bound(child) for child in children if child.type == "quantifier_bound"]
 
     def read_binding(self, node: Node) -> Expression:
+        r"""Reads a quantifier, a CHOOSE, a set comprehension or a function `[x \in S |-> e]`."""
         children = _children(node)
+        # Without a `quantifier_bound` child, as in `\A x : P`, the node itself has the names.
         bounds = self.read_bounds(node) or [self.read_bound(node)]
+        # The kind of a quantifier is told by its first child, the symbol. Only in `{e : x \in S}`
+        # does the body come first.
         kind = _BINDINGS.get(node.type) or _BINDINGS[children[0].type]
         body = self.read(children[0] if kind is Kind.MAP else children[-1])
         is_temporal = children[0].type.startswith("temporal_")

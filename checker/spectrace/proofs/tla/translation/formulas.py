@@ -16,11 +16,25 @@ a model value can be compared with anything. A shortcut must not hide an error: 
 does not say that `k` is a key. So `_is_defined` keeps the evaluation of a term whose value does
 not matter.
 
-`Writer` is the last of a chain of classes: access.py, values.py, sets.py and this.
+`Writer` is the last of a chain of classes: access.py, values.py, sets.py and this. It inherits:
 
-`t` is types.py. The marker ABSENT among the values of a function means that it is partial, and a
-*table* is a function that is stored as a set of (key, value) pairs. A term without `free` names is
-constant.
+    leaf(text, type)        a new leaf, Boolean by default; `leaves` maps each leaf to its text
+    split(term, kept)       turns a leaf with several cases into an IF with a leaf for each; the
+                            cases that `kept` rejects become undefined
+    value(term, type)       the text of a term as a value of that type; `text_of` takes the term's
+                            own type. Both raise NoValue if the term is always undefined
+    quantify(kind, S, body) the text of `\A` or `\E` over S; `body` maps an element to a term
+    assuming(text)          takes a condition as known while the text that it guards is written
+
+Two modules build formulas. `forms` builds TLA+ terms (`equals`, `is_in`, `apply`). `code` builds
+text (`all_of`, `any_of`, TRUE, FALSE, ERROR), which is what the methods here return. The order of
+conjuncts matters, since an earlier one guards the later ones against errors.
+
+`t` is types.py. A `Type` is a frozenset of cases, so `len(type)` counts these, and `case.type` is
+the type with only that case. A *sort* is a constant set of arbitrary size, such as `Node`. A set is
+*whole* if it has all values of the type of its elements. The marker ABSENT among the values of a
+function means that it is partial, and a *table* is a function that is stored as a set of
+(key, value) pairs. A term without `free` names is constant.
 """
 
 from __future__ import annotations
@@ -53,7 +67,11 @@ class Writer(SetWriter):
             return self._decide(self._write_formula, term)
 
     def _decide(self, write: Callable[..., str], *terms: Term) -> str:
-        """Writes a formula about some terms for each of their branches, in resolved form."""
+        """Writes a formula about some terms, by calling `write` with their resolved forms.
+
+        An IF is moved outwards, so `write` never gets one: `(IF c THEN a ELSE b) = d` is written as
+        "if c then `a = d` else `b = d`". A branch with an undefined term becomes ERROR.
+        """
         resolved = [self.resolve(term) for term in terms]
         if forms.UNDEFINED in resolved:
             return ERROR
@@ -75,7 +93,7 @@ class Writer(SetWriter):
             return ERROR
 
     def _decide_cases(self, write: Callable[..., str], term: Term, *others: Term) -> str:
-        """Like `_decide` for a resolved term, and also for each of its cases."""
+        """Like `_decide`, but `write` is also called separately for each case of the first term."""
         return self._decide(write, self.split(term), *others)
 
     def _is_defined(self, term: Term) -> str:
@@ -84,17 +102,21 @@ class Writer(SetWriter):
         In the general case that is `e == e`.
         """
         is_name = term in self.leaves or term.kind in LITERALS
+        # `bounds.read` succeeds for a linear expression in the constants, such as `N - 1`.
         if is_name or self.types.bounds.read(term):
             return TRUE
         if term.kind in PRODUCTS:
             return all_of(self.equal(part, part) for part in term.operands)
+        # `a % b` with a positive b is defined wherever a is an integer.
         if operator(term) == "%" and self.compare(number(0), "<", term.operands[1]) == TRUE:
             return self.member(term.operands[0], forms.call("Int"))
+        # `[x \in S |-> e]` is defined wherever `{e : x \in S}` is.
         if term.kind is Kind.FUNCTION:
             term = make(Kind.MAP, *term.operands, data=term.data)
         type = self.type_of(term)
         if t.name_kinds(type) == {"set"}:
             return self.quantify(Kind.FORALL, term, lambda element: equals(element, element))
+        # NO_ITEMS is the case `<<>>`. It has no item whose type could matter, so BOOL will do.
         text = self._build_sequence(term, BOOL) if t.NO_ITEMS in type else self.text_of(term)
         # Text without an index, a call or a field is taken to have no error.
         return code.infix("==", text, text) if any(x in text for x in "[(.") else TRUE
@@ -106,6 +128,8 @@ class Writer(SetWriter):
                 return code.truth(term.data)
             case Kind.NOT:
                 return code.negate(self.formula(operands[0]))
+            # `write_steps` writes each conjunct on the assumption that the earlier ones are true.
+            # It returns only text here, as it is given no loops.
             case Kind.AND:
                 return all_of(x for x in self.write_steps(operands) if isinstance(x, str))
             # Each disjunct is written on the assumption that the earlier ones are false.
@@ -129,10 +153,12 @@ class Writer(SetWriter):
                 return self._is_subset(*operands)
             case Kind.FORALL | Kind.EXISTS:
                 body = partial(forms.body_at, term)
+                # The last argument is the bound name as written, from which the new name is made.
                 return self.quantify(term.kind, operands[0], body, term.data.data.text)
         if operator(term) in forms.COMPARISONS:
             return self.compare(operands[0], operator(term), operands[1])
-        if operator(term) == "IsFiniteSet":  # only finite sets have generators
+        # `quantify` can only enumerate finite sets. So `\A x \in S : TRUE` stands for this test.
+        if operator(term) == "IsFiniteSet":
             return self.quantify(Kind.FORALL, operands[0], lambda _: self.leaf(TRUE))
         return self.value(term, BOOL)
 
@@ -148,6 +174,9 @@ class Writer(SetWriter):
         """Writes `<` or `<=` for resolved terms, or its value if their ranges decide it."""
         terms = (left, right)
         types = [self.type_of(term) for term in terms]
+        # `low` is the range of the left side's numbers, and `high` that of the right side's. So
+        # `low.high` is the most that the left side can be. None means that a side is never a
+        # number.
         low, high = map(self.types.numbers_of, types)
         if low is None or high is None:
             return ERROR
@@ -155,6 +184,9 @@ class Writer(SetWriter):
         if any(len(type - {t.MINUS_ONE}) > 1 for type in types):
             numbers = [self.split(x, lambda case: self.types.numbers_of(case.type)) for x in terms]
             return self.compare(numbers[0], sign, numbers[1])
+        # `is_ordered(a, b, gap)` says that `a + gap <= b` is certain, and a gap of True counts as
+        # 1. The first call shows that the comparison is always true, the second that it is always
+        # false.
         is_true = self.types.bounds.is_ordered(low.high, high.low, sign == "<")
         if is_true or self.types.bounds.is_ordered(high.high, low.low, sign == "<="):
             return all_of([*map(self._is_defined, terms), code.truth(is_true)])
@@ -183,8 +215,9 @@ class Writer(SetWriter):
         are_comparable = len(t.name_kinds(joined)) <= 1 or not all(
             map(t.name_kinds, (first, second))
         )
-        # If one type includes the other, a plain `==` in the wider one will do. Otherwise split a
-        # side that has several cases.
+        # With several cases, a plain `==` in the wider type will do if that includes the other.
+        # Otherwise a side that has several is split; the slice puts it first, for `_decide_cases`.
+        # With one case on each side, the types may rule equality out, or allow a simpler form.
         if len(first) > 1 or len(second) > 1:
             if joined not in (first, second) or not are_comparable:
                 return self._decide_cases(self._equal, *terms[:: 1 if len(first) > 1 else -1])
@@ -211,7 +244,6 @@ class Writer(SetWriter):
             case t.Set() if forms.is_same(right, forms.EMPTY_SET) and left not in self.leaves:
                 return self.quantify(Kind.FORALL, left, lambda _: FALSE_TERM)
             case t.Set():
-                # A *whole* set has all values of the type of its elements.
                 is_whole = all(map(self.types.is_whole, terms))
                 if is_whole and self.type_of(left) == self.type_of(right):
                     return TRUE
@@ -229,6 +261,7 @@ class Writer(SetWriter):
         `_member_of_form` looks at each case of the element.
         """
         operands = collection.operands
+        # A family is a set of quorums, which the translated spec declares under a name.
         if family := self.name_family(collection):
             return self._look_up(element, self.types.element_of(collection), family)
         if element in self.leaves and self._covers(collection, self.type_of(element)):
@@ -289,7 +322,10 @@ class Writer(SetWriter):
         return self._if_fits(element, item, lambda text: code.infix("in", text, collection))
 
     def _if_fits(self, term: Term, type: Type, test: Callable[[str], str]) -> str:
-        """The condition that a term is of a type, and as such passes a test."""
+        """Writes the condition that a term is a value of a type, and passes a test.
+
+        `test` gets the text of the term as a value of that type, and returns the text of a formula.
+        """
         fits = TRUE if self.types.includes(type, self.type_of(term)) else self.fits(term, type)
         try:
             return all_of([fits, test(self.value(term, type))])
@@ -305,12 +341,14 @@ class Writer(SetWriter):
         text = self.leaves[function]
         if t.is_table(case):
             return self._if_fits(element, case.key, partial(self.has_entry, text))
+        # This is the text that a partial function stores for a missing key, such as `none`.
         absent = self.declared.inject("", t.ABSENT, case.item)
         return self._if_fits(
             element, case.key, lambda key: code.infix("!=", f"{text}[{key}]", absent)
         )
 
     def _is_between(self, element: Term, interval: Term) -> str:
+        # The flags say that an end is excluded: `(a + 1)..b` may come as "above a, and at most b".
         (low, is_above), (high, is_below) = self.types.list_limits(interval)
         above = self.compare(low, "<" if is_above else "<=", element)
         return all_of([above, self.compare(element, "<" if is_below else "<=", high)])
@@ -327,7 +365,9 @@ class Writer(SetWriter):
             return any_of(sorted(tests, key=lambda test: test == ERROR))
         if (sort := forms.symbol_name(collection)) in self.types.bounds.sorts:
             return self.fits(element, t.Sort(sort).type)
-        # The form of the set, and the element's kind, which is "" for a model value.
+        # The subject is the form of the set (an operator's name, or else the `Kind` of its term)
+        # and the element's kind of value. One case has at most one kind; a model value has none,
+        # which gives "". Records, tuples and sequences are of the kind "function".
         match operator(collection) or collection.kind, "".join(kinds):
             case Kind.STRING_SET, "" if isinstance(t.only_case(type), t.Sort):
                 raise forms.Untranslatable("the elements of an arbitrary set may be strings or not")
@@ -369,6 +409,7 @@ class Writer(SetWriter):
         case = t.only_case(self.type_of(function))
         if isinstance(case, t.Product):
             return code.truth(set(case.keys) == set(keys))
+        # `keys` are those of a tuple, which begin at 1, or a record's, which no sequence has.
         if case and t.is_sequence(case):
             return (
                 self.equal(forms.call("Len", function), number(len(keys))) if 1 in keys else FALSE
@@ -389,6 +430,11 @@ class Writer(SetWriter):
         return self.quantify(Kind.FORALL, domain(function), lambda key: test(apply(function, key)))
 
     def fits(self, term: Term, type: Type) -> str:
+        """Writes the condition that the value of a term belongs to a type.
+
+        For a term of the type `0..5` and the type `0..3`, that amounts to `term <= 3`.
+        """
+
         def write(term: Term) -> str:
             own = self.type_of(term)
             if self.types.includes(type, own):
@@ -402,10 +448,13 @@ class Writer(SetWriter):
         return self._decide(write, term)
 
     def fits_case(self, term: Term, case: Case) -> str:
+        """Writes the condition that a resolved term, whose type has one case, belongs to `case`."""
+
         # Returns the test that a part fits a type, as a term, which is what `quantify` takes.
         def fit(type: Type) -> Callable[[Term], Term]:
             return lambda part: self.leaf(self.fits(part, type))
 
+        # The case -1 of a ballot is tested as the range `-1..-1`.
         if isinstance(case, t.Literal):
             return (
                 self.equal(term, literal(case.value))

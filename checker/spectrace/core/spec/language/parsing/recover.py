@@ -13,6 +13,10 @@ and replaced by a harmless line of the same kind, and the chunk is parsed again:
 
 Line numbers are preserved, so spans stay valid. Names in discarded lines are returned as
 `unparsed_names`: later checks report no errors about them.
+
+Errors have two sources. The parser raises one and stops. The *builder*, which makes the syntax tree
+during parsing, only records its problems, such as a reserved word that is used as a name.
+`code(line)` is a line without its comment, and with its strings blanked.
 """
 
 from __future__ import annotations
@@ -34,12 +38,15 @@ from spectrace.core.spec.language.parsing.raw_lines import code
 from spectrace.core.spec.language.parsing.tables import parse_cleanly
 from spectrace.core.spec.language.syntax import DECLARATIONS, MEMBERS
 
+# Matches the start of a line that opens an indented block. A `def` does so only if it has no `=`.
 BLOCK_HEAD = re.compile(
     r"(protocol|process|single|(jointly|strongly|fair)\b.*\b(action|on|steps)"
     r"|(durable +)?steps(?= +\w)"
     r"|action|on|refines|import|instance|scenario|impossible|if|elif|else|for|while|either|or)\b"
     r"|def\b[^=#]*(#.*)?$"
 )
+# Matches the start of a statement or a member of a process: a keyword, or an assignment (`x[i]
+# :=`).
 STATEMENT_START = re.compile(
     r"(require|let|choose|if|for|send|pass|var|durable|ghost|action|on|steps|while|either"
     r"|jointly|strongly|fair)\b|[\w.\[\]]+\s*(:=|\+=|-=)"
@@ -54,12 +61,14 @@ def recover(
 ) -> tuple[s.File, list[Diagnostic], frozenset[str]]:
     """The declarations that parse, the diagnostics, and the names in the discarded lines.
 
-    broken: the text is already known to have an error.
+    broken: the text is already known to have an error, so the first parse of all of it is skipped.
     """
     decls: list[s.Decl] = []
     diagnostics: list[Diagnostic] = []
     unparsed_names: set[str] = set()
-    parts = [chunks(source.text)]  # a stack
+    # This stack has runs of consecutive chunks, with the earliest on top. A run that does not parse
+    # is halved. A chunk is the number of its first line, and its lines.
+    parts = [chunks(source.text)]
     while parts:
         part = parts.pop()
         if len(diagnostics) >= MAX_ERRORS:
@@ -89,6 +98,7 @@ def _join_chunks(part: list[tuple[int, list[str]]]) -> str:
 
 def _without_follow_ups(source: Source, diagnostics: list[Diagnostic]) -> list[Diagnostic]:
     """Drops follow-up errors: each use of a reserved word that was declared as a name."""
+    # E107 is a reserved word in the place of a name, and E103 the general syntax error.
     names = {source.snippet(d.span) for d in diagnostics if d.code == "E107"}
 
     def follows(d: Diagnostic) -> bool:
@@ -277,7 +287,11 @@ class Chunk:
             self._replace(LogicalLine(at, at + 1, 0), "")
 
     def _repair(self, line: LogicalLine) -> None:
-        """Puts a harmless line in the place of a broken one."""
+        """Puts a harmless line in the place of a broken one; the module's docstring has the table.
+
+        A misspelt keyword is corrected instead. A header is replaced so that its block stays, if
+        there is a harmless one. Any other line is replaced according to the block that it is in.
+        """
         text = self.lines[line.start].strip()
         number = self.start + line.start
         inside = self._enclosing_keyword(line)

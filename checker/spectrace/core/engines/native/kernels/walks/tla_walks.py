@@ -15,6 +15,18 @@ Instance 0 is the initial predicate. A state is a list of 32-bit ids of values. 
 address of the words of tla_fields.py, which also has the outcomes, and `context` that of the
 thread's data for evaluation (../heap/heap_fields.py). The spec can read statistics with `TLCGet`,
 so these are kept up to date in its *registers*.
+
+The code is compiled, and works on raw memory: `load(a, i)` and `store(a, i, x)` access the 64-bit
+word i at the address a, so `8 *` turns words into bytes. Many fields hold an address, hence the
+nested loads. A *unit* is a piece of the model's machine code. The context's STATUS is 0 while
+evaluation goes well. The *outcomes*, in the order of their numbers, are:
+
+    MOVED      a state is in CHOSEN
+    ENDED      there is no state to take, so the next instance is tried or the walk is over
+    PAUSED     the heap exceeds MAX_HEAP; this outcome and the later ones return to Python
+    HALTED     all work must stop, or the heap is full
+    TOO_WIDE   an instance has more than MAX_WIDTH states
+    WRONG      there is a violation, an evaluation error or a deadlock
 """
 
 import numpy as np
@@ -47,7 +59,10 @@ def read_shared(walker, field):
 
 @inlined
 def publish(walker, register, count):
-    """Writes a count to the register whose address is in this field, as the id of a number."""
+    """Writes a count to a register, as the id of a number.
+
+    `register` is the field of the walker that has the register's address.
+    """
     store(load(walker, register), 0, from_number(min(count, heap_fields.MAX_NUMBER)))
 
 
@@ -78,6 +93,8 @@ def check_successor(walker, state_formula, step_formula):
     state = load(context, heap_fields.SUCCESSOR)
     last_action = load(load(walker, fields.ACTION_REGISTER), 0)
     note_action(walker)
+    # `use_states` sets the states of the unprimed and the primed variables. A state formula has no
+    # next state, but an ENABLED in it builds its steps in the buffer SPARE.
     use_states(context, state, load(context, heap_fields.SPARE))
     is_true = holds(context, read_shared(walker, state_formula))
     store(load(walker, fields.ACTION_REGISTER), 0, last_action)
@@ -100,7 +117,8 @@ def offer(context):
     """Checks the state in SUCCESSOR, in TLC's order, and keeps it by reservoir sampling.
 
     OFFERED counts all states of the instance, and ALLOWED those that the walk may take. SOURCE is 0
-    for an initial state. WEIGHT is how many times TLC would generate this step.
+    for an initial state. WEIGHT is how many times TLC would generate this step. The result is
+    always 0: the effects are on the walker's fields, and `stop` ends the instance.
     """
     if load(context, heap_fields.STATUS):
         return 0
@@ -132,6 +150,8 @@ def offer(context):
     add(walker, fields.ALLOWED, weight)
     if allowed == 0 or draw_below(walker, allowed + weight) < weight:
         copy(state, load(walker, fields.CHOSEN), words)
+    # The first allowed state suffices for an initial state, or if the instance draws its choices at
+    # random. `attempt` turns this ENDED into MOVED, since ALLOWED is not 0.
     return stop(walker, fields.ENDED) if load(walker, fields.DRAWS_VALUES) or not source else 0
 
 
@@ -150,8 +170,9 @@ def forget_offers(walker):
 def attempt(walker, number):
     """Runs an instance. The outcome is ENDED if it has no state that a walk may take.
 
-    It first notes the instance in ATTEMPTS, and writes the values of its bound names to the
-    context.
+    It first notes the instance in ATTEMPTS, from which Python can replay the step, and writes the
+    values of its bound names to the context. There are two random generators: the walker's RANDOM
+    chooses instances and states, and the one in BANK, the thread's registers, serves the spec.
     """
     context = load(walker, fields.CONTEXT)
     instance = load(walker, fields.INSTANCES) + 8 * load(walker, fields.INSTANCE_WORDS) * number
@@ -167,6 +188,8 @@ def attempt(walker, number):
     forget_offers(walker)
     call_unit(context, load(instance, fields.UNIT))
     status = load(context, heap_fields.STATUS)
+    # A status that does not come from `stop` means that the machine code has given up. EXPAND is
+    # the reference evaluator's function that offers the states instead.
     if status and not status & heap_fields.STOPPED and not read_shared(walker, heap_fields.HALT):
         store(walker, fields.RANDOM, random)
         forget_offers(walker)
@@ -176,6 +199,7 @@ def attempt(walker, number):
     if read_shared(walker, heap_fields.HALT) or read_shared(walker, heap_fields.FULL):
         return fields.HALTED
     add(walker, fields.GENERATED, load(walker, fields.OFFERED))
+    # The action has steps, although none may be taken. The flag tells it from one that is disabled.
     if load(walker, fields.OFFERED) and not load(walker, fields.ALLOWED):
         store(load(walker, fields.ENABLED), load(instance, fields.ACTION), 1)
     outcome = load(walker, fields.OUTCOME)
@@ -240,7 +264,7 @@ def choose_step(walker):
             return outcome
     if load(walker, fields.GENERATED) > generated or not load(walker, fields.CHECKS_DEADLOCK):
         return fields.ENDED
-    for group in range(groups):  # one without weight is never taken, but it prevents a deadlock
+    for group in range(groups):  # a group of weight 0 is never taken, but prevents a deadlock
         if load(load(walker, fields.WEIGHTS), group) == 0:
             outcome = attempt_group(walker, group)
             if outcome > fields.ENDED:  # neither MOVED nor ENDED
@@ -259,6 +283,7 @@ def prepare_step(walker):
         use_states(context, load(walker, fields.STATE), state)
     else:
         use_states(context, state, load(context, heap_fields.SPARE))
+    # If states carry their level, it is stored after their variables.
     if read_shared(walker, heap_fields.HAS_LEVEL):
         put32(state, read_shared(walker, heap_fields.VARIABLES), from_number(level + 1))
     store(walker, fields.ATTEMPT_COUNT, 0)
@@ -273,11 +298,14 @@ def choose_start(walker):
     store(walker, fields.RANDOM, np.int64(seed))
     store(bank, register_fields.RANDOM, np.int64(mix_bits(~seed)))
     publish(walker, fields.TRACES_REGISTER, number + 1)
+    # STRIDE is the number of threads, so "diameter" counts the walks of this thread.
     publish(walker, fields.DIAMETER_REGISTER, number // load(walker, fields.STRIDE) + 1)
+    # COUNTERS has the address of each action's step counter, and ends with 0. All are reset.
     counter = load(walker, fields.COUNTERS)
     while load(counter, 0):
         store(load(counter, 0), 0, from_number(0))
         counter += 8
+    # If the initial states were not listed, each walk runs the initial predicate.
     if load(walker, fields.INITIAL_COUNT) == 0:
         return attempt(walker, np.int64(0))
     words = read_shared(walker, heap_fields.STATE_WORDS)
@@ -309,6 +337,7 @@ def advance(walker):
             continue
         if outcome != fields.MOVED:
             return outcome
+        # The step is taken by swapping the two buffers.
         chosen = load(walker, fields.CHOSEN)
         store(walker, fields.CHOSEN, load(walker, fields.STATE))
         store(walker, fields.STATE, chosen)
