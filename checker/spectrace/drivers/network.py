@@ -7,6 +7,11 @@ the order of each channel, according to the spec's network.
 The code's own object is kept under the spec's message. When the spec later delivers `Vote(n1)`, the
 code gets that object back, with any fields that the spec does not know. A message that the code
 never sent, such as a forged one, is built from the spec's values.
+
+`drive` takes the code through behaviours of a spec. The *driver* is the user's class that connects
+the two. A `Mismatch` says that the code differs from the spec, and a `DriverError` that the driver
+is wrong. A `Message` of the spec has a name and `values`: its fields, then the receiver and the
+sender if the spec has them. A `Label` names a step of the spec.
 """
 
 from __future__ import annotations
@@ -78,6 +83,7 @@ class Mailbox:
         self._in_transit: dict[Message, list[Any]] = {}  # the code's objects, the oldest first
 
     def post(self, to: Any, message: Any, sender: Any) -> None:
+        """Puts a message of the code into the outbox. The first error is kept in `error`."""
         try:
             self._post(to, message, sender)
         except Exception as error:
@@ -89,6 +95,10 @@ class Mailbox:
         self.translate = lambda message: None
 
     def _post(self, to: Any, message: Any, sender: Any) -> None:
+        """Converts a message to the spec's values, and adds an entry for each receiver.
+
+        It drops a message that is ignored, or that `translate` turns into None.
+        """
         translated = self.translate(message)
         if translated is None and message is not None:
             return
@@ -109,8 +119,8 @@ class Mailbox:
                 self.outbox.append(_Sent(name, values + address, original))
         except ConversionError as error:
             text = f"the code sends {show_plain(translated)}: {error.describe(name)}"
-            # A value of the right kind, such as a wrong name, is the code's fault. Any other is the
-            # driver's.
+            # A value of the right kind that the spec does not have, such as an unknown name, is a
+            # mistake of the code. A value of another kind is one that the driver has not converted.
             if error.has_shape:
                 raise Mismatch(text) from None
             raise DriverError(text, "`translate(self, message)` can convert messages") from None
@@ -151,12 +161,17 @@ class Mailbox:
         """Pairs each message in the outbox with one of those that the spec sends.
 
         Returns the spec's messages with the code's objects, or None if the two send different ones.
-        In a set network, it does not matter how often either sends a message.
+        It changes nothing, so several steps of the spec can be tried before `accept`.
+
+            set    both must send the same messages, however often
+            bag    each message of the code uses up one of the spec
+            fifo   likewise, and that must be the first one left in its channel
         """
         is_set = self.spec.network == "set"
         remaining = self._drop_ignored(expected)
         pairs = []
-        # A message whose sender is given has fewer to choose from.
+        # Messages with a sender go first. One without matches any sender, and could otherwise use
+        # up the only partner of one with a sender.
         outbox = self.outbox
         if len(outbox) > 1 and self.spec.network == "bag":
             outbox = sorted(outbox, key=lambda sent: -len(sent.values))
@@ -190,6 +205,10 @@ class Mailbox:
         return self.spec.messages[message.name].channel, message.values[-2:]
 
     def describe_difference(self, expected: Sequence[Message]) -> Mismatch:
+        """Returns the error for an outbox that `match` has refused, with both lists of messages.
+
+        The spec's senders are shown only if the code has given some.
+        """
         spec = self.spec
         actual = []
         has_senders = False
@@ -216,12 +235,16 @@ class Mailbox:
         self.outbox.clear()
 
     def take(self, label: Label) -> Any:
-        """The code's own object for the message that a label receives, loses or duplicates."""
+        """Returns the code's object for the message that a step receives, loses or duplicates.
+
+        In a bag or fifo network, a receipt or loss removes the oldest copy, and a duplication adds
+        one. The object is a snapshot, so the code may change it.
+        """
         assert label.message is not None
         originals = None if label.is_forged else self._in_transit.get(label.message)
         if not originals:
             return _make_message(self.spec, label.message)
-        # A set network keeps a message after its delivery, and any other hands out the oldest copy.
+        # A set network keeps a message after its delivery, and hands out the newest object.
         if self.spec.network == "set":
             return snapshot(originals[-1])
         if label.signature.kind == "duplication":

@@ -7,6 +7,11 @@ tokens, so the text of a value that recurs is made only once for a batch of stat
 
 States are numbered from 1 in the order of the search, where TLC has fingerprints. A step is *cut*
 if a constraint of the configuration excludes it. `-dump dot,constrained` shows those too.
+
+A *source* is a state whose steps are listed, and its *level* is its depth, from 1. A state's *key*
+identifies it in the search, so states that a symmetry or view merges have the same one.
+`dump.options` is None for the text format, and otherwise has the words after `dot`, such as
+"colorize". In the graph's text, "node" has DOT's meaning.
 """
 
 from __future__ import annotations
@@ -91,12 +96,16 @@ def write_dump(dump: Dump, report: TlaReport, settings: Settings, writer: Messag
 
 
 class _TimeLimit:
-    """Ends a pass over the states after some seconds, and later passes no later than that one."""
+    """Limits each pass over the states to some seconds, or not at all for None.
+
+    A dump may take two passes. If the first runs out of time, the second ends after as many items,
+    so that it meets no state that the first has not numbered.
+    """
 
     def __init__(self, seconds: float | None) -> None:
         self._seconds = seconds
         self.count: int | None = None
-        """How many items the last pass had that ran out of time."""
+        """The number of items after which a pass ran out of time; None if none did."""
 
     def apply(self, items: Iterator[T]) -> Iterator[T]:
         end = inf if self._seconds is None else time.monotonic() + self._seconds
@@ -154,6 +163,8 @@ class _StateText:
 
     def format_nodes(self, nodes: Sequence[Node]) -> Iterator[str]:
         """Returns the text of each state. It formats each value of a variable only once."""
+        # Transpose the states to a column of tokens for each variable. The columns of text are then
+        # joined back into states, with the variables in TLC's order.
         tokens = list(zip(*nodes, strict=True)) or [()] * len(self._order)
         columns = []
         for index, start in zip(self._order, self._starts, strict=True):
@@ -163,7 +174,10 @@ class _StateText:
         return map(self._newline.join, zip(*columns, strict=True))
 
     def format_alias(self, node: Node, before: Node | None) -> str:
-        """Formats a state, by the ALIAS if any, without the values that `before` has too."""
+        """Formats one state as the configuration's ALIAS shows it, or else by its variables.
+
+        With `before`, as for `-difftrace`, the values that are the same there are left out.
+        """
         old = {} if before is None else self._name_values(before)
         return self._escape(self._printer.format_values(self._name_values(node), old).strip())
 
@@ -197,6 +211,7 @@ class _Graph:
         self._text = _StateText(repetition, printer, _escape)
         self._colours: dict[str, int] = {}  # of the actions, by their names
         self._numbers = numbers  # of all states by their keys, if steps that are cut are shown
+        # This gives the attributes of an edge, from the token of its action and arguments.
         self._format_token = cache(lambda token: self._format_edge(repetition.read_value(token)))
 
     def list_parts(self, limit: _TimeLimit) -> Iterator[str]:
@@ -214,9 +229,13 @@ class _Graph:
         yield "}"
 
     def _list_steps(self, ranks: dict[int, list[int]], limit: _TimeLimit) -> Iterator[str]:
-        """Yields the edges and new nodes of each source. Source 0 leads to the initial states.
+        """Yields the DOT text of each source: its edges, and the states that they reach first.
 
-        It adds the initial states and the sources of edges to `ranks`, by their levels.
+        Source 0 is no state, and leads to the initial ones. A transition has the number of its
+        target, the target itself if it is new (else None), and the token of its action.
+
+        It adds the initial states and the sources of edges to `ranks`, by their levels. DOT draws
+        the states of one rank side by side.
         """
         is_strict = "strict" in self._options  # at most one edge between two states
         # TLC takes stuttering steps only for temporal properties.
@@ -248,7 +267,10 @@ class _Graph:
             yield "".join(lines)
 
     def _run_in_batches(self, limit: _TimeLimit) -> Iterator[Expansion]:
-        """Yields each source with its steps, and formats the new states ahead into `_new_texts`.
+        """Yields the number, level, state and transitions of each source.
+
+        For each batch it sets `_new_texts` to the texts of the new states that are not initial. The
+        caller must take exactly one for each of these, in order.
 
         Cut steps are known only for the latest source, so with `constrained` a batch has only one.
         """
@@ -280,6 +302,10 @@ class _Graph:
         return f'{number} [label="{label}",tooltip="{tooltip}"'
 
     def _format_edge(self, label: Label, constraint: Location | None = None) -> str:
+        """Returns the attributes of an edge. `label` has the action's index, then its arguments.
+
+        constraint: the place of the constraint that cuts the step, if one does.
+        """
         position, *arguments = label
         name = self._repetition.model.actions[position].name
         colour: int | str = "black"

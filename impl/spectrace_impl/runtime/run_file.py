@@ -14,6 +14,16 @@ processes of the spec. Two definitions in the spec can stand in for settings:
 
 Reading has two phases. The sizes come first, since the instance is built from them. Expressions
 can be compiled only for that instance, so plan.py then calls `Protocol.complete` for the rest.
+
+A *process* is a kind of participant in the spec, and a *node* is one running member of it. A *step*
+is an action, which a timer or client triggers, or the handler of a message, such as "on Heartbeat".
+A *sort* is a set of identities or opaque values, whose size the *instance* fixes. Parameters named
+`nodes` hold the compiled processes of that instance.
+
+A `Table` (settings.py) checks as it reads. `table.names(key, allowed, what)` returns the names
+under a key, and reports one that is not allowed as "there is no <what>".
+`table.table(key, allowed)` does the same for the keys of a subtable, which is empty if absent; None
+allows any key.
 """
 
 from __future__ import annotations
@@ -70,12 +80,14 @@ class RunFile:
     def __init__(self, model: Model, text: str | None, is_strict: bool) -> None:
         self.model = model
         self.settings = parse_run_file(model, text, is_strict)
+        # All steps by name. If several have the same name, this is the first.
         self.steps = {action.name: action for action in reversed(model.actions)}
         # the actions that timers or clients trigger
         self.actions = list(dict.fromkeys(a.name for a in model.actions if a.receive is None))
         # The file overrides any settings that are installed as a Python module.
         self.base = installed_protocol(model.name)
-        # `decided` counts only if nothing else says what clients do
+        # The spec's `decided()` is used only if neither the file nor that module says what clients
+        # do. Otherwise `self.decided` is None.
         self.declares_clients = not {"requests", "store", "operations"}.isdisjoint(
             self.settings.data
         )
@@ -85,8 +97,11 @@ class RunFile:
         self.accepts = self._find_accepting_action()
 
     def read(self) -> Protocol:
+        """Returns the settings of the first phase, with `_complete` as the hook for the second."""
         settings = self.settings
         model = self.model
+        # The keys are fields of `Protocol`, which documents them. A setting that is absent, empty
+        # or false leaves the value of `self.base`.
         given = {
             "reliable": settings.get("reliable", bool),
             "lossy_alone": settings.get("lossy_alone", bool),
@@ -154,7 +169,8 @@ class RunFile:
                 validate_sizes(model, {n: v(None) if callable(v) else v for n, v in sizes.items()})
         except Error as why:
             raise table.file.error(why.text.removeprefix("-D "), "sizes", why.hint) from None
-        # The values of these sorts encode the data or commands of clients, so they get a huge size.
+        # A value of a sort in `data` is a number that encodes a client's JSON value. So the sort
+        # gets the huge size COMMANDS, and can have no other.
         carriers = list(self.settings.names("data", model.sorts, "sort"))
         for name in carriers:
             if name in sizes or any(p.ident == types.Sort(name) for p in model.processes.values()):
@@ -165,7 +181,11 @@ class RunFile:
         return sizes | dict.fromkeys(carriers, COMMANDS)
 
     def _read_size(self, sizes: Table, name: str) -> Any:
-        """Returns a size, or for `nodes_plus` a function of the number of nodes."""
+        """Returns a size: a value, or a function of the number of nodes.
+
+        `{ nodes_plus = 1, default = 4 }` gives a function. It returns the number of nodes plus 1,
+        or 4 for None, which it gets if the instance decides that number.
+        """
         if not isinstance(sizes.data[name], dict):
             return UNBOUNDED if sizes.data[name] == "unbounded" else sizes.data[name]
         table = sizes.table(name, ("nodes_plus", "default"))
@@ -206,6 +226,7 @@ class RunFile:
             counts = {s: conditions.condition(s, nodes.instance, process) for s in conditions.data}
             if any(condition.reads_self for condition in counts.values()):
                 raise table.error("resets_if", "this cannot depend on `self`")
+            # After a step s in `resets`, the delay restarts unless s has a condition that is false.
             timer = replace(timer, resets_if=lambda s, state: s not in counts or counts[s](state))
         if "unless" in table.data:
             process = self._find_process(table, name)
@@ -226,7 +247,9 @@ class RunFile:
     def _find_accepting_action(self) -> tuple[str, str, str] | None:
         """Returns the action that takes a store's commands, its parameter, and that one's sort.
 
-        Returns None if the spec serves no store.
+        It is the one action with a parameter whose values fit into the entries of the log. Only the
+        action that `accepts` names is considered, or else those with a single parameter. Returns
+        None if the spec serves no store.
         """
         settings = self.settings
         named = settings.name("accepts", self.actions, "action")
@@ -255,6 +278,11 @@ class RunFile:
         return action, param, sort
 
     def _read_store(self) -> Table:
+        """Returns the table [store], after checking the variables that it names.
+
+        `log` must be a sequence of a process. `executed`, which counts the entries to execute, must
+        be a number of the same process.
+        """
         store = self.settings.table("store", ("log", "executed", "ready"))
         variables = [v for v in self.model.vars.values() if v.process and not v.ghost]
         logs = {v.name: v.process for v in variables if isinstance(v.cell, types.Seq)}
@@ -270,8 +298,10 @@ class RunFile:
             return None
         action, param, sort = self.accepts
         accepting = self._find_process(self.settings, action)
-        # an action that is not enabled refuses by itself
+        # By default a node takes commands if it leads. Without `leads`, every node tries, and
+        # refuses a command if the action is not enabled.
         ready: Condition = leads or (lambda state, me: True)
+        # This gives the committed commands after the first n, from a node's variables and n.
         entries: Callable[[dict[str, Value], int], list[Value]]
         if self.decided:
             executing = self.decided.process
@@ -282,6 +312,7 @@ class RunFile:
             executing = log.process
             command = find_command(self.steps[action], log.cell)
             assert command
+            # `command[2]` is the field of an entry that has the command; None for the whole entry.
             entries = Entries(log.name, store.get("executed", str), command[2])
             if "ready" in store.data:
                 ready = store.condition("ready", nodes.instance, accepting)
@@ -289,6 +320,12 @@ class RunFile:
         return Service(action, param, sort, ready, entries, replica)
 
     def _read_operations(self, nodes: CompiledProcesses) -> dict[str, Operation]:
+        """Returns the operations of clients that are processes of the spec, by name.
+
+        They come from [operations], or from a `decided()` that is no log. An operation starts with
+        a step in `begins`, and is over once its function of the node's variables gives a result
+        other than None.
+        """
         if self.decided and not self.accepts:
             return {DECIDED: self._read_decision(nodes, self.decided)}
         tables = self.settings.table("operations", OPERATIONS, "operation")
@@ -307,11 +344,15 @@ class RunFile:
         return operations
 
     def _read_decision(self, nodes: CompiledProcesses, decided: Def) -> Operation:
-        """Returns the operation that ends when a bool or optional `decided()` gets a true value."""
+        """Returns the operation that ends when a bool or optional `decided()` gets a true value.
+
+        Without `begins` in the file, any step of the process starts it.
+        """
         if not isinstance(decided.body.type, types.Bool | types.Option):
             what = "is neither a sequence nor a bool nor an option"
             raise UsageError(f"{self.model.place(decided)}: `{DECIDED}` {what}")
         process = nodes.processes[str(decided.process)]
+        # With `anybody`, the definition must not read `self`.
         value = compile_definition(nodes.instance, decided, anybody=True)
         handlers = [a.action.name for each in process.handlers.values() for a in each]
         begins = self.settings.names("begins", self.steps, "action")

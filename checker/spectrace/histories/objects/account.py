@@ -9,14 +9,21 @@ A field needs no entry if it is blank, or only repeats what was read, such as th
 The same is asked of whole arguments and results, and of the fields inside arguments and
 *envelopes*: objects around a result, such as `{"value": 1, "revision": 7}`.
 
-This runs after the check, which has left its traces in each `ClientOperation`:
+The *object* is what the clients call, such as a register. It is built in, or given by a spec with
+an action for each operation. This module runs after the check, and reads in each `ClientOperation`:
 
-    at, done       the lines of the call and of the reply, which may be the same
-    given, answer  the argument and the result that were taken from them
+    f, title       its name, and that name as the log writes it
+    known          whether a reply tells its outcome
+    at, done       the lines of the call and of the reply, which may be the same; `done` may be None
+    given, answer  the argument and the result that were taken from them, or MISSING
     parameters     the parameters of the object's action that got a value
     taken          the names of the fields that were read for these; None if no spec has read it
 
-unread.py says more about the fields that look like a reply or a key.
+`kind(f)` classifies a name as "r" (read), "w", "append", "cas" (compare-and-set), "txn" or None.
+Constants such as `fields.ANSWERS` list the synonyms for one role: "output", "result" and so on.
+
+The tests here repeat the choices that were made when the lines were read, and must agree with
+them. unread.py says more about the fields that look like a reply or a key.
 """
 
 from __future__ import annotations
@@ -55,6 +62,7 @@ def list_assumed(history: History) -> Iterator[NotChecked]:
 
     A rejection may rest on such a value just as an acceptance may.
     """
+    # In reverse order, the earliest operation wins for each pair, and gives the entry its line.
     first = {(op.title, name): op for op in reversed(history.operations) for name in op.assumed}
     for (title, name), op in sorted(first.items()):
         if name == "result":
@@ -68,10 +76,14 @@ def list_assumed(history: History) -> Iterator[NotChecked]:
 
 
 def _list_always_read(history: History) -> set[str]:
-    """Returns the fields that are read wherever they occur: of synonyms, the first present."""
+    """Returns the fields that are read wherever they occur, and so need no test for each line.
+
+    Of a group of synonyms, that is only the first one that the history has.
+    """
     groups: list[tuple[str, ...]] = [fields.NAMES, fields.CLIENTS, fields.KEYS]
-    # With one line for each operation, these always give its argument and result. Where calls and
-    # replies are separate lines, that is sure only of `value`, and only if it has no rival.
+    # A history has `time_fields` if each operation is one line. Then its argument and result are
+    # always read. If calls and replies are separate lines, that is sure only of `value`, and only
+    # if the history has no other field for an argument or a result.
     if history.time_fields:
         groups += [fields.ARGUMENTS, fields.ANSWERS]
     elif history.fields.isdisjoint({*fields.ARGUMENTS, *fields.ANSWERS} - {"value"}):
@@ -85,7 +97,8 @@ def _find_unread(operations: list[ClientOperation], name: str) -> str | None:
     is_value = name in VALUE_FIELDS
     for op in operations:
         # x is the field's value in the call, and y that in the reply. The reply matters only if the
-        # operation is known to have taken effect, and y is no copy of x.
+        # outcome is known, and y is no copy of x. The tests with `is` skip the very values that
+        # became the argument and the result.
         x = op.at.data.get(name)
         if not (x is None or (is_value and x is op.given) or _is_read(op, op.at.data, name)):
             return op.at.place
@@ -98,7 +111,11 @@ def _find_unread(operations: list[ClientOperation], name: str) -> str | None:
 
 
 def _is_read(op: ClientOperation, data: dict[str, Any], name: str) -> bool:
-    """Was a field of `data`, the call or the reply of `op`, used? So is a blank or a mere copy."""
+    """Does a field need no entry? `data` is the call or the reply of `op`, or both in one line.
+
+    It needs none if it gave the outcome, the result or an argument, if it says whether a deleted
+    key existed, or if it is blank or repeats something that was read.
+    """
     is_reply = op.done is not None and data is op.done.data
     if is_reply and name in fields.OUTCOMES and fields.parse_outcome(data[name]):
         return True
@@ -120,7 +137,10 @@ def _is_read(op: ClientOperation, data: dict[str, Any], name: str) -> bool:
 
 
 def _list_old_and_new(data: dict[str, Any]) -> list[str | None]:
-    """Returns the fields that give a `cas` its two values, unless its argument is a list."""
+    """Returns the fields with the expected and the new value of a `cas`; None for a missing one.
+
+    The list is empty if the argument is itself a list, such as `[1, 2]`, which gives both values.
+    """
     if isinstance(fields.first(data, fields.ARGUMENTS), list):
         return []
     return [fields.first_name(data, names) for names in (fields.OLD, fields.NEW)]
@@ -128,10 +148,12 @@ def _list_old_and_new(data: dict[str, Any]) -> list[str | None]:
 
 def _list_unused_parts(operations: list[ClientOperation]) -> Iterator[NotChecked]:
     """Yields entries for the unread fields of arguments, and of the envelopes around results."""
-    # Operations of one shape share a cached list, from which a name is removed once it is reported.
+    # Operations with the same name and fields share one cached list of unread names. A name is
+    # removed from that list once it is reported, so that later operations skip it.
     list_spare = cache(_list_spare)
     for op in [op for op in operations if op.envelope or type(op.given) is dict]:
         for is_reply, part in ((False, op.given), (True, op.envelope)):
+            # An object that is the result itself has no unread fields.
             if type(part) is not dict or part is op.answer:
                 continue
             spare = list_spare(op.title, op.taken or (), is_reply, *part)
@@ -144,7 +166,12 @@ def _list_unused_parts(operations: list[ClientOperation]) -> Iterator[NotChecked
 
 
 def _list_spare(f: str, taken: tuple[str, ...], is_reply: bool, *names: str) -> list[str]:
-    """Returns the unread ones of `names`, the fields of an argument or (`is_reply`) an envelope."""
+    """Returns the unread ones among `names`, the fields of an argument or of an envelope.
+
+    f, taken: the name of the operation, and the fields that a spec has read of it.
+    is_reply: the fields are those of an envelope. Its content and its status count as read, so of
+    `{"value": 1, "revision": 7}` only `revision` is left.
+    """
     parts = dict.fromkeys(map(fields.field_name, names))
     read: list[str | None] = list(map(fields.field_name, taken))
     if is_reply:
@@ -159,7 +186,12 @@ def _list_spare(f: str, taken: tuple[str, ...], is_reply: bool, *names: str) -> 
 
 
 def _list_unused_values(operations: list[ClientOperation]) -> Iterator[NotChecked]:
-    """Yields entries for the arguments that no action has taken, and for uncompared results."""
+    """Yields entries for the whole arguments and results that the check has not used.
+
+    There are three cases: a reply that was taken for an echo of the argument, although the action
+    has a result; an argument for an action that takes none; and a result for an action that has
+    none, unless it only acknowledges, as "ok" does.
+    """
     plain = select_named(operations, lambda f: kind(f) not in ("cas", "txn"))
     reads = {f for f in {op.f for op in plain} if kind(f) == "r"}
     for op in plain:
@@ -170,7 +202,8 @@ def _list_unused_values(operations: list[ClientOperation]) -> Iterator[NotChecke
             yield NotChecked(Unchecked.RESULT, op.title, reason, remedy, results.place_of(op))
         if given == answer:
             continue
-        # A read that no spec has seen was checked by a built-in object, which compares its result.
+        # A read that no spec has seen was checked by a built-in (shipped) object, which compares
+        # its result and takes no argument.
         is_shipped_read = op.taken is None and op.f in reads
         has_given = given is not None and given is not MISSING
         may_be_unread = has_given and (is_shipped_read or op.taken is not None)

@@ -251,7 +251,11 @@ class ExpressionBudget:
 
 
 def _attempt(delayed: Iterator[Any]) -> Any:
-    """Evaluates the first argument of `has` or `get`, which may turn out to be missing."""
+    """Evaluates the first argument of `has` or `get`, which may turn out to be missing.
+
+    The compiler wraps it in a generator of one item, so that its MissingOperand is raised in here,
+    and does not end the whole expression.
+    """
     try:
         return next(delayed)
     except MissingOperand as operand:
@@ -323,12 +327,12 @@ def parse_json(text: Any) -> Any:
 def _pattern(text: Any) -> re.Pattern[str]:
     try:
         return compile_pattern(text)
-    except UsageError as why:  # a constant pattern was checked when the binding was read
+    except UsageError as why:  # a constant pattern was checked earlier, so this one is computed
         raise ValueError(why.text) from None
 
 
 def _matches(text: Any, pattern: Any) -> bool:
-    if type(text) is int:  # a table does not say whether 404 is a text
+    if type(text) is int:  # a log in the form of a table does not say whether 404 is a text
         text = str(text)
     if not isinstance(text, str) or isinstance(pattern, Missing):
         return False

@@ -14,8 +14,13 @@ partial-order reduction. The position of the last such event is its *horizon*. F
     position 2   node b writes x
 
 Finding that needs the future, so the log is read once more before the complete search. This pass
-also finds the restarts of killed processes. With `[unlogged]` in the binding, such a process may
-have taken a *last step* that left no line, at any time after its previous event.
+also finds the restarts of killed processes. The *binding* is the user's file that maps lines to
+steps of the spec. With `[unlogged]` in it, such a process may have taken a *last step* that left no
+line, at any time after its previous event.
+
+A footprint is a set of accesses (footprints.py). An `Access` has a *target*, such as the variable
+`term`; the *key* of a cell, such as the a of `term[a]`, or ANY for all cells; and a *mode*, such as
+READ. `order.may_wait(e, f)` says whether the later event f may overtake e.
 """
 
 from __future__ import annotations
@@ -50,6 +55,8 @@ from spectrace.logs.validation.rules import BindingRules, DecodedEvent
 Positions = dict[Any, list[int]]  # by chain
 Overtakers = dict[Any, int]  # by chain, the position of the last event that may overtake one
 ALL_CELLS = object()  # the key under which the accesses to any one cell of a variable are listed
+# These two are accesses to made-up targets, so that the index finds their conflicts like any
+# others.
 VISIBLE = Access(("properties",), ANY, Mode.WRITE)  # the event changes what a property reads
 START = Access(("start",), ANY, Mode.READ)  # the event needs a valid initial state
 
@@ -67,11 +74,15 @@ class RestartEvent:
 
 
 class Lookahead:
-    """An index of all events of the logs, by what they access.
+    """An index of all events of the logs, by what they access. Call `read` first.
 
-    `checked_from` is None if the reduction ignores properties; a rejection then only counts if no
-    property has refused a step. Otherwise orders are kept apart for the properties, from the first
-    event at or after this position that changes what they read.
+    Two independent events lead to the same state in either order, but a property may fail in only
+    one of the states between them. `checked_from` says whether that matters:
+
+        None         the reduction ignores properties, so a rejection only counts if no property has
+                     refused a step
+        a position   events that change what a property reads are VISIBLE. Each waits for its
+                     last VISIBLE overtaker, if that is at or after this position.
     """
 
     def __init__(
@@ -81,29 +92,34 @@ class Lookahead:
         self.order = order
         self.checked_from = checked_from
         self.footprints = footprints
-        self.conflicts = CONFLICTS
+        self.conflicts = CONFLICTS  # for each mode, those of earlier accesses that it depends on
         # (target, mode) → key of the cell → chain → positions of the events with that access
         self.index: dict[tuple[Hashable, Mode], dict[Any, Positions]] = defaultdict(dict)
         self.chains: dict[Any, list[LogEvent]] = defaultdict(list)
         self.depends = lru_cache(1 << 16)(self._depends)
         self.restarts: dict[Any, list[RestartEvent]] = defaultdict(list)
         self.last: LogEvent | None = None
-        self.has_wrong_start = False  # then every event depends on those that set the initial state
-        self.sends: dict[Any, list[LogEvent]] = defaultdict(list)  # by id, only with [unlogged]
+        # The caller sets this before `read` if all initial states violate a property. Then every
+        # event depends on those whose lines set a part of the initial state.
+        self.has_wrong_start = False
+        # The events that send and receive each message id. They are kept only with [unlogged].
+        self.sends: dict[Any, list[LogEvent]] = defaultdict(list)
         self.receipts: dict[Any, list[LogEvent]] = defaultdict(list)
 
     def read(self, logs: list[Log]) -> None:
         """Reads the logs up to their end or their first error, which is left to the search."""
-        previous: dict[Any, int] = {}
+        previous: dict[Any, int] = {}  # for each node, the position of its latest event
+        # Some rules are derived from the lines themselves, as for TLA+ without a binding.
         with suppress(UsageError):
             self.rules.complete(self.order.events(logs))
         with suppress(UsageError):
             for e in self.order.events(logs):
                 kind = self.rules.kind(e)
-                if kind is None:
+                if kind is None:  # the binding ignores the event
                     continue
                 self.last = e
-                with suppress(ForeignValue):  # the search ends at such an event
+                # The search ends at an event with a value that the spec does not have.
+                with suppress(ForeignValue):
                     if self.rules.is_restart(e):
                         decoded = self.rules.decode(e, kind)
                         footprint = self.footprints.of_last_step(decoded)
@@ -125,9 +141,12 @@ class Lookahead:
             self.receipts[message_id].append(light)
 
     def count_unsent(self, has_copies: bool) -> int:
-        """The number of receipts that no send of their id precedes in every order.
+        """Returns the number of receipts that no send of their id precedes in every order.
 
-        Only these can need a step that left no line. With `has_copies`, each needs its own send.
+        Only these can need a step that left no line.
+
+        has_copies: a receipt uses up its message, unlike in a set network. Then the nth receipt of
+        an id needs the nth send, and otherwise the first send serves all.
         """
         count = 0
         for message_id, receipts in self.receipts.items():
@@ -160,9 +179,10 @@ class Lookahead:
         """Returns for each chain the position of its last event that may overtake `e`."""
         overtakers = {}
         for name, chain in self.chains.items():
-            # If one event of a chain cannot overtake e, the later ones cannot either. `may_wait`
-            # may not see that. Bisection still never ends before the first such event, and a
-            # horizon that is too late only keeps more orders.
+            # `start` is the chain's first event after e, and `end` the first from there that cannot
+            # overtake e. In reality, no later one can then either, but `may_wait` may still allow
+            # it. So the bisection may end too late, though never too early. That is sound: a later
+            # horizon only keeps more orders.
             start = bisect_right(chain, e.seq, key=lambda f: f.seq)
             end = bisect_left(chain, True, start, key=lambda f: not self.order.may_wait(e, f))
             if end > start:
@@ -170,9 +190,10 @@ class Lookahead:
         return overtakers
 
     def horizon(self, overtakers: Overtakers, footprint: Footprint) -> int:
-        """The position of the last overtaker on which an event may depend.
+        """Returns the position of the last overtaker on which an event may depend.
 
-        If there is none, it is before the event.
+        The arguments are the event's own. If it need not wait, the result is -1 or some other
+        position before the event.
         """
         # A last step can happen at any time, so no two events are independent.
         if self.restarts or not overtakers:
@@ -184,6 +205,7 @@ class Lookahead:
 
     def has_conflicts(self) -> bool:
         """May any event depend on one of another chain?"""
+        # With these bounds, `_find_last` searches whole chains. The bound -1 leaves one out.
         ends = {name: chain[-1].seq for name, chain in self.chains.items()}
         return any(
             self._find_last(ends | {chain: -1}, Access(target, key, mode)) >= 0
@@ -200,7 +222,11 @@ class Lookahead:
         return bool(self.restarts) or depends_on(later - {VISIBLE}, earlier, self.conflicts)
 
     def _find_last(self, overtakers: Overtakers, access: Access) -> int:
-        """Returns the position of the last overtaker that conflicts with an access, or -1."""
+        """Returns the position of the last event that conflicts with an access, or -1.
+
+        Each chain is searched from its start up to its position in `overtakers`, so the result need
+        not be an overtaker: it may lie before the event that has the access.
+        """
         last = -1
         for mode in self.conflicts[access.mode]:
             by_key = self.index.get((access.target, mode))
@@ -212,8 +238,11 @@ class Lookahead:
         return last
 
     def coming_restarts(self, position: int, waiting: set[int]) -> Iterator[RestartEvent]:
-        """The restarts that are the next event of their process, when all events up to a position
-        have happened except the waiting ones."""
+        """Yields the restarts that are the next event of their process.
+
+        The events up to `position` have been read, and have happened unless their positions are in
+        `waiting`. These processes are dead at that point, or may still take their last step.
+        """
         first_open = min(waiting, default=position + 1)
         for restarts in self.restarts.values():
             start = bisect_left(restarts, first_open, key=lambda r: r.decoded.event.seq)

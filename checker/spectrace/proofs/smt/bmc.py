@@ -63,7 +63,13 @@ class Bmc:
     The terms come from a `Template`: `t.at(x, n)` is x in state or step n of the path, `t.inside`
     says that a state is within the `bound` of the instance, `t.moves` that a step takes an action,
     and `t.changes` that it changes the state. A `Bad` is a possible violation, and its `rank` is
-    the kind, such as "fault" for an evaluation error.
+    the kind: "invariant", "step" (a property of steps), "fault" (an evaluation error) or
+    "deadlock", by falling priority. Its condition `when` is about a state in `bad_states`, and
+    about a step in `bad_steps`. A condition is a term, or Python's True or False if it is constant.
+
+    Step n leads from state n to state n + 1. It may also take no action and change nothing, so
+    adding it to the solver does not exclude a deadlock in state n. *Level* n is the check of the
+    paths with n steps.
     """
 
     def __init__(
@@ -77,7 +83,7 @@ class Bmc:
             b for b in t.bad_states if b.when is not False and (deadlock or b.rank != "deadlock")
         ]
         self.bad_steps = [b for b in t.bad_steps if b.when is not False]
-        self.solver = z3.SolverFor("QF_FD")
+        self.solver = z3.SolverFor("QF_FD")  # finite domains, which Z3 solves by SAT
         self.witnesses: dict[str, Trace] = {}  # for each `reachable` property that is met
         self.length = 0  # the number of steps in the solver's path
         self.literals = 0  # the number of assumption literals so far
@@ -118,14 +124,17 @@ class Bmc:
     # one level
 
     def _check_level(self, n: int) -> BmcFinding | None:
-        """Returns the first violation after n steps, if there is one.
+        """Returns the first violation after n steps, or None.
 
-        Then asserts that state n is within the bound and differs from the one before.
+        It extends the solver's path as needed, and sets `cut` if state n can be outside the bound.
+        Last, it asserts that state n is within the bound and differs from the one before. So the
+        solver becomes unsatisfiable once no behaviour has n such steps.
         """
         t = self.template
         if n == INDUCTIVE_AT:
             self._drop_inductive()
         inside = t.at(t.inside, n)
+        # This adds the step into state n. The initial state has none.
         changes = t.at(t.changes, n - 1) if self._extend(n - 1) else True
         advances = z3.And(inside, changes)
         if not self.cut and t.inside is not True:
@@ -145,8 +154,11 @@ class Bmc:
     def _drop_inductive(self) -> None:
         """Stops checking the violations that no step from a good state reaches.
 
-        All violations are candidates at first. Those that occur in a model are taken off the list,
-        until there is no model.
+        A *good* state is any state within the bound that has none of the `bad_states`, reachable or
+        not. A path goes on only from good states, so such a violation cannot be the first.
+
+        `bad` begins with all violations. Those that a step reaches in a model of the solver leave
+        it, until there is no model. The rest are dropped. If the solver gives up, none is.
         """
         t = self.template
         solver = z3.SolverFor("QF_FD")
@@ -246,7 +258,8 @@ class Bmc:
         if stopped is not None:
             return result
         missing = [n for n in self.template.reachable if n not in self.witnesses]
-        # a witness may lie beyond the bound, or no state is within it
+        # There is no verdict if a missing witness may lie beyond the bound, or if no initial state
+        # is within it.
         if self.cut and (missing or depth < 0):
             return result.with_(stopped_by=StopCause.BOUND)
         if depth < 0:

@@ -63,7 +63,13 @@ MAX_WIDTH = {"weighted": 1 << 12, "simulate": 1 << 18}
 
 
 class PlainWalks:
-    """The plain walks of a model. Call `run` once. It pauses for `liveness` when that is due."""
+    """The plain walks of a model. Call `run` once, and then read `result`.
+
+    inspector: has the model and its reference evaluator.
+    end: the time limit, as a time of `perf_counter`.
+    liveness: checks temporal properties on finished walks, which it fetches with `take_unchecked`.
+    The walks pause for it whenever it is due.
+    """
 
     def __init__(
         self,
@@ -81,9 +87,13 @@ class PlainWalks:
         self._end = end
         self._liveness = liveness
         self._taken = 0  # the walks that were passed to `liveness`
+        # Replays run on a copy of the evaluator that prints nothing, since the walk itself has
+        # already had its effects.
         self._machine = TlaMachine(self._evaluator.copy(quiet=True))
         self._replay = Replay(self._machine, options)
         self._first_registers = dict(self._evaluator.context.registers)
+        # A model is *repeatable* if a state and its depth decide everything, and neither chance nor
+        # registers. An *effect* is a call of an operator such as `Print`, `TLCGet` or `TLCSet`.
         self._is_repeatable = inspector.is_repeatable()
         self._effects = list_effects(inspector.model.list_searched_terms())
         self._simulator: Simulator | None = None
@@ -92,7 +102,12 @@ class PlainWalks:
     def run(self) -> None:
         """Takes the walks in machine code, and records them in `result`.
 
-        Raises NotCompilable; and what `Replay` does, if a walk fails.
+        It returns if no walk has failed; a limit or Ctrl-C only sets `result.stopped_by`. Machine
+        code tells only that a walk has failed, so the reference evaluator follows that walk and
+        raises the failure: WalkFailure, or EvaluationError for the initial predicate. If it finds
+        nothing wrong, the two disagree, which is a ReplayError.
+
+        Raises NotCompilable if machine code cannot run the model.
         """
         started = time.process_time()
         with self._evaluator.session():
@@ -104,6 +119,7 @@ class PlainWalks:
             if simulator := self._simulator:
                 self._record(simulator)
                 context = self._evaluator.context
+                # The evaluator takes over the final registers of all threads, the first as its own.
                 banks = [dict(walker.bank) for walker in simulator.walkers]
                 context.registers, *context.other_registers = banks
                 seconds = time.process_time() - started
@@ -142,7 +158,12 @@ class PlainWalks:
                 draws_values |= is_prepared
 
     def _has_huge_start(self) -> bool:
-        """Do the conjuncts `x \\in S` give too many states, and does none filter them?"""
+        r"""Does the form of the initial predicate show that it has too many states to list?
+
+        It multiplies the sizes of the constant sets in conjuncts `x \in S`. Any conjunct other
+        than a first `x \in S` or `x = e` for a variable may filter the states. Then the answer is
+        False, and the listing has to be tried.
+        """
         size = 1
         assigned = set()
         for term in conjuncts(self._machine.model.init) if self._machine.model.init else ():
@@ -158,14 +179,17 @@ class PlainWalks:
         return size > MAX_INITIAL
 
     def _compile(self, draws_start: bool, draws_values: bool) -> Simulator:
+        """Returns a new simulator for the model, and notes in `result` what drawing leaves out."""
         options = self._options
         init = self._machine.model.init
         if init is None:
             raise NotCompilable("the model has no states")
         is_weighted = options.mode == "weighted"
-        # The effects whose order matters, such as output and registers.
+        # The effects whose order matters, such as output and registers. `TLCGet("level")` and
+        # random draws do not depend on other walks.
         ordered = [x for x in self._effects if not is_level(x) and "!Random" not in x.data]
-        # Only TLC's command line promises a worker for each thread, whatever that changes.
+        # With such effects, `simulate` uses one thread, which keeps them in order. `spectrace tlc`
+        # uses the threads that were asked for, as TLC does with its workers.
         threads = 1 if is_weighted and ordered else limit_threads(options.threads)
         memory = options.limits.max_memory or min(HEAP_BYTES * threads, available_memory() // 2)
         try:
@@ -174,6 +198,8 @@ class PlainWalks:
             machine = WalkMachine(self._evaluator, start, groups, memory, threads)
         except (EvaluationError, Unrepresentable):
             raise NotCompilable("the actions cannot be listed") from None
+        # The successors of an instance are limited only if `_simulate` can begin again with
+        # drawing. A second start would write the spec's files twice.
         may_restart = not (draws_values or self._inspector.writes_files())
         settings = {
             # Machine code takes the seed as a signed 64-bit number.
@@ -185,6 +211,7 @@ class PlainWalks:
             fields.SKIPS_STUTTERING: is_weighted and self._is_repeatable,
         }
         is_too_wide = draws_values and options.mode != "generate"
+        # Each warning is included if its flag is true.
         self.result.warnings = [UNLISTED_START] * draws_start + [TOO_WIDE] * is_too_wide
         self.result.omissions = [  # intended, since a simulation is meant to take a sample
             NotChecked(Unchecked.STATES, "states", text, "use `check`", intended=True)
@@ -196,6 +223,14 @@ class PlainWalks:
         return Simulator(machine, settings, threads, inherits, self._end)
 
     def _walk(self, simulator: Simulator, draws_start: bool) -> None:
+        """Runs rounds of walks, until `options.traces` are done or something ends them.
+
+        A *round* is a batch of walks, after which all threads stand still. Only then can Python
+        report progress, check liveness, and evaluate the configuration's `_PERIODIC` expression.
+
+        A failure is left in `simulator.failure`. The spec can also *exit*, that is, end the
+        simulation with `TLCSet("exit", TRUE)`.
+        """
         options = self._options
         liveness = self._liveness
         periodic = PeriodicCheck(self._evaluator)
@@ -210,6 +245,7 @@ class PlainWalks:
             if simulator.failure:
                 return
             self._record(simulator)
+            # If the initial state is drawn, only a round shows whether there is one.
             has_start = self.count > 0
             if options.progress:
                 options.progress(self.count, self.result.transitions)
@@ -223,10 +259,12 @@ class PlainWalks:
             self.result.message = NO_START
 
     def _record(self, simulator: Simulator) -> None:
+        """Copies the totals of all threads to `count`, `result` and the evaluator's statistics."""
         result = self.result
         context = self._evaluator.context
-        # These arrays have an entry for each action, after a first one that counts the walks. An
-        # action that had steps but none to take counts as fired once.
+        # TAKEN has the number of walks, and then the number of steps of each action. ENABLED, in
+        # the same layout, flags an action that had successors but none that could be taken, such as
+        # only stuttering ones. Such an action counts as fired once.
         self.count, *taken = simulator.add_up(fields.TAKEN)
         counts = zip(simulator.machine.actions, taken, simulator.add_up(fields.ENABLED)[1:])
         result.fired = {name: times or min(enabled, 1) for name, times, enabled in counts}
@@ -245,6 +283,9 @@ class PlainWalks:
         simulator = self._simulator
         assert simulator
         with rehearse(self._evaluator):
+            # `rehearse` suppresses printing and writing. The registers are those at the start of
+            # the walk. A move is one step: the instances tried, and the state reached (None if the
+            # step has failed).
             registers, moves = simulator.repeat(number)
         context = self._machine.evaluator.context
         with self._machine.session():
@@ -259,6 +300,7 @@ class PlainWalks:
                     self._replay.confirm_listed(replace(simulator.listing, state=state))
             context.registers = registers
             # `TLCGet` must give the replay the statistics that the machine code saw in this walk.
+            # There, "diameter" counts the walks of the thread, from 1.
             statistics = context.statistics
             statistics.traces = number + 1
             statistics.diameter, statistics.worker = divmod(number, len(simulator.walkers))
@@ -272,11 +314,13 @@ class PlainWalks:
 
     @with_deep_stack
     def take_unchecked(self) -> Behaviour | None:
-        """Returns the next walk whose liveness was not checked, if there is one.
+        """Returns the next finished walk that `liveness` has not had yet, or None.
 
-        It has only the states. The check replays a lasso in it, if it can.
+        The walk is repeated in machine code only, so its steps have states but no actions. It is up
+        to the liveness check to replay a lasso that it finds.
         """
         simulator = self._simulator
+        # A walk in which the spec has exited is not among the `finished` ones, but is checked too.
         if not simulator or self._taken >= min(
             self.count, simulator.finished + simulator.has_exited
         ):

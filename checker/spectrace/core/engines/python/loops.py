@@ -14,6 +14,14 @@ Only the leading conjuncts are used, and bounds only if they cannot fail. So a s
 one for which the reference interpreter would have raised no error either.
 
 The methods return Python text; those named `try_...` return None if their pattern does not apply.
+
+Writing an expression may also add lines to the function, which compute its parts. `code.checks`
+counts the places written so far that can raise an evaluation error. `code.try_total(write)` returns
+None, and drops the lines, if `write` has added such a place. `code.atom(text)` returns a name or
+number for the value, so that it is computed only once.
+
+In the typed tree (`ir`), the domain "all" is every value of the type in `attr`, "indices" and
+"elems" are those of a sequence, and `a and b` is `If(a, b, FALSE)`.
 """
 
 from __future__ import annotations
@@ -86,12 +94,13 @@ class DomainWriter:
         self.module = code.module
         self.nest = nest
         self.expr = expr
-        # For each variable that ranges over the indices of a sequence: that, and its Python name.
+        # For each loop variable that ranges over the indices of a sequence: the sequence's
+        # expression, and the Python name of its value. There, `s[i]` needs no range check.
         self.indexed: dict[str, tuple[ir.Expr, str]] = {}
         # The most iterations of nested loops over whole types. This estimate does not depend on
         # the state, and decides how often a property can be checked against a log.
         self.most_rounds = 1
-        self._rounds = [1]  # that estimate for the open loops, up to each depth
+        self._rounds = [1]  # entry d is that estimate for the d outermost open loops
 
     def write_all(
         self, e: ir.Expr, allow_repeats: bool = False, lazily: bool = False
@@ -136,7 +145,15 @@ class DomainWriter:
         allow_repeats: bool,
         sources: Sources | None,
     ) -> str:
-        """An iterable with at least the elements that matter. `sources`: see message_fields.py."""
+        """Returns an iterable with at least the elements that can satisfy `where`.
+
+        It uses the first pattern of the module's table that applies, or else the whole domain. It
+        also updates `most_rounds` and `indexed`, so call it just before the loop is opened.
+
+        allow_repeats: an element may occur several times.
+        sources: the message fields in which all values that matter occur, or None if no such fields
+        are known (message_fields.py).
+        """
         domain = to_half_open(domain)
         narrowed = self._try_positions(name, domain, where) or self.try_subrange(
             name, domain, where
@@ -152,9 +169,13 @@ class DomainWriter:
     def _count_rounds(self, domain: ir.Expr, is_whole: bool, is_narrowed: bool) -> None:
         """Updates `most_rounds`, the estimate of the iterations of nested loops, for a new loop.
 
-        Inside a long loop, a subrange such as that of `x < y` counts as the whole type.
+        A loop over a whole type multiplies the estimate by the size of the type. So does one that
+        is narrowed to a subrange, such as that of `x < y`, if the loops around it are long already.
+        Any other loop counts as one iteration.
         """
         depth = len(self.nest.loops)
+        # Some open loops may have no entry. Repeating the last one counts them as one iteration.
+        # Surplus entries, and those of closed loops, are cut off below.
         self._rounds += self._rounds[-1:] * depth
         rounds = self._rounds[depth]
         is_long = is_whole or (is_narrowed and rounds > LONG_LOOP)
@@ -173,6 +194,7 @@ class DomainWriter:
         """
         match domain, split_conjunction(where)[0]:
             case ir.Apply(op="indices", args=(sequence,)), ir.Apply(op="eq", args=(a, b)):
+                # This is the outermost open loop for which the table can be kept, or None.
                 level = self.nest.find_level(sequence)
                 for entry, item in ((a, b), (b, a)):
                     is_search = _is_entry(entry, sequence, name) and name not in free_names(item)
@@ -181,13 +203,17 @@ class DomainWriter:
         return None
 
     def _write_positions(self, sequence: ir.Expr, item: ir.Expr, level: int) -> str:
+        """Returns text that looks up `item` in a table from the items of `sequence` to positions.
+
+        The table is built on first use, and kept while the open loop at depth `level` runs.
+        """
         code = self.code
         items = code.atom(self.expr(sequence))
         checks = code.checks
         table = self.nest.hoist("positions", sequence, level, lambda: f"index_positions({items})")
         lines, text = code.capture(lambda: self.expr(item))
         look_up = f"{table}.get({text}, ())"
-        if code.checks == checks:
+        if code.checks == checks:  # the item cannot fail
             code.out += lines
             return look_up
         # A loop over an empty sequence would not evaluate the item, which may be undefined.
@@ -196,7 +222,12 @@ class DomainWriter:
         return positions
 
     def try_count(self, name: str, domain: ir.Expr, where: ir.Expr) -> str | None:
-        """Returns text that counts the items of a sequence that meet a comparison (counting.py)."""
+        """Returns text that counts the items of a sequence that meet a comparison (counting.py).
+
+        The whole condition must be like `x.a.b < limit`, or `s[i].a.b < limit` for a loop over
+        indices. The fields are optional, and `limit` must neither use the loop variable nor be able
+        to fail. The text is a number that replaces the loop, and not an iterable.
+        """
         match domain, where:
             case ir.Apply(op="indices" | "elems" as over, args=(items,)), ir.Apply(
                 op=op, args=(a, b)
@@ -231,6 +262,8 @@ class DomainWriter:
         code = self.code
         field_type = code.instance.messages[source.message].full.fields[source.position][1]
         test = format_type_test("x", field_type, t, self.module)
+        # A constraint says that the field at position i equals a variable, here n. `LOG.having`
+        # maps the values at those positions to the values of the wanted field.
         in_scope = [(i, code.env[name]) for i, name in source.constraints if name in code.env]
         positions = tuple(i for i, _ in in_scope)
         index = code.query_log(f"LOG.having({source.message!r}, {source.position}, {positions!r})")
@@ -244,7 +277,8 @@ class DomainWriter:
         """Returns the part of a range that a condition's first conjuncts allow, if they narrow it.
 
         These may be any number of bounds, and one test `m[x] != value` of a sparse map, which is
-        stored as a default value with exceptions.
+        stored as a default value with exceptions. The first other conjunct ends the search. For x
+        in 0..99, `x >= a and x < b` gives `range(max(0, a), min(99, b - 1) + 1)`.
         """
         match domain:
             case ir.Apply(op="all", attr=types.Int(lo, hi)):
@@ -272,6 +306,7 @@ class DomainWriter:
         if sparse is not None:
             mapping, value = sparse
             return f"{mapping}.other({value}, {first}, {last})"
+        # Two of the bounds are the domain's own, so only further ones narrow it.
         return f"range({first}, {last} + 1)" if len(lower) + len(upper) > 2 else None
 
     def _match_sparse_test(self, name: str, cond: ir.Expr) -> tuple[str, str] | None:

@@ -12,6 +12,10 @@ the failure:
 The lines below it give the conditions and the cost. A *bound* is the instance's state constraint, a
 *view* merges states as TLC's VIEW does, and a *witness* is a state that satisfies a `reachable`
 property.
+
+An *instance* is a spec with sizes for its sorts and parameters. The verdict *spec fault* is an
+evaluation error, such as an index out of range. It has nothing to do with the *faults* that an
+instance allows, such as crashes. *Reduction* (`--reduce`) merges states with equal futures.
 """
 
 from __future__ import annotations
@@ -77,6 +81,7 @@ def format_claim(instance: Instance, result: Result) -> str:
             return _format_coverage(instance, result)
         case Verdict.VIOLATED if result.property in {s.name for s in instance.scenarios}:
             return f"{result.property} — the scenario does not have the declared outcome"
+        # A `reachable` property fails without a counterexample.
         case Verdict.VIOLATED if result.trace is None:
             return f"{result.property} — {result.message or 'no reachable state is a witness'}"
         case Verdict.VIOLATED | Verdict.DEADLOCK | Verdict.SPEC_FAULT:
@@ -149,11 +154,12 @@ def name_failure(result: Result, located: bool = True) -> str:
 
 
 def _summarise_counterexample(instance: Instance, result: Result) -> str:
+    """Describes the shape or length of a counterexample, for the parentheses in a headline."""
     trace = result.trace
     is_temporal = result.property in temporal_property_names(instance)
     if trace is not None and (is_temporal or trace.loop is not None):
         return f"counterexample: {describe_lasso(trace)}"
-    if not trace:
+    if not trace:  # also for a trace without steps
         return "in an initial state"
     return name_counterexample(result, len(trace))
 
@@ -200,7 +206,11 @@ def format_cut(result: Result) -> str:
 
 
 def list_conditions(instance: Instance, result: Result) -> Iterator[str]:
-    """The faults, bound and view under which a verdict was reached."""
+    """Yields the lines that say under which conditions a verdict was reached.
+
+    They name the allowed faults, the bound, the view, and what has hindered the reduction. A
+    missing witness also gets the states that were explored, which its headline lacks.
+    """
     if result.verdict is Verdict.VIOLATED and result.trace is None:
         yield f"explored: {_format_coverage(instance, result)}"
     if conditions := format_conditions(instance):
@@ -214,7 +224,7 @@ def list_conditions(instance: Instance, result: Result) -> Iterator[str]:
 
 
 def describe_capacities(instance: Instance, result: Result) -> Iterator[str]:
-    """How large the collections and numbers have grown whose sizes the spec leaves out."""
+    """Yields a line with the largest values reached by the sizes that the spec leaves out."""
     from spectrace.core.report.needed_sizes import describe_needed_sizes
 
     if sizes := describe_needed_sizes(instance, result.needed):
@@ -225,7 +235,7 @@ def describe_capacities(instance: Instance, result: Result) -> Iterator[str]:
 
 
 def format_origin(result: Result) -> Iterator[str]:
-    """Why the counterexample of a check comes from random walks, if it does."""
+    """Yields the lines that say why a check's counterexample is from random walks, if it is."""
     cause = result.swarm and result.swarm.search_stopped_by
     return describe_origin(result, STOPS.get(cause or "", ""))
 
@@ -248,6 +258,7 @@ def format_cost(result: Result, total: float) -> str:
 def unreached_properties(instance: Instance, result: Result) -> list[str]:
     """The `reachable` properties for which no witness was found."""
     names = [p.name for p in instance.properties if p.kind == "reachable"]
+    # If there are very many such properties, random walks do not evaluate them all.
     unwatched = result.swarm.unwatched if result.swarm else ()
     return [name for name in names if name not in result.witnesses and name not in unwatched]
 
@@ -315,7 +326,11 @@ def temporal_property_names(instance: Instance) -> list[str]:
 
 
 def describe_lasso(trace: Trace) -> str:
-    """The shape of a liveness counterexample: a cycle, stuttering, or a state without recovery."""
+    """Describes the shape of a liveness counterexample, as in `2 steps, then stuttering`.
+
+    `trace.loop` is the number of steps before the cycle; if that is all, the last state stutters.
+    Without a loop, the trace ends in a state from which a `recoverable` property cannot be reached.
+    """
     if trace.loop is None:
         return f"no recovery after {format_count(len(trace), 'step')}"
     stem = format_count(trace.loop, "step")

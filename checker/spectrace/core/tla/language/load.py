@@ -11,6 +11,11 @@ such as the lemmas of a proof and those that bind the spec to code or logs.
 
 What the files supply and nothing has read, such as a constant that no checked formula uses, is
 listed among the model's *omissions*, which the report shows as not checked.
+
+The *level* of a term is constant, state, action or temporal, as in TLA+. `term.free` has the
+variables and bound names that it reads. A `Formula` is a term with a name and a location. An
+*instance* is a module that `INSTANCE` imports. Closing a recursive function makes the outer bound
+names that it uses into parameters.
 """
 
 from __future__ import annotations
@@ -112,9 +117,10 @@ def load(
         root = loader.load_root()
         own_config = path.with_suffix(".cfg")
         note_inputs(Path(config or own_config))
-        # An algorithm without a translation *implies* entries such as `SPECIFICATION Spec`. They go
-        # only into the spec's own configuration, which then need not exist.
+        # The entries that a PlusCal algorithm implies go only into the spec's own configuration.
         is_own = config is None or Path(config).name in (own_config.name, own_config.stem)
+        # A PlusCal algorithm that is translated in memory *implies* entries such as `SPECIFICATION
+        # Spec`, so it needs no configuration file.
         if root.implied and not (config or config_text or _has_config(path, source)):
             config_text = ""
         if config_text is None:
@@ -126,9 +132,10 @@ def load(
                 known = [d.name for d in root.declarations if not d.is_variable]
                 hint = suggest_name(name, known) or f"it has: {', '.join(known) or 'none'}"
                 raise UsageError(f"the module {root.name} has no constant `{name}`", hint)
+            # `override_constant` drops all entries of this name, also those for one module M, such
+            # as `name <- [M] Other`. These are put back if M means something else by the name.
             scoped = [x for x in parsed.assignments if x.module and x.name.text == name]
             override_constant(parsed, name, value)
-            # An entry for another module may be about something else of that name.
             parsed.assignments += [
                 x for x in scoped if find_replaced(x, root, loader) is not root.symbols[name]
             ]
@@ -212,6 +219,7 @@ def _read_config(spec: Path, source: Source, path: Path | None) -> Config:
 
 @contextmanager
 def limit_nesting(source: Source) -> Iterator[None]:
+    """Turns a RecursionError in the block into a SpecErrors at the start of `source`."""
     try:
         yield
     except RecursionError:
@@ -276,8 +284,8 @@ class LoadedSpec:
             for declaration, variable in zip(declared, self._variables, strict=True)
         }
         self._strings = order_strings(config, root, loader.modules)
-        # Constants may be evaluated before the real model exists, in this one without formulas.
-        # The real one takes over its record of what was read and drawn.
+        # Constants may be evaluated before the real model exists, in this one without formulas. The
+        # real one takes over its hashes of the data files that were read, and its random draws.
         declarations = Model(root.name, tuple(loader.sources), self._variables, self._strings)
         self._data_hashes = declarations.data_hashes
         self._constant_draws = declarations.constant_draws
@@ -358,9 +366,10 @@ class LoadedSpec:
     def list_omissions(self, evaluates_assumptions: bool = False) -> tuple[NotChecked, ...]:
         """Returns the model's omissions, except the constants that later expressions have used.
 
-        evaluates_assumptions: also leave out the assumptions of instances that are true for the
-        configured constants. That is not enough for a proof, which is about other values too.
+        evaluates_assumptions: also leave out the ASSUMEs of instantiated modules that are true for
+        the configured constants. That is not enough for a proof, which is about other values too.
         """
+        # These entries were unused when the model was built, and are not unused any more.
         read = set(self._unused).difference(list_unused_entries(self._expander))
         entries = [entry for entry in self.model.omissions if entry not in read]
         if not evaluates_assumptions:
@@ -405,14 +414,18 @@ class LoadedSpec:
         return {x.name: [parameter.name for parameter in x.parameters] for x in definitions}
 
     def condition(self, text: str) -> Formula:
-        """An expression that may name model values, as traces do. Raises SpecErrors."""
+        """Returns the formula for a text that may name model values. Raises SpecErrors.
+
+        A module cannot name a model value such as `n1`, but printed traces do. Any level is
+        allowed.
+        """
         names = [name for name in self.model.model_values if name not in self._root.symbols]
         term = self.expression(text, [make(Kind.MODEL_VALUE, data=name) for name in names])
         whole = locate_offset(make_source("<expression>", text), 0, len(text))
         return Formula(text, term, term.location or whole)
 
     def predicate(self, text: str) -> Formula:
-        """A state predicate that is named by its text. Raises SpecErrors."""
+        """Returns the state predicate for a text, which is also its name. Raises SpecErrors."""
         term = self.expression(text)
         location = locate_offset(make_source("<expression>", text), 0, len(text))
         if term.level > Level.STATE:
@@ -441,6 +454,11 @@ class LoadedSpec:
 
     @with_deep_stack
     def _mark_definitions(self) -> Term:
+        """Returns the next-state relation with a marker around each use of a definition.
+
+        Inlining loses the names, and the markers tell which definitions a step goes through. For
+        `A <- B` in the configuration, a use of B gets both names. Without a relation, it is FALSE.
+        """
         if self._relation is None or self.model.next is None:
             return FALSE
         overrides = self._expander.overrides.by_name.items()
@@ -455,6 +473,10 @@ class LoadedSpec:
         return tuple(Formula(part.name, self._finish(part.term), part.location) for part in parts)
 
     def _expand_symbol(self, symbol: syntax.Symbol, location: Location) -> Formula:
+        """Returns the formula that a symbol without parameters stands for, not yet finished.
+
+        It is located at the body of the definition, or at `location` if there is none.
+        """
         reference = syntax.Reference(location, symbol.name, [])
         reference.symbol = symbol
         term = self._expander.expand_root(reference)
@@ -499,9 +521,12 @@ class LoadedSpec:
             if declaration.is_variable or declaration.arities:
                 continue
             assert declaration.location is not None
+            # `replaced` has the symbols whose configured value some term has needed, and all others
+            # are reported as unused. Expanding a constant here, only to show its value in the
+            # report's title, must not count as a use.
             was_read = declaration in self._expander.replaced
             (constant,) = self._finish_all([self._expand_symbol(declaration, declaration.location)])
-            if not was_read:  # to be shown in the title of a report does not count as a use
+            if not was_read:
                 self._expander.replaced.discard(declaration)
             if _level_without_effects(constant.term) > Level.CONSTANT or _reads_search(constant):
                 message = f"the configuration replaces `{constant.name}` by a non-constant"
@@ -511,6 +536,8 @@ class LoadedSpec:
         return tuple(constants)
 
     def _name_constants(self) -> Iterator[str]:
+        """Yields the declared constants of all modules, and their definitions of constant
+        values."""
         for module in self._loader.modules.values():
             yield from (each.name for each in module.declarations if not each.is_variable)
         for symbol, estimate in self._loader.levels.estimates.items():
@@ -519,14 +546,17 @@ class LoadedSpec:
                 yield symbol.name
 
     def _decide_assumption(self, symbol: syntax.Symbol) -> bool | None:
-        """The value of an assumption in an instance, if that is quick to find and has no effect.
+        """Returns the truth of an ASSUME in an instantiated module, or None if it is undecided.
 
-        It has an expander and an evaluator of its own, so that it cannot change the search.
+        It stays undecided if it depends on a variable or on the n of `I(n) == INSTANCE M`, has an
+        effect or an error, or takes too much work. It has an expander and an evaluator of its own,
+        so that it cannot change the search.
         """
         location = self._root.location
         if location is None or any(symbol.arities):
             return None
-        unknown = syntax.Literal(location, new_bound("parameter"))  # of the instance
+        # Each parameter of the instance gets an unknown value. If that matters, it is in `free`.
+        unknown = syntax.Literal(location, new_bound("parameter"))
         reference = syntax.Reference(location, symbol.name, [unknown for _ in symbol.arities])
         reference.symbol = symbol
         variables = {key: x for key, x in self._expander.root.values.items() if isinstance(x, Term)}
@@ -540,6 +570,11 @@ class LoadedSpec:
         return None
 
     def _read_specification(self) -> formulas.Specification:
+        """Returns the parts of the SPECIFICATION, or else INIT and NEXT, not yet finished.
+
+        It records an omission if the subscript of `[][Next]_v` lacks a variable. The formula then
+        lets that variable change freely, which the search does not explore.
+        """
         specifications = self._expand_section("SPECIFICATION", Level.TEMPORAL)
         if not specifications:
             relations = self._expand_section("NEXT", Level.ACTION)
@@ -585,6 +620,10 @@ class LoadedSpec:
         raise errors.error(errors.CONFIGURATION, message, location, hint)
 
     def _read_properties(self) -> formulas.Properties:
+        """Splits each PROPERTY into initial conditions, invariants, actions and temporal parts.
+
+        It records an omission for a plain state predicate, which is probably meant as an invariant.
+        """
         properties = formulas.Properties()
         for formula in self._expand_section("PROPERTY", Level.TEMPORAL):
             formulas.split_property(formula, properties)
@@ -598,7 +637,11 @@ class LoadedSpec:
         return properties
 
     def _read_conditions(self) -> tuple[tuple[Formula, ...], ...]:
-        """The constraints, action constraints and postconditions, with those for `_POSSIBLE`."""
+        """Returns the constraints, the action constraints and the postconditions.
+
+        `_POSSIBLE P` in a configuration demands that P is true at least once. It adds a constraint
+        that is always true and only counts when P is, and a postcondition that tests the count.
+        """
         possible = map(formulas.track_possibility, self._section("_POSSIBLE", Level.ACTION))
         constraints = self._section("CONSTRAINT", Level.STATE)
         action_constraints = self._section("ACTION_CONSTRAINT", Level.ACTION)
@@ -635,7 +678,8 @@ class LoadedSpec:
         if spec.init and spec.next:
             init = _conjoin(self._finish_all(spec.init))
             relation, actions = formulas.split_actions(spec.next, self._finish)
-        # Those of these formulas that are constant become the model's `constant_conditions`.
+        # Those of these formulas that are constant become the model's `constant_conditions`, since
+        # TLC refuses a false one.
         required = [*invariants, *initial_properties, *constraints, *action_constraints]
         required += self._finish_all(spec.init)
         required += self._section("NEXT", Level.ACTION)

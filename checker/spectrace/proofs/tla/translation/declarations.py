@@ -15,6 +15,10 @@ In a union, a case that is no record is wrapped in one. A field that is always t
 
 Every generated name is a stem and a number, such as `Node_2`, so none can clash. `meanings` maps
 each back to what it stands for, so that counterexamples, lemmas and messages can be shown in TLA+.
+
+An *arbitrary set* (`t.Sort`) is a constant such as `Node`, whose size the proof leaves open. A
+`Type` is a frozenset of cases, `case.type` is the type with that case alone, and `t.only_case`
+gives None for a type with several. Parameters named `text` are source text in the typed language.
 """
 
 from __future__ import annotations
@@ -53,6 +57,7 @@ class Variant(NamedTuple):
 
     @property
     def fields(self) -> list[Field]:
+        """The stored fields: those of a record without its tags, or the one field of a wrapper."""
         case = t.only_case(self.type)
         if not isinstance(case, t.Product) or case.is_tuple:
             return [Field(None, self.type)]
@@ -83,6 +88,8 @@ class Declarations:
     def __init__(self, bounds: Bounds) -> None:
         self.bounds = bounds
         self.lines: list[str] = []
+        # For each generated name, what it stands for: a Type, Member, Field or Variant, the term of
+        # a constant, or whatever else a caller has passed to `name`.
         self.meanings: dict[str, Any] = {}
         self._names: dict[Hashable, str] = {}
 
@@ -96,6 +103,8 @@ class Declarations:
         if meaning not in self._names:
             letters = re.sub(r"^[^A-Za-z]+|[^A-Za-z0-9]", "", str(stem)) or "x"
             name = f"{letters}_{len(self.meanings)}"
+            # The name takes its number first, since `line` may declare further names. Their lines
+            # then come before this one.
             self.meanings[name] = meaning
             if line:
                 self.lines.append(line(name))
@@ -106,7 +115,10 @@ class Declarations:
         return self.name(symbol(name), name)
 
     def bound(self, bound: Linear) -> str:
-        """Writes a bound of a range. In it, the name of an arbitrary set stands for its size."""
+        """Writes the lower or upper end of an integer range, a linear expression over constants.
+
+        In it, the name of an arbitrary set stands for its size.
+        """
 
         def write_size(name: str) -> str:
             return (
@@ -121,6 +133,8 @@ class Declarations:
         return self.name(field, field.key or "value")
 
     def record(self, type: Type) -> str:
+        """Returns the name of the record or wrapper for a type, which it declares on first use."""
+
         def declare(name: str) -> str:
             fields = [f"{self.field(x)}: {self.type(x.type)}" for x in Variant(type).fields]
             return f"record {name}({', '.join(fields)})"
@@ -168,8 +182,10 @@ class Declarations:
             return "none"
         part = next(part for part in parts if case in part)
         if isinstance(case, t.Literal):
+            # This call declares the enum, whose name is not needed here.
             self.type(part)
             text = self.name(Member(part, case), case.value)
+        # Only a union, which has several parts, needs a wrapper. An option needs no constructor.
         return f"{self.record(part)}({text})" if parts[1:] and not t.is_record(case) else text
 
     def project(self, text: str, case: Case, type: Type) -> tuple[str, str]:
@@ -220,6 +236,8 @@ class Declarations:
                     return make_function(dict(decode(entry, t.entry_of(case)) for entry in value))
                 case t.Function(key, item):
                     pairs = [(decode(k, key), decode(v, item)) for k, v in value.items()]
+                    # A map has all keys of its type. ABSENT marks those outside the function's
+                    # domain.
                     return make_function({k: v for k, v in pairs if v is not t.ABSENT.value})
             return value
 

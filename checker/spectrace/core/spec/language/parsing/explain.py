@@ -17,6 +17,10 @@ terminals that begin with `__` are signs that Lark has named itself, such as `==
 
 Habits from other languages are looked up in COMMON_ERRORS. Any other error is explained by listing
 the expected tokens, in groups such as "an expression".
+
+A `Problem` has a code, a message, a span, a text for what was expected, and a hint; the last two
+may be None. The codes are E102 for a character, E103 for a token, E104 for indentation and E105 for
+a missing block. Lines and columns count from 1.
 """
 
 from __future__ import annotations
@@ -76,7 +80,12 @@ def expected_terminals(e: UnexpectedInput) -> frozenset[str]:
 
 
 def _match_common_error(source: Source, line: int, column: int) -> Problem | None:
-    """The first entry of COMMON_ERRORS that matches here."""
+    """Returns the problem for the first entry of COMMON_ERRORS that matches here, or None.
+
+    An entry has a regex for the line before the error, and one for the text at it. The underline
+    begins at the first one's group, if it has one: in `a && b`, the parser stops at the second `&`,
+    and both are underlined.
+    """
     text = source.line(line)
     before = text[: column - 1]
     here = text[column - 1 :]
@@ -84,6 +93,7 @@ def _match_common_error(source: Source, line: int, column: int) -> Problem | Non
         at_error = re.match(right, here)
         if at_error and (before_error := re.search(left, before)):
             start = before_error.start(1) + 1 if before_error.lastindex else column
+            # A comment and spaces at the end of the match are not underlined.
             width = len(re.sub(r"\s*(#.*)?$", "", at_error.group(0))) or 1
             return Problem("E103", message, Span(line, start, line, column + width), None, hint)
     return None
@@ -105,6 +115,8 @@ def _explain_token(source: Source, e: UnexpectedToken) -> Problem:
     line = token.line or 1
     column = token.column or 1
     is_first = not source.line(line)[: column - 1].strip()
+    # Only a block may follow. Its header is the last line with code above the token, or the token's
+    # own line if the token is not the first there.
     if accepts == {"_INDENT"}:
         return _explain_missing_block(
             source, _code_line_above(source, line if is_first else line + 1) or 1
@@ -166,7 +178,11 @@ def _explain_missing_block(source: Source, header_line: int) -> Problem:
 def _explain_layout(
     source: Source, token: Token, at: Span, accepts: frozenset[str]
 ) -> Problem | None:
-    """The error at the first word of a line, if its cause is the indentation or the line above."""
+    """Returns the error at the first word of a line, if the cause is the layout; else None.
+
+    The cases are, in this order: a deeper line that was read as the rest of the one above; an
+    indented line at the top level; `either` or `or` outside `steps`; and an unfinished line above.
+    """
     above = _code_line_above(source, at.line)
     indent = _line_span(source, above).column - 1 if above else 0
     top_level = "no spaces before a declaration"
@@ -183,6 +199,7 @@ def _explain_layout(
     if word in ("either", "or") and "WHILE" not in accepts:
         hint = "`choose` takes any element; `either` belongs inside `steps`"
         return _cannot_begin(word, _line_span(source, above), None, hint)
+    # Here the parser can neither end a line or block, nor begin a new one.
     if not accepts & {"_NL", "_DEDENT", "SORT", "REQUIRE", "ON"}:
         text = f"line {above} is not finished"
         return Problem(
@@ -198,6 +215,7 @@ def _explain_first_word(token: Token, at: Span, accepts: frozenset[str]) -> Prob
     else:
         words = DECLARATIONS if at.column == 1 else (*MEMBERS, *STATEMENTS)
         keywords = [word for word in words if word.upper() in accepts]
+        # TLA+'s `WF_vars` and `SF_vars` get the hint for the word "fairness".
         hint = _keyword_hint(re.sub(r"^[WS]F_.*", "fairness", token), keywords or DECLARATIONS)
     return _cannot_begin(token, at, describe_terminals(accepts), hint)
 
@@ -230,6 +248,8 @@ def _explain_early_end(source: Source, line: int, accepts: frozenset[str]) -> Pr
         hint = "`a if c else b` needs its `else`"
     elif "FORALL" in accepts and "EQUAL" not in accepts:
         hint = CONTINUE_HINT
+    # If `:=` may follow a word that is alone on its line, the word was read as the target of an
+    # assignment. It is more likely a foreign keyword, or a call without parentheses.
     may_assign = any(terminal_text(t) == ":=" for t in accepts if t.startswith("__"))
     word = _code(source, line).strip()
     if (may_assign or "COLONEQUAL" in accepts) and word.isidentifier():
@@ -240,6 +260,7 @@ def _explain_early_end(source: Source, line: int, accepts: frozenset[str]) -> Pr
 
 def _explain_other(source: Source, token: Token, at: Span, accepts: frozenset[str]) -> Problem:
     """Returns the error for an unexpected token that no more specific explanation fits."""
+    # `first` matches if only one word precedes the token on its line.
     first = re.match(r"\s*(\w+)\s+$", source.line(at.line)[: at.column - 1])
     if first and first[1].upper() not in accepts and "FIELD" in accepts and token.type in OPERANDS:
         # A misspelt keyword, as in `requre x > 3`, is parsed as a variable.
@@ -282,8 +303,9 @@ PUNCTUATION = {
     "FIELD": ".",
 }
 
-# Name of a group; the terminals that identify it; the terminals that it covers, which are not
-# listed separately.
+# Each entry has the name of a group, its markers and its members. If all markers are expected, the
+# name is shown in place of the members. The order matters, since the members of one group are
+# removed before the next is tried.
 GROUPS: list[tuple[str, str, str]] = [
     (
         "a declaration",
@@ -338,6 +360,7 @@ GROUPS: list[tuple[str, str, str]] = [
 
 def describe_terminals(accepts: frozenset[str]) -> str:
     """The expected terminals as a readable list."""
+    # The terminals that Lark has named are renamed by their text, as in `__==`.
     remaining = {f"__{terminal_text(t)}" if t.startswith("__") else t for t in accepts} - {
         "_DEDENT"
     }

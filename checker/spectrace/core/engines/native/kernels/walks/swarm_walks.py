@@ -12,7 +12,13 @@ Uniform walks rarely pass a long series of rare events. Two ideas help:
 
 The kernels see a state as a *row* of words, and as *facts*: hashes of its details, each about one
 feature and one *group*, which is a process. A cell ignores the order of the groups. swarm_calls.py
-calls the spec, and swarm_fields.py has the fields of `walker`.
+calls the spec: `expand` lists the successors of a row, and `judge` evaluates the properties in it.
+
+These functions are compiled to machine code. `walker` is an array with all data of one thread,
+indexed by the constants of swarm_fields.py. Many entries are addresses, and so are `span`, `cell`
+and `projection`. `load(address, i)` reads word i there, and `8 *` converts words to bytes. A set of
+features or groups is a bit mask, and `lowest_bit` gives the index of its first member. `ROW` is the
+current state, and `AT` its distance from the initial one. A *status* is FINE, or a reason to stop.
 
 No paths are stored. A checkpoint has its state and a *span*: the checkpoint at which its walk
 began, that walk's seeds, and its distance from the initial state. `retrace` runs these walks again
@@ -56,9 +62,11 @@ def has_luck(walker, n):
 
 @called
 def draw_weights(walker, seed):
-    """Gives each action one of three levels of weight, or leaves it out.
+    """Sets the weights of a walk, which depend only on `seed`.
 
-    Some walks also slow down a few processes, as a partition would.
+    The user's weight of each action is multiplied by 1, 16 or 256, or by 0 to leave it out. A third
+    of the walks also slow down some processes, as a partition would: each process with the
+    probability 1/2, or 1/4.
     """
     copy(walker[fields.GIVEN_WEIGHTS], walker[fields.WEIGHTS], walker[fields.ACTIONS])
     walker[fields.SLOW_GROUPS] = 0
@@ -79,6 +87,10 @@ def draw_weights(walker, seed):
 
 @inlined
 def weigh(walker, action):
+    """Returns an action's weight in the state that was expanded last; 0 if it is disabled.
+
+    With BY_STEP, the weight counts once for each of the action's successors.
+    """
     steps = load(walker[fields.COUNTS], action)
     return load(walker[fields.WEIGHTS], action) * (
         steps if walker[fields.BY_STEP] else min(steps, 1)
@@ -87,7 +99,11 @@ def weigh(walker, action):
 
 @inlined
 def draw_step(walker, total):
-    """An action by its weight, and one of its successors. `total` is the sum of the weights."""
+    """Draws an action by weight, and one of its successors. Returns the action and that row.
+
+    `total` is the sum of the weights. The successors are sorted by action, so `position` skips
+    those of the earlier actions.
+    """
     point = np.int64(np.uint64(draw(walker, fields.RANDOM)) % np.uint64(total))
     action = np.int64(0)
     position = np.int64(0)
@@ -128,12 +144,16 @@ def take_step(walker):
 
 @inlined
 def find_checkpoint(walker, number):
+    """Returns the address of a checkpoint: its span, then at word CHECKPOINT_ROW its state."""
     return walker[fields.CHECKPOINTS] + 8 * number * (fields.CHECKPOINT_ROW + walker[fields.WORDS])
 
 
 @called
 def begin_walk(walker, span):
-    """Goes to the start of the walk that leads to a checkpoint."""
+    """Sets the state, the weights and the random generator as they are at the start of a span.
+
+    The span's PARENT is the number of a checkpoint, or `-1 - i` for the initial state i.
+    """
     parent = load(span, fields.PARENT)
     if parent < 0:
         copy(
@@ -225,6 +245,8 @@ def draw_projection(walker, projection):
         feature = draw_feature(walker, features)
         features &= ~(1 << feature)
         field = fields.SIZED if has_luck(walker, 5) else fields.EXACT
+        # EXACT has the features whose values are kept, and SIZED those with only sizes, which cost
+        # half as much.
         changes = load(walker[fields.CHANGES], feature) >> (field == fields.SIZED)
         if changes <= budget:
             budget -= changes
@@ -252,6 +274,7 @@ def update_features(walker, features):
             store(walker[fields.SIZES], lowest_bit(rest) << fields.GROUP_BITS | group, 0)
         rest &= rest - 1
     for index in range(describe(walker, walker[fields.ROW], features)):
+        # A fact has two words: its place, `feature << GROUP_BITS | group`, and its hash.
         place = load(walker[fields.FACTS], 2 * index)
         store(
             walker[fields.VALUES],
@@ -277,7 +300,10 @@ def add_features(walker, hashes, features):
 
 @inlined
 def project(walker, projection):
-    """The key of the current state's cell, which is never 0. The order of groups has no effect."""
+    """Returns the key of the current state's cell. It is never 0, which marks a vacant slot.
+
+    The hashes of the groups are added up, so their order has no effect.
+    """
     for group in range(walker[fields.GROUPS]):
         store(walker[fields.SUMS], group, 0)
     add_features(walker, walker[fields.VALUES], load(projection, fields.EXACT))
@@ -397,6 +423,7 @@ def count_state(walker):
     """Updates the estimate of the distinct states (Flajolet et al., *HyperLogLog*, 2007)."""
     hashed = walker[fields.HASH]
     register = hashed & (1 << fields.REGISTER_BITS) - 1
+    # Bit 48 limits the rank, and makes sure that some bit is set.
     rank = 1 + lowest_bit(hashed >> fields.REGISTER_BITS | 1 << 48)
     store(walker[fields.REGISTERS], register, max(rank, load(walker[fields.REGISTERS], register)))
 
@@ -424,7 +451,12 @@ def plan_walk(walker):
 
 @inlined
 def walk(walker):
-    """Runs the next walk. Returns a status."""
+    """Runs the next walk, and returns a status.
+
+    It is FINE if the walk ends at the depth limit, at the end of its patience, or in a state where
+    no enabled action has a weight. SPAN always leads to the current state, so `save_checkpoint` can
+    copy it, and `retrace` can begin with it after a failure.
+    """
     plan_walk(walker)
     begin_walk(walker, walker[fields.SPAN])
     # The patience is the steps that the walk may take without a new cell. Each doubling is half as
