@@ -3,6 +3,9 @@
 It parses and resolves modules without a configuration. diagnose.py finds the errors, and this
 module has SANY's flags, exit codes and wording, which editors and scripts rely on. A search prints
 the same lines while it loads (`render_parsing`).
+
+A module with a PlusCal algorithm also holds its *translation* to TLA+, between marker comments
+that may record checksums. SANY warns if either text was edited since.
 """
 
 from __future__ import annotations
@@ -40,7 +43,10 @@ ALGORITHM_CHANGED = 4804
 TRANSLATION_CHANGED = 4805
 WARNINGS = range(TWICE_BY_EXTENDS, TRANSLATION_CHANGED + 1)
 
+# This matches those of our syntax errors that SANY would call lexical errors.
 _LEXICAL = compile_on_use("invalid character|this (string|comment) is never closed|.* is no escape")
+# This matches a warning of the loader, "M.tla:3:1: `F` is defined both …". The groups are the file,
+# the line, the column and the message.
 _DEFINED_TWICE = compile_on_use(r"(.*):(\d+):(\d+): (.* is defined both .*)")
 
 
@@ -48,11 +54,11 @@ _DEFINED_TWICE = compile_on_use(r"(.*):(\d+):(\d+): (.* is defined both .*)")
 class _Options:
     files: list[str] = field(default_factory=list)
     library: list[str] = field(default_factory=list)
-    resolves: bool = True
-    checks_levels: bool = True
+    resolves: bool = True  # false with -s: only the syntax is checked
+    checks_levels: bool = True  # false with -l
     has_error_codes: bool = False
-    suppressed: set[int] = field(default_factory=set)
-    escalated: set[int] = field(default_factory=set)
+    suppressed: set[int] = field(default_factory=set)  # the codes of -suppressMessages
+    escalated: set[int] = field(default_factory=set)  # the codes of -messagesAsErrors
 
 
 @with_deep_stack
@@ -147,6 +153,7 @@ def _parse_file(name: str, options: _Options, emit: Callable[[str], None]) -> in
         emit(f"Warning treated as error: {code}")
     if not found and not escalated:
         return 0
+    # The codes from BOTH_CHANGED on are the warnings about PlusCal.
     return SEMANTIC_FAILURE if found or min(escalated) < BOTH_CHANGED else ESCALATED_IN_PARSING
 
 
@@ -195,6 +202,9 @@ def _check_translation(source: Source) -> Iterator[Diagnostic]:
     from spectrace.core.tla.algorithms.reading import read_with_algorithm  # slow to import
 
     try:
+        # `gap` has the lines of the translation. If they no longer have the recorded checksum, they
+        # were edited. Otherwise the algorithm was, if the translation is "stale": it no longer
+        # matches it.
         gap = markers.find_markers(source, recorded.start(), len(source.text))
         if gap and recorded[1] != markers.sum_translation(source.lines[gap.start : gap.end]):
             code, subject = TRANSLATION_CHANGED, "TLA+ translation"
@@ -213,7 +223,11 @@ def _check_translation(source: Source) -> Iterator[Diagnostic]:
 def render_parsing(
     sources: Sequence[Source], found: Sequence[Diagnostic] = (), warnings: Sequence[Diagnostic] = ()
 ) -> str:
-    """SANY's output for the files of a spec, of which the first is the root, and their errors."""
+    """Returns SANY's output for the files of a spec, of which the first is the root.
+
+    `found` are the errors. A syntax error ends the output after the "Parsing file" lines. Otherwise
+    the modules are processed in reverse order, up to the first that has errors.
+    """
     on_disk = [source for source in sources if source.name.endswith(".tla")]
     files = dict.fromkeys([*on_disk, *(diagnostic.source for diagnostic in found)])
     # Editors put an error into the file that was named last.

@@ -108,7 +108,7 @@ class Program:
         self._echo = echo
         self._child: Child | None = None
         self._last_id = 0
-        self._slowest = 0.0
+        self._slowest = 0.0  # the seconds of the slowest answer to a reset or a step
         self._has_hung = False
         # Has any answer had `sent`? From then on, an answer without it says that nothing was sent.
         self.reports_messages = False
@@ -145,6 +145,11 @@ class Program:
         return self.step(request)
 
     def step(self, request: dict[str, Any]) -> Report:
+        """Sends a request and returns its answer.
+
+        Raises Malfunction if the program dies, hangs or reports an error, and DriverError if its
+        answer breaks the protocol.
+        """
         assert self._child is not None
         started = perf_counter()
         try:
@@ -163,7 +168,11 @@ class Program:
         return report
 
     def _step_seconds(self) -> float | None:
-        """The limit for a step. Shrinking repeats a hang many times, so it waits less."""
+        """Returns the time limit for a step, or None if there is none.
+
+        The limit is shorter once the program has hung, because shrinking the failing sequence of
+        steps repeats that hang many times.
+        """
         if self._timeout is None or not self._has_hung:
             return self._timeout
         shortened = max(self._timeout / 20, 10 * self._slowest, MIN_SHORTENED_SECONDS)
@@ -219,7 +228,10 @@ def _excerpt(text: str) -> str:
 
 
 class ProgramDriver(Driver):
-    """Passes each step on to `program`, and takes from its answer what the code has done."""
+    """Passes each step on to `program`, and takes from its answer what the code has done.
+
+    opening.py makes a subclass for each program, with class attributes from its `Greeting`.
+    """
 
     program: ClassVar[Program]
     # the variables whose initial values the test decides; None for all
@@ -255,6 +267,8 @@ class ProgramDriver(Driver):
 
     def _take_report(self, report: Report) -> None:
         self._state = report.state or {}
+        # Reading `self.network` turns on the comparison of messages with the spec's, so it is read
+        # only for a program that reports them.
         if self.program.reports_messages:
             network = self.network
             for sent in report.sent or ():

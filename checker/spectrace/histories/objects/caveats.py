@@ -11,6 +11,10 @@ and names what may be a mistake in the log, such as two spellings of one value.
 An operation has a name `f`, an argument `given`, a result `answer`, and the times `call` and `ret`.
 It is `known` if it surely took effect, unlike one that timed out. `history.operations` is sorted by
 `call`, and lacks the failed ones, which are in `history.aborted`.
+
+`possible_actions(f)` gives the normalised name of an operation and its synonyms. A transaction has
+the `kind` "txn", and consists of Jepsen's *micro-operations*, such as `["r", key, value]`, which
+`from_micro_operations` parses into `steps`. It returns None for any other value.
 """
 
 from __future__ import annotations
@@ -45,6 +49,8 @@ def why_vacuous(history: History) -> str | None:
     if not any(operation.known for operation in operations):
         return "no operation has a known outcome, so any results would be linearizable"
     if _all_overlap(operations):
+        # `order_lost` says that only the uncertainty of the clocks makes all operations overlap.
+        # Other overlaps are mere doubts (`list_doubts`), unless even the calls are simultaneous.
         if history.order_lost:
             return "with this uncertainty, no operation is known to precede another"
         if operations[0].call == operations[-1].call:
@@ -62,6 +68,7 @@ def list_doubtful_keys(keys: Iterable[Any]) -> Iterator[NotChecked]:
 
 
 def only_reads(op: ClientOperation) -> bool:
+    """Does an operation leave the object unchanged? Unlike `is_query`, it excludes a dequeue."""
     if kind(op.f) != "txn":
         return not {"read", "contains", "peek"}.isdisjoint(possible_actions(op.f))
     txn = transaction(op.f, op.given) or from_micro_operations(op.given)
@@ -99,6 +106,8 @@ def _observes(operation: ClientOperation) -> bool:
     if not operation.known:
         return False
     if not UPDATES.isdisjoint(possible_actions(operation.f)):
+        # `parameters` are those of the operation's action in a spec of the object. They include
+        # `result` if the spec checks it.
         return "result" in operation.parameters and not results.is_unstated(operation)
     transaction = from_micro_operations(operation.given)
     return not transaction or any(step[0] not in ("w", "append") for step in transaction.steps)
@@ -175,6 +184,7 @@ def _all_overlap(operations: list[ClientOperation]) -> bool:
     """Are there several operations, of which none returns before another is called?"""
     if len(operations) < 2:
         return False
+    # The operations are sorted by their calls, so it is enough to compare with the last call.
     return all(operation.ret > operations[-1].call for operation in operations)
 
 

@@ -1,7 +1,9 @@
 """Puts the events of a log in a linear extension of their partial order.
 
 The logs of a distributed system seldom fix one order of their events, and `validate` accepts them
-if the spec allows any order that is possible. `[order]` in the user's binding says what is known:
+if the spec allows any order that is possible. An *event* is a line, or a group of lines that counts
+as atomic. The *binding* is the user's TOML file that describes the log. Its `[order]` says what is
+known:
 
     by = "file"    the order of the lines; with `merge`, files are merged by their times
     by = "clock"   vector clocks; with `shuffled`, even the lines of one node are out of order
@@ -52,7 +54,13 @@ MAX_READ_AHEAD = 20_000  # events read ahead to find the next one
 class Ordering:
     """The order of events as the binding defines it, for a number of `files`.
 
-    `node`, `clock`, `time` and the like are functions of an event's fields.
+    `node`, `clock`, `time` and the like are functions of an event's fields, which `reader` compiles
+    from the binding's expressions. They return MISSING for an absent field.
+
+    The *cause* of an event is one that its clock counts, or that sends the message that it
+    receives. To put causes first, events are held back, but at most `max_read_ahead` of them. A
+    caller that needs a certain order sets that to `inf`. Other callers look at `gave_up_waiting`
+    and `misordered` after reading.
     """
 
     def __init__(self, binding: Binding, reader: FieldCompiler, files: int = 1) -> None:
@@ -80,16 +88,21 @@ class Ordering:
         merges = binding.order.merge and (
             self.kind == "file" or (self.kind == "clock" and not binding.order.shuffled)
         )
-        self.only_ties = merges  # the only open order is that of equal times in different files
+        # If files are merged, their times decide the order. All that stays open is the order of
+        # events with equal times in different files.
+        self.only_ties = merges
         self.reorders = files > 1 if merges else self.kind != "file"  # other orders may be possible
-        # by pairs: ids that several nodes send, as far as is known
+        # By pairs, these are the message ids that several nodes have sent so far. They order
+        # nothing, as it is unknown which send was received.
         self.shared_ids: set[Any] = set()
         self.max_read_ahead: float = MAX_READ_AHEAD
         self.gave_up_waiting = False  # an event was yielded without its cause, which may come later
         self.misordered = False  # such a cause did come later
         self.clock_account = ClockAccount()
         self.time_account = TimeAccount()
-        self.forgets = False  # a restarted node may have forgotten the clocks of others
+        # A caller sets this if a restarted node may have forgotten the clocks of others. It turns
+        # off the check that the entries of a node's clock only grow.
+        self.forgets = False
         # By clock or pairs: the message ids of [send] and [receive]. In contrast, `sent_id` and
         # `received_id` are those of [order], for the order by time.
         self.sent: Callable[[Fields], list[Any]] | None = None
@@ -102,7 +115,13 @@ class Ordering:
             self.sent, self.received = self.message_ids
 
     def events(self, logs: Sequence[Iterable[LogLine]]) -> Iterator[LogEvent]:
-        """All events in one linear extension of the order."""
+        """Yields all events in one linear extension of the order.
+
+        It is a pipeline of generators: read each log (`_events_of`), sort the events of each node
+        if they are shuffled, merge the streams, and add the deadlines, clocks or clock errors that
+        this kind of order needs. Last, each event gets its position `seq`, and is checked against
+        `[[agree]]` and added to an account.
+        """
         merge = self.binding.order.merge and len(logs) > 1
         # Are the files merged by their times alone?
         timed = self.kind == "time" or (merge and self.kind == "file")
@@ -121,6 +140,7 @@ class Ordering:
             ordered = self._with_deadlines(ordered)
         elif self.kind == "pairs" and self.sent and self.received:
             ordered = map(PairClocks(self.sent, self.received, self.shared_ids).stamp, ordered)
+        # This is set if the binding has no `by`, and a single log has vector clocks.
         elif self.binding.order.checks_clocks:
             ordered = self._with_clock_errors(ordered)
         statements: Statements = {}
@@ -137,9 +157,10 @@ class Ordering:
             yield e
 
     def _count_clock(self, event: LogEvent, clock: dict[str, int], may_move: bool) -> None:
-        """Adds an event to the account of clocks.
+        """Adds an event to the account of clocks, which also lists the events that lack a clock.
 
-        A line of no node, such as a header, needs no clock unless it `may_move`.
+        A line of no node, such as a header, is listed only if it `may_move`, that is, if other logs
+        are merged with its own.
         """
         if clock:
             self.clock_account.add(event, clock)
@@ -155,13 +176,17 @@ class Ordering:
         """
         places = deque[Any]()
         held: dict[Any, list[tuple[int, int, LogEvent]]] = defaultdict(list)
+        # An event's *count* is its node's own entry in its clock. An entry of `held` is
+        # (count, number in reading order, event).
         read: dict[Any, int] = {}  # node → its count in the line that was read last
         done: dict[Any, int] = {}  # and in the one that was yielded last
 
         def is_next(node: Any) -> bool:
             """Can the node's least event be yielded before more lines are read?
 
-            A complete search reads all lines first, as clocks may count from 0 or from 1.
+            It can if no count is missing before it, or if too many events are held. Without a limit
+            on reading ahead, all lines are read first: clocks may count from 0 or from 1, so an
+            event with the count 1 need not be the first.
             """
             follows = held[node][0][0] <= done.get(node, 0) + 1
             return self.max_read_ahead != inf and (follows or len(places) > self.max_read_ahead)
@@ -169,6 +194,7 @@ class Ordering:
         def take() -> LogEvent:
             node = places.popleft()
             count, _, event = heapq.heappop(held[node])
+            # A count that goes down shows that a later event of this node was yielded too early.
             self.gave_up_waiting |= count < done.get(node, count)
             done[node] = count
             return event
@@ -188,7 +214,7 @@ class Ordering:
         """Yields the events of one log, with their nodes, clocks and times.
 
         `source` is the number of the log, and `merged` says that there are several. An ignored
-        event needs no clock or time.
+        event needs no clock or time. `timed` says that times alone order the events.
         """
         last = -inf
         for e in self.grouping.events(log):
@@ -219,6 +245,7 @@ class Ordering:
         if is_checked or self.reorders:
             yield self.node
         if is_checked or (event.clock and self.kind == "clock"):
+            # The clock of a group is that of its last line.
             yield lambda data: self.clock(data["last"] if len(event.lines) > 1 else data)
         if self.kind == "time":
             yield from (self.time, self.until, self.loose, self.sent_id, self.received_id)
@@ -241,9 +268,11 @@ class Ordering:
             clock = self._read_own_clock(e.lines[-1].data, e.node)
             self._count_clock(e, clock, may_move=False)
             if clock:
-                # The node has a new count, and yet an earlier line already knew of that count.
+                # The node's count differs from that in its last line, and yet an earlier line
+                # already knew of it: b logs {"a": 2, "b": 1} before a logs {"a": 2}.
                 is_early = own.get(e.node) != clock[e.node] <= known.get(e.node, -inf)
-                # The field may also be a variable of the spec, with rules of its own.
+                # If the binding checks the clock's field, it may be a variable of the spec with
+                # rules of its own, so it is not held against the order of the lines.
                 if is_early and not any(name in log.checked_fields for log in self.reader.logs):
                     e.clock_error = (
                         f"its vector clock says that it happened before {first[e.node].place}; "
@@ -263,7 +292,11 @@ class Ordering:
 
     @cached_property
     def message_ids(self) -> tuple[Callable[[Fields], list[Any]], Getter]:
-        """The ids that an event sends, and the one that it receives, as functions."""
+        """Two functions of an event's fields, for the ids of [send] and [receive] in the binding.
+
+        The first returns the list of ids that the event sends. The second returns the id that it
+        receives, or MISSING.
+        """
         binding = self.binding
         reader = self.reader
         get_items = reader.read(binding.send.each)
@@ -289,13 +322,15 @@ class Ordering:
         return sent_ids, received_id
 
     def _with_deadlines(self, events: Iterator[LogEvent]) -> Iterator[LogEvent]:
-        """Sets how late each event may have happened.
+        """Sets the deadline of each event: how late it may have happened.
 
-        An event is *loose* if the binding allows it to take effect later than it is logged. One
-        that is not may only be as late as the last loose event of its node, which it has to follow.
+        An event is *loose* if it meets the condition `loose` of [order], which by default all do.
+        It may then take effect up to the uncertainty after its end. Any other event may be late
+        only because it has to follow the last loose event of its node, so it is bounded by that
+        one's deadline too. If there is none, its deadline is -inf, and nothing overtakes it.
         """
         sent_ids: set[Any] = set()
-        deadlines: dict[Any, float] = {}
+        deadlines: dict[Any, float] = {}  # node → the deadline of its last loose event
         for event in events:
             sent_ids.add(key_of(self.sent_id(event.data)))
             received_id = key_of(self.received_id(event.data))
@@ -310,7 +345,7 @@ class Ordering:
             yield event
 
     def end_of(self, event: LogEvent) -> float:
-        """The time by which an event had taken effect."""
+        """Returns the time by which an event had taken effect: its `until`, or else its time."""
         end = self.until(event.data)
         if end is MISSING or end is None or self.is_ignored(event):
             return event.time
@@ -323,6 +358,10 @@ class Ordering:
         return max(end, event.time)
 
     def _clock_of(self, event: LogEvent, merged: bool) -> dict[str, int]:
+        """Returns the vector clock of an event, which is empty if it has no clock or no node.
+
+        `merged` says that there are several logs. Raises UsageError for a malformed clock.
+        """
         clock = self.clock(event.lines[-1].data)
         if merged and clock and event.node is None:
             order = self.binding.order
@@ -344,10 +383,11 @@ class Ordering:
         return clock
 
     def _time_of(self, event: LogEvent, last: float, log: Iterable[LogLine]) -> float:
-        """The time of an event.
+        """Returns the time of an event, and notes in `tables` whether its log is CSV.
 
-        An event of no node, such as a header, may have none: then it has that of its
-        predecessor.
+        An event without a time gets `last`, that of its predecessor, if it has no node, like a
+        header, or if times only order what clocks leave concurrent (`by_time`). Otherwise that is a
+        UsageError.
         """
         if isinstance(log, Log) and log.columns:
             self.tables.add(event.source)
@@ -367,10 +407,11 @@ class Ordering:
         return t
 
     def _seconds(self, t: Any, keeps_unit: bool) -> float | None:
-        """Converts a logged time: a number stays as it is, and a text becomes seconds.
+        """Converts a logged time to a number, or returns None if it is none (NaN included).
 
-        Returns None for anything else. `keeps_unit`: a number in a text stands beside plain ones,
-        as `1.50` and `1.5` in a table, so it is not scaled.
+        A number stays as it is. A text becomes seconds: it is a date, or a number whose unit
+        `TimeReader` guesses from its size. With `keeps_unit`, a number in a text is not scaled,
+        since it stands beside plain ones, as `1.50` and `1.5` do in a table.
         """
         if isinstance(t, str):
             is_number = keeps_unit and DECIMAL.fullmatch(t)
@@ -378,12 +419,18 @@ class Ordering:
         return t if isinstance(t, int | float) and type(t) is not bool and t == t else None
 
     def _merge(self, streams: list[Iterator[LogEvent]], timed: bool) -> Iterator[LogEvent]:
-        """Merges the queues of files or nodes, yielding each event as soon as it is ready."""
+        """Merges streams of events into one, by their times if `timed`, and else with causes first.
+
+        For the latter, `CausalOrder` (causality.py) holds the events that were read, in a queue for
+        each file or node. An event is *ready* when it heads its queue and its causes were yielded.
+        Each turn of the loop reads until `first` finds a ready event, and `take` removes that. If
+        the streams end or `max_read_ahead` is reached before, `forced` picks one that is not ready.
+        """
         if timed:
             yield from heapq.merge(*streams, key=attrgetter("time"))
             return
         causal = CausalOrder(self.kind, self.sent, self.received, self.forgets)
-        live = list(enumerate(streams))
+        live = list(enumerate(streams))  # the streams that have not ended, with their numbers
         by_node = self.kind == "pairs" or self.binding.order.shuffled
         while True:
             # A single stream bypasses the queues for as long as it is in causal order.
@@ -412,6 +459,8 @@ class Ordering:
                 event = causal.forced()
                 if event is None:
                     return
+                # The missing cause may be among the unread lines. If it turns up,
+                # `causal.misordered` becomes true.
                 if live:
                     self.gave_up_waiting = True
                     causal.note_skipped_causes(event)
@@ -421,7 +470,8 @@ class Ordering:
 
     def may_wait(self, e: LogEvent, f: LogEvent) -> bool:
         """May e, which was yielded before f, happen after f?"""
-        # A receipt whose clock knows no send of its id must not wait for a later send.
+        # `unsent_id` is an id that e receives, although its clock knows no send of it. Such a
+        # receipt must not wait for a later send of that id.
         if not self.reorders or f.time > e.deadline or e.unsent_id in f.sent_ids:
             return False
         # An event of no node keeps its place in its file, and by time also among all events.
@@ -430,7 +480,7 @@ class Ordering:
                 return False
         elif e.node == f.node or (self.only_ties and e.source == f.source):
             return False
-        # The clock of f must not count e.
+        # If the clock of f has reached the count that e has for its own node, e is a cause of f.
         return not e.clock or f.clock.get(str(e.node), -inf) < e.clock[str(e.node)]
 
 
@@ -449,7 +499,7 @@ def _add_uncertainty(time: float, uncertainty: float) -> float:
     return latest + ulp(latest) if time != -inf else latest
 
 
-Statements = dict[tuple[int, Any], tuple[Any, str]]  # (rule, key) → field and place
+Statements = dict[tuple[int, Any], tuple[Any, str]]  # see `Agreement.conflict`
 
 
 class Agreement:
@@ -467,7 +517,8 @@ class Agreement:
     def conflict(self, event: LogEvent, statements: Statements) -> str:
         """Describes how an event contradicts an earlier one; returns "" if it does not.
 
-        Adds what the event says to `statements`.
+        `statements` maps (number of a rule, key) to the value and the place of the first event with
+        that key. This event is added to it where it is the first.
         """
         for n, (key, value) in enumerate(self.content(event.data)):
             if key is MISSING or value is MISSING:

@@ -1,15 +1,25 @@
 """Runs the steps that one event of a log stands for, and keeps the runs that match the event.
 
 This is the inner loop of log validation; search.py calls it for each *configuration*, a state of
-the spec that the earlier lines allow. The user's binding gives each kind of line *plans*, which are
-like regular expressions over actions (plans.py). `Propose; Apply*` has two *items*, each a choice
-of *calls* of actions, and each repetition of an item is a *round*. A *run* (`EventProgress`) is
-where some steps of a plan have led. Plans are run by backtracking, and equal runs are merged after
-each round.
+the spec that the earlier lines allow. The *binding*, the user's file that maps the log to the spec,
+gives each kind of line *plans*, which are like regular expressions over actions (plans.py).
+`Propose; Apply*` has two *items*, each a choice of *calls* of actions, and each repetition of an
+item is a *round*. A *run* (`EventProgress`) is where some steps of a plan have led. Plans are run
+by backtracking, and equal runs are merged after each round:
+
+    run_event     each plan of the event, between the comparisons of the state
+    run_plan      each item in turn, by `_run_rounds`, `_repeat` or `_run_if_enabled`
+    _run_round    each call of the item, with its arguments from the line
+    _take         each step that the spec (`machine`) has for the call
+
+A `DecodedEvent` has the values that the binding has read from a line, and in `kind` the rule that
+applies to it. An `Attempt` pairs it with a configuration. The attempt is *hidden* if its steps left
+no line, and only come before that event.
 
 A run matches if it agrees with the logged state before and after it, and violates no property.
 During a diagnosis, each mismatch leaves a *note*, from which reasons.py explains the rejection.
-Dropping runs at a limit sets `statistics.cut`, which makes a rejection inconclusive.
+Dropping runs at a limit sets `statistics.cut`, which makes a rejection inconclusive. The calls
+`rules.note_…` are no such notes: they record for the report what the log has left unchecked.
 
 The methods at the end are hooks for `.spec` files, whose messages are matched with the log too.
 """
@@ -46,6 +56,7 @@ from spectrace.logs.validation.rules import (
 )
 
 MAX_KEPT = 16  # candidates kept for a diagnosis when none explains the event
+# This begins a text for `statistics.cut`, by which `_merge_equal` recognises its own earlier cut.
 TOO_MANY_RUNS = "the rounds of one line lead to more than"
 
 
@@ -62,7 +73,9 @@ class PlanRunner:
         self.binding = rules.binding
         self.statistics = SearchStatistics()
         self.notes: list[RejectionNote] | None = None  # a list only during a diagnosis
-        self.enabled_steps = 0  # counts those that were tried, even if they did not match
+        # This counts the steps that the spec has offered, even if they did not match the log.
+        # `_run_if_enabled` sees from its growth that an action is enabled.
+        self.enabled_steps = 0
         self.position = -1  # of the event that was read last
         self.checks_properties = True
         self.lookahead: Lookahead | None = None  # the index of all events, in a complete search
@@ -85,6 +98,8 @@ class PlanRunner:
                 if not self._agrees(config, decoded, progress.state, "after"):
                     continue
                 for in_flight in self._list_in_flight(config, decoded, progress):
+                    # These are the optional calls, as in `A?`, that have taken a step. The report
+                    # lists those that never do.
                     if progress.calls:
                         self.rules.note_optional_steps(decoded, progress.calls)
                     yield Config(
@@ -98,7 +113,10 @@ class PlanRunner:
                     )
 
     def _set_initial(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
-        """Applies an event that describes the initial state, and has no steps."""
+        """Applies an event that describes the initial state, and has no steps.
+
+        It is refused if it is `late`: its node has already taken a step.
+        """
         if decoded.late:
             self._note("late", config)
             return
@@ -118,12 +136,18 @@ class PlanRunner:
         return state
 
     def _agrees(self, config: Config, decoded: DecodedEvent, state: State, when: str) -> bool:
-        """Has the state the values that the event gives for "before" or "after" it?"""
+        """Does `state` have the values that the event gives for `when`, "before" or "after" it?
+
+        Each comparison evaluates an expression of the binding (`got`), and has the logged value
+        `want`. If that is MISSING, the log says that the value is still as in `config.state`, the
+        state before the event. A mismatch leaves a note, and a match is counted in `seen`, for the
+        report.
+        """
         env = decoded.env
         for comparison, want in decoded.before if when == "before" else decoded.after:
             evaluate = comparison.expr.evaluate
             try:
-                if comparison.reads_next:
+                if comparison.reads_next:  # it has primes, so it needs both states
                     got = evaluate(config.state, state, env)
                 else:
                     got = evaluate(state, None, env)
@@ -134,6 +158,8 @@ class PlanRunner:
                     self._note_error(error)
                 return False
             agrees = expected == got
+            # In TLA+, a field may hold a whole variable or only the entry of the line's node.
+            # `reading` decides between the two.
             if comparison.reading:
                 agrees = comparison.reading.agrees(want, state, decoded, agrees)
             if not agrees:
@@ -152,12 +178,14 @@ class PlanRunner:
     ) -> Iterator[EventProgress]:
         """All runs of a plan from its item `at` on."""
         if at == len(plan):
-            # A plan with a handler has to receive the message of the event. Others may ignore it.
+            # A *handler* is an action that receives a message. If the plan has one, a step must
+            # have received the event's message (`taken`). Other plans may ignore the message.
             is_unreceived = attempt.received is not None and not progress.taken
             if not (is_unreceived and _has_handler(plan)):
                 yield progress
             return
         item = plan[at]
+        # `A?` and `A*` are first tried without a step, and then with steps like any other item.
         if item.kind in ("?", "*"):
             for run in self._leave_out(attempt, progress, item):
                 yield from self.run_plan(attempt, run, plan, at + 1)
@@ -175,7 +203,9 @@ class PlanRunner:
         before = self.enabled_steps
         runs = self._run_rounds(attempt, progress, item)
         if self.enabled_steps == before and attempt.decoded.after and not runs:
-            # The logged values may have narrowed a choice of the step.
+            # In TLA+, the values that are logged for after the event narrow the search for steps,
+            # so an enabled step may not have been counted. This second try, without those values,
+            # only serves to raise `enabled_steps`.
             unnarrowed = replace(attempt, decoded=replace(attempt.decoded, after=[]))
             self._run_rounds(unnarrowed, progress, item)
         is_enabled = runs or self.enabled_steps > before
@@ -184,7 +214,7 @@ class PlanRunner:
     def _run_rounds(
         self, attempt: Attempt, progress: EventProgress, item: PlanItem
     ) -> list[EventProgress]:
-        """The runs of `A` or `A{n}`."""
+        """Returns the runs of an item with a fixed number of rounds: n for `A{n}`, and else one."""
         event = attempt.decoded.event
         rounds = item.count(event.data) if item.count else 1
         if rounds is MISSING and attempt.is_hidden:
@@ -200,7 +230,8 @@ class PlanRunner:
                 # The last round is not limited, as the logged values are about to narrow it.
                 by_key = self._merge_equal(attempt, chain(runs, longer), is_limited=i + 1 < rounds)
                 runs = list(by_key.values())
-                # If all have sent too much, all will fail. A few go on to leave their notes.
+                # If every run has sent more messages than the line reports, all will fail. A few go
+                # on nevertheless, to leave their notes.
                 runs = self._without_unreported(attempt, runs) or runs[:MAX_KEPT]
             if not runs:
                 break
@@ -235,9 +266,15 @@ class PlanRunner:
     def _merge_equal(
         self, attempt: Attempt, runs: Iterable[EventProgress], is_limited: bool
     ) -> dict[Hashable, EventProgress]:
-        """One run for each key of `_identify`, with the calls of all runs that it stands for."""
+        """Returns one run for each key of `_identify`, with the calls of all runs that it stands
+        for.
+
+        If `is_limited`, and there are more keys than the binding's `states`, this sets
+        `statistics.cut` and returns only the first MAX_KEPT runs.
+        """
         merged: dict[Hashable, EventProgress] = {}
-        # Once runs were dropped, no rejection is certain, and a diagnosis would make them again.
+        # After one such cut, a rejection is inconclusive anyway. The limit is then low, or a
+        # diagnosis would compute all those runs again.
         limit = MAX_KEPT if TOO_MANY_RUNS in self.statistics.cut else self.binding.states
         for run in runs:
             key = self._identify(attempt, run)
@@ -251,7 +288,8 @@ class PlanRunner:
     def _identify(self, attempt: Attempt, run: EventProgress) -> Hashable:
         """A key that is equal for partial runs of an event that continue alike.
 
-        Only one of these is kept. They may differ in `covered`, which no verdict depends on.
+        Only one of these is kept. They may differ in `covered`, the actions and branches that they
+        went through, which no verdict depends on.
         """
         return self.machine.key(run.state)
 
@@ -263,24 +301,34 @@ class PlanRunner:
         """The runs with one more step, which is any call of an item, in its round i."""
         decoded = attempt.decoded
         for call in item.calls:
+            # The item `receive` has a call for each handler. Only those of the event's message
+            # apply.
             if call.only_received and not self.rules.handles(call, decoded):
                 continue
             try:
                 args = self._read_arguments(decoded, call, i)
-            except ForeignValue as error:  # another step may not need this field
+            except ForeignValue as error:
+                # The line has a value that the spec does not have. That rules out only this call,
+                # since another one may not need the field.
                 self._note("foreign", attempt.config, error)
                 self.enabled_steps += 1  # an unreadable value is no reason to leave it out
                 if item.kind in ("?", "*") and len(item.calls) == 1 and not attempt.is_hidden:
                     self.rules.note_foreign(decoded.event, item.title)
                 continue
             for after in self._run_call(attempt, progress, call, args):
-                if not attempt.is_hidden:  # a step without a line is open by its nature
+                # The report lists the arguments that lines leave open. A hidden step has no line
+                # that could give them.
+                if not attempt.is_hidden:
                     self.rules.note_taken(call, args, decoded.event)
                 if call in decoded.kind.watched_calls:
                     after = replace(after, calls=after.calls | {call})
                 yield after
 
     def _read_arguments(self, decoded: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
+        """Returns the arguments that the event gives a call in round i, cached in `decoded.args`.
+
+        The call is `indexed` if an argument uses the number of the round. Raises ForeignValue.
+        """
         known = decoded.args.setdefault(call, [])
         if not call.indexed:  # then all rounds have the same arguments
             i = 0
@@ -302,7 +350,12 @@ class PlanRunner:
         steps: Iterator[Step],
         tried: TriedCall,
     ) -> Iterator[EventProgress]:
-        """The runs with one of the steps. `tried` is only for the notes."""
+        """Yields `run` extended by each of the steps that has no error and violates no property.
+
+        Each other step leaves a note: "fault" if the spec could not be evaluated, and "property"
+        for a violation. If there is no step at all, the note is "blocked". `tried` is only for
+        these notes.
+        """
         is_blocked = True
         try:
             for step in steps:
@@ -343,6 +396,7 @@ class PlanRunner:
         self.statistics.cut = f"{why} (`states` in the binding)"
 
     def _note_error(self, error: ModelError) -> None:
+        """Makes a rejection inconclusive if a value was too large for this program."""
         if error.is_limit:
             self.statistics.cut = error.describe()
 
@@ -362,6 +416,10 @@ class PlanRunner:
             self.first_order_sensitive = self.position
 
     def _note(self, kind: str, config: Config, *details: Any) -> None:
+        """Leaves a note during a diagnosis, and does nothing otherwise.
+
+        `details` are the further fields of `RejectionNote`: `what`, `state` and `call`.
+        """
         if self.notes is not None:
             self.notes.append(RejectionNote(kind, config, *details))
 

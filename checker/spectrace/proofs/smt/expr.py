@@ -8,6 +8,11 @@ implies p[n1]) and (n2 in s implies p[n2])`.
 The rule of each operator is in the `smt` column of the operator table, and calls values.py. Where
 an expression is undefined, its value is arbitrary. That is safe because spec/lower/lowering.py has
 put a Check statement before it, whose failure is reported.
+
+Two methods of values.py do most of the work here: `each` lists a set as (guard, element) pairs, and
+`choose(c, a, b)` is `a if c else b`. A `Bit` is a Python bool if it is constant, and else a term of
+Z3. A number is a `OneHot`, with a Bit for each value that it may have, and a `Mask` is a set with a
+Bit for each possible element.
 """
 
 from __future__ import annotations
@@ -30,7 +35,7 @@ class FiniteExpressions(SymbolicOperations):
         self.after = after or {}
 
     def value(self, e: ir.Expr, env: Env) -> Any:
-        """The value of a total expression, its free names in `env`."""
+        """Returns the symbolic value of an expression. `env` has the values of its free names."""
         match e:
             case ir.Const():
                 return self.constant(e.type, e.value)
@@ -129,7 +134,11 @@ class FiniteExpressions(SymbolicOperations):
         return total
 
     def _extreme(self, e: ir.Fold, env: Env) -> Sym:
-        """Returns the `min`, `max` or `only` of a comprehension, as the best element so far."""
+        """Returns the `min`, `max` or `only` (the single element) of a comprehension.
+
+        An element replaces `best` if it is present, and either is better or is the first that is
+        present. The result is arbitrary if there is none.
+        """
         t: types.Type = e.type
         best: Sym = arbitrary(t)
         nonempty: Bit = False
@@ -145,11 +154,18 @@ class FiniteExpressions(SymbolicOperations):
 
 
 class SharedQuantifiers(FiniteExpressions):
-    """Builds a quantifier, comprehension or sum once for the same values of its free names."""
+    """Builds a quantifier, set comprehension or arithmetic result once for the same inputs.
+
+    An instance serves one state, so a quantifier depends only on the values of its free names.
+    """
 
     def __init__(self, state: dict[str, Sym]) -> None:
         super().__init__(state)
-        # Keys contain ids, so each entry keeps its expression and the values alive.
+        # Keys contain Python ids, which may be reused once an object is freed. So an entry has the
+        # result first, and then the objects whose ids are in its key, to keep them alive.
+        #   _terms:     (id of the expression, keys of its free values) → result, expression, values
+        #   _elements:  type of a set → plain element → the symbolic constant for it
+        #   _sums:      (operator, ids of the operands) → result, operands
         self._terms: dict[tuple[Value, ...], tuple[Sym, ir.Expr, list[Sym]]] = {}
         self._elements: dict[types.Type, dict[Value, Sym]] = {}
         self._sums: dict[tuple[str, int, int], tuple[OneHot, ...]] = {}
@@ -163,6 +179,7 @@ class SharedQuantifiers(FiniteExpressions):
         return self._sums[key][0]
 
     def each(self, t: types.Type, v: Any) -> list[tuple[Bit, Sym]]:
+        """Lists a set, and reuses the symbolic constants for the elements of a `Mask`."""
         if not isinstance(v, Mask):
             return super().each(t, v)
         known = self._elements.setdefault(t, {})

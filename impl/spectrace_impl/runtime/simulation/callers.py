@@ -90,7 +90,10 @@ class Caller:
             yield self.rng.expovariate(1 / PAUSE)
 
     def play_round(self) -> Round:
-        """Makes one round of requests. Returns the last one's name, or None unless all succeed."""
+        """Makes one round of requests. Returns the last one's name, or None unless all succeed.
+
+        The round is given up if its first request is refused. After any other failure it goes on.
+        """
         # `drawn` has the value for each argument, by name and type. `result` is the (type, value)
         # of the latest reply that no argument has taken yet.
         drawn: dict[tuple[str, types.Type], Value] = {}
@@ -117,6 +120,9 @@ class Caller:
     def _call(self, request: Request, arguments: dict[str, Value], stays: bool) -> Round:
         """Makes a request, with retries until its timeout, and returns the outcome.
 
+        A refused request is retried. One whose outcome is unknown may have taken effect, so it is
+        retried only if it is idempotent, and a later refusal still leaves its outcome unknown.
+
         stays: the client keeps to its node, instead of trying others.
         """
         simulation = self.simulation
@@ -131,7 +137,8 @@ class Caller:
             outcome = yield str(self.node), request, arguments, left
             if outcome.status is Status.OK:
                 self.latencies.append(simulation.now - begun)
-                # so that a later compare-and-set can succeed
+                # `typed` is the result as (type, value). `_draw` may use it again as an argument,
+                # so that a later compare-and-set can succeed.
                 if outcome.typed and isinstance(outcome.typed[1], Id):
                     self.seen[outcome.typed[1].sort] = outcome.typed[1]
                 self.replied_at = simulation.now
@@ -162,8 +169,8 @@ class Caller:
             case types.Sort(name):
                 return Id(name, rng.randrange(min(types.card(t), MAX_RANGE)))
             case types.Int(int(low), int(high)):
-                # Of a large range, this takes the stretch of about MAX_RANGE numbers nearest to
-                # zero.
+                # Of a large range, this takes the stretch of about MAX_RANGE numbers that is
+                # nearest to zero.
                 low = max(low, min(high - MAX_RANGE, -MAX_RANGE // 2))
                 return rng.randint(low, min(high, low + MAX_RANGE))
             case types.Record(name, fields):

@@ -6,6 +6,9 @@ about as long as compiling would take, which ends small models. Then machine cod
 the beginning (native.py). A model that cannot be compiled returns to the reference. If memory runs
 out, the search may be repeated with its arrays in files (../paging.py).
 
+In the options, the engine "native" stands for all of this, "compiled" skips the trial, and "python"
+uses only the reference.
+
 A search that is given up must leave no trace. So the output of the trial is held back, and the
 *registers*, which `TLCSet` writes, are restored before each new start.
 
@@ -74,8 +77,9 @@ MEASURING_SECONDS = 0.005  # between two readings of the memory
 class CpuMeter(Meter):
     """Ends a trial search as soon as its known states would take more than some CPU time.
 
-    An ordinary `Meter` counts units of work, which differ too much in their cost for that. This one
-    also ends a search whose states take too much memory.
+    The evaluator calls `spend` on the running `Meter` as it works. An ordinary one counts units of
+    work, which differ too much in their cost for this purpose, so this one reads the clock instead.
+    It also ends a search whose states take too much memory.
     """
 
     def __init__(self, seconds: float, statistics: Statistics) -> None:
@@ -83,7 +87,8 @@ class CpuMeter(Meter):
         self._seconds = seconds
         self._statistics = statistics
         self._started = time.thread_time()
-        self._warm_up: tuple[float, int] | None = None  # its seconds and states
+        # The seconds used and the states expanded when TRIAL_STATES were first reached.
+        self._warm_up: tuple[float, int] | None = None
         self._max_memory = memory_in_use() + TRIAL_BYTES_PER_SECOND * seconds
         self._measured_at = 0.0  # the seconds at which the memory was last read
 
@@ -97,7 +102,10 @@ class CpuMeter(Meter):
                 raise WorkLimitExceeded
 
     def _estimate_rest(self, seconds: float) -> float:
-        """Estimates the seconds for the states to come, from the speed after the first few."""
+        """Estimates the seconds for the states to come, from the speed after the first few.
+
+        `seconds` have been used so far. Returns 0 while too little has been measured to tell.
+        """
         waiting = self._statistics.queue
         expanded = self._statistics.distinct - waiting
         if not expanded:  # expanding a state takes longer than finding an initial one
@@ -120,7 +128,9 @@ class ModelSearch:
         self.inspector = Inspector(self.model, self.evaluator)
         self.options = options
         self.end = end
-        self._needs_all_states = bool(self.model.temporal_properties)  # would paging help?
+        # Does the check need all states at once, so that the engine's own search on disk is not
+        # enough? Then running out of memory is a reason to repeat it with paging.
+        self._needs_all_states = bool(self.model.temporal_properties)
         # The folder of a search on disk that has still run out of memory. Paging resumes from it.
         self._overflowed: SearchFolder | None = None
 
@@ -143,6 +153,7 @@ class ModelSearch:
             return first
         conclusion = repeat_with_paging(first, repeat, self.options, self._needs_all_states)
         folder = self._overflowed
+        # The folder is no longer needed once the search is complete or has found a failure (EVENT).
         if folder and folder.temporary and conclusion.result.stopped_by in (None, StopCause.EVENT):
             folder.remove()
         return conclusion
@@ -162,6 +173,7 @@ class ModelSearch:
         text = "\n".join(self.model.texts)
         from spectrace.core.checking.saving import open_folders
 
+        # These are the folders for checkpoints and for spilling to disk, as far as they are wanted.
         folders = open_folders(self.model.name, text, self._describe, options)
         if options.engine == "python":
             return self._search_with_reference(self.end)
@@ -169,7 +181,9 @@ class ModelSearch:
 
         context = self.evaluator.context
         registers = dict(context.registers)
-        # Only the reference search records the length of the queue for each state (recorded.py).
+        # A temporal property may read the length of the queue with `TLCGet`, which only the
+        # reference search records for each state (recorded.py). `plain` is the model without the
+        # side effects whose values are known beforehand.
         temporal = list_effects(list_terms(*EffectRule(self.model).plain.temporal_properties))
         try:
             if QUEUE in map(name_effect, temporal) and not self._is_saved:
@@ -182,12 +196,14 @@ class ModelSearch:
             return conclusion
         except NotCompilable as error:
             obstacle = str(error)
+        # The model cannot be compiled. Undo what the attempt has changed, and use the reference.
         self._needs_all_states = False  # the states of Python cannot be paged
         if self._is_saved:
             raise UsageError(f"this search cannot be saved: {obstacle}")
         context.registers = registers
         context.exit_requested = False
-        context.statistics.started = time.monotonic()  # or a constraint on it may cut every state
+        # Restart the spec's clock, or a constraint on the search's duration may cut every state.
+        context.statistics.started = time.monotonic()
         conclusion = self._search_with_reference(self.end)
         conclusion.result.advice = f"explored without machine code, which is slower: {obstacle}"
         return conclusion
@@ -230,20 +246,20 @@ class ModelSearch:
     # ── the reference search ──
 
     def _may_try_reference(self) -> bool:
+        """Is a trial allowed? Folders, profiles and clusters need machine code from the start."""
         has_folder = self._is_saved or not isinstance(self.options.disk, bool)
         needs_code = has_folder or self.options.profile or self.options.ray
         return self.options.engine == "native" and not needs_code and not self._may_write
 
     def _try_reference(self) -> TlaConclusion | None:
-        """Runs the trial. Returns its conclusion, or None if it would take longer than
-        compiling."""
+        """Runs the trial. Returns its conclusion, or None if compiling would be faster."""
         context = self.evaluator.context
         settings = context.options
         registers = dict(context.registers)
         lines: list[str] = []
         context.options = replace(settings, print=lines.append)
         seconds = TRIAL_SECONDS * max(1, len(list(self.inspector.walk_terms())) / TRIAL_TERMS)
-        # One operator may take long without counting any work.
+        # The meter is not enough, since one operator may take long without counting any work.
         end = min(perf_counter() + TRIAL_OVERRUN * seconds, self.end or math.inf)
         try:
             meter = CpuMeter(seconds, context.statistics)
@@ -298,6 +314,10 @@ class ModelSearch:
         return conclusion
 
     def _audit_symmetry(self, found: reference.TlaSearchResult) -> list[NotChecked]:
+        """Tests on the found states whether the declared SYMMETRY holds, within the audit's budget.
+
+        Returns the entries for the result's list of what was not checked.
+        """
         from spectrace.core.checking.tla.audit_symmetry import SymmetryAudit
 
         if not (self.options.audit and self.inspector.is_repeatable()):
@@ -308,6 +328,7 @@ class ModelSearch:
         return audit.run(states, self.end)
 
     def _record(self, conclusion: TlaConclusion, found: reference.TlaSearchResult) -> None:
+        """Copies the counts of a reference search, and its failure if any, into the conclusion."""
         conclusion.result = conclusion.result.with_(
             verdict=Verdict.HOLDS if found.outcome == "complete" else Verdict.UNKNOWN,
             distinct_states=found.distinct,
@@ -317,6 +338,7 @@ class ModelSearch:
             cut=found.cut,
             stopped_by=found.stopped_by,
             fired={action.name: found.fired[action.name] for action in self.model.actions},
+            # A limit may have left the last level incomplete.
             levels=found.levels[:-1] if found.stopped_by else found.levels,
         )
         if self.options.depth_first:
@@ -343,7 +365,12 @@ class ModelSearch:
 def complete_search(
     evaluator: Evaluator, conclusion: TlaConclusion, limits: Limits, end: float | None
 ) -> None:
-    """Adds the scope of the verdict, the postconditions and the warnings."""
+    """Checks the postconditions, and records in the conclusion what its verdict does not cover.
+
+    The result is `exhaustive` only if no state can have been missed: through a limit, a constraint
+    (`cut` steps, `excluded` initial states), a VIEW, a random operator or a doubtful SYMMETRY.
+    `result.omit` adds entries to the report's list of what was not checked.
+    """
     model = evaluator.model
     result = conclusion.result
     is_whole = result.stopped_by is None
@@ -365,10 +392,13 @@ def complete_search(
     if has_passed and model.postconditions:
         with conclusion.catch_limits(), enforce_limits(end, memory_limit(limits.max_memory)):
             conclusion.failure = check_postconditions(evaluator)
+    # A temporal property that depends on a side effect cannot be checked exactly, so it must not be
+    # reported to hold.
     if conclusion.holds and model.temporal_properties and EffectRule(model).obstacles:
         conclusion.stop(StopCause.EFFECTS)
     if conclusion.holds:
-        # A premise that is never true is also not true in a fair behaviour.
+        # `unfair` has the temporal properties that no fair behaviour triggers. That is implied, and
+        # not said again, for one that is already listed because its premise is never true.
         listed = {entry.subject for entry in result.omissions}
         result.omit(*(entry for entry in conclusion.unfair if entry.subject not in listed))
         result.omit(*list_narrowed_properties(model, result))

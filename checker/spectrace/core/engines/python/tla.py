@@ -105,7 +105,10 @@ class TlaSearchResult:
         return nlargest(count, zip(self.states, self.list_levels()), key=lambda pair: pair[1])
 
     def keep_expanded(self) -> TlaSearchResult:
-        """Returns a copy with only the expanded states. `parents` stays whole, for the queue."""
+        """Returns a copy with only the expanded states, and the edges among them.
+
+        This needs `keep_graph`. `parents` stays whole, so it also covers the states in the queue.
+        """
         count = len(self.edges)
         edges = [[edge for edge in row if edge[0] < count] for row in self.edges]
         return replace(self, states=self.states[:count], edges=edges)
@@ -164,7 +167,9 @@ class _Search:
         if result.outcome not in ("complete", "limit"):
             result.trace = self._trace()
             if self.arrivals and self.arrivals[-1] is self.step:
-                self.queue.remove(len(self.arrivals) - 1)  # TLC queues it after its checks
+                # The failing step has just stored a new state. TLC queues a state only after its
+                # checks, so this one must not count in the length of the queue.
+                self.queue.remove(len(self.arrivals) - 1)
         self.context.behaviour = None
         self._update_statistics()
         if self.options.depth_first:
@@ -189,6 +194,8 @@ class _Search:
     def _renumber(self) -> None:
         """Numbers the states in the order of expansion, as a breadth-first search does itself."""
         result = self.result
+        # The expanded states come first, then the queued ones, and then any that is in neither
+        # list.
         order = list(dict.fromkeys([*self.expanded, *self.queue, *range(len(result.parents))]))
         numbers = {old: new for new, old in enumerate(order)}
         result.states = [result.states[old] for old in order]
@@ -198,6 +205,8 @@ class _Search:
         ]
 
     def _expand(self, source: int) -> None:
+        """Visits the successors of a state. Ends the search at a deadlock, or if the spec asks
+        to."""
         result = self.result
         self.source = source
         if self.options.keep_graph:
@@ -207,7 +216,8 @@ class _Search:
         self._update_statistics()
         self.context.intermediate_states = 0
         self.evaluator.visit_successors(result.states[source], self._visit)
-        # TLC also counts the states in the middle of compositions, but they are no steps.
+        # TLC also counts the state between A and B in a composition `A \cdot B`. It is no step, so
+        # it does not prevent a deadlock.
         result.generated += self.context.intermediate_states
         if self.context.exit_requested:
             self._stop_at_limit(StopCause.EXIT)
@@ -217,7 +227,14 @@ class _Search:
             raise _Stop
 
     def _visit(self, step: Step) -> None:
-        """Checks a successor of the source, or an initial state."""
+        """Checks a successor of the source, or an initial state, which comes as a step of no
+        action.
+
+        The constraints come first, and decide whether the state is stored. The invariants are
+        checked unless it is inside the constraints and already known. The action properties are
+        checked for every step. Formulas on one state see the target's level in `TLCGet`, and those
+        on a step see the source's.
+        """
         result = self.result
         model = self.model
         state = step.state
@@ -293,10 +310,12 @@ class _Search:
         self.context.action = self.arrivals[self.source].action
 
     def _enter_target(self, step: Step) -> None:
+        """Makes `TLCGet` give the level and the action of the state that a step leads to."""
         self.context.level = self.depth + 2
         self.context.action = step.action
 
     def _trace(self) -> list[Step]:
+        """Returns the behaviour from an initial state to the source, and the step being checked."""
         steps = [] if self.step is None else [self.step]
         number = self.source
         while number >= 0:

@@ -70,7 +70,8 @@ def quote(location: Location) -> str:
     location = location.generated or location
     lines = cut_lines(location.source, location.span)
     text = COMMENT.sub(lambda match: match[1] or "", "\n".join(lines))
-    # The location of a formula can begin or end inside the parentheses of an operand.
+    # The location of a formula can begin or end inside the parentheses of an operand, as in `a + b)
+    # * c`. The missing ones are added, by the nesting depth after each character.
     depths = [0, *accumulate({"(": 1, ")": -1}.get(c, 0) for c in COMMENT.sub("", text))]
     text = "(" * -min(depths) + text + ")" * (depths[-1] - min(depths))
     return truncate(" ".join(text.split()), MAX_SNIPPET_LENGTH)
@@ -129,9 +130,11 @@ class TlaExplainer:
         return Reason(quote(location), truth, location.span.line, file=file)
 
     def _explain(self, term: Term, truth: bool, scope: Scope, written: Location | None) -> Reason:
-        """Explains why a term has this truth value.
+        r"""Explains why a term has this truth value.
 
-        `written`: where the term is used, if it may be the body of a definition.
+        `written` is the place where the term is used, or None to quote only its own location. The
+        two differ for the body of a definition: in `TypeOK /\ Safe`, the first operand is located
+        in the definition of `TypeOK`, and is written as that name.
         """
         reason = self._start(term.location, term, truth)
         self._fill(reason, term, scope)
@@ -181,8 +184,8 @@ class TlaExplainer:
             case Kind.ACTION:
                 self._fill(reason, operands[0], scope)
             case _:
-                # A pair is dropped if it would only repeat the text, as in "x = 1 is true, as x =
-                # 1".
+                # A pair is the text of an operand with its value. It is dropped if it would only
+                # repeat the formula, as in "x = 1 is true, as x = 1".
                 pairs = self._list_values(term, scope)
                 reason.values = tuple(x for x in pairs if format_pairs([x]) != reason.text)
 
@@ -208,12 +211,18 @@ class TlaExplainer:
     # ── values ──
 
     def _name(self, term: Term) -> str:
+        """Returns the source text of a term; for a generated one, its name or else its value."""
         if term.location is not None:
             return quote(term.location)
         return repr(term) if term.kind in NAMES else self._show(self._evaluate(term, Scope()))
 
     def _list_values(self, term: Term, scope: Scope) -> Iterator[Pair]:
-        """The values of those operands of a false or true relation that are not constants."""
+        """Yields the (text, value) pairs that show why a relation is true or false.
+
+        For a membership, that is the entry outside its set, and for an equation of long values
+        their first difference. Failing that, they are the numeric constants in the text, and the
+        operands that are not constant.
+        """
         if term.kind in (Kind.AND, Kind.OR, Kind.IMPLIES, Kind.ENABLED, Kind.COMPOSE):
             return
         if term.kind is Kind.IN and (outsider := self._find_outsider(term, scope)):
@@ -239,6 +248,7 @@ class TlaExplainer:
         `UNCHANGED e` compares `e'` with `e`, and both have the location of `e`.
         """
         name = self._name(operand)
+        # `level` is TLA+'s level of a term, which is higher with primes than without.
         twins = [other for other in term.operands if other.location == operand.location]
         is_primed = operand.location and any(other.level < operand.level for other in twins)
         return f"({name})'" if is_primed else name
@@ -291,6 +301,11 @@ class TlaExplainer:
     def _find_entries_outside(
         self, value: Value, container: Term, scope: Scope
     ) -> Iterator[tuple[Value, Value, Term]]:
+        """Yields (key, value, term of its set) for each entry of a function that is not in that
+        set.
+
+        Only a `container` of the form `[S -> T]` or `[a : T]` gives a set for an entry.
+        """
         if type(value) not in (tuple, Function):
             return
         for key, item in self.evaluator.order.items(value):
@@ -333,6 +348,7 @@ class TlaExplainer:
 
     def _explain_action(self, action: Action, scope: Scope) -> Iterator[BlockedAction]:
         """Yields a row for each conjunct that blocks some instances, with the names of those."""
+        # (text, line) of a false conjunct → (label, reason) for each instance that it blocks
         instances: dict[tuple[str, int | None], list[tuple[str, Reason]]] = {}
         scopes = list(islice(self._list_instances(action.binders, scope), MAX_INSTANCES))
         if not scopes:
@@ -356,6 +372,7 @@ class TlaExplainer:
     def _list_instances(
         self, binders: Sequence[tuple[Term, Term]], scope: Scope
     ) -> Iterator[Scope]:
+        """Yields a scope for each choice of values for the binders, which are (bound name, set)."""
         if not binders:
             yield scope
             return
@@ -385,7 +402,8 @@ class TlaExplainer:
 
         An example is "Take(n1): Lock.tla:9: `free` is false".
 
-        describe: words a miss that has a `mismatch`, as a claim followed by lines of details.
+        A miss has a `mismatch` if a log gives a value that an argument or a bound name cannot have.
+        `describe` returns the words for that: a claim, followed by lines of details.
         """
         lines = []
         for miss in islice(nearest.misses.values(), MAX_MISSES):
@@ -409,7 +427,7 @@ class TlaExplainer:
         term, truth = _strip_negation(miss.term)
         # The environment of the miss has the values of the variables too, so the state is a dummy.
         scope = Scope((None,) * len(self.model.variables), None, miss.env)
-        self.evaluator.level = miss.env[LEVEL]
+        self.evaluator.level = miss.env[LEVEL]  # what `TLCGet("level")` was at the miss
         reason = self._start(term.location, term, truth)
         with suppress(EvaluationError):
             self._fill(reason, term, scope)
@@ -420,6 +438,8 @@ class TlaExplainer:
         for name in filter(words.__contains__, names):
             with suppress(EvaluationError):
                 shown = self._show(self._evaluate(names[name], scope))
+                # A model value would only repeat its name. A long value is shown only for an
+                # operand of the conjunct itself.
                 if shown != name and (len(shown) <= MAX_CALL or names[name] in term.operands):
                     values.setdefault(name, shown)
         return replace(reason, parts=[], bindings=[], values=tuple(values.items()))
@@ -428,6 +448,8 @@ class TlaExplainer:
         """Returns the call in which a miss occurs, such as `Take(n1)`, and its `file:line`."""
         location = _strip_negation(miss.term)[0].location
         call = ""
+        # This takes the innermost definition that the attempt was in, if there is one. It is an
+        # ACTION term, whose operands after the formula are the arguments of the call.
         for definition in miss.env.get(DEFINITIONS, ())[-1:]:
             location = location or definition.location
             call = self._label(
@@ -447,6 +469,7 @@ class TlaExplainer:
         label = self.model.find_label(location)
         if label is None or location.generated:
             return location.span.line
+        # The text is looked for from the line of its PlusCal label to that of the next label.
         labels = (x for each in self.model.algorithms for x in each.labels.values())
         end = min((x.line for x in labels if x.line > label.line), default=location.span.line)
         text = TRANSLATED.sub("", location.text)

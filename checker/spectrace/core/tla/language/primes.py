@@ -44,6 +44,7 @@ class StateView:
         """Inside a primed ENABLED: the state that gives the variables their values."""
         self._terms: dict[Term, Term] = {}
         self._functions: dict[Function, Function] = {}
+        # The cache of `_enter_enabled`, by its argument.
         self._enabled: dict[tuple[Variable, ...], StateView] = {}
 
     @classmethod
@@ -68,11 +69,14 @@ class StateView:
             # A variable of an instance has an entry only in the next state of an ENABLED in that
             # instance. Elsewhere its replacement is translated.
             return self.values.get(term.data) or self.translate(term.operands[0])
+        # An ACTION term only gives its formula a name for traces, which is dropped here.
         if kind is Kind.ACTION:
             return self.translate(term.operands[0])
         if kind in _PRIMING:
             return self._translate_step(term)
         if kind is Kind.ENABLED:
+            # Before this pass, `data` has the variables of the instantiated modules around the
+            # ENABLED. Afterwards it has the NEXT terms that the ENABLED binds.
             inner = self._enter_enabled(term.data)
             assert inner.following is not None
             bound = tuple(inner.following.values.values())
@@ -88,9 +92,14 @@ class StateView:
         if kind is Kind.EFFECT and is_level and self.following is None:
             one = terms.number(1)
             return make(Kind.BUILTIN, result, one, data="Naturals!+", location=term.location)
+        # This has nothing to do with primes: it makes `IOEnv[name]` read only that variable.
         return restrict_environment(result)
 
     def _translate_function(self, old: Function) -> Function:
+        """Returns this view's copy of a function that was not inlined, such as a recursive one.
+
+        The copy is cached before its body is translated, so that a recursive call finds it.
+        """
         if old not in self._functions:
             new = self._functions[old] = Function(old.name, old.parameters)
             new.body = self.translate(old.body)
@@ -127,7 +136,8 @@ class StateView:
             inner.enclosing = self.enclosing if self.following else self
             following = {}
             for variable in [*self.variables, *instantiated]:
-                # The enclosing step's next values must not be confused with these.
+                # Under a prime, the model's NEXT terms already stand for this state, so the step
+                # gets fresh variables. The index -1 says that they have no place in a state.
                 own = Variable(variable.name, -1, variable.location)
                 following[variable] = make(Kind.NEXT, data=own if inner.enclosing else variable)
             inner.following = StateView(self.variables, following)

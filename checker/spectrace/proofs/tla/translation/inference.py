@@ -14,8 +14,13 @@ if that fails.
 Invariant: if the free names of a term have values of their types, then so has the term, unless it
 has no value. Samples of states play no part, since they would miss a value that comes late.
 
-`t` is types.py. A term of the kind NEXT is a primed variable, and one without `free` names is
-constant.
+`t` is types.py. There, `case.type` is the type with only that case, a `Product` is a tuple or a
+record, and a `Sort` has the elements of a constant set such as `Node`. `items_of` joins the types
+of the elements of sets and the values of functions.
+
+A term of the kind NEXT is a primed variable, and one without `free` names is constant. A constant
+that the proof leaves arbitrary is a MODEL_VALUE term with a `symbol_name`. The bounds of ranges are
+linear in such constants, as `N - 1` is, and `bounds.read` returns a term in that form, or None.
 """
 
 from __future__ import annotations
@@ -64,6 +69,7 @@ class Inference(t.Lattice):
         self._known: dict[tuple[object, ...], Type] = {}
 
     def infer_variables(self, paths: Sequence[Path], type_invariants: Iterable[Term]) -> None:
+        """Computes the types of the variables into `names`. Raises Untranslatable."""
         guesses = self._read_guesses(type_invariants)
         for _ in range(MAX_ROUNDS):
             before = dict(self.names)
@@ -76,6 +82,7 @@ class Inference(t.Lattice):
 
     def _follow(self, path: Path, guesses: Mapping[Term, Type]) -> None:
         """Widens the types of the variables by the values that one path gives them."""
+        # A `Choice` binds a name to an element of a set, as `\E n \in Node` does.
         for step in path.steps:
             if isinstance(step, Choice):
                 self.names[step.name] = self.element_of(step.collection)
@@ -107,6 +114,7 @@ class Inference(t.Lattice):
         return frozenset(self._narrow_case(case, guess) for case in type)
 
     def _narrow_case(self, case: Case, guess: Type) -> Case:
+        """Narrows one case, by descending into it and the guess together. May set `has_guessed`."""
         if isinstance(case, t.Set | t.Seq | t.Function):
             return replace(case, item=self._narrow(case.item, self.items_of(guess)))
         for other in guess:
@@ -120,6 +128,11 @@ class Inference(t.Lattice):
         return case
 
     def type_of(self, term: Term) -> Type:
+        """Returns the type of a term, for the current types of its free names in `names`.
+
+        `select` first simplifies `<<a, b>>[1]` to `a`. `locating` gives an error the term's
+        location.
+        """
         key = (term, *(self.names.get(name) for name in term.free))
         if key not in self._known:
             with locating(term.location):
@@ -174,6 +187,7 @@ class Inference(t.Lattice):
                 return self._compute_builtin(term)
             case Kind.CALL:
                 raise Untranslatable(f"`{term.data.name}` is recursive")
+        # Any other term must build a set, or else it is not supported.
         return t.set_of(self._compute_element(term))
 
     def _compute_element(self, term: Term) -> Type:
@@ -212,6 +226,7 @@ class Inference(t.Lattice):
         match name := operator(term):
             case _ if name in COMPARISONS or name == "IsFiniteSet":
                 return BOOL
+            # `a % N` is in `0..N - 1`.
             case "%" if divisor := self.bounds.read(operands[1]):
                 return self.range(ZERO, divisor.plus(ONE, -1))
             case "+" | "-" | "*" | "\\div" | "%" | "-." | "Cardinality" | "Len" | "SumFunction":
@@ -242,9 +257,10 @@ class Inference(t.Lattice):
         return numbers - {t.MINUS_ONE} if is_above else numbers
 
     def list_limits(self, interval: Term) -> list[tuple[Term, bool]]:
-        """The ends of an interval, and whether each is excluded.
+        """Returns the two ends of an interval, each with whether it is excluded.
 
-        With an excluded end, `(a + 1)..b` needs no arithmetic.
+        `(a + 1)..b` gives `[(a, True), (b, False)]`, which needs no arithmetic. Likewise `b - 1` as
+        the upper end is an excluded b. A constant end is left as it is.
         """
         limits = []
         for limit, sign in zip(interval.operands, "+-", strict=True):
@@ -274,6 +290,7 @@ class Inference(t.Lattice):
         return operator(keys) == ".." and keys.operands[0] is number(1)
 
     def _item_at(self, case: Case, key: Term) -> Type:
+        """Returns the type of `f[key]` for one case of the type of f."""
         if isinstance(case, t.Product) and key.kind in (Kind.STRING, Kind.NUMBER):
             return case.fields.get(key.data, NOTHING)
         return NOTHING if isinstance(case, t.Set) else self.items_of([case])
@@ -303,6 +320,8 @@ class Inference(t.Lattice):
             return False
         if collection.kind in (Kind.PRODUCT, Kind.RECORD_SET, Kind.POWERSET, Kind.FUNCTION_SET):
             return all(map(self.is_whole, operands))
+        # An arbitrary set is all of its sort. A family such as `Quorum` has only some of the
+        # subsets.
         if symbol_name(collection):
             return symbol_name(collection) not in self.families
         # Each case must be listed. The numbers may also be pieced together, as in `{0} \cup 1..N`.
@@ -330,7 +349,11 @@ class Inference(t.Lattice):
         return list(self.element_of(collection)) if is_plain and self.is_whole(collection) else []
 
     def _fill(self, parts: list[t.Range], whole: t.Range) -> bool:
-        """Do some ranges leave no gap in another, for any values of the constants?"""
+        """Do the `parts` cover `whole` without a gap, for any values of the constants?
+
+        They are sorted by their lower bounds at the configured values of the constants. Each must
+        then be certain to begin at most one above the end of the one before it.
+        """
         parts = sorted(parts, key=lambda part: (part.low or ZERO).evaluate(self.bounds.sizes))
         touch = all(self.bounds.is_ordered(b.low, a.high, -1) for a, b in pairwise(parts))
         return bool(parts) and touch and t.Range(parts[0].low, parts[-1].high) == whole

@@ -2,7 +2,8 @@
 
 The search keeps no edges, so the kernels (../kernels/liveness/graph.py) compute the successors of
 each state again, and look them up. properties.py and lassos.py then look for fair cycles in the
-result.
+result. A *kernel* is a compiled function that works on arrays of words. A state is a *row* of such
+words, and is named here by its number in the search's store.
 
 Fairness refers to the *label* of a step: its action with the values of its parameters, such as
 `send(n1)`. The code of the search does not report these. So the actions are compiled again as a
@@ -63,8 +64,11 @@ def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple
     """Makes the fair steps of a program write their labels.
 
     An action gets one copy, and one *kind* of label, for each of its fairness conditions. The label
-    is a record of the action's choices (`way`), or an empty one if the condition is `joint`, that
-    is, for all choices together.
+    is a record of the values that tell the action's steps apart for fairness (`way`): its process,
+    parameters and message. The record is empty if the condition is `joint`, that is, for all these
+    values together. An action without fairness stays as it is. A successor's row is then:
+
+        the words of the state | one word for FAIR | the words of LABEL
 
     Returns the labelled program, its layout including the labels, and for each kind of label the
     index of its action and its fairness.
@@ -76,6 +80,8 @@ def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple
                 () if fairness.joint else tuple((str(i), e.type) for i, e in enumerate(lowered.way))
             )
             kinds.append((n, fairness, lowered, types.Record(f"label {len(kinds)}", fields)))
+    # LABEL has one type for all kinds: a union with a record for each. `condition` reads the kind
+    # back from the record's name.
     union = types.Union((types.Record("no label", ()), *(record for *_, record in kinds)))
     actions = [
         lowered
@@ -91,6 +97,7 @@ def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple
         actions.append(replace(lowered, body=(*lowered.body, *writes)))
     base = state_layout(program.vars)
     slots = {**base.slots, FAIR: Slot(base.words, 0), LABEL: Slot(base.words + 1, 0)}
+    # A type is `wide` if it does not fit in one word.
     words = base.words + 1 + (layout(union).words if layout(union).wide else 1)
     row_layout = StateLayout(words, slots, {**base.types, FAIR: DEGREE, LABEL: union})
     labelled = strip_program(program, row_layout, actions=tuple(actions))
@@ -100,28 +107,36 @@ def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple
 class LivenessGraph:
     """The graph of the states that a search has found.
 
-    After a limit, only the expanded states belong to the graph. A step that leaves it still counts
-    as enabled.
+    If a limit has ended the search, only the expanded states belong to the graph. A step that
+    leaves it still counts as enabled. A step that changes no variable is no edge.
 
+    count, words: the number of states in the graph, and the number of words in each.
     ends: the edges of state n are those from ends[n] to ends[n + 1].
     targets: the target of each edge; -1 if it leaves the graph.
     edge_perms: with symmetry, the index of each edge's permutation in `permutations`.
     idle: for each state, whether it has no fair step, so that a behaviour may stop there.
     labels: the table of the labels that occur.
     kinds: for each kind of label, the index of its action and its fairness.
-    permutations: for each one, the number that each of the `elements` gets.
+    permutations: a row for each permutation. The identity `elements[x]` of an edge's source is
+        `elements[permutations[perm, x]]` in its target.
     partition: the stored states. Its array `p` describes them to the kernels.
     caller: the labelled program with buffers for one thread, which its array `q` describes.
     """
 
     def __init__(self, exploration: Exploration, without_faults: bool = False) -> None:
-        """Builds the graph; if `without_faults`, with only the edges of actions and handlers."""
+        """Builds the graph of a search that has ended, and has not erased data for `--reduce`.
+
+        without_faults: leave out the steps of faults, such as crashes. `recoverable` needs that.
+
+        Raises TooManyPermutations, MemoryLimitExceeded, TimeLimitExceeded.
+        """
         assert exploration.search and exploration.outcome and not exploration.forgetting
         self.exploration = exploration
         self.search = exploration.search
         self.instance = exploration.instance
         self.partition = exploration.search.plain_partition
         is_whole = exploration.outcome.exhausted
+        # The states are stored in the order of expansion, and `source` is the next one to expand.
         self.count = self.partition.count if is_whole else self.partition.source
         self.words = self.partition.words
         self.program = exploration.program
@@ -134,10 +149,12 @@ class LivenessGraph:
         if len(self.elements) > MAX_ELEMENTS:
             raise TooManyPermutations
         self.size = self.peak = 0  # bytes of the edges; the most bytes in use at one time
+        # This is the address of the machine code that writes the labelled successors of a state.
         expand = exploration.compile_further(program, self.row_layout).addresses["expand"]
         settings = expand, len(program.actions), self.row_layout, self.words, self.symmetric
         make_caller = partial(LabelledActions, *settings)
-        # A step is one edge for each fairness condition of its action.
+        # A step is one edge for each fairness condition of its action, so the search's count of
+        # transitions gives an upper bound on the edges.
         max_labels = max([1, *(len(a.fair) for a in self.instance.actions)])
         self._build(make_caller, exploration.outcome.transitions * max_labels)
         if not is_whole:
@@ -157,13 +174,20 @@ class LivenessGraph:
         self.peak = max(self.peak, size)
 
     def _build(self, make_caller: Callable[[], LabelledActions], max_edges: int) -> None:
-        size = 4 * (max_edges + 1)  # of the targets, and of the perms
+        """Computes the edges in parallel, and sets `ends`, `targets`, `labels` and the like.
+
+        The arrays are allocated once, for `max_edges`. Each thread collects the edges of a range of
+        states at a time, and `join_edges` (chunks.py) copies these chunks into the arrays in order.
+        The `columns` have an entry for each edge: its target and, with symmetry, its permutation.
+        """
+        size = 4 * (max_edges + 1)  # the bytes of one column
         # A state takes 8 bytes in `ends`, and one in `idle`.
         self.reserve_memory(9 * self.count + size * (1 + self.symmetric))
         self.idle = np.zeros(self.count, np.uint8)
         self.ends = np.zeros(self.count + 1, np.int64)
         columns = [np.zeros(size // 4, np.int32) for _ in range(1 + self.symmetric)]
         permutations = RowTable(max(1, len(self.elements)))
+        # A collector begins with room for twice the mean number of edges of a state.
         degree = 1 + 2 * max_edges // max(1, self.count)
         collectors: dict[int, EdgeCollector] = {}
 
@@ -173,20 +197,24 @@ class LivenessGraph:
             return collectors[thread].collect(states.start, self.idle[states.start : states.stop])
 
         whole = EdgeChunk(self.ends, columns)
+        # `check_halt` raises an exception after Ctrl-C or at the time limit.
         done = join_edges(self.partition.pool, whole, collect, lambda: self.search.check_halt(True))
         assert done == self.count
         self.targets = columns[0][: self.ends[-1]]
         self.edge_perms = columns[-1][: self.ends[-1] if self.symmetric else 0]
+        # `steps` needs a buffer that holds the successors of any state. The threads have enlarged
+        # theirs as needed, so the caller with the greatest capacity is kept.
         self.caller = make_caller()
         self.labels = RowTable(self.caller.label_words)
         for collector in collectors.values():
             self.labels.merge(collector.labels)
-            if collector.caller.q[g.CAP] > self.caller.q[g.CAP]:  # `steps` needs room for any state
+            if collector.caller.q[g.CAP] > self.caller.q[g.CAP]:
                 self.caller = collector.caller
         self.size = self.peak = sum(
             x.nbytes for x in (self.ends, self.idle, self.targets, self.edge_perms)
         )
-        # The kernel numbers an identity within its sort. `permutations` numbers it among all.
+        # The kernel numbers an identity within its sort, and `permutations` numbers it among all.
+        # For sorts of 2 and 3 identities, the offsets to add are [0, 0, 2, 2, 2].
         offsets = np.zeros(1, np.int64)
         if self.symmetric:
             offsets = np.repeat(self._offsets, list(self.instance.sorts.values()))
@@ -195,7 +223,11 @@ class LivenessGraph:
         )
 
     def make_graph(self, targets: Array, moves: Array) -> g.Graph:
-        """The graph for the kernels, with these targets in place of its own."""
+        """Returns the graph for the kernels, with these targets in place of its own.
+
+        A *case* is a choice of values for the outer `forall` of a property. `moves[perm, case]` is
+        the case that it is renamed to along an edge with that permutation.
+        """
         return g.Graph(self.ends, targets, self.edge_perms, moves)
 
     @property
@@ -221,7 +253,7 @@ class LivenessGraph:
 
     @property
     def level_ends(self) -> Array:
-        """Where the states of each depth end."""
+        """For each depth of the search, the number of states up to and including that depth."""
         ends: Array = np.cumsum(self.search.level_sizes).clip(max=self.count)
         return ends
 
@@ -236,11 +268,15 @@ class LivenessGraph:
 
     @property
     def _offsets(self) -> list[int]:
+        """The position in `elements` of the first identity of each sort."""
         return list(accumulate([0, *self.instance.sorts.values()]))[:-1]
 
     @cached_property
     def neighbours(self) -> list[dict[Id, Id]]:
-        """The swaps of adjacent identities; a swap is empty if their sorts differ."""
+        """The swap of each two adjacent `elements`, as a renaming; empty if their sorts differ.
+
+        Every permutation within the sorts is a product of these swaps.
+        """
         pairs = zip(self.elements, self.elements[1:], strict=False)
         return [{a: b, b: a} if a.sort == b.sort else {} for a, b in pairs]
 
@@ -255,11 +291,15 @@ class LivenessGraph:
 
     @cached_property
     def exchanged(self) -> tuple[list[Rec], Array]:
-        """The labels closed under renaming, and the number of each one's image under each swap."""
+        """All labels with their renamings, and a table of what the swaps do to them.
+
+        `table[i, j]` is the index of label i after the swap `neighbours[j]`. So if `send(n1)`
+        occurs, the list has `send(n2)` too. Raises TooManyPermutations beyond MAX_LABELS.
+        """
         labels, numbers = close_under_renamings(
             map(self.label, self.labels.rows[: self.labels.count]), self.neighbours, MAX_LABELS
         )
-        if len(numbers) < len(labels):
+        if len(numbers) < len(labels):  # the closure has stopped at MAX_LABELS
             raise TooManyPermutations
         return labels, np.array(numbers, np.int32).reshape(len(labels), len(self.neighbours))
 
@@ -272,12 +312,16 @@ class LivenessGraph:
         )
 
     def steps(self, state: int) -> Iterator[tuple[int, Rec | None]]:
-        """The edges from a state, each with the fair label that it takes."""
+        """Yields the index of each edge from a state, with its label, or None if it is not fair.
+
+        The successors are computed again, and come in the same order as when the edges were built.
+        """
         count = GRAPH_KERNELS.successors(self.partition.p, self.caller.q, state)
         fair = self.row_layout.slots[FAIR].word
         label = self.row_layout.slots[LABEL].word
         rows = self.caller.buffers[g.OUT][:count]
-        # Indexing by a mask copies the rows, so the buffer may be reused.
+        # Only the successors that differ from the source are edges. Indexing by a mask copies them,
+        # so the buffer may be reused while this generator is suspended.
         source = self.caller.buffers[g.ROW][: self.words]
         changed = rows[(rows[:, : self.words] != source).any(axis=1)]
         for edge, row in enumerate(changed, int(self.ends[state])):

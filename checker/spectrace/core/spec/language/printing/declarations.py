@@ -6,6 +6,11 @@ together. `word(text, node)` is a Text that remembers the node's source line, so
 be put back. A group is forced to break if the author had broken it.
 
 A document here is one logical line. format.py walks the blocks and writes their lines.
+
+`format_expr(e, level, open_ended)` brackets an expression where it would otherwise be misread.
+`level` is the precedence of the context, from TERNARY, the lowest, to POSTFIX. `open_ended` says
+what follows: NOTHING before an operator, which a quantifier or a conditional would swallow, and
+NO_WITH before a comma, which would continue a `with`.
 """
 
 from __future__ import annotations
@@ -151,6 +156,11 @@ def _format_variable(d: s.VarDecl) -> list[Doc]:
 
 
 def _format_liveness(d: s.LivenessDecl) -> list[Doc]:
+    """Formats a liveness property, with its outer `forall` if it has one.
+
+    `d.kind` is the keyword before `first`, as in `eventually p`, or between `first` and `then`, as
+    in `p leads_to q`. Any other formula has the kind "nested", and is all in `first`.
+    """
     docs: list[Doc] = [Break()]
     if d.binders:
         docs += [*format_binders("forall", d.binders[0], d.binders), Break()]
@@ -237,9 +247,10 @@ def _format_choose(stmt: s.Choose) -> list[Doc]:
 
 
 def format_header_expr(e: s.Expr) -> list[Doc]:
-    """The expression after `if`, `while` or `for … in`.
+    """Formats the expression after `if`, `while` or `for … in`.
 
-    It is bracketed if it spans lines, as indented lines would start the block.
+    It is bracketed if it spans lines, as indented lines would start the block. An `IfBroken` is
+    printed only if its group breaks.
     """
     line = e.span.line
     inner = format_expr(e)
