@@ -2,8 +2,13 @@
 
 `drive` takes the steps of a spec in real code, through the user's *driver* class, and compares the
 two. A *behaviour* is one sequence of steps on fresh objects of the code, the *tour* is the phase
-that tries every transition, and an *output* is a step that the code takes by itself. The report of
-a failure has its shortest trace, and a traceback without the frames of spectrace.
+that tries every transition, and an *output* is a step that the code takes by itself. All other
+steps are *the test's steps*, or inputs. A *refused* input is one that the spec disables, and that
+the code has to ignore. A failure is *shrunk* by looking for a shorter behaviour that fails too. Its
+report has the shortest trace, and a traceback without the frames of spectrace.
+
+A *replay* takes the code along one given trace instead, such as a counterexample of the spec, to
+see whether the code has that bug too. runner.py and judging.py fill in the result.
 """
 
 from __future__ import annotations
@@ -88,7 +93,8 @@ def describe_failure(
     """
     cause = (error.__cause__ or error) if isinstance(error, Mismatch) else error
     place = _locate(cause, is_shown) or method
-    if place and place.startswith(OWN_FOLDERS):  # the driver of a program
+    # An external program is driven by a class of spectrace, whose lines are of no use to the user.
+    if place and place.startswith(OWN_FOLDERS):
         place = None
     shown = _format_traceback(cause, is_shown)
     if isinstance(error, Mismatch):
@@ -161,7 +167,7 @@ class DriveResult(CommandResult):
     message_count: int = 0
     """How many messages of the code were compared."""
     refused_count: int = 0
-    """How often it got a message, a request or a timer that the spec refuses."""
+    """How often the code got a message, a request or a timer that the spec refuses."""
     output_count: int = 0
     """How many of its own steps the code has reported."""
     result_count: int = 0
@@ -176,7 +182,7 @@ class DriveResult(CommandResult):
     found_with: int | None = None
     """The number of the test's steps in the failure before it was shrunk."""
     inputs: list[str] = field(default_factory=list)
-    """The test's steps in the trace: no outputs, but the turns of the event loop."""
+    """The test's steps in the trace. They include the turns of the event loop, but no outputs."""
     saved_in: Path | None = None
     """The file that has the failure for the next run."""
     reproduced: bool | None = None
@@ -184,10 +190,12 @@ class DriveResult(CommandResult):
     violation: str | None = None
     """With `replay`: the property that the trace violates, or "deadlock"."""
     violation_exit: int = Exit.VIOLATED
+    """The exit code for the verdict "violated"."""
     warnings: list[str] = field(default_factory=list)
     seconds: dict[str, float] = field(default_factory=dict)
     """For "start" (until the first step), "search" and "shrink"."""
     report: ShownTrace | None = None
+    """The trace of the failure or the replay, ready to be shown. Its `labels` name its steps."""
     scenario: str | None = None
     """The trace as a `scenario` block for the spec."""
     _entries: list[NotChecked] = field(default_factory=list, init=False)
@@ -232,7 +240,8 @@ class DriveResult(CommandResult):
     def declare_intended(
         self, declarations: Sequence[str], where: DeclaredIn = DeclaredIn.DRIVER
     ) -> None:
-        """Applies the driver's `not_checked`. What is intended is no warning."""
+        """Marks the entries that the user has declared in `not_checked`, and drops their
+        warnings."""
         self._entries = mark_intended(self._entries, declarations, where)
         unintended = {entry.warning for entry in self._entries if not entry.intended}
         others = self.list_other_warnings()
@@ -247,7 +256,8 @@ class DriveResult(CommandResult):
 
     @property
     def is_prose(self) -> bool:  # type: ignore[override]
-        return self.failure is None  # its scenario is to be pasted
+        # Long lines of prose are wrapped, but the scenario of a failure has to be fit for pasting.
+        return self.failure is None
 
     def _format_claim(self) -> str:
         length = len(self.report.labels) if self.report else 0

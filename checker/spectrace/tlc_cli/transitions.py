@@ -7,7 +7,8 @@ repetition ends where the search has found its failure.
 `Repetition` uses the reference evaluator, the interpreter in Python. `NativeRepetition` uses
 machine code (labelled.py). To hide that difference, both give values as *tokens*, which
 `read_value` decodes: the value itself in the first, and its integer id in the second. The *key* of
-a state is what tells it from others, after VIEW and SYMMETRY.
+a state is what tells it from others, after VIEW and SYMMETRY. A *source* is a state whose steps
+are being listed, and its *level* is its depth in the search, 1 for an initial state.
 """
 
 from __future__ import annotations
@@ -50,11 +51,14 @@ class Repetition:
 
     def __init__(self, report: TlaReport) -> None:
         self.evaluator = report.evaluator.copy(quiet=True)
+        # The registers of `TLCSet` get the values with which the search began.
         self.evaluator.context.registers.update(report.evaluator.context.first_registers or {})
         self.model = self.evaluator.model
         self._inspector = Inspector(self.model, self.evaluator)
         self._max_states = report.result.distinct_states
         self._positions = {action.term: index for index, action in enumerate(self.model.actions)}
+        # How many steps each action has generated, and how many initial states there were. Both
+        # include duplicates, and what a constraint has cut.
         self._generated = [0] * len(self.model.actions)
         self._initial = 0
         self.numbers: dict[Hashable, int] = {}
@@ -63,8 +67,9 @@ class Repetition:
         self._take = self._queue.pop if report.result.depth_first else self._queue.popleft
         self._has_ended = False
         self.cut: list[tuple[Step, Label]] = []
-        """The steps from the last source that a constraint has cut, if the reference took them."""
-        # The step at which the search has failed, and after which the repetition ends.
+        """The steps from the last source that a constraint has cut; none in `NativeRepetition`."""
+        # The step at which the search has failed, and after which the repetition ends. With only a
+        # source, it ends after that state's steps. With only a target, that is an initial state.
         self._last_source: State | None = None
         self._last_target: State | None = None
         failure = report.failure
@@ -81,7 +86,8 @@ class Repetition:
 
         The first source has the number 0, and leads to the initial states.
         """
-        with self.evaluator.session(), suppress(EvaluationError):  # of the SYMMETRY
+        # An error in the SYMMETRY ends the repetition here. The methods below catch the others.
+        with self.evaluator.session(), suppress(EvaluationError):
             self._canonicalizer = Canonicalizer(self.evaluator)
             self.evaluator.statistics.diameter = 0
             yield 0, 0, None, self._insert(self._list_initial(), 1)
@@ -192,6 +198,11 @@ class NativeRepetition(Repetition):
     """Repeats a search in machine code, in which a state is a list of ids.
 
     If the search has found a failure, this finds it again, and so ends at the same place.
+
+    The engine numbers states from 0, so 1 is added to its numbers. `run_slices` lets it search a
+    piece at a time, and yields the range of the states that each piece has found, beginning with
+    the initial states. `read_ids` gives a row for each state. Its last column is the label of the
+    step that found the state, so `[:, :-1]` is the state itself.
     """
 
     def __init__(self, report: TlaReport) -> None:
@@ -209,9 +220,10 @@ class NativeRepetition(Repetition):
         import numpy as np
 
         labelled = self._labelled
-        # Record each edge with its whole target state, since that has the label.
+        # An edge is recorded as one word for its two ends, followed by the whole target state,
+        # since that has the label.
         labelled.search.edge_words = 1 + labelled.machine.state_words
-        levels: list[int] = []  # by the engine's numbers of states, which begin at 0
+        levels: list[int] = []  # the level of each state, by the engine's numbers
         for found in labelled.run_slices():
             new = dict(enumerate(labelled.read_ids(found)[:, :-1].tolist(), found.start + 1))
             if not levels:
@@ -223,8 +235,9 @@ class NativeRepetition(Repetition):
             steps = list(zip(numbers, map(new.pop, numbers, repeat(None)), labels.tolist()))
             for parent in labelled.search.partition.parent_ids()[len(levels) :].tolist():
                 levels.append(levels[parent] + 1)
-            # The edges are grouped by source. The first of a group leads to the source itself, so
-            # it gives that one's number, and is no transition.
+            # The edges are grouped by source, and `starts` has the positions at which the source
+            # changes. The first edge of a group leads to the source itself, so it gives that one's
+            # number, and is no transition.
             starts = np.flatnonzero(np.diff(sources, prepend=-1)).tolist()
             nodes = labelled.read_ids(sources[starts])[:, :-1].tolist()
             for node, start, end in zip(nodes, starts, [*starts[1:], None]):
@@ -256,7 +269,8 @@ def prepare_repetition(report: TlaReport) -> Repetition:
     The model must be split into the actions that TLC names.
     """
     terms = Inspector(report.model, report.evaluator).walk_terms()
-    is_composed = any(term.kind is Kind.COMPOSE for term in terms)  # it would set a label twice
+    # The native search stores the label in a variable, which `A \cdot B` would set twice.
+    is_composed = any(term.kind is Kind.COMPOSE for term in terms)
     if report.result.engine == "native" and not is_composed:
         return NativeRepetition(report)
     return Repetition(report)

@@ -15,7 +15,18 @@ A reply does not always show which it is: `true` may also mean "done". Likewise,
 `acquire` may name a lock or its owner. Such a case adds to `history.questions`. ../api.py then
 checks a second reading, with the other meaning, and asks the user if the verdicts differ.
 
-`kind(f)` is "r", "w", "append", "cas" or "txn" for the operations of a key-value store.
+`kind(f)` is "r", "w", "append", "cas" or "txn" for the operations of a key-value store. MISSING
+stands for an absent field, and None for JSON's null. Values are compared by `identity_name`, a text
+that is the same for 1, 1.0 and "1". `history.omissions` lists what the verdict does not cover, and
+`doubt` makes such an entry that is also a warning. An operation (operations.py) also has:
+
+    at, done   the lines of its call and of its reply, which may be the same
+    process    its client
+    known      it certainly took effect; those that certainly had none are in `history.aborted`
+    envelope   the object from which `answer` was taken, if any
+    explicit   `answer` is a real result, and not an *echo*, which only repeats the argument
+
+`has_result_as_argument` says that it is one line whose `value` may be its argument or its result.
 """
 
 from __future__ import annotations
@@ -37,20 +48,29 @@ from spectrace.histories.objects.transactions import is_delete, kind
 from spectrace.logs.events.expressions import MISSING
 
 LOCK_FIELDS = ("lock", "lockname", "mutex")  # as `action_key` writes them
+# The fields of a reply, and the replies in words, that say whether a delete has found a value.
 EXISTED = ("deleted", "existed", "removed", "found")
 DELETE_WORDS = {"deleted": True, "notfound": False}
 IGNORE_DELETES = "--object register (or append_register, transactions) ignores them"
 
 
 def _select_actions(operations: list[ClientOperation], *actions: str) -> list[ClientOperation]:
+    """Returns the operations that have one of these names, or a synonym of one."""
     return select_named(operations, lambda f: set(actions) & set(fields.possible_actions(f)))
 
 
 def read_deletes(history: History, check_results: bool | None) -> None:
     """Turns each delete of a key into a write of null, unless its reply says what was there.
 
-    `check_results`: whether replies are taken to say that; None: the user has not chosen.
-    Raises UsageError.
+    `check_results` says whether the replies are taken to say that:
+
+        True    They are. Raises UsageError if they cannot be checked.
+        False   They are ignored, which is listed as an omission.
+        None    The user has not chosen. They are checked if they are evidently flags of a
+                register. Otherwise the first reading ignores them and adds a question, and the
+                second reading is like True.
+
+    A *flag* is a reply that says whether there was a value: true, false, 1 or 0.
     """
     operations = [*history.operations, *history.aborted]
     deletes = _find_deletes(operations)
@@ -95,6 +115,7 @@ def read_deletes(history: History, check_results: bool | None) -> None:
         # Where deletes return the old value, null means that there was none.
         if not are_flags and operation.known and operation.answer is None and reply is MISSING:
             reply = None
+        # The old answer is cleared, unless it only reports that the delete has failed.
         if reply is not MISSING or not results.is_failure(operation.answer):
             operation.answer = operation.envelope = None
         _rewrite_delete(operation, reply if is_checked else MISSING, are_flags)
@@ -120,7 +141,11 @@ def _rewrite_delete(operation: ClientOperation, reply: Any, is_flag: bool) -> No
 
 
 def _find_deletes(operations: list[ClientOperation]) -> list[ClientOperation]:
-    """Returns the operations that delete a key, and not an element of a set. Raises UsageError."""
+    """Returns the operations that delete a key, and not an element of a set.
+
+    A delete with an argument, or on a key that has `add` or `contains`, is left to the set. Raises
+    UsageError if one with an argument is on a key that is written like a register.
+    """
     candidates = select_named(operations, is_delete)
     if not candidates:
         return []
@@ -145,7 +170,12 @@ def _find_deletes(operations: list[ClientOperation]) -> list[ClientOperation]:
 
 
 def _reply_to_delete(operation: ClientOperation) -> Any:
-    """Returns what a delete has replied; MISSING if that only says whether it was done."""
+    """Returns what a delete has replied: a flag, or the deleted value.
+
+    A field such as `"existed": true` comes first, then a word such as "not_found", and then the
+    answer itself. The result is MISSING if there is no reply, or if it is blank, an echo, or only
+    says whether the delete was done. A plain false does count, as "there was no value".
+    """
     if not (operation.known and operation.done):
         return MISSING
     reply = operation.envelope or operation.answer
@@ -164,6 +194,11 @@ def _reply_to_delete(operation: ClientOperation) -> Any:
 def read_lock_names(history: History, are_named: bool) -> None:
     """Makes the name of a lock its key, if all operations on locks have a name and no key.
 
+    Each key is a lock of its own, so without keys all operations are on a single lock. A field such
+    as `"lock": "a"` clearly names one. The argument in `acquire("a")` is taken as a name too,
+    unless it is always the client's own id. If it may be an owner or a token, only the first
+    reading takes it as a name.
+
     `are_named`: the user has said that the arguments are names, and not owners or tokens.
     """
     operations = _select_actions(history.operations, "acquire", "release")
@@ -171,8 +206,7 @@ def read_lock_names(history: History, are_named: bool) -> None:
         return
     names = [_find_lock_field(op, LOCK_FIELDS) for op in operations]
     if None in names:
-        # No field clearly names the lock, so the argument may. It does not if it is always the
-        # client's own id.
+        # No field clearly names the lock in every operation, so the argument may.
         names = list(map(_find_possible_name, operations))
         if not all(type(name) in (str, int) and not fields.is_blank(name) for name in names):
             return
@@ -188,7 +222,7 @@ def read_lock_names(history: History, are_named: bool) -> None:
             )
     for name, operation in zip(names, operations):
         operation.key = canonical(name)
-        history.unread = ()
+        history.unread = ()  # the report need not suggest other fields as keys
 
 
 def _may_be_owners(uses: set[tuple[str, str]]) -> bool:
@@ -211,6 +245,11 @@ def _find_lock_field(operation: ClientOperation, names: tuple[str, ...]) -> Any:
 
 
 def _find_possible_name(operation: ClientOperation) -> Any:
+    """Returns what may name an operation's lock: a field such as `lock_id`, else its argument.
+
+    Without either, it is the field `name`, unless that names the operation. None if there is
+    nothing.
+    """
     if (lock_id := _find_lock_field(operation, (*LOCK_FIELDS, "lockid"))) is not None:
         return lock_id
     if operation.has_argument:

@@ -5,8 +5,13 @@ likewise for logs. Attributes are lists of keys with typed values. `validate` ne
 objects, which it calls lines.
 
 A line has the attributes as its fields, with dotted names also as nested objects (`order.id`), and
-the fields of the span or record under their names in OTLP. Items that an exporter has sent twice
-are dropped.
+the fields of the span or record under their names in OTLP. So a span `pay` with the attribute
+`{"key": "order.id", "value": {"intValue": "7"}}` becomes, among other fields:
+
+    {"name": "pay", "order.id": 7, "order": {"id": 7}, "attributes": {"order.id": 7}}
+
+Items that an exporter has sent twice are dropped. A *signal* is OpenTelemetry's word for a kind of
+data: spans, logs or metrics. Requests with metrics are recognised, but give no lines.
 """
 
 from __future__ import annotations
@@ -64,7 +69,10 @@ def find_signal(start: str) -> str | None:
 
 
 class Reader:
-    """Reads the requests of one log. `gaps` counts the lines that lack something, or repeat."""
+    """Reads the requests of one log.
+
+    It counts in `gaps` the lines that lack something or repeat, by a description of the defect.
+    """
 
     def __init__(self, gaps: Counter[str]) -> None:
         self._gaps = gaps
@@ -84,9 +92,13 @@ class Reader:
             raise NotOtlp(str(error)) from None
         except (AttributeError, TypeError):
             raise NotOtlp("a field has a value of the wrong type") from None
+        # Some key must name a signal. Each is written as the start of an object, to reuse the
+        # pattern.
         if request and not any(BEGINNING.match(f'{{"{name}":') for name in request):
             raise NotOtlp("it has neither `resourceSpans` nor `resourceLogs`")
-        # An exporter may send a request again. Log records have no ids, so all of it must be equal.
+        # An exporter may send a request again. A span with an id is a copy if an equal one came
+        # before. Log records have no ids, so they are copies only if they all have times and their
+        # whole request came before.
         lines = [span for span in spans if not ("spanId" in span and self._repeats(span, 1))]
         has_times = records and all(record[START] for record in records)
         if not (has_times and self._repeats(request, len(records))):

@@ -7,9 +7,17 @@ A *binding* is the user's TOML file that relates a log to a spec. Each [[event]]
     do = "Pay(amount = sum)"              its *plan*: the steps, with arguments from fields
     after = { "balance" = "left" }        a *comparison* of a spec expression with a field
 
-The compiled rule of an event is also called its `kind`. [names] makes fields available in spec
+An *event* is one or more lines of the log, with their fields in `data`. The search looks for steps
+of the spec that *explain* each event: they follow its plan and satisfy its comparisons. The
+compiled rule of an event is also called its `kind`. [names] makes fields available in spec
 expressions, as an event's `env`. [[silent]] allows steps that leave no line, and [unlogged] a last
 step of a process that was killed before it could log it.
+
+A plan (plans.py) is a sequence of *items*, each a choice of *calls*, which are actions with their
+arguments. `A; (B | C)?` has two items and three calls. An item's own `kind` says how often it is
+taken: it is empty for exactly once, so any other may mean no step. `A{n}(v = xs[i])` has n *rounds*
+numbered by `i`; its item has a `count`, and its call is `indexed`. The plan `receive` stands for
+the handlers of the message that the event received, whose calls are `only_received`.
 
 An event is decoded once, for all states that the search tries. All expressions of the binding are
 checked here, before the first line is read. A `Getter` is a compiled expression over the fields of
@@ -59,7 +67,9 @@ class StateComparison:
     as_before: bool = False  # a missing field means that the value did not change
     read: FieldReader | None = None  # converts the field to a value of the spec
     reads_next: bool = False  # it has primes, which stand for the state after the event
-    otherwise: StateComparison | None = None  # what the field may stand for instead
+    # In a TLA+ log without a binding, a field `term` may be the whole variable or the entry
+    # `term[node]`. `expr` is then the former, and this is the comparison with the latter.
+    otherwise: StateComparison | None = None
     variable: str = ""  # with `otherwise`: the variable that `expr` reads
     seen: int = 0  # how often it was compared
     reading: Any = None  # with `otherwise`: the `VariableReading` that chooses between the two
@@ -67,7 +77,11 @@ class StateComparison:
 
 @dataclass
 class InitialSetting:
-    """A part of the initial state, and the field that gives it."""
+    """A part of the initial state, and the field that gives it, as in `set = { free = "n" }`.
+
+    `path` is the spec expression for that part, `assign` puts a value there, and `want` reads the
+    field from a line.
+    """
 
     path: Expression
     assign: Setter
@@ -93,7 +107,8 @@ class EventRule:
     ignored_by: str = ""  # if it has explained none: the `ignore` that has dropped its lines
     has_read_entry: bool = False  # a field has matched the `otherwise` of its comparison
     branches: list[Getter] = field(default_factory=list)  # see `BindingRules._find_branches`
-    # the optional calls that have explained an event, and the number of such events
+    # The optional calls that have explained an event, and the number of events that some optional
+    # call has explained.
     taken_calls: set[ActionCall] = field(default_factory=set)
     with_optional_steps: int = 0
 
@@ -118,7 +133,10 @@ class EventRule:
 
     @cached_property
     def watched_calls(self) -> set[ActionCall]:
-        """The optional calls whose steps the search still has to report."""
+        """The optional calls whose steps the search still has to report to `note_optional_steps`.
+
+        The set is cached and mutable: that method removes the calls that need no further report.
+        """
         return set(self.optional_calls)
 
     @cached_property
@@ -171,8 +189,11 @@ class UnloggedRule:
 
 @dataclass(slots=True)
 class DecodedEvent:
-    """A decoded event: the values of its [names] (`env`), the values to compare before and after
-    it, its messages, and the parts of the initial state that it sets.
+    """An event with its fields converted to values of the spec.
+
+    `env` has the values of its [names]. `before` and `after` pair each comparison with the value
+    that the log demands (see `_wanted_values`). `sets` pairs each setting with its value, which is
+    None if the setting has an expression instead of a field.
     """
 
     event: LogEvent
@@ -186,12 +207,12 @@ class DecodedEvent:
     calls: tuple[Any, ...] = ()  # its request and its replies: see spec/requests.py
     # a cache: call → its arguments in each round
     args: dict[Any, list[dict[str, Value]]] = field(default_factory=dict)
-    # message → how many lines may report it
+    # a cache: message → how many of the entries of `sent` it fits
     line_counts: dict[Value, int] = field(default_factory=dict)
-    # a cache: what killed processes can have sent
+    # a cache: a killed process → each message that its last step can have sent → the next state
     last_messages: dict[Any, dict[Value, State]] = field(default_factory=dict)
     late: bool = False  # it sets the initial state of a node that has already taken a step
-    has_optional_step: bool = False  # one has explained it, in some candidate state
+    has_optional_step: bool = False  # it is counted in `kind.with_optional_steps`
 
 
 def calls_in(plans: Iterable[list[PlanItem]]) -> Iterator[ActionCall]:
@@ -211,9 +232,16 @@ def without_names(plan: list[PlanItem], names: Iterable[str]) -> list[PlanItem]:
 
 
 class BindingRules:
-    """All rules of a binding, for one instance.
+    """All rules of a binding, for one instance of the spec.
 
-    Subclasses in ../spec/ and ../tla/ add messages, and rules that are derived from the lines.
+    Subclasses in ../spec/ and ../tla/ add messages, and rules that are derived from the lines. The
+    binding has two languages, and these objects translate them:
+
+        reader          compiles expressions over a line's fields to `Getter`s; its `skipped`
+                        collects the entries about what was not checked
+        phrase_reader   compiles expressions over the spec's state; its `names` has the [names],
+                        each with the `text` of its field and that field's getter `want`
+        decoder         converts a field's JSON to a value of a type of the spec
     """
 
     has_message_ids = False  # the log has ids that link each receipt to its send
@@ -226,13 +254,14 @@ class BindingRules:
         self.phrase_reader = planner.phrase_reader
         self.decoder = self.phrase_reader.decoder
         self.unknown_messages: Counter[str] = Counter()
-        self.ignored: Counter[str] = Counter()
+        self.ignored: Counter[str] = Counter()  # the number of lines, by condition of `ignore`
         self.used_files: set[str] = set()  # those with a line that is not ignored
-        # a call and the arguments that were given → the first such event
+        # (call, the names of the arguments that a step was given...) → the first such event
         self.given: dict[tuple[Any, ...], LogEvent] = {}
         self._initial_values: dict[tuple[Any, ...], Value] = {}  # by the path and its names
         self.ignore = [(text, self.reader.read(text)) for text in binding.ignore]
-        # for each of these, the names that it reads and that no ignored line has had
+        # For each condition of `ignore`, the fields that it reads and that no ignored line has had.
+        # They may be misspelt.
         self.absent = {text: self.reader.list_fields(text) for text in binding.ignore}
         # the top-level [before] and [after], which apply to every rule that does not opt out
         self.general = self._comparisons(binding.before), self._comparisons(binding.after)
@@ -254,8 +283,12 @@ class BindingRules:
     # ── compile the binding ──
 
     def _kind(self, r: EventSection) -> EventRule:
+        """Compiles an [[event]].
+
+        Its `observe` says how the top-level comparisons apply to it: as written (true), not at all
+        (false), or all to the state before its steps ("before").
+        """
         before, after = self.general if r.observe else ([], [])
-        # Such a line reports the state before its steps.
         if r.observe == "before":
             before, after = before + after, []
         before = [*before, *self._comparisons(r.before), *self._conditions(r.require_before)]
@@ -268,6 +301,7 @@ class BindingRules:
             raise self.binding.error("`where` needs steps to `do`", r.where, "or write `require`")
         plans = [self.planner.plan(text, r.args, r.at, r.where) for text in _as_list(r.do)]
         sets = [self._setting(lhs, rhs) for lhs, rhs in r.set.items()]
+        # The last two are `is_initial` and `acts`: a rule with `set` describes the initial state.
         rule = EventRule(
             r, self.reader.read(r.when), plans, before, after, sets, bool(sets), not sets
         )
@@ -275,9 +309,11 @@ class BindingRules:
         return rule
 
     def _find_branches(self, rule: EventRule) -> None:
-        """Finds the conditions that decide which fields a rule reads in a line.
+        """Sets `rule.branches` to the conditions that decide which fields the rule reads in a line.
 
-        survey.py looks for unread fields separately in the lines of each outcome.
+        In `a if c else b`, that is `c`. For `A{n}(v = xs[i])`, they are whether n is 0 or less, and
+        whether xs has more than n items. survey.py looks for unread fields separately in the lines
+        of each outcome.
         """
         texts = [x.field for x in (*rule.before, *rule.after) if x.field]
         texts += [text for call in calls_in(rule.plans) for _, _, text in call.args.values()]
@@ -363,6 +399,11 @@ class BindingRules:
         return self._find_other_rule(e)
 
     def _note_ignored(self, e: LogEvent, condition: str) -> None:
+        """Counts an ignored event, and tells each rule that it would have matched what dropped it.
+
+        A rule leaves `_unmatched` then, or once it has been `seen`. In the latter case its
+        `ignored_by` means nothing.
+        """
         self.ignored[condition] += len(e.lines)
         for names in filter(None, self.absent.values()):
             names.difference_update(list_keys(e.data))
@@ -440,7 +481,10 @@ class BindingRules:
     ) -> None:
         """Records that a comparison or an argument was skipped, as the line lacks one of its names.
 
-        A name whose field is null is missing. For `self`, that stands for a single process.
+        `skipped` is its text. Nothing is recorded if the binding expects the gap, as in
+        `node if node != 'tm' else null`, or if `self` is null, which stands for a single process.
+        Any other null is recorded. An absent field is recorded only for a comparison that the line
+        would otherwise have had.
         """
         for name in names:
             bound = self.phrase_reader.names[name]
@@ -524,7 +568,8 @@ class BindingRules:
         plans = [*kind.plans, *(rule.plan for rule in self.silent_rules if rule.when(e.data))]
         plans += self.unlogged.plans if self.unlogged and self.is_restart(e) else []
         yield from (item.count for plan in plans for item in plan if item.count)
-        # The arguments of a step that never runs are not read.
+        # The arguments of a step that never runs are not read. That is a call other than a handler
+        # which no line has taken although another of the rule was, or an `A{n}` with no rounds.
         own = {call for call in calls_in(kind.plans) if call.action.kind != "handler"}
         taken = own.intersection(call for call, *_ in self.given)
         untaken = own - taken if taken else set()  # alternatives that no line stands for
@@ -555,6 +600,7 @@ class BindingRules:
 
         Converting is costly, so the first value is kept.
         """
+        # This is empty, or the JSON and the converted value of the first call.
         first: list[Any] = []
 
         def use(data: Fields) -> Value:
@@ -584,7 +630,10 @@ class BindingRules:
 
 
 def _in_round(data: Fields, call: ActionCall, i: int) -> Fields:
-    """Returns the fields for round `i` of a call. Unless it repeats, a field `i` is kept."""
+    """Returns a line's fields, with the number of the round as `i` if the call uses that.
+
+    If the call does not repeat and the line has a field `i` of its own, that field is meant.
+    """
     return Round(data, i) if call.indexed and (call.repeats or "i" not in data) else data
 
 

@@ -1,5 +1,8 @@
 """Symbolic values for the Boolean encoding of one instance, and the operations that need no type.
 
+An *instance* is a spec with fixed sizes. Its types are finite, so its states and steps can be given
+to the solver as Boolean formulas.
+
 A symbolic value (`Sym`) has the structure of a value of the spec, with Bits at its leaves. A Bit is
 a Python bool or a Boolean term of Z3. A *plain* value is an ordinary one, as the interpreter has
 it. For example, with a term c:
@@ -119,7 +122,10 @@ Sym = Any  # a Bit, or one of the classes above
 
 
 def is_flat(t: types.Type) -> bool:
-    """Is this the type of a set that is held as a Mask, with a bit for each possible element?"""
+    """Is this the type of a set that is held as a Mask, with a bit for each possible element?
+
+    That is so if the set has no capacity (`cap`), or if its elements have few possible values.
+    """
     try:
         return isinstance(t, types.Set) and (t.cap is None or types.card(t.elem) <= MASK_DOMAIN)
     except types.Infinite:  # an empty set without an element type
@@ -132,7 +138,10 @@ def product_of(t: types.Type, parts: Iterable[Sym]) -> Product:
 
 
 def arbitrary(t: types.Type) -> Sym:
-    """An arbitrary value of a type."""
+    """Returns a placeholder of a type's shape, for a value that does not matter.
+
+    It is no unknown for the solver, and need not be a valid value: `OneHot({})` has no true case.
+    """
     match t:
         case types.Bool():
             return False
@@ -150,7 +159,10 @@ def arbitrary(t: types.Type) -> Sym:
 
 
 def one_hot(pairs: Iterable[tuple[Any, Bit]]) -> OneHot:
-    """A one-hot value from (value, condition) pairs."""
+    """Returns the one-hot value for (value, condition) pairs. A value may occur in several.
+
+    The conditions of different values must exclude each other.
+    """
     conditions: dict[Any, list[Bit]] = {}
     for value, bit in pairs:
         if bit is not False:
@@ -173,7 +185,7 @@ def at_most(n: int, bits: Iterable[Bit]) -> Bit:
 def count(bits: Iterable[Bit]) -> OneHot:
     """The number of true bits."""
     constant = 0  # of those that are known to be true
-    totals: dict[int, Bit] = {0: True}  # of the others
+    totals: dict[int, Bit] = {0: True}  # n → exactly n of the other bits so far are true
     for bit in bits:
         if isinstance(bit, bool):
             constant += bit
@@ -442,9 +454,9 @@ def _collect(v: SlotList, xs: list[Value]) -> Value:
 
 
 def plain(holds: Callable[[Bit], bool], v: Any) -> Value:
-    """The plain value of v.
+    """Returns the plain value of v, given a function `holds` that tells whether a term is true.
 
-    holds: tells whether a bit is true. Raises ValueError if no case is true.
+    Raises ValueError unless each one-hot and union that it reads has exactly one true case.
     """
     match v:
         case OneHot():

@@ -3,7 +3,9 @@
 The client does not know the leader, so it sends a command to one node after another until one
 answers. A request is [session, number, op, *args]. A repeated command keeps its session and number,
 so it is executed once. Number 0 only asks how many commands a node has executed, which becomes part
-of the name of a new session. A reply is one of these (../node/clients.py):
+of the name of a new session. Nodes remember only the latest sessions, and by that count they tell a
+new one from one that they have forgotten, or *expired*. A reply is [number, done, result], and
+means one of these (../node/clients.py):
 
     done    result
     True    the answer   the command is executed
@@ -76,7 +78,8 @@ class Session:
         # the nodes that accept commands and those that execute them; empty if they are the same
         self.roles = [cycle(names) for names in cluster.roles or ()]
         self.obstacle: UsageError | None = None  # why a connection failed, if more is known
-        self.executor: socket.socket | None = None  # the node that answered last
+        # the node that is being asked; it is kept for the next command if it answers
+        self.executor: socket.socket | None = None
         # the node that accepted the last command, if another one executes it
         self.leader: socket.socket | None = None
         self.connected = False  # there was a sign that the cluster runs
@@ -86,7 +89,7 @@ class Session:
         # For the current command:
         self.accepted = 0  # nodes that said they accepted it
         self.unknown = 0  # times that it was sent without a reply
-        self.leader_asked = float("-inf")  # when the leader was asked last
+        self.leader_asked = float("-inf")  # when a node last said that it accepted it
 
     def ask(self, op: str, *args: Any) -> Any:
         """Executes a command and returns its answer.
@@ -105,6 +108,7 @@ class Session:
             except RefusedByNode as why:
                 if not why.expired:
                     raise UsageError(str(why)) from None
+                # The command was not executed, so it is safe to repeat it in a new session.
                 self._begin()
 
     def count_executed(self, node: str) -> int:
@@ -133,12 +137,19 @@ class Session:
             )
         except RefusedByNode as why:
             raise UsageError(str(why)) from None
-        if not self.leader:  # a node that executes commands need not accept them
+        # The node that has answered executes commands, but need not accept them. So without a
+        # known leader, the search for one starts again from the first node.
+        if not self.leader:
             self._drop_executor()
             self.nodes = cycle(self.endpoints)
 
     def _ask_until_answered(self, request: list[Any]) -> Any:
-        """Asks nodes until one answers. Raises RefusedByNode, UsageError, NoReplyError."""
+        """Asks nodes until one answers, for up to `limit` seconds, and returns the answer.
+
+        Raises RefusedByNode if a node refuses and no earlier attempt can have been accepted. If one
+        can, it goes on asking, unless the session has expired. It raises NoReplyError then, and
+        also if time runs out after such an attempt. Any other failure is a UsageError.
+        """
         self.accepted = self.unknown = 0
         self.leader_asked = float("-inf")
         why = ""
@@ -192,7 +203,11 @@ class Session:
         self.executor = None
 
     def do(self, script: Script) -> Any:
-        """Runs one of the generators in locks.py, and returns its result."""
+        """Runs one of the generators in locks.py, and returns its result.
+
+        The generator yields a command `(op, args)`, whose answer it is sent, or a number of seconds
+        to wait.
+        """
         answer = None
         while True:
             try:
@@ -277,7 +292,7 @@ class Session:
         Raises RefusedByNode, or OSError or EOFError if there is no valid reply.
         """
         node.settimeout(ANSWER_TIMEOUT)
-        self.unknown += 1
+        self.unknown += 1  # stays counted if an exception comes before the reply
         node.sendall(encode_frame(request))
         done, result = read_reply(node, request[1])
         self.unknown -= 1
@@ -290,7 +305,10 @@ class Session:
 
 
 def read_reply(node: socket.socket, awaited: int) -> tuple[Any, Any]:
-    """The answer to the request with this number. Raises OSError, EOFError."""
+    """Returns `done` and `result` of the reply with this number, and skips other replies.
+
+    Raises OSError, EOFError.
+    """
     while True:
         try:
             length = int.from_bytes(receive_exactly(node, 4), "big")

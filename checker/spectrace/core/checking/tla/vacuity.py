@@ -59,7 +59,10 @@ SAMPLE = 24  # states for the reference evaluator
 SAMPLE_UNITS = 2_000  # of work for one predicate, which is about what compiling it costs
 
 Sweep = Callable[[Collection[Term], bool], set[Term]]
-"""Returns the predicates that have no witness. With True, it looks only at a sample of states."""
+"""`sweep(predicates, is_sample)` returns the predicates that have no witness.
+
+With `is_sample`, it looks only at a sample, so those predicates may still be true in other states.
+"""
 
 
 def check_vacuity(
@@ -89,6 +92,7 @@ def check_vacuity_natively(exploration: TlaExploration, conclusion: TlaConclusio
         blocks = search.thin_out(1 + conclusion.result.distinct_states // SAMPLE)
         return [machine.decode_row(row) for block in blocks for row in block][::-1]
 
+    # False only means that no witness was found cheaply. The predicate is then compiled.
     def is_in_sample(predicate: Term) -> bool:
         states = take_sample()
         try:
@@ -108,7 +112,11 @@ def check_vacuity_natively(exploration: TlaExploration, conclusion: TlaConclusio
 
 @contextmanager
 def _keeping_verdict(conclusion: TlaConclusion, *obstacles: type[Exception]) -> Iterator[None]:
-    """Keeps a limit or a bug in the block from changing the verdict. Only Ctrl-C does that."""
+    """Keeps a limit or a bug in the block from changing the verdict. Only Ctrl-C does that.
+
+    After a limit, or one of the exceptions `obstacles`, the result says that the search for unused
+    parts is unfinished.
+    """
     limits: tuple[type[BaseException], ...]
     limits = (TimeLimitExceeded, MemoryLimitExceeded, MemoryError, *obstacles)
     with conclusion.catch_limits(), recording_bugs(conclusion.result.internal_errors, "warnings"):
@@ -131,16 +139,22 @@ def _has_witness(evaluator: Evaluator, predicate: Term, states: Iterable[State])
 
 @with_deep_stack
 def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) -> None:
+    """Finds and reports the unused parts, if the search has passed and has found a state.
+
+    The entries for branches go to `conclusion.untaken`. Those for properties are added to the
+    result's `not_checked`, by `result.omit`.
+    """
     if not (conclusion.holds and conclusion.result.distinct_states):
         return
     if evaluator.model.unguarded:  # the guards of --reduce are no parts of the user's text
         evaluator = evaluator.copy(model=evaluator.model.unguarded)
     model = evaluator.model
+    # One property may consist of several formulas, which share its name.
     properties: dict[str, list[Formula]] = {}
     for formula in model.properties:
         if formula not in model.postconditions:
             properties.setdefault(formula.name, []).append(formula)
-    with rehearse(evaluator):
+    with rehearse(evaluator):  # no output, and no lasting effect of `TLCSet`
         branches = Branches(model)
         premises = {name: Premises(model, formulas) for name, formulas in properties.items()}
         mentioned = set(walk(filter(None, [model.init, model.next])))
@@ -155,8 +169,9 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
         conclusion.untaken = report.list_untaken()
         for name, parts in premises.items():
             # A property is reported for its most telling defect: an unused premise, else that it
-            # claims nothing, else an unchanging subscript. Spellings follow if it has no unintended
-            # entry.
+            # claims nothing, else an unchanging subscript. Misspelt strings are added if there is
+            # no such defect, or only *intended* ones, such as a premise that a constant switches
+            # off.
             entries = list(report.list_vacuous(name, parts, is_used[parts]))
             if not entries and is_placeholder(parts.root):
                 entries = [describe_constant(name, properties[name][0].location.place)]
@@ -169,10 +184,12 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
 def _examine(
     formulas: Sequence[Parts], predicates: _Predicates, sweep: Sweep
 ) -> dict[Parts, dict[Part, bool]]:
-    """Returns, for each formula, whether each of its parts is used; none within unused ones.
+    """Returns, for each formula, whether each of its parts is used.
 
-    A used part adds the parts directly inside it to the work. Parts without a witness in a sample
-    wait, so that they can share one pass over all states.
+    A used part adds the parts directly inside it to the work, so the parts within an unused one are
+    absent from the result. Each round is one of two kinds. While there are new parts, it tries them
+    on a sample, and those without a witness wait. Once only waiting parts are left, they share one
+    pass over all states, which decides them.
     """
     is_used: dict[Part, bool] = {}
     # The parts to examine so far, each with the formula that it belongs to.
@@ -182,7 +199,7 @@ def _examine(
         new = [part for part in pending if part not in waiting]
         terms = {part: predicates.make(part, owners[part]) for part in new or pending}
         undecided = dict.fromkeys(term for term in terms.values() if term not in (TRUE, FALSE))
-        false = {FALSE, *sweep(undecided, bool(new))}
+        false = {FALSE, *sweep(undecided, bool(new))}  # the predicates without a witness
         for part, term in terms.items():
             if term not in false:
                 is_used[part] = True
@@ -223,6 +240,8 @@ class _Predicates:
         """
         route = part.route
         if isinstance(parts, Branches):
+            # For each use, these are the counted actions within it. A branch inside an action has
+            # none, so the counts do not decide it.
             uses = [set(list_actions(term)) for term in part.uses]
             if any(actions & self._taken for actions in uses):
                 return TRUE

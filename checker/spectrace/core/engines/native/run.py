@@ -69,12 +69,27 @@ if TYPE_CHECKING:
     from spectrace.core.engines.native.carry import PreviousSearch
     from spectrace.core.engines.native.shared_bits import SharedBits
 
-LONG_GROWTH = 3  # after a trial that still grows so fast, an unoptimised build would be wasted
+# A search counts as long if its trial has reached the limit on states, and is estimated to have
+# more than this many states left to expand for each one that it has expanded.
+LONG_GROWTH = 3
 MIN_REPETITION_BYTES = 1 << 24  # the least memory for a search that is repeated beside the first
 
 
 class Exploration(NativeInstance):
-    """One native exploration of an instance. Call `run`, read the states, then `close`."""
+    """One native exploration of an instance. Call `run`, read the states, then `close`.
+
+    These attributes come from the base classes:
+
+        program      the instance in the lowered form from which code is generated
+        compiled     its machine code; the first access compiles it
+        search       the search, which owns the stored rows; None until it has begun
+        antecedents  the premises of the properties, such as A in `A implies B`
+        forgetting   the data that `--reduce` erases from each state; None without that option
+        _cleanup     an `ExitStack`, which `close` unwinds
+
+    A `Kernel` has the addresses of the compiled functions, and is all that the search knows of the
+    spec. A *level* is the states at one depth.
+    """
 
     in_memory = True  # False if the states are on a cluster, out of reach for later checks
     outcome: SearchOutcome | None = None
@@ -95,10 +110,15 @@ class Exploration(NativeInstance):
         layout: StateLayout | None = None,
         conditions: dict[str, list[Expr]] | None = None,
     ) -> MachineCode:
-        """Compiles a program that will run on the stored states, and halts with the search."""
+        """Compiles a program that will run on the stored states, and halts with the search.
+
+        `conditions` names further functions to generate. Each evaluates its list of conditions on a
+        state, and gives one bit for each.
+        """
         from spectrace.core.engines.native.codegen.compile import compile_program
 
         assert self.search
+        # False: the code needs no symmetry.
         code = compile_program(program, False, conditions, layout=layout, seconds=self.seconds)
         self.search.halt_with(code.halts)
         self.compiled.engines += code.engines  # kept alive: the search writes to their halt flags
@@ -155,13 +175,16 @@ class Exploration(NativeInstance):
         optimiser = BackgroundOptimiser(self.compiled, self._threads)
         self._cleanup.callback(optimiser.close)
 
+        # Callbacks run in reverse order, so this one comes before `optimiser.close`.
         @self._cleanup.callback
         def wait_unless_stopped() -> None:
             if self.outcome and self.outcome.stopped_by in (None, StopCause.EVENT):
                 optimiser.wait()
 
         def upgrade(spent: float, remaining: float) -> Kernel | None:
-            # A trial optimises only if it has already taken several times as long as that does.
+            # `spent` and `remaining` are the seconds for which the search has run and will probably
+            # run. A trial claims that none remain, so it optimises only once it has taken several
+            # times as long as optimising does.
             has_changed = optimiser.poll(spent, 0.0 if self.is_trial else remaining)
             return self._make_kernel() if has_changed else None
 
@@ -185,6 +208,7 @@ class Exploration(NativeInstance):
         return search
 
     def _prepare_spill(self, search: MemorySearch) -> bool:
+        """May the search continue on disk, since its memory is full?"""
         return not self._graph_property
 
     @property
@@ -203,6 +227,7 @@ class Exploration(NativeInstance):
         """The finished levels, for a search with larger capacities. They outlive `close`."""
         from spectrace.core.engines.native.carry import PreviousSearch
 
+        # The next search needs these to interpret the rows, as its own layout differs.
         meaning = self.program, self.compiled.layout, self._hash_layout()
         if folder := self.disk_folder:
             self.keeps_folder = True
@@ -274,10 +299,11 @@ class Exploration(NativeInstance):
         return result.concluded(p.name for p in predicates if p.kind == "reachable")
 
     def _collect_statistics(self, outcome: SearchOutcome) -> Result:
+        """Returns a result with the counts of the search. Its verdict HOLDS is only provisional."""
         assert self.search
-        has_view = bool(self.search.kernel.compared)
+        has_view = bool(self.search.kernel.compared)  # only some words of a row tell states apart
         fired: dict[str, int] = {}
-        # The statistics have an entry even without actions.
+        # The lengths may differ, as `stats` has one entry even for a spec without actions.
         for action, count in zip(self.program.actions, outcome.stats, strict=False):
             fired[action.name] = fired.get(action.name, 0) + int(count)
         return Result(
@@ -391,17 +417,22 @@ class Exploration(NativeInstance):
         mask = 0
         offset = 0
         for i, word in enumerate(split_into_words(self.antecedents)):
+            # Each group of premises has a compiled function, which gives a bit for each. `sweep`
+            # runs it on the stored states, and returns those of the wanted bits that some state
+            # sets.
             function = self.compiled.addresses[f"antecedents{i}"]
             mask |= self.search.sweep(function, (1 << len(word)) - 1) << offset
             offset += len(word)
         return mask
 
     def needs_stuttering_steps(self, depth: int | None) -> bool:
-        """Could the stuttering steps that an inexact reduction drops change the verdict?
+        """Could the stuttering steps that `--reduce` has dropped change the verdict?
 
-        Such a step may violate a step property, and a state that has one is not a deadlock.
+        A reduction that drops them is called *inexact*. Such a step may violate a step property,
+        which the compiled function "idle" tests. And a state that has one is not a deadlock, so the
+        search has reported none, and this looks for states that may be one.
 
-        depth: the last level in which to look for such states.
+        depth: the last level in which to look for deadlocks.
         """
         assert self.search
         addresses = self.compiled.addresses

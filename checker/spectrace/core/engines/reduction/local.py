@@ -15,10 +15,19 @@ The rewriting removes whatever touches the rest of the state:
 
 Where that is not enough, `NotIsolated` is raised, and the process stays unreduced.
 
+graph.py runs the rewritten actions. Two local states are merged only if their steps make the same
+choices, send the same messages and notes, have the same errors, and lead to merged states.
+
 A variable is *keyed* if its process has several instances: it is then a map, and the process reads
-`x[self]`. A *hidden* variable is one that the checker adds, for the "network", for a "fault" such
-as a crash, or to record that a step leaves the "bound" of the search. A statement *faults* if it
-has an evaluation error. A handler's `discard` condition removes messages from a set network.
+`x[self]`. A *hidden* variable is one that the checker adds. Its `hidden` says what it is for:
+
+    "network"   the messages in transit
+    "fault"     crashes and other failures that the spec allows
+    "bound"     whether a step leaves the bound of the search; it is treated like a ghost
+
+Apart from that label, to *fault* means to have an evaluation error. A *guard* is a `require` or a
+`choose`, either of which may disable a step. A handler's `discard` condition removes messages from
+a set network. `sent` is the spec's operator that asks whether a message has been sent.
 """
 
 from __future__ import annotations
@@ -77,14 +86,20 @@ def find_queried(e: ir.Expr) -> set[str]:
 
 
 class ReadClassifier:
-    """Separates reads of a process's own variables from reads of other variables."""
+    """Separates reads of a process's own variables from reads of other variables.
+
+    `process` is None for a global action. Ghosts never count as a process's own variables.
+    """
 
     def __init__(self, instance: Instance, process: str | None) -> None:
         self.instance = instance
         self.process = process
 
     def match_own_variable(self, e: ir.Expr) -> str | None:
-        """The variable's name, if `e` is a read of one of the process's own variables."""
+        """Returns the variable's name if `e` is a read of one of the process's own, and else None.
+
+        Such a read is `x[self]` for a keyed variable, and plain `x` in a single process.
+        """
         match e:
             case ir.Apply(
                 op="index", args=(ir.Read(var=name, primed=False), ir.Local(name="self"))
@@ -149,6 +164,8 @@ def find_surroundings(instance: Instance, forged: bool) -> Surroundings:
     kept.
     """
     steps = [p.expr for p in instance.properties if p.kind == "step"]
+    # `asked` gives all that is evaluated in each state: invariants, the bound, `terminal` and so
+    # on.
     conditions = tuple(inline_lets(p.expr) for p, _ in instance.asked())
     visible = {v for e in steps for v in reads(e)}
     # `in_flight` reads the variables of the network.
@@ -161,7 +178,9 @@ def find_surroundings(instance: Instance, forged: bool) -> Surroundings:
         for s in statements(action.body):
             updates_network = isinstance(s, ir.Assign) and instance.vars[s.var].hidden == "network"
             if updates_network and instance.network == "set":
-                continue  # removes what handlers discard
+                # Such an update only removes discarded messages. What their conditions read is
+                # collected above.
+                continue
             for e in expressions_of(s):
                 visible |= reader.find_foreign(e)
                 if forged or action.kind != "byzantine":
@@ -170,9 +189,10 @@ def find_surroundings(instance: Instance, forged: bool) -> Surroundings:
 
 
 def bind_discard_condition(instance: Instance, action: Transition) -> ir.Expr | None:
-    """The condition under which messages are removed because this handler discards them.
+    """Returns the condition under which this handler's messages are removed from the network.
 
-    See spec/instantiate/discard.py.
+    Its free names are the handler's parameters, the message's fields and the sender. The result is
+    None if the action removes no messages in this way. See spec/instantiate/discard.py.
     """
     if not action.receive or action.receive.discard is None:
         return None
@@ -252,6 +272,16 @@ class _Body:
         return tuple(x for s in body for x in self.statement(s))
 
     def statement(self, s: ir.Stmt) -> Iterator[ir.Stmt]:
+        """Yields what a statement becomes in isolation. Raises NotIsolated.
+
+            an update of the network                 nothing
+            an assignment to a ghost or the bound    a note
+            an `if` that reads foreign variables     a free choice of its branches
+            another foreign read, or a `sent`        NotIsolated
+            anything else                            itself, with its blocks rewritten
+
+        Statements must come in their order, since `may_have_faulted` carries over to later ones.
+        """
         name = self.action.name
         variables = self.reader.instance.vars
         if isinstance(s, ir.Assign) and variables[s.var].hidden == "network":
@@ -297,8 +327,15 @@ class _Body:
     def _both_branches(self, s: ir.IfStmt) -> Iterator[ir.Stmt]:
         """Allows both branches of an `if` that depends on the rest of the system, as a bound does.
 
-        The local values that the condition reads become choices, because a step that faults keeps
-        its choices but not its notes.
+        With an own variable x and a foreign g, `if x < g` becomes, in outline:
+
+            send a note with x
+            choose `read` from {x}
+            choose `inside` from {false, true}
+            if inside ... else ...
+
+        The choice from {x} adds no step. It records x a second time, because a step that faults
+        keeps its choices but not its notes.
         """
         note = self._note(s)
         yield note
@@ -319,7 +356,13 @@ class _Body:
             )
 
     def _note(self, s: ir.Stmt) -> ir.Send:
-        """Returns a note with the local values that a statement reads, not counting nested ones."""
+        """Returns a note with the local values that a statement reads, apart from its blocks.
+
+        These are the process's own variables, and local names such as parameters. Each call adds a
+        new type of note to `self.notes`. If the statement may fault, it also sets
+        `may_have_faulted`, since the note does not evaluate what the statement does.
+        """
+        # `uncertain` lists the run-time checks of an expression that may fail.
         if any(self.total.uncertain(e) for e in expressions_of(s)) or self._may_index_sequence(s):
             self.may_have_faulted = "an assignment to a ghost that may fault"
         parts_read = dict.fromkeys(
@@ -340,6 +383,8 @@ class _Body:
         """Whether the statement may assign to a sequence element, at an index out of range."""
         if not isinstance(s, ir.Assign):
             return False
+        # `path` has the indices and fields of the target, as in `x[i].f`. `outer` has all types
+        # that the next of them may select from.
         outer = [self.reader.instance.vars[s.var].type]
         for _ in s.path:
             if any(isinstance(t, types.Seq) for t in outer):

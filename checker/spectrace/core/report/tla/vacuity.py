@@ -95,17 +95,29 @@ class VacuityReport:
         uses = [term for part in is_taken if is_taken[part] for term in part.uses]
         # The terms of the taken branches, without the branches within them.
         self._taken = branches.list_unconditional(uses)
+        # The names of the definitions that occur in them. None of these may be called untaken.
         self._taken_names = _name_definitions(self._taken)
         self._untaken = [x for part in is_taken if not is_taken[part] for x in self._divide(part)]
 
     @cached_property
     def _switches(self) -> Switches:
+        """The finder of *switches*: conditions on constants, such as `Lossy`, that rule out a part.
+
+        Its `find(route)` gives the text of such a condition. After `switch_off(actions, switch)`,
+        it also blames that switch for a route that needs a variable or string which only those
+        actions write.
+        """
         from spectrace.core.tla.vacuity.switches import Switches
 
         return Switches(self._evaluator, self._taken)
 
     def _divide(self, part: Part) -> list[Part]:
-        r"""The parts to list for a branch: for `Faults == Crash \/ Lose`, each of its actions."""
+        r"""Returns the parts to list for an untaken branch.
+
+        For `Faults == Crash \/ Lose`, these are `Crash` and `Lose`. A branch stays whole if it has
+        fewer than two actions, or one that is taken elsewhere.
+        """
+        # The `data` of an action that the search counts is its name.
         names = {action.data for term in part.uses for action in list_actions(term)}
         if len(names) < 2 or names & self._taken_names:
             return [part]
@@ -113,9 +125,10 @@ class VacuityReport:
         return [each for other in inner for each in self._divide(other)] or [part]
 
     def list_untaken(self) -> list[NotChecked]:
-        """The entries for the branches that no step has taken.
+        """Returns the entries for the branches that no step has taken.
 
-        Call it first, since a premise may wait for an action that is switched off.
+        Call it before the other `list_` methods. It tells `_switches` which actions are switched
+        off, and that excuses a premise which only those actions could make true.
         """
         switches = self._find_switches()
         declared = [name for text in self._model.intended for name in split_declarations(text)]
@@ -126,7 +139,8 @@ class VacuityReport:
             key = entry.subject, entry.reason
             if part in switches:
                 entry = describe_switched_off(entry.subject, f"`{switches[part]}`")
-            # Lines move, so the name of a definition declares its branches too.
+            # The user's `not_checked` is matched against the definition's name, as line numbers
+            # change. So declaring `Send` covers the entry "Send at line 12".
             elif any(map(replace(entry, subject=name).matches, declared)):
                 entry = replace(entry, intended=True)
             elif self._raises_flag(part):
@@ -142,7 +156,8 @@ class VacuityReport:
         """Maps each untaken branch that a constant switches off to the text of that condition."""
         found: dict[Part, str] = {}
         known = -1
-        while known < len(found):  # one branch may wait for another
+        # A branch may be off only because another is, so this repeats until nothing new is found.
+        while known < len(found):
             known = len(found)
             for part in self._untaken:
                 if part in found:
@@ -162,24 +177,36 @@ class VacuityReport:
         if part.parent.kind is not Kind.IF or [term.kind for term in changes] != [Kind.EQUAL]:
             return False
         flag, value = changes[0].operands
+        # The operands of EXCEPT are the function, the argument and the new value.
         while value.kind is Kind.EXCEPT:
             value = value.operands[2]
         claims = [term for each in self._model.invariants for term in conjuncts(each.term)]
+        # Some conjunct of an invariant must read the flag and no other variable. One with `\in`,
+        # such as `safe \in BOOLEAN`, does not count, as it only gives the flag's type.
         return value.kind is Kind.BOOLEAN and any(
             [name.data for name in claim.free] == [flag.data]
-            and all(term.kind is not Kind.IN for term in walk([claim]))  # which only gives its type
+            and all(term.kind is not Kind.IN for term in walk([claim]))
             and self._switches.is_fixed(*claim.free)
             for claim in claims
         )
 
     def _describe(self, part: Part) -> tuple[NotChecked, str]:
-        """The entry for a branch, and the name of the definition or label that it belongs to."""
+        """Returns the entry for a branch, and the name of the definition or label that has it.
+
+        A branch that is a whole action has that action's name as its subject. Any other has a
+        subject like "Send at line 12", and a reason that begins with one of these:
+
+            the branch `x' = 0`              in TLA+
+            the case that `x > 0` is false   for an ELSE in PlusCal
+            this branch                      for any other branch in PlusCal
+        """
         action = self._find_name(part)
         name, location = action or (part.location.definition, part.location)
         line = location.span.line
         if label := self._model.find_label(location):
             line = label.line if action else _find_algorithm_line(label, location)
         subject = name if action else f"{name} at line {line}"
+        # The last argument says that the search was no random walk.
         entry = describe_untaken(subject, f"{location.source.name}:{line}", self._result, False)
         if action:
             return entry, name
@@ -189,13 +216,16 @@ class VacuityReport:
             is_else = part.parent.kind is Kind.IF and part.parent.operands[2] in part.uses
             if is_else and (condition := locate_operands(part.parent)[0]):
                 branch = f"the case that `{_quote(condition)}` is false"
+        # The reason so far is "never happens", or else like "not taken in any explored state".
         verb = " " if self._result.exhaustive else " is "
         return replace(entry, reason=branch + verb + entry.reason), name
 
     def _find_name(self, part: Part) -> tuple[str, Location] | None:
-        """Returns the name and place of the action that a branch consists of.
+        r"""Returns the name and place of the action that a branch consists of.
 
-        Returns None if there is no such action, or if it is taken somewhere else.
+        That is the outermost suitable definition in the branch, such as `Send` in
+        `\E m \in M : Send(m)`. It must not be taken elsewhere, and the branch must have no untaken
+        action of another name. Returns None if there is no such definition.
         """
         terms = self._branches.list_unconditional(part.uses[:1])
         actions = {action.data for action in list_actions(part.uses[0])} - self._taken_names
@@ -231,12 +261,13 @@ class VacuityReport:
                 # `arms[0]` is where the condition of a `=>`, `~>` or IF is written. A quantifier
                 # has no arms, and is quoted without its body.
                 text = _quote(location.arms[0]) if location.arms else cut_body(_quote(location))
-                is_negated = part.parent.operands[1] is TRUE  # THEN TRUE
+                # `IF P THEN TRUE ELSE Q` has the premise ~P.
+                is_negated = part.parent.operands[1] is TRUE
                 noun = _NOUNS.get(kind, "negation of" if is_negated else "premise")
                 condition = f"the {noun} `{text.strip()}`"
                 describe = partial(describe_vacuous, is_set=kind is Kind.FORALL)
             is_whole = _is_only_claim(premises, part)
-            is_initial = part in premises.initial
+            is_initial = part in premises.initial  # it is about initial states only
             entry = describe(
                 name,
                 location.place,
@@ -286,9 +317,13 @@ class VacuityReport:
 
 
 def describe_unfair(formula: Formula, is_whole: bool, has_fair: bool, model: Model) -> NotChecked:
-    """The entry for a conjunct of a property that holds whatever its goal is.
+    """Returns the entry for a conjunct of a liveness property that no fair behaviour triggers.
 
-    has_fair: is any behaviour fair?
+    Such a conjunct holds whatever its goal is, as `P ~> Q` does if no fair behaviour reaches P.
+
+    is_whole: the whole property is vacuous, and not only this conjunct.
+
+    has_fair: some behaviour is fair.
     """
     scope = " within the constraints" if model.bounds else " under the view" if model.view else ""
     cause = f"no fair behaviour{scope} triggers it" if has_fair else f"no behaviour{scope} is fair"
@@ -302,6 +337,7 @@ def describe_unfair(formula: Formula, is_whole: bool, has_fair: bool, model: Mod
 
 def _quote(location: Location) -> str:
     """The start of a formula on one line, without its first bullet and the comments after lines."""
+    # A location in a PlusCal algorithm is quoted from the translation, which is `generated`.
     location = location.generated or location
     span = location.span
     lines = list(location.source.lines[span.line - 1 : span.end_line])
@@ -312,8 +348,13 @@ def _quote(location: Location) -> str:
 
 
 def _is_only_claim(premises: Premises, part: Part) -> bool:
-    """Is the whole property true where this premise is false?"""
+    r"""Is the whole property true where this premise is false?
 
+    That is so for P in `[](P => Q)`, but not in `(P => Q) /\ R`, which is vacuous only in part.
+    """
+
+    # A term is covered if it is sure to be true when the premise is false. `list_positions` gives
+    # the operands that a term claims, such as the right side of `=>`.
     def is_covered(term: Term) -> bool:
         if term is TRUE or (term.location, term.kind) == (part.parent.location, part.parent.kind):
             return True

@@ -3,6 +3,11 @@
 The first pass enters every name into `Names` (names.py), so that the order of declarations does not
 matter and duplicates are found. The second reads the types. Errors are reported without stopping.
 The bodies of definitions and actions are checked later, by load.py.
+
+A *sort* is a set of interchangeable identities, such as `Node`. A process has one instance for each
+value of the type with its name, unless it is `single`. An *instance* declaration is something else:
+it fixes the sizes for a check. Types are read with `stored=False` where no state holds their
+values, as for parameters, so omitted sizes need no capacity (typenames.py).
 """
 
 from __future__ import annotations
@@ -86,7 +91,7 @@ class Resolver:
         self._enter_names()
         self._resolve_params()
         for name in self.types.decls:
-            self.types.declared(name)
+            self.types.declared(name)  # reads the declaration into `names.types`
         self._check_duplicates()
         self._resolve_networks()
         self._declare_messages()
@@ -155,6 +160,7 @@ class Resolver:
         self.report.error("E201", f"`{name.name}` {problem}", name.span, "another name")
 
     def _is_first_declaration(self, name: s.Ident) -> bool:
+        """Is this the declaration that pass 1 has entered, and not a duplicate?"""
         return self.names.symbols[name.name].span == name.span
 
     def _check_distinct(self, names: Iterable[s.Ident], plural: str) -> None:
@@ -221,6 +227,7 @@ class Resolver:
             if isinstance(p, s.PropertyDecl | s.LivenessDecl | s.RefinesDecl | s.ScenarioDecl)
         ]
         self._check_distinct([p.name for p in properties if p.name], "properties")
+        # The list is reversed so that the first of two equal names wins.
         self.names.properties = {p.name.name: p.name.span for p in reversed(properties) if p.name}
         self._check_distinct([i.name for i in each(self.tree, s.InstanceDecl)], "instances")
         self._check_distinct([a.name for a in each(self.tree, s.ActionDecl)], "actions")
@@ -321,6 +328,8 @@ class Resolver:
         if isinstance(m, s.DefDecl):
             self._declare_definition(m, p)
             return
+        # `cell` is the type of one process's copy. The state has a map from identities to copies.
+        # The name is also the variable's `key` in the model, until `_qualify_shared_names`.
         cell = self.types.read(m.type)
         whole = MapOf(p.ident, cell) if p.ident is not None else cell
         p.vars[m.name.name] = Variable(m.name.name, m.name.name, m, p, whole, cell)
@@ -344,7 +353,7 @@ class Resolver:
 
     def _declare_definition(self, d: s.DefDecl, p: Process | None) -> None:
         if d.name.name in RESERVED:
-            if p:
+            if p:  # pass 1 has reported a global one
                 self._report_name_taken(d.name, "is built in")
             return
         params = self._read_params(d.params or [])

@@ -4,7 +4,11 @@ One recursive-descent parser reads both, and `has_braces` selects the delimiters
 not parsed: in `x := y + 1;`, the tokens up to the semicolon are kept as text, since the TLA+ parser
 reads them in the translation.
 
-The result is the tree of syntax.py.
+    if x > 0 then a: y := 1; end if;        without braces
+    if (x > 0) { a: y := 1; };              with braces
+
+The algorithm stands in a comment of a TLA+ module. The result is the tree of syntax.py, in which a
+`Routine` is a process, a procedure, or the body of an algorithm without processes.
 """
 
 from __future__ import annotations
@@ -172,6 +176,7 @@ class _Parser(_Reader):
         algorithm = self.algorithm
         algorithm.is_fair = bool(self.accept("fair"))
         self.expect("algorithm")
+        # The name may have letters, digits and underscores.
         if not self.take().text.replace("_", "a").isalnum():
             raise algorithm.token.error(SYNTAX, "this algorithm has no name")
         self.has_braces = bool(self.accept("{"))
@@ -197,6 +202,7 @@ class _Parser(_Reader):
 
     def read_old_fairness(self) -> None:
         """Reads a `fair` before the body of an algorithm without processes, as in version 1.5."""
+        # The `fair` of `fair process` or `fair + process` is left to `parse_process`.
         if "process" not in (self.peek(1).text, self.peek(2).text):
             self.take()
             self.accept("+")
@@ -222,6 +228,7 @@ class _Parser(_Reader):
         return result
 
     def parse_variables(self, allows_sets: bool = True) -> list[Variable]:
+        r"""Parses a `variables` section, if one follows. `allows_sets` permits `x \in S`."""
         variables = []
         if self.accept(*_VARIABLES):
             while not self.sees(*_SECTIONS, "macro", "{"):
@@ -243,6 +250,7 @@ class _Parser(_Reader):
         return Variable(name, name.text, (Line(syntax.DEFAULT_VALUE, name.line),))
 
     def parse_binding(self) -> Variable:
+        r"""Parses `x = e` or `x \in S`, in a `with` or in the head of a process."""
         return self.parse_value(self.read_name("a name"))
 
     def parse_value(self, name: Token) -> Variable:
@@ -292,6 +300,7 @@ class _Parser(_Reader):
         return main
 
     def parse_body(self, routine: Routine) -> None:
+        """Parses the start and the statements of a routine's body. The caller reads its end."""
         self.calls = routine.calls
         self.read_begin()
         routine.body = self.parse_statements()
@@ -328,6 +337,7 @@ class _Parser(_Reader):
         return block
 
     def parse_label(self) -> Label | None:
+        """Parses `a:`, if a label follows. `a:+` and `a:-` change the fairness of its step."""
         if not NAME.fullmatch(self.peek().text) or self.peek(1).text != ":":
             return None
         name = self.take()
@@ -360,6 +370,7 @@ class _Parser(_Reader):
                 statement = self.parse_simple(token)
                 self.read_semicolon()
                 return statement
+        # Only compound statements get here. With braces, their last branch has read their end.
         if not self.has_braces:
             self.read_end(token.text)
             self.read_semicolon()

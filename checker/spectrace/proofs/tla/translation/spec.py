@@ -21,6 +21,11 @@ which are sets of any size, and *families*, which are sets of subsets of a sort,
 quorums. Any other arbitrary constant, or a constant CHOOSE, is *frozen*: it becomes a variable
 that never changes. Another CHOOSE in Init or Next may be *loosened* to take any candidate. TOP is
 the constant at which `Nat` ends (infinite.py).
+
+A *lemma* is an invariant that only helps the proof; it is proved like any other. A *bag* is a
+function from elements to their counts. With `abstracts_bags`, one whose counts no property reads is
+replaced by the set of its elements (abstraction.py). A *table* is a function with unbounded keys,
+which is stored as a set of pairs. `forms` builds TLA+ terms, and `code` builds `.spec` text.
 """
 
 from __future__ import annotations
@@ -91,6 +96,7 @@ class Problem:
 
     model: Model
     unbounded: bool
+    """Is the proof for all sizes, and not only for the configured ones?"""
     sizes: Mapping[str, int]
     """The configured values of the numbers, and the sizes of the sorts."""
     sorts: Collection[str]
@@ -99,7 +105,7 @@ class Problem:
     frozen: Mapping[str, Term]
     """The other constants, each with the assumption that gives its possible values."""
     assumptions: Sequence[Formula]
-    """Clauses that may be used."""
+    """The assumptions about the constants, which the proof may use."""
     type_invariants: Sequence[Term]
     """Conditions such as `x \\in 0..N`, which only suggest ranges."""
     lemmas: Collection[str]
@@ -111,7 +117,11 @@ class Problem:
 
 @dataclass(eq=False)
 class Origin:
-    """The meaning of the name of an action, or of a clause of a property."""
+    """The TLA+ name behind a generated name of an action, or of a clause of a property.
+
+    Origins are compared by identity, so each path of `Take` gets a name of its own, such as
+    `Take_4`.
+    """
 
     name: str
 
@@ -127,6 +137,13 @@ class Translation:
         nonempty    the ranges such as `1..N` that are assumed not to be empty, by their constants
         unchanged   the names of the variables that no step changes
         sizes       the configured numbers and sizes of sorts, with TOP only if the text uses it
+
+    These do the work, and are filled in as it goes on:
+
+        bounds      what is known of the constants' values, such as the `least` of each
+        types       the inferred types; a type is a frozenset of alternatives, called cases
+        declared    the generated names, what each stands for (`meanings`), and their declarations
+        writer      turns a term into text, and declares the names that this needs
     """
 
     def __init__(self, problem: Problem) -> None:
@@ -146,13 +163,14 @@ class Translation:
         self.frozen = self._rewriter.frozen
         for name in problem.frozen:
             self._rewriter.freeze(symbol(name), name)
+        # The lines of the text, each with the place in the module from which it was made.
         self._lines: list[tuple[str, Location | None]] = [("protocol translation", None)]
         self.rewritten: list[Term] = []
         """The model's formulas after rewriting.py, with their infinite sets."""
         self.assumed: list[Formula] = []
         """The assumptions that have a translation."""
         self.constraints: list[Formula] = []
-        """The constraints that have a translation. To leave one out only claims more."""
+        """The CONSTRAINTs and ACTION_CONSTRAINTs that have a translation."""
         self.facts: dict[Term, list[str]] = {variable: [] for variable in self.variables}
         """The lemmas about the domain and the counts of each variable that the translation adds."""
         self.cut_off = ""
@@ -161,6 +179,9 @@ class Translation:
         # Simplify the formulas, and learn the least values of the constants.
         hypotheses = [model.init, model.next, *(x.term for x in model.invariants)]
         self.has_exact_ranges = problem.unbounded and can_be_exact(hypotheses)
+        """Do the universal quantifiers over `Nat` keep their meaning, although it ends at TOP?"""
+        # In a counterexample, Init and Next are true and a claim is false. Init assigns to x
+        # (Kind.VARIABLE), and Next to x' (Kind.NEXT).
         init = self._prepare(model.init, True, Kind.VARIABLE)
         action = self._prepare(model.next, True, Kind.NEXT)
         formulas = (*model.invariants, *model.action_properties)
@@ -175,6 +196,7 @@ class Translation:
         paths = split_paths(action, evaluator.primed, loosen=True)
         self.loosened = [choose for path in paths for choose in path.loosened]
         changes = [(x.data.name, new) for path in paths for x, new in path.values.items()]
+        # A variable changes unless each path gives it its old value, as in `x' = x`.
         changed = {
             name for name, new in changes if new.kind is not Kind.VARIABLE or str(new) != name
         }
@@ -189,7 +211,7 @@ class Translation:
         starts = [initial.as_path() for initial in read_init(conditions, variables)]
         self.types.infer_variables([*starts, *paths], problem.type_invariants)
 
-        # Write the text.
+        # Write the text. Init is read a second time, as assumptions may have been added to it.
         conditions = self._write_assumptions(assumptions, conditions)
         self._write_behaviour(read_init(conditions, variables), self._constrain(paths))
         for index, claim in enumerate(claims):
@@ -245,6 +267,8 @@ class Translation:
         conditions = [self._prepare(x, True, Kind.VARIABLE) for x in self.problem.frozen.values()]
         for term, variable in self.frozen.items():
             if term.kind is Kind.CHOOSE:
+                # The variable for `CHOOSE x \in S : P` is any element of `{x \in S : P}`. If there
+                # is none, the conditional has no ELSE and so is an error.
                 candidates = make(Kind.FILTER, *term.operands, data=term.data)
                 has_one = make(Kind.EXISTS, *term.operands, data=term.data)
                 values = forms.conditional(has_one, candidates)
@@ -273,6 +297,7 @@ class Translation:
             self.assumed.append(formula)
             if text == code.TRUE:
                 continue
+            # `term.free` has the variables that it reads, which here are frozen constants.
             is_on_family = forms.find_symbols([term]) & self.problem.families.keys()
             if term.free or is_on_family or "forall" in text or "exists" in text:
                 conditions.append(term)
@@ -288,6 +313,8 @@ class Translation:
         `terminal`, so that it is no deadlock.
         """
         model = self.problem.model
+        # `model.bounds` has the constraints of both kinds. A CONSTRAINT becomes a guard as it is.
+        # An ACTION_CONSTRAINT sets CUT_OFF, whose negation is then the guard.
         guards: list[Term] = []
         on_steps: list[Term] = []
         for formula, term in self._rewrite_optional(model.bounds).items():
@@ -314,6 +341,7 @@ class Translation:
         return [replace(path, steps=(*guards, *path.steps)) for path in paths]
 
     def _write_behaviour(self, starts: list[InitialValues], paths: list[Path]) -> None:
+        """Writes the variables with their initial values, and the actions for the paths."""
         for initial in starts:
             with locating(initial.location):
                 try:
@@ -328,7 +356,14 @@ class Translation:
                     self._lines += [(INDENT + line, path.location) for line in body]
 
     def _write_facts(self, initial: InitialValues, paths: list[Path]) -> None:
-        """Adds lemmas against values of a variable's type that no user would think of excluding."""
+        """Adds lemmas against values of a variable's type that no user would think of excluding.
+
+        Induction starts from any value of the type, so it needs to know that:
+
+            IsAFunction   no key of a table has two values
+            IsABag        the counts of a bag are positive
+            DOMAIN        a function whose type allows ABSENT entries keeps its initial domain
+        """
         variable = initial.variable
         if variable in self.bags:
             return
@@ -418,7 +453,11 @@ class Translation:
         return replace(model, quorums=model.quorums | arbitrary)
 
     def restore_names(self, text: str) -> str:
-        """A message of the prover, with the names of the module."""
+        """Returns a message of the prover, with the names and places of the module.
+
+        A generated name for a term or an `Origin` becomes its TLA+ text, and one for a type or a
+        variant of one becomes a description of that type. Any other only loses its number.
+        """
 
         def restore(name: re.Match[str]) -> str:
             meaning = self.declared.meanings.get(name[0])
