@@ -12,6 +12,13 @@ messages, requests and timers that the spec disables, and that the code has to i
 
 A failure is saved and shrunk. Without one, a few behaviours are repeated while time passes, to
 *probe* the timers that no step has fired. Then `Judge` notes what the run has left untested.
+
+A *driver* is the user's class that connects the spec's actions to the code. An *input* is a step
+that the test makes the code take, and a plan is an initial state, a seed and a list of inputs. An
+*output* is a step that the code takes by itself. A *situation* is the set of spec states in which
+the code may be between two steps. `graph` is the part of the spec's state graph that is known, and
+`graph.taken` counts the transitions that the code has taken. The code's threads and finalizers are
+its *background*; they can fail *late*, after their behaviour has ended.
 """
 
 from __future__ import annotations
@@ -115,6 +122,8 @@ class Runner:
         self._stopwatch = Stopwatch(self.result.seconds, started, options.time_limit)
 
     def search(self, store: FailureStore | None) -> DriveResult:
+        """Runs all phases, and returns the result. `store` keeps failures from one run to the
+        next."""
         result = self.result
         failure = None
         with stopping_at_interrupt(result):
@@ -131,6 +140,10 @@ class Runner:
         return result
 
     def _find_failure(self, store: FailureStore | None) -> Behaviour | None:
+        """Plays the phases, and returns the first behaviour that fails, or None.
+
+        The time limit is checked between behaviours, and never cuts the saved failures short.
+        """
         player = self.player
         background = player.runtime.background
         for name, behaviours in self._list_phases(store):
@@ -154,7 +167,8 @@ class Runner:
     def _probe_timers(self) -> None:
         """Looks whether timers that no step has fired hide a wrong or lost reply, or an exception.
 
-        They may take steps that the spec does not have, so this is only a warning.
+        The timers may take steps that the spec does not have, so a finding is only a warning. The
+        player has kept the plans to repeat in `with_calls` and `with_timers`.
         """
         player = self.player
         # First, time passes in each stage of each request of a client. Then, unless some step has
@@ -177,6 +191,7 @@ class Runner:
 
     def _fire_timers(self, plan: Plan) -> BaseException | None:
         """Repeats a behaviour, lets time pass after it, and returns what goes wrong then."""
+        # A separate player keeps this repetition out of the run's counts of steps and its coverage.
         probe = Player(self.graph, self.player.runtime, self.player.fixtures)
         probe.is_covering = probe.checks_history = False
         probe.refusals = self.player.refusals  # the inputs of the plan are compared by identity
@@ -189,9 +204,14 @@ class Runner:
             return None
 
     def _add_probes(self, behaviours: Iterator[Behaviour]) -> Iterator[Behaviour]:
-        """Repeats each behaviour up to the new places where an output waited for a timer.
+        """Yields each behaviour, and then repeats the prefixes of it after which an output was
+        overdue.
 
-        Only the end of a behaviour lets time pass to see whether the output comes.
+        `behaviour.waits` lists the numbers of inputs after which the spec demanded an output that
+        only a timer could still bring. Only the end of a behaviour lets time pass to see whether it
+        comes, so the prefix is played as a behaviour of its own. Unlike in `_probe_timers`, an
+        error in it is a failure. This is done once for each *place*: a situation, with the input
+        that led to it, if any.
         """
         probed = set()
         for behaviour in behaviours:
@@ -204,6 +224,8 @@ class Runner:
                     yield repeat(self.player, Plan(plan.start, plan.seed, plan.inputs[:length]))
 
     def _list_phases(self, store: FailureStore | None) -> Iterator[Phase]:
+        """Yields the phases in order. Each must be played before the next is asked for, which
+        depends on it."""
         options = self.options
         strategies = Strategies(self.player, options.seed, options.depth)
         if store:
@@ -217,6 +239,7 @@ class Runner:
             yield from self._add_refusals("guided", walks)
         else:
             yield from self._add_refusals("tour", strategies.play_tour())
+            # `was_uncertain`: a step was left out, since it was unknown what the code had chosen.
             is_certain = not self.player.evidence.was_uncertain
             self.result.exhaustive = strategies.is_tour_complete and is_certain
 
@@ -284,9 +307,13 @@ class Runner:
         return shrinker.best
 
     def _report(self, behaviour: Behaviour) -> None:
+        """Puts a behaviour's inputs and trace into the result, and sets "reject" if it has
+        failed."""
         result = self.result
         result.inputs = [input.text for input in behaviour.plan.inputs]
         spec = self.graph.spec
+        # `links` are the paths of the spec that fit the behaviour. After a failure, the first ends
+        # in what the spec expected.
         trace = spec.make_trace(behaviour.links[0].path())
         result.report = spec.presenter.show(trace)
         result.scenario = spec.format_scenario(trace)
@@ -300,6 +327,13 @@ class Runner:
                 result.failure = replace(result.failure, remark=remark)
 
     def replay(self, script: Script) -> DriveResult:
+        """Plays one given path of the spec, such as a counterexample of `check`, instead of
+        searching.
+
+        The verdict is "reject" if the code fails on the way, and "inconclusive" if it does not
+        reach the end. If it does, the verdict is "violated" for a path that violates a property,
+        and else "accept".
+        """
         result = self.result
         behaviour, result.reproduced = play_script(self.player, script)
         if behaviour.error is None:
@@ -323,6 +357,11 @@ class Runner:
 
 
 def _is_timeout(error: BaseException) -> bool:
-    """Is an error what code rightly raises when time passes while it waits?"""
+    """Is an error what code rightly raises when time passes while it waits?
+
+    That is guessed from the name of its class, or of the exception that was being handled.
+    `WrongTimeout` is not the code's: it is the finding that a timer has caused something that the
+    spec does not explain.
+    """
     is_named_so = any("timeout" in type(x).__name__.lower() for x in (error, error.__context__))
     return is_named_so and not isinstance(error, WrongTimeout)

@@ -10,6 +10,11 @@ such as heartbeats, is counted apart.
 
 `Simulator` calls `_take` when a node begins a step (a `Ready`), and `_complete` once that is on
 disk. A node that is down has no `core`.
+
+A *node* is one instance of a process of the spec, and a *machine* is the nodes that fail together
+and whose messages to each other are not counted. `plan.protocol` has the settings that say how to
+run the spec. A node is `writing` while it waits for the sync of a step. A *spontaneous* action is
+one that receives no message.
 """
 
 from __future__ import annotations
@@ -64,6 +69,7 @@ class MeasuredCluster(Simulator):
         self.condition = condition
         # Each message then takes exactly one delay and a sync none, so latencies count rounds.
         self.equal_delays = condition == "one_client"
+        # `machines` has the nodes of each machine, and `machine` the machine of each node's name.
         self.machines: dict[str, list[SimulatedNode]] = {}
         for node in self.nodes.values():
             self.machines.setdefault(self._choose_machine(node), []).append(node)
@@ -75,9 +81,12 @@ class MeasuredCluster(Simulator):
         self.begun: float | None = None  # when the measurement began
         self.for_request: set[str] = set()  # the nodes whose last step served a user request
         self.request_messages: set[str] = set()  # ids of the messages sent for user requests
+        # The costs since `begun`. `other_messages` are those that are not for requests. `bytes` and
+        # `handled` are counted only with `equal_delays`.
         self.messages = self.bytes = self.syncs = self.other_messages = 0
         # machine → messages for user requests that it sent or received
         self.handled: Counter[str] = Counter()
+        # The types of the fields of each kind of message, to measure its encoded size.
         self.types = {
             m.name: [t for _, t in m.payload.fields] for m in plan.nodes.instance.messages.values()
         }
@@ -190,7 +199,11 @@ class MeasuredCluster(Simulator):
             self._halt(node)
 
     def _halt(self, node: SimulatedNode) -> None:
-        """Stops a node, after the step by which the spec reports the failure, if there is one."""
+        """Stops a node, after the step by which the spec reports the failure, if there is one.
+
+        That step has to wait until the node's current sync is over. Once it is on disk, `_complete`
+        stops the node. If it is not enabled, the node stops at once.
+        """
         core = node.core
         if not core:
             return
@@ -218,6 +231,8 @@ class MeasuredCluster(Simulator):
                 self.halt(self.find_leader())
             case "partition":
                 leader = self.find_leader()
+                # The simulator separates nodes on different sides. Here the leader's machine is
+                # alone.
                 self.sides = {
                     name: int(machine == leader) for name, machine in self.machine.items()
                 }
@@ -238,7 +253,10 @@ def _with_standard_timeouts(plan: ClusterPlan) -> ClusterPlan:
 
 
 def count_costs(runs: Sequence[MeasuredCluster], requests: int) -> dict[str, float]:
-    """The costs of the runs for each of so many requests."""
+    """Returns the costs of the runs, divided by the number of requests.
+
+    "busiest" is the messages sent or received by the machine that has the most.
+    """
     handled = sum((run.handled for run in runs), Counter[str]())
     return {
         "messages": sum(run.messages for run in runs) / requests,

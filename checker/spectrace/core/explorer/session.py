@@ -3,6 +3,14 @@
 A list of choices determines the trace: `[0, 2]` is the first initial state and its third enabled
 step. Going back only shortens that list. Work on a state has limits, so that the explorer still
 answers where a state has millions of steps.
+
+Two objects hide whether the spec is a `.spec` or TLA+. The *machine* lists initial states and
+steps, and evaluates properties. The *presenter* makes all text, and converts states between the
+machine's form and the *exported* one, which a `Trace` holds. Both take the *level* of a state, its
+position in the trace from 1, so the current state has the level `len(self) + 1`.
+
+A *move* is an enabled step with its description. ITF is the JSON trace format of Apalache and
+Quint. An *identity* is a member of one of the spec's sorts, such as the node `RM1`.
 """
 
 from __future__ import annotations
@@ -103,8 +111,8 @@ class Explorer:
         if not self.starts:
             raise UsageError(f"{self.presenter.title} has no initial state")
         self.choices: list[int] = [0]
-        # The states are in the presenter's exported form, that of a `Trace`. `_state` converts the
-        # last one for the machine, which also takes its level: `len(self) + 1`.
+        # These states are in the exported form; `_state` converts the last one for the machine.
+        # There is one state for each choice, and `_steps[i]` leads from `_states[i]` to the next.
         self._states = [self.starts[0]]
         self._steps: list[results.Step] = []
         # By the choices that lead to a state: its steps, and whether the list is complete.
@@ -207,6 +215,7 @@ class Explorer:
         """For each disabled action, the first guard that is false."""
         with _stopping_at_limits():
             return self.presenter.list_blocked(self._state, len(self) + 1)
+        # This is reached only if the block above was abandoned at a limit.
         return []
 
     @property
@@ -215,12 +224,15 @@ class Explorer:
 
         `step` properties refer to the last step.
         """
+        # A property of initial states applies only before the first step, and one of steps only
+        # after it.
         skipped = "initial" if self._steps else "step"
         properties = [p for p in self.machine.properties if p.kind != skipped]
         values = []
         with _stopping_at_limits():
             for prop in properties:
                 values.append(self._evaluate_property(prop))
+        # These properties are left over if a limit has ended the loop above.
         for prop in properties[len(values) :]:
             values.append(PropertyValue(prop.kind, prop.name, None, ("evaluation takes too long",)))
         if self._is_deadlocked():
@@ -238,6 +250,8 @@ class Explorer:
         return PropertyValue(prop.kind, prop.name, holds, why)
 
     def _is_deadlocked(self) -> bool:
+        """Is it certain that no step is enabled, in a state in which the spec does not allow
+        stopping?"""
         if self.moves or not self.complete:
             return False
         try:
@@ -320,6 +334,7 @@ class Explorer:
         Returns False, and changes nothing, if there is none. Raises SpecErrors, UnsupportedError,
         and at the time limit UsageError.
         """
+        # This is a scenario, as for `spectrace scenario`: any steps, and then the condition.
         text = f"...\nexpect {condition}"
         outcome = self.presenter.follow(
             text, Limits(time_limit=time_limit), self._state, len(self) + 1
@@ -468,6 +483,7 @@ class Explorer:
         return embed_page(self.html())
 
 
+# Deeply nested specs need more than Python's recursion limit, so the public methods raise it.
 deepen_methods(Explorer)
 
 

@@ -12,8 +12,16 @@ things:
   `--null-reply 404`, or with an object that can return the reply.
 - `find_absent_replies` picks those that say "not found", which ../api.py checks in both meanings.
 
-Of an operation, `done` is the line of the reply and `answer` its result, which is `explicit` if it
-came from a field for results. A *span* is an operation with its times.
+Of an operation, `f` is the name, `at` the line of the call, and `done` the line of the reply.
+`answer` is its result, which is `explicit` if it came from a field for results. It is `known` if
+its outcome is "ok", and `failed` if that is "fail". A *span* is an operation with its times. A
+*query* is one of the QUERIES or a synonym, such as `get`; all other operations are *updates*.
+
+The lists in fields.py name the fields of a reply: OUTCOMES are `status` and the like, ERRORS are
+`error` and the like. `parse_outcome` reads words and HTTP statuses, where 300 to 599 are "info".
+
+An entry of `not_checked` has a *subject*, such as `get 404`. The user *declares* that the omission
+is intended by naming that subject in `--not-checked`.
 """
 
 from __future__ import annotations
@@ -44,10 +52,15 @@ class ReplyMeanings:
     """The replies that are results in one history."""
 
     null_reply: Collection[str] = ()  # a read with one of these in its reply has returned null
-    own_results: Collection[tuple[str, str]] = ()  # of the user's object: see `name_result`
+    # Replies that the user's object can return, each as an operation's name and a result in JSON.
+    own_results: Collection[tuple[str, str]] = ()
 
     def apply(self, history: History, spans: list[TimedOperation]) -> None:
-        """Gives the operations with these replies the outcome "ok", and reports that."""
+        """Gives the operations with these replies the outcome "ok", and reports that in `history`.
+
+        A span has a `dropped_end`, the time of its reply, if a reply came and was dropped. That
+        time becomes its end.
+        """
         if not (self.null_reply or self.own_results):
             return
         used = set()
@@ -79,6 +92,8 @@ class ReplyMeanings:
 
 
 def _may_return_null(operation: ClientOperation) -> bool:
+    """Can the operation find no value? Every query can, except `contains`, which answers a
+    boolean."""
     return is_query(operation) and "contains" not in possible_actions(operation.f)
 
 
@@ -106,14 +121,18 @@ def name_result(operation: ClientOperation) -> tuple[str, str] | None:
 
 
 def list_dropped(history: History) -> list[ClientOperation]:
-    """The operations whose replies take no part in the verdict."""
+    """Returns the operations whose replies take no part in the verdict: unknown and failed ones."""
     return [op for op in history.operations if not op.known] + history.aborted
 
 
 def find_absent_replies(history: History) -> dict[str, str]:
-    """The dropped replies of reads that say "not found", each with the subject of its entry."""
+    """Maps the dropped replies of reads that say "not found" to the subjects of their entries.
+
+    A reply is left out if, in any operation, something contradicts that meaning. It is then only
+    listed by `list_dropped_replies`.
+    """
     subjects = {}
-    doubtful = set()  # these are only listed
+    doubtful = set()
     for operation in filter(_may_return_null, list_dropped(history)):
         reply = _find_dropped_reply(operation, False)
         if reply and ABSENT.search(reply):
@@ -177,16 +196,24 @@ def _list_errors(operation: ClientOperation) -> list[Any]:
 
 
 def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | None:
-    """Returns what a dropped reply says besides its outcome, such as "404".
+    """Returns what a dropped reply says besides its outcome, as text.
 
-    Returns None if it says nothing about the object, or never came.
+    Returns None if it says nothing about the object, or never came. For example:
 
-    is_custom: the object is a spec of the user's.
+        get   status 404                   "404"   the key may be missing
+        get   status 503                   None    an error of the transport
+        get   error "timeout", result 5    "5"     a value came all the same
+        put   status 409                   "409"   the object may have refused it
+        put   status "fail"                None    the client has stated the outcome
+
+    With `is_custom`, the object is a spec of the user's, for which even a result such as "fail" may
+    be a value. Callers that only look for a missing key pass False.
     """
     if operation.done is None:
         return None
     data = _read_reply(operation)
     answer = operation.answer
+    # `is_word`: the result is itself a word for an outcome, such as "fail".
     is_word = type(answer) is str and fields.parse_outcome(answer) in ("fail", "info")
     if is_word and is_custom:  # the user's object may return it
         return str(answer)
@@ -199,6 +226,8 @@ def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | No
         return str(said[0])
     # An error of the transport matters only if a value came with it all the same.
     if any(NO_REPLY.search(str(x)) for x in (*statuses, *said)):
+        # A text that comes with a numeric error code is taken for an error page, and not for a
+        # value.
         is_error_page = any(type(x) is int for x in said) and type(answer) is str
         return value_text(answer) if _has_value(operation) and not is_error_page else None
     # A query's reply may mean a missing key or hold a value. That of an update matters only if it

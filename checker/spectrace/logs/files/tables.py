@@ -34,10 +34,12 @@ SEPARATOR_LINE = re.compile(r'"?sep=([^\r\n"])"?[,;\t]*(?=[\r\n])')  # a first l
 LINE = re.compile(r"([^\r\n]*)(?:\r\n|\r|\n|\Z)")
 LINE_END = re.compile(r"\r\n|\r|\n")
 SPACE = re.compile(r"\s")
+# The name of a column is quoted, or begins with a letter, `_`, `@`, `#` or `%`.
 NAME = re.compile(r'"[^"]+"|(?:[^\W\d]|[@#%])[^,;\t{}"=]*')
 INTEGER = re.compile(r"0|-?[1-9]\d{0,300}", re.ASCII)
+# Group 1 has the decimal places. Group 2 has the exponent's sign, and is None without an exponent.
 NUMBER = re.compile(r"-?(?:0|[1-9]\d{0,300})(?:\.(\d+))?(?:[eE]([+-]?)\d{1,3})?", re.ASCII)
-# for a long number that a spreadsheet has rounded, as to `1.23457E+15`
+# The hint for a long number that a spreadsheet has rounded, as to `1.23457E+15`.
 ROUNDED_HINT = "export the table again, or import this column into the spreadsheet as text"
 WORDS: dict[str, bool | None] = {"null": None, "None": None}
 WORDS |= dict.fromkeys(("true", "True", "TRUE"), True)
@@ -60,7 +62,12 @@ class CsvTable:
     warnings: dict[str, str] = field(default_factory=dict)
 
     def strip_padding(self, kept: Collection[str] = ()) -> None:
-        """Strips the cells that are not quoted or `kept`. Warns if that makes two texts equal."""
+        """Strips the spaces around unquoted cells, in place, except from the texts in `kept`.
+
+        Adds a warning if that makes two different texts equal, such as `a` and `a `, unless they
+        are numbers.
+        """
+        # Maps each text after stripping to the first cell that gave it.
         spellings: dict[str, str] = {}
         for line, row in self.rows if self.padded else ():
             for column, cell in row.items():
@@ -112,7 +119,9 @@ def read_table(text: str, name: str) -> CsvTable | None:
             for column, cell, unquoted in zip(columns, cells, texts):
                 if cell == unquoted and cell != cell.strip():
                     padded.add((line, column))
-        if len(texts) == len(columns) and all(columns) and texts[0].strip():  # the usual row
+        # The usual row has a cell for each column. Any other row is skipped if it is blank; else it
+        # may be short, and loses its cells in columns without a name.
+        if len(texts) == len(columns) and all(columns) and texts[0].strip():
             rows.append((line, dict(zip(columns, texts, strict=True))))
         elif _width(texts):
             _check_named(texts, columns, f"{name}:{line}", header.line)
@@ -189,7 +198,11 @@ def _has_space_after_separators(cells: list[str]) -> bool:
 
 
 def _find_header(text: str, name: str) -> _Header | None:
-    """The widest header that fits the rows below it, or else the first row if it has names."""
+    """Finds the header and the separator, by trying each separator on the first rows.
+
+    The widest header that fits the rows below it wins, and the earliest among equals. If none fits,
+    the first row counts if it has names. Returns None otherwise.
+    """
     declared = SEPARATOR_LINE.match(text)
     headers: list[_Header] = []
     for separator in declared[1] if declared else SEPARATORS:
@@ -201,7 +214,12 @@ def _find_header(text: str, name: str) -> _Header | None:
 
 
 def _possible_headers(rows: list[Cells], separator: str) -> Iterator[_Header]:
-    """Yields the rows of names that follow an empty row, or nothing but titles and comments."""
+    """Yields the rows of names that follow an empty row, or nothing but titles and comments.
+
+    A title is a row with one filled cell, and a comment begins with `#`. A row that does not fit
+    the rows below it is yielded only if it is the first that is not empty.
+    """
+    # `index` is a row's position among all rows, and `rank` its position among the filled ones.
     filled = [(index, row) for index, row in enumerate(rows) if _width(row[1])]
     only_titles = True
     for rank, (index, (line, cells)) in enumerate(filled[:HEADER_ROWS]):
@@ -248,6 +266,7 @@ def match_columns(columns: Collection[str], fields: Collection[str]) -> dict[str
 
 
 def fold_name(name: str) -> str:
+    """Returns a name in lower case and without the spaces, `_` and `-` between its words."""
     return re.sub(r"(?<=\w)[ _-]", "", name).casefold()
 
 
@@ -305,7 +324,10 @@ def _formatted_numbers(columns: list[set[str]]) -> dict[str, float]:
 
 
 def _has_one_format(texts: set[str]) -> bool:
-    """Are these several numbers with equally many decimal places?"""
+    """Are these several numbers with equally many decimal places, and all or none with an exponent?
+
+    Numbers that a spreadsheet may have rounded (ROUNDED) do not count.
+    """
     formats = set()
     for text in texts:
         number = NUMBER.fullmatch(text)

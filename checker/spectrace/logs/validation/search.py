@@ -6,7 +6,8 @@ spec, the messages in flight by their ids, the silent steps used, and the events
 they may happen later.
 
 `happen` lets one event happen, after any *hidden* steps, which left no line; `orders.py` decides
-which event is next, and plan_runner.py runs the steps. The user's binding allows two sorts of
+which event is next, and plan_runner.py runs the steps. The user's *binding* is the file that gives,
+for each kind of line, a *plan*: the steps of the spec that it stands for. It allows two sorts of
 hidden steps:
 
     [[silent]]   steps that the code does not log, within budgets: `run` in a row, `limit` in all
@@ -21,7 +22,16 @@ index of the later events, is complete. validate.py runs one after the other.
 Subclasses in ../spec/ and ../tla/ add messages, footprints (read and write sets) and a shortcut.
 
 The *position* of an event (`seq`) is its index in the order of reading. A variable is *unread* if
-it decides no step and no comparison (footprints.py).
+it decides no step and no comparison with the log (footprints.py). A *diagnosis* repeats a failed
+part of the search to explain the rejection; only then is `notes` a list, which collects why each
+step did not match. A *cut* records that configurations were dropped at a limit, after which the
+search can accept but not reject.
+
+The caller keeps the frontier, calls `advance` for each event, and then `finish`. For one event:
+
+    advance      decodes it, and lets a strategy of orders.py decide when it happens
+    happen       takes hidden steps (`_starts`), and merges equal results (a `Tracker`)
+    explain      runs the event's own plan in one configuration
 """
 
 from __future__ import annotations
@@ -77,23 +87,28 @@ class LogSearch(PlanRunner):
         super().__init__(rules)
         self.order = order
         self.thorough = thorough
-        # node → position of its first step; its initial state must be set before
+        # Maps each node to the position of its first step. A line that sets the node's initial
+        # state must come before that.
         self.acted: dict[Any, int] = {}
         self.frontier: list[Config] = []  # the configurations where the search ended
         limit = self.binding.states
         cut = partial(self._cut, f"more than {limit:,} states explain a prefix")
+        # A tracker merges configurations with equal keys, if one makes the other needless, and
+        # records a cut beyond the limit. The second one does so between two events.
         self.tracker = Tracker(self._key, limit, cut, _uses_at_most)
         cut = partial(self._cut, f"silent steps lead to more than {limit:,} states")
         self._hidden_tracker = Tracker(lambda run: self._key(run.config), limit, cut, _runs_at_most)
         self.reorders = order.reorders  # the log may allow other orders than that of reading
-        self.replay_end = -1  # a diagnosis replays the events up to here, in other orders
-        self.replay_left: set[int] = set()  # the positions of those that it has not read yet
+        # While a diagnosis replays events in other orders: the position of the last of them, and
+        # the positions of those that it has not read yet.
+        self.replay_end = -1
+        self.replay_left: set[int] = set()
         self.failures = EventFailures()
         self.refuted = False  # the event that was read last is wrong in every order and state
         # Check the properties in hidden steps even without `checks_properties`, for a diagnosis.
         self.checks_hidden_steps = False
         self.can_start_again = False  # if this search fails, a complete one follows
-        self.survey: FieldSurvey | None = None  # is told of each event
+        self.survey: FieldSurvey | None = None  # if set, it gets each decoded event
         # A node may keep a message that it cannot handle yet (../spec/refused.py). From this
         # position on, such messages are tried even if an event needs none.
         self.kept_from = inf
@@ -107,10 +122,12 @@ class LogSearch(PlanRunner):
             self.all_orders = AllOrders(self, None, lambda _: False)
 
     def look_ahead(self, lookahead: Lookahead, growing: bool, unexplained: set[int]) -> None:
-        """Makes a thorough search complete.
+        """Makes a thorough search complete, by giving it the index of all events.
 
-        If `growing`, more lines may be written. Only the events at the positions in `unexplained`
-        wait for them.
+        `growing` says that more lines may be written to the log, which the index cannot know. An
+        event then *stays open*, which means that it may wait for those lines, if the previous
+        search failed on it (its position is in `unexplained`), it is recent enough, and a later
+        event could enable it.
         """
         self.lookahead = lookahead
         last = lookahead.last
@@ -128,7 +145,10 @@ class LogSearch(PlanRunner):
             self.all_orders = AllOrders(self, lookahead, stays_open)
 
     def defer_events(self, checked_from: int) -> None:
-        """Replaces the strategy that `look_ahead` has chosen."""
+        """Replaces the strategy that `look_ahead` has chosen by `DeferredOrders`.
+
+        That checks the properties only after the events from the position `checked_from` on.
+        """
         assert self.lookahead
         self.all_orders = DeferredOrders(self, self.lookahead, checked_from)
 
@@ -148,7 +168,12 @@ class LogSearch(PlanRunner):
     # ── one event ──
 
     def advance(self, frontier: list[Config], e: LogEvent, kind: EventRule) -> list[Config]:
-        """The configurations after one more event was read. In some of them events may wait."""
+        """Returns the frontier after one more event was read; it is empty if nothing explains the
+        event.
+
+        In some of its configurations, events may wait. `kind` is the rule of the binding that
+        matches the line.
+        """
         decoded = self.decode(frontier, e, kind)
         self.refuted = decoded is None
         if decoded is None:
@@ -166,7 +191,8 @@ class LogSearch(PlanRunner):
     def _is_ordinary(self, frontier: list[Config]) -> bool:
         """Would the general search first run the event in one configuration, and stop at a match?
 
-        Only then can `_take_directly` stand for it.
+        Only then can `_take_directly` stand for it. The comments say why each other case is
+        excluded.
         """
         return (
             len(frontier) == 1
@@ -223,11 +249,13 @@ class LogSearch(PlanRunner):
 
     def happen(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
         """The configurations after an event, which happens before those that wait."""
+        # An event that sets part of the initial state may still correct a wrong one.
         if not decoded.sets and all(map(self._cannot_start, configs)):
             return []
 
-        # A thorough search has only one start. The cheap one may skip the later ones, since its
-        # failure is not final where hidden steps are possible.
+        # The first list of configurations in which the event can happen wins. A thorough search has
+        # only one list. The cheap one may skip the later lists, since its failure is not final
+        # where hidden steps are possible.
         for start in self._starts(configs, decoded):
             if successors := self.tracker.advance(start, lambda c: self.explain(c, decoded)):
                 return successors
@@ -251,7 +279,8 @@ class LogSearch(PlanRunner):
     ) -> tuple[KilledProcess, ...]:
         """Returns the records of killed processes that are still needed after one has restarted.
 
-        The record of that process stays while it has messages without an id.
+        `config.killed` has a record for each last step that was taken. That of the restarted
+        process stays while the step has messages (`sent`) that no line has given an id yet.
         """
         return tuple(k for k in config.killed if k.sent or k.restart.event.seq != decoded.event.seq)
 
@@ -265,9 +294,12 @@ class LogSearch(PlanRunner):
         return values, config.in_flight, config.waiting, killed
 
     def list_read_variables(self) -> Iterable[str]:
-        """The variables that keep candidates apart.
+        """Returns the variables that keep configurations apart: all, or with `merges_unread` the
+        read ones.
 
-        The cheap search goes by the rules that it has met so far. If that was too few, it fails.
+        Without a `Lookahead`, only the rules known so far count. Further ones may be derived while
+        the log is read, and then the list is computed again. If it was too short, the cheap search
+        may fail.
         """
         if not self.merges_unread:
             return self.machine.variables
@@ -283,9 +315,11 @@ class LogSearch(PlanRunner):
     # ── steps that left no line ──
 
     def _starts(self, configs: list[Config], decoded: DecodedEvent) -> Iterator[list[Config]]:
-        """Lists of configurations in which the event may happen, the likeliest first.
+        """Yields lists of configurations in which the event may happen, the likeliest first.
 
-        A thorough search has one list with all of them.
+        The cheap search gets up to four: those without hidden steps, after silent steps of the
+        event's own process, after silent steps of any process, and after last steps as well. A
+        thorough search gets only the last list, which includes the others.
         """
         if not self.thorough:
             yield configs
@@ -316,6 +350,8 @@ class LogSearch(PlanRunner):
         """
         if not plans and not restarts:
             return configs
+        # The hidden steps run with a list of notes of their own, and perhaps with further checks.
+        # Both settings are restored below.
         notes = self.notes
         self.notes = None if notes is None else []
         checks_properties = self.checks_properties
@@ -372,11 +408,15 @@ class LogSearch(PlanRunner):
         return after
 
     def _restarts(self, configs: list[Config], decoded: DecodedEvent) -> list[DecodedEvent]:
-        """The restarts whose last steps must be tried before an event.
+        """Returns the restart events whose processes' last steps must be tried before an event.
 
-        Those of other processes can be postponed unless the event may depend on one: such a step
-        then leads to the same state after the event, and is tried again before the next one.
-        Properties could tell the two orders apart, so with `checked_from` nothing is postponed.
+        That is the event itself, if it is a restart. With a `Lookahead`, it may also be the
+        restarts that are the next events of other processes, since those may be dead already.
+
+        The last steps of others can be postponed unless the event may depend on one: such a step
+        then leads to the same state after the event, and is tried again before the next one. But
+        properties could tell the two orders apart. So nothing is postponed if the `Lookahead` keeps
+        orders apart for properties, which it does unless its `checked_from` is None.
         """
         own = [decoded] if self.rules.is_restart(decoded.event) else []
         if self.lookahead is None or not self.lookahead.restarts:

@@ -16,6 +16,11 @@ forgotten session. An unknown session with N < `floor` is refused.
 The spec knows only opaque values of a sort, such as `Value`, which are numbered. So that sort is
 made huge, and a command is the value whose index is the encoded command, read as one number. A
 batch of commands is one value too, so a protocol replicates it with the steps of a single one.
+
+The `Service` says how the spec is used: `action` proposes a value as its parameter `param`, and
+`committed` reads the log from a node's state. A `Core` runs the spec on one node, and a `Ready` is
+a step that it has computed, which the caller still has to persist and send. In some protocols the
+nodes that *accept* commands are not those that *execute* them.
 """
 
 from __future__ import annotations
@@ -101,6 +106,8 @@ def _is_valid_operation(x: Any) -> bool:
 def encode_commands(commands: Sequence[Command], sort: str, limit: int = COMMAND_BYTES) -> Id:
     """Commands as one identity of a sort. Raises ValueError if they are too long."""
     if len(commands) == 1:
+        # The first byte tells one command from a batch. It is not 0, so the number loses no leading
+        # bytes.
         data = b"\x01" + ENCODER.encode(commands[0].to_list())
     else:
         data = b"\x02" + ENCODER.encode([c.to_list() for c in commands])
@@ -123,12 +130,13 @@ class StateMachine:
         # Session → number, answer and position of its last command; oldest first
         self.sessions: dict[str, tuple[int, Any, int]] = {}
         self.applied = 0  # commands in the log so far
-        self.floor = 0
+        self.floor = 0  # the position, as in `applied`, of the last command of a forgotten session
 
     def last(self, session: str) -> tuple[int, Any]:
-        """Number and answer of the last command of a session.
+        """Returns the number and answer of the last command of a session.
 
-        (0, EXPIRED) if the session may have been forgotten.
+        That is (0, None) for a new session, and (0, EXPIRED) for one that may have been forgotten.
+        `began` reads the N of NAME@N.
         """
         number, answer, _ = self.sessions.get(
             session, (0, EXPIRED if began(session) < self.floor else None, 0)
@@ -136,14 +144,16 @@ class StateMachine:
         return number, answer
 
     def apply(self, c: Command) -> Any:
-        """Executes the next command of the log unless it was executed before.
+        """Executes the next command of the log, unless its session has reached its number already.
 
-        Returns its answer, or EXPIRED.
+        Returns the answer to the session's last command, which is a later one if `c` is outdated,
+        or EXPIRED.
         """
         self.applied += 1
         last, answer = self.last(c.session)
         if c.number > last and answer is not EXPIRED:
             answer = self._execute(c)
+            # Inserting the session anew moves it to the end, so the first is the one to forget.
             self.sessions.pop(c.session, None)
             self.sessions[c.session] = c.number, answer, self.applied
             if len(self.sessions) > self.max_sessions:
@@ -151,6 +161,12 @@ class StateMachine:
         return answer
 
     def _execute(self, c: Command) -> Any:
+        """Executes a command and returns its answer.
+
+        That is the value for `get`, True for `put`, and whether it has written for `cas`. For `txn`
+        it is False if a condition fails, and else the list of the operations' answers. An invalid
+        command gives None.
+        """
         if not is_valid_request(c):
             return None
         match c.op, c.args:
@@ -191,6 +207,7 @@ class Replica:
         self.applied = 0  # entries of the log so far
         self.accepts = service.accepts(process)
         self.executes = service.executes(process)
+        # The callbacks that wait for an answer, by the session and number of their command.
         self.waiting: dict[tuple[str, int], Callable[[Any], None]] = {}
 
     def ready(self, core: Core) -> bool:
@@ -206,7 +223,11 @@ class Replica:
         return self.answer_again(c, answer) or self.submit(core, [(c, answer)])
 
     def answer_again(self, c: Command, answer: Callable[[Any], None]) -> bool:
-        """Answers a command that was executed or has expired. Returns False for any other."""
+        """Answers a command that was executed or has expired, and returns True; False for any
+        other.
+
+        A command that is older than its session's last gives True too, but gets no answer.
+        """
         last, last_answer = self.machine.last(c.session)
         if c.number > last and last_answer is not EXPIRED:
             return False
@@ -228,7 +249,7 @@ class Replica:
         yield slice(start, None)
 
     def _count_value_bytes(self, core: Core) -> int:
-        """How many bytes fit into one value."""
+        """Returns how many bytes fit into the index of a value, given the size of its sort."""
         sort = dict(core.process.spontaneous[self.service.action].params)[self.service.param]
         values = sort.size if isinstance(sort, types.Sort) and isinstance(sort.size, int) else 0
         return min(COMMAND_BYTES, (values.bit_length() - 1) // 8)

@@ -12,6 +12,11 @@ files, or read and write registers (`TLCGet`, `TLCSet`). There are three ways:
 
 A failure that machine code finds is reported only after the reference evaluator has replayed it.
 Only the counterexamples of a pure model are shortened.
+
+The `Inspector` answers questions about the model with the reference evaluator, and replays paths.
+`end` is the `perf_counter` time at which to stop, or None. The *level* of a state is its position
+in a walk, from 1. Temporal properties are checked in pauses between the walks, by a search for
+lassos in them (`WalkLiveness`); a walk is *unchecked* until that search has taken it.
 """
 
 from __future__ import annotations
@@ -53,18 +58,23 @@ from spectrace.core.tla.semantics.values import State
 if TYPE_CHECKING:
     from spectrace.core.checking.tla.early_liveness import WalkLiveness
 
+# Effects are matched by the end of their full names, such as "TLC!Print". A `TLCGet` that reads a
+# register is excluded separately, by `Inspector.is_repeatable`.
 HARMLESS_EFFECTS = ("!Print", "!PrintT", "!AssertEq", "!TLCGet")
 MAX_UNCHECKED = 1_000  # walks of the reference evaluator that wait for the check of liveness
-# Their values may have changed when a walk is repeated to confirm it.
+# Effects whose values may have changed when a walk is repeated to confirm it. The clock must be
+# first, for `_walk_plainly`.
 VOLATILE_EFFECTS = ("!JavaTime", "!CSVRead", "!CSVRecords", "Deserialize")
 MAX_WORK = 100_000  # for the steps of one state; with more, a counterexample is not minimised
 SHORTENING_SECONDS = 30.0
+# Maps the kind of a machine's `Property` to the kind of failure that its violation is.
 FAILURE_KINDS: dict[str, FailureKind] = {
     "invariant": "invariant",
     "initial": "initial_property",
     "step": "action_property",
 }
 
+# The outcome of a simulation, and the walks that can be shown, each made only when it is asked for.
 Walked = tuple[TlaConclusion, Sequence[Trace]]
 
 
@@ -84,6 +94,7 @@ def walk_natively(inspector: Inspector, options: WalkOptions, end: float | None)
         obstacle = str(error)
     except ReplayError as error:
         raise Disagreement(f"a random walk has found a counterexample, but {error}") from None
+    # Undo what the abandoned attempt has done to the values that `TLCGet` reads.
     context.registers, context.other_registers = registers, []
     context.statistics.traces = context.statistics.generated = 0
     started = time.process_time()
@@ -125,9 +136,11 @@ def _walk_plainly(inspector: Inspector, options: WalkOptions, end: float | None)
 def _shorten(
     inspector: Inspector, failure: Failure, options: WalkOptions, end: float | None
 ) -> Failure:
-    """Shortens the counterexample of a walk.
+    """Returns a failure with a shorter counterexample, or else the given one.
 
-    That evaluates all steps of many states, so it is left out where these are too many.
+    A swarm's minimiser finds the states, and the reference evaluator replays them; `rehearse` keeps
+    both from printing and from changing registers. Minimising evaluates all steps of many states,
+    so it is left out where these are too many.
     """
     from spectrace.core.checking.tla.swarm import ModelSwarm
     from spectrace.core.engines.native.swarm.crew import Pace
@@ -140,11 +153,13 @@ def _shorten(
     end = min(end or math.inf, perf_counter() + SHORTENING_SECONDS)
     swarm = ModelSwarm(inspector.model, inspector.evaluator, options, Pace(options.threads, end))
     with suppress(*STOPS, WorkLimitExceeded, NotCompilable), rehearse(inspector.evaluator):
-        # Is the last step at fault, or does it leave the constraints? The two lists of steps are
-        # only a probe: too much work raises WorkLimitExceeded.
+        # `in_step`: the failure belongs to the last step, and not to the last state. That is so for
+        # an action property, and for a step that leaves the constraints.
         in_step = failure.formula in inspector.model.action_properties
         with suppress(EvaluationError), Meter(MAX_WORK).running():
             in_step |= not inspector.allows_step(states[-2], states[-1], len(states) - 1)
+            # These two lists are not used. They test whether listing steps is affordable: too much
+            # work raises WorkLimitExceeded, and the failure is returned as it is.
             inspector.list_steps(states[0], 1)
             inspector.list_steps(states[-2], len(states) - 1)
         shortest = swarm.shorten(states, in_step)
@@ -155,6 +170,8 @@ def _shorten(
 
 
 def _walk_as_swarm(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked | None:
+    """Takes the walks as a swarm. Returns None if the model is not pure or has a periodic check
+    (periodic.py)."""
     if inspector.model.periodic or not _is_pure(inspector):
         return None
     from spectrace.core.checking.tla.swarm import ModelSwarm
@@ -237,6 +254,8 @@ def walk_with_reference(inspector: Inspector, options: WalkOptions, end: float |
 
 
 def _draw_initial(inspector: Inspector) -> Iterator[State]:
+    """Yields a random initial state for each walk, without end, and updates what `TLCGet`
+    reports."""
     context = inspector.evaluator.context
     states = [state for state in inspector.list_initial() if inspector.allows_state(state, 1)]
     context.statistics.distinct_initial = context.statistics.generated = len(states)
@@ -248,9 +267,12 @@ def _draw_initial(inspector: Inspector) -> Iterator[State]:
 
 @contextmanager
 def _catch_failure(machine: TlaMachine, conclusion: TlaConclusion) -> Iterator[None]:
+    """Ends a block of walks at its first failure, and stores that in `conclusion.failure`."""
     try:
         yield
     except WalkFailure as failure:
+        # Cutting out a cycle changes the levels of the later states, so the model must not read
+        # them.
         if _is_pure(Inspector(machine.model, machine.evaluator)) and not machine.reads_level:
             failure.path = remove_cycles(machine, failure.path)
         conclusion.failure = _convert_failure(machine, failure)

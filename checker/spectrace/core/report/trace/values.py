@@ -9,8 +9,10 @@ Each value is written in one form, but other tools use several. So reading depen
 type: a tuple may be a list, a record may be a map from strings, and an option may be a variant of
 any name.
 
-An *identity* is a member of a sort, and is written as its name. A *sparse* map lists only the keys
-whose values differ from a default.
+An *instance* is a spec with fixed sizes. An *identity* is a member of one of its sorts, such as a
+node, and is written as its name. A *sparse* map lists only the keys whose values differ from a
+default, as `{"else": default, "keys": {"#map": [...]}}`. A *unit* is the empty content of a variant
+such as `None`.
 """
 
 from __future__ import annotations
@@ -57,7 +59,7 @@ class ItfCodec:
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
         self.display = Display(instance)
-        self.variable = ""  # the variable that is being decoded
+        self.variable = ""  # the variable that is being decoded; states.py sets it
         self.identities: dict[str, dict[str, Id]] = {}  # by sort, then by any of their names
         # The tag that an option was first written with, by variable, type, and whether it is none.
         self.option_tags: dict[tuple[str, types.Type, bool], str] = {}
@@ -175,7 +177,10 @@ class ItfCodec:
         raise AssertionError(t)
 
     def _decode_identity(self, t: types.Sort, name: str) -> Id:
-        """Accepts the names of the spec and of its TLA+ export, also with Apalache's suffix."""
+        """Decodes an identity by its name in the spec or in the spec's TLA+ export.
+
+        The name may have Apalache's suffix for its type, as in `n1_OF_NODE`.
+        """
         if t.name not in self.identities:
             from spectrace.core.report.export.names import Naming
 
@@ -189,10 +194,17 @@ class ItfCodec:
         return by_name[name]
 
     def _decode_option(self, t: types.Option, data: Any) -> Value:
-        """Accepts the plain value, the variants `None` and `Some`, or two variants of other names.
+        """Decodes an option in any of these forms, here for an optional integer:
 
-        A variable must use the same two names throughout, or different values would be decoded as
-        the same.
+            no value                          the value 7
+            null, or one of NONE_NAMES        7
+            {"tag": "None", ...}              {"tag": "Some", "value": 7}
+            {"tag": "Idle", "value": UNIT}    {"tag": "Busy", "value": 7}
+
+        The content may also be a record with one field, such as {"n": 7}.
+
+        In the last row any tags will do. But a variable must use the same two throughout, or
+        different values would be decoded as the same.
         """
         means_none = isinstance(data, str) and data.lower() in NONE_NAMES
         if data is None or (means_none and not self._is_member(t.elem, data)):
@@ -203,7 +215,8 @@ class ItfCodec:
         content = data.get("value")
         if tag not in ("None", "Some"):
             try:
-                return self._decode(t.elem, data)  # an enum or record is a variant, too
+                # The variant may be the plain value: enums, unions and records are variants, too.
+                return self._decode(t.elem, data)
             except DECODING_ERRORS:
                 if isinstance(t.elem, types.Enum | types.Union):
                     raise
@@ -264,10 +277,12 @@ class ItfCodec:
 
     def _decode_map(self, t: types.MapOf, data: Any) -> Map:
         if types.is_sparse(t):
+            # `else` stands either beside `keys`, as `encode` writes it, or directly beside `#map`.
             exceptions = data[KEYS] if KEYS in data else {"#map": data["#map"]}
             entries = self._decode_entries(t.key, t.val, exceptions)
             return Sparse(self._decode(t.val, data[ELSE]), entries)
         entries = self._decode_entries(t.key, t.val, data)
+        # Any other map is total: it must have each value of its key type.
         key_count = types.card(t.key)
         if len(entries) != key_count or not all(types.is_member(key, t.key) for key in entries):
             raise TypeMismatchError(
@@ -325,7 +340,11 @@ def _as_tag(data: Any) -> str:
 
 
 def _as_variant(data: Any) -> tuple[str, Any]:
-    """The tag and content of a variant, which is a pair in modules exported for TLC."""
+    """Returns the tag and content of a variant.
+
+    Modules exported for TLC write a variant as the tuple of the two. A tuple of only the tag has a
+    unit as its content.
+    """
     if isinstance(data, dict) and "tag" in data:
         return str(_expect(data["tag"], str)), data.get("value")
     tag, *rest = _as_items(data)

@@ -1,4 +1,4 @@
-"""Writes the TLA+ translation of a PlusCal algorithm, paragraph by paragraph.
+r"""Writes the TLA+ translation of a PlusCal algorithm, paragraph by paragraph.
 
 This is the translator's last pass: macros are expanded, and labels and names are final. It writes
 the declarations, `Init`, an action for each label (steps.py, actions.py), `Next`, `Spec` and
@@ -8,6 +8,12 @@ file again changes as little as possible. That is the reason for the arithmetic 
 A *routine* is a process, a procedure, or the body of an algorithm without processes. The variable
 `pc` has the label at which each process stands, or "Done". A `Text` is a block of lines, which
 `join` puts side by side and `stack` one below the other (layout.py).
+
+A *step* is the code from one label to the next, and becomes one action. Of a routine, `operator`
+is its name in the translation, and `identity` is the `e` of `process (P = e)` or
+`process (P \in e)`. `is_set` says that a process or a variable is declared with `\in`. A routine
+is *endless* if its body is just one `while (TRUE)` loop. `fill` joins words into lines of a given
+width.
 """
 
 from __future__ import annotations
@@ -50,7 +56,9 @@ class SpecificationWriter:
         self.algorithm = algorithm
         self.options = options
         self.width = options.line_width
-        is_old = options.version is not None and options.version < 1.5  # it omitted nothing
+        # The user can ask for the output of a translator before version 1.5. That always has `pc`,
+        # and has `Termination` even for an endless algorithm without processes.
+        is_old = options.version is not None and options.version < 1.5
         self.has_pc = is_old or _needs_pc(algorithm)
         self.can_end = (
             syntax.DONE in algorithm.goto_targets
@@ -107,7 +115,8 @@ class SpecificationWriter:
         if not variables:
             raise algorithm.token.error(SYNTAX, "this algorithm has no variables")
         constants = [f"CONSTANT {syntax.DEFAULT_VALUE}"] if algorithm.has_default_value else []
-        if algorithm.definitions:  # they cannot see local variables
+        # The `define` block must not see the local variables, so these are declared after it.
+        if algorithm.definitions:
             yield stack(*constants, self.declare_variables(self.globals))
             yield stack("(* define statement *)", algorithm.definitions)
             yield self.declare_variables(self.locals)
@@ -124,6 +133,7 @@ class SpecificationWriter:
         return join(keyword, list_names(names, self.width - len(f"{keyword},")))
 
     def write_process_set(self) -> Text:
+        r"""Writes the set of all processes, such as `ProcSet == (1..N) \cup {0}`."""
         parts: list[Text | str] = []
         for process in self.algorithm.processes:
             opening, closing = "()" if process.is_set else "{}"
@@ -146,7 +156,15 @@ class SpecificationWriter:
             yield join("/\\ pc = ", self.write_initial_pc())
 
     def write_local_value(self, routine: Routine, variable: Variable) -> Text:
-        """Writes the conjunct of `Init` for a local variable or a parameter."""
+        r"""Writes the conjunct of `Init` for a local variable or a parameter.
+
+        In a set of processes `Procs`, the variable is a function:
+
+            variable v = e      v = [self \in Procs |-> e]
+            variable v \in S    v \in [Procs -> S]
+
+        Another such variable `w` in `e` becomes `w[self]`.
+        """
         if not self.takes_self(routine):
             return _write_initial_value(variable)
         domain = routine.identity or "ProcSet"
@@ -160,6 +178,11 @@ class SpecificationWriter:
         return join(f"{variable.name} = {bracket}self \\in ", domain, " |-> ", value, "]")
 
     def write_initial_pc(self) -> Text:
+        r"""Writes the first label of each process.
+
+        That is `"a"` without processes, `[self \in ProcSet |-> "a"]` with one declaration of
+        processes, and the same with a `CASE` on `self` with several.
+        """
         processes = self.algorithm.processes
         starts = [f'"{process.labels[0].action}"' for process in processes]
         if not self.algorithm.is_multiprocess:
@@ -184,9 +207,15 @@ class SpecificationWriter:
         if self.has_pc and routine.name:
             start = f"{routine.operator}{parameter} == "
             lines = fill(heads, _OR, self.width - len(start) - 3, len(_CONTINUED_OR))
+            # `attribute` records the line of the algorithm from which this text comes.
             yield attribute(join(start, _disjoin(list(lines))), routine.token.line)
 
     def write_next(self) -> Text:
+        """Writes `Next`.
+
+        Its disjuncts are, in order: the routines without the parameter `self`, the procedures that
+        have it, each set of processes, and `Terminating`.
+        """
         algorithm = self.algorithm
         names = [r.operator for r in algorithm.routines if r.name and not self.takes_self(r)]
         if not algorithm.is_multiprocess:

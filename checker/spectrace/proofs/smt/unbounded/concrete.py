@@ -4,6 +4,12 @@ If the axioms of an encoding excluded a real state, a proof would say nothing ab
 consistency.py asks the solver whether they allow the states of a small instance, and this module
 writes those down. A sort of three nodes gets three distinct constants and the fact that there are
 no others. A set becomes "x is this element or that one", and a map a chain of conditionals.
+
+An *instance* is the spec with fixed sizes and parameters. The `Theory` is the encoding: it has the
+Z3 sorts and functions, and compares and merges symbolic values (terms/shapes.py). Its types have
+symbolic sizes, and `binder.type` gives such a type the sizes of the instance. A `Formula` has a Z3
+term for each polarity, of which `pos` is the one to assert. A *family* is a set of quorums, such as
+all majorities, and is encoded as a sort with a membership relation.
 """
 
 from __future__ import annotations
@@ -63,7 +69,12 @@ MAX_COUNTED_MEMBERS = 2  # nor are the sets of more values than this
 
 
 class Concrete:
-    """Translates the values of one instance. Its methods raise TooLarge."""
+    """Translates the values of one instance. Its methods raise TooLarge.
+
+    The constructor collects `facts`, the Z3 terms that fix the sizes and list the elements of each
+    sort. A family or a sort of counted sets that is too large is left to the axioms. `equals_state`
+    then gives the conditions for one state.
+    """
 
     def __init__(self, theory: Theory, instance: Instance) -> None:
         self.theory = theory
@@ -72,8 +83,10 @@ class Concrete:
         self.binder = Binder(instance.model, instance.sizes)
         self.domains: dict[str, Domain] = {}  # by the name of the sort
         self.facts: list[Any] = []  # about the sizes, and the elements of the domains
-        self._conditions: dict[tuple[Any, ...], Formula] = {}  # most parts of states recur
-        self._sizes = []
+        # A cache, as most parts of states recur. A key is (symbolic value, concrete value), or
+        # (network, kind of message, its messages).
+        self._conditions: dict[tuple[Any, ...], Formula] = {}
+        self._sizes = []  # pairs of the Z3 symbol of a size or parameter, and its value
         for name, n in instance.sizes.items():
             if type(n) is int:
                 symbol = names.size(name) if name in instance.sorts else names.param(name)
@@ -81,7 +94,8 @@ class Concrete:
         self.facts += [size == n for size, n in self._sizes]
         for name, n in instance.sorts.items():
             self._add_domain(theory.sort(types.Sort(name)), n)
-        # Without integers, each range is a sort with a total order (terms/sorts.py).
+        # In an encoding without integers (`theory.numbers` is false), each range is a sort with a
+        # total order (terms/sorts.py). Its constants stand for the numbers in ascending order.
         for t, sort in theory.ordered.values():
             with suppress(BindError):  # a range in dead code may be empty
                 elements = self._add_domain(sort, types.card(self.binder.type(t)))
@@ -95,7 +109,11 @@ class Concrete:
                 self._add_counted_sets(sets)
 
     def _add_domain(self, sort: Any, size: int) -> list[Any]:
-        """Declares constants for the first elements of a sort."""
+        """Returns distinct constants for the first MAX_ELEMENTS elements of a sort, and records
+        them.
+
+        If these are all `size` elements, it adds the fact that there are no others.
+        """
         elements = [fresh_const(sort, "element") for _ in range(min(size, MAX_ELEMENTS))]
         self.domains[sort.name()] = Domain(elements, size <= MAX_ELEMENTS)
         self.facts.append(z3.Distinct(elements))
@@ -143,6 +161,7 @@ class Concrete:
         if family.name in self.model.quorums:
             call = ir.Call(types.Set(types.Set(family.member)), family.name, ())
             return sorted(map(sorted, self.binder.evaluate_constant(call)))
+        # For a condition such as `total < 2 * size`, put in the instance's sizes and try each size.
         values = list(types.values(member))
         quorums: list[Any] = []
         for size in range(len(values) + 1):
@@ -200,6 +219,7 @@ class Concrete:
     def _map(self, t: types.MapOf, entries: Any) -> SymbolicMap:
         if isinstance(entries, Sparse) or len(entries) > MAX_KEYS:
             raise TooLarge(f"{types.show(t)} has too many keys")
+        # A map has every key of its type, so the last entry needs no test: it is the final `else`.
         *pairs, (_, last) = [
             (self.value(t.key, key), self.value(t.val, value)) for key, value in entries.items()
         ]
@@ -218,6 +238,8 @@ class Concrete:
         """Yields the conditions that symbolic variables and a network are those of a state."""
         for name, value in variables.items():
             yield self._equals(value, self.model.vars[name].type, state[name])
+        # Which processes are Byzantine is part of the state: a set of identities, or a boolean for
+        # a single process.
         for process, faulty in self.theory.byzantine.values.items():
             ident = self.model.processes[process].ident
             t = types.BOOL if ident is None else types.Set(ident)
@@ -238,6 +260,8 @@ class Concrete:
         """The condition that a network has exactly these messages of one kind."""
         theory = self.theory
         kind = MessageKind(theory, message)
+        # `full` is the record type of a stored message, with `to` and `from` if the network keeps
+        # them. A row has the symbolic values of one message, for the fields that the encoding has.
         full = self.instance.messages[message].full
         rows = [
             [self.value(t, record.values[full.index(name)]) for name, t in kind.fields]
@@ -245,7 +269,9 @@ class Concrete:
         ]
         matchers = [kind.matcher(row) for row in rows]
         conditions = [kind.equals(net, lambda fields: any_of(x(fields) for x in matchers))]
-        for row in rows:  # no axiom says that the collections in a message exist
+        # No axiom says that the encoding has a value for each collection in a message, so that is
+        # stated here.
+        for row in rows:
             for (_, t), value in zip(kind.fields, row, strict=True):
                 if not types.is_scalar(t):
                     conditions.append(theory.exists(t, partial(theory.equal, value)))

@@ -13,6 +13,12 @@ Statements run in order, unlike the conjuncts of an action, so a swap of two var
 
 The `Writer` (formulas.py) translates the expressions. `code.ERROR` is a condition that always has
 an evaluation error, and the prover must show that it is never reached.
+
+A `Term` is a TLA+ expression with a `kind` and `operands`; `free` has the variables and bound
+names that it reads. Text of the `.spec` is `str`, and code.py combines it. `forms.UNDEFINED` is
+the term without a value, and writing one may raise `NoValue`. A type (types.py, here `t`) is a set
+of *cases*, such as "an integer or a record"; `t.only_case` gives the only one, or None. The
+*steps* of a path are its choices and guards in the order of evaluation.
 """
 
 from __future__ import annotations
@@ -56,6 +62,7 @@ class InitialValues:
     tests: list[Term] = field(default_factory=list)
 
     def as_path(self) -> Path:
+        """Returns a path that gives the variable any candidate, from which its type is inferred."""
         name = new_bound("x")
         return Path("", self.location, (Choice(name, self.candidates),), {self.variable: name})
 
@@ -87,7 +94,7 @@ def read_init(conditions: Iterable[Term], variables: Sequence[Term]) -> list[Ini
         if variable not in known:
             reason = f"no single conjunct of the initial predicate gives `{variable}` its value"
             raise Untranslatable(reason, variable.data.location)
-    # Each test goes to the last variable that it reads.
+    # Each test goes to the last variable that it reads, or to the very last one if it reads none.
     for test in tests:
         *_, last = (variable for variable in known if variable in test.free or not test.free)
         known[last].tests.append(test)
@@ -95,7 +102,13 @@ def read_init(conditions: Iterable[Term], variables: Sequence[Term]) -> list[Ini
 
 
 def loosen_choices(condition: Term, variables: Sequence[Term], loosened: list[Term]) -> Term:
-    """Lets each CHOOSE in an initial value take any candidate, and appends it to `loosened`."""
+    r"""Lets each CHOOSE in an initial value take any candidate, and appends it to `loosened`.
+
+    `condition` is a conjunct of Init. For example, `x = CHOOSE n \in S : n > 0` becomes, in
+    effect, `x \in {n \in S : n > 0}`. This only adds initial states, so a proof remains valid, but
+    a counterexample may depend on a choice that TLC does not make. Conjuncts other than `x = e`
+    and `x \in e` are returned unchanged.
+    """
     if condition.kind not in (Kind.EQUAL, Kind.IN) or condition.operands[0] not in variables:
         return condition
 
@@ -103,6 +116,8 @@ def loosen_choices(condition: Term, variables: Sequence[Term], loosened: list[Te
         return not forms.is_same(forms.replace_part(values, part, forms.UNDEFINED), values)
 
     def loosen(values: Term) -> Term:
+        # Each call removes one CHOOSE from the set `values`: one that contains no other, and reads
+        # no name that is bound around it.
         parts = (x for x in walk([values]) if x.kind is Kind.CHOOSE)
         innermost = (x for x in parts if all(y.kind is not Kind.CHOOSE for y in walk(x.operands)))
         closed = (x for x in innermost if x.free.issubset(variables))
@@ -126,7 +141,11 @@ def loosen_choices(condition: Term, variables: Sequence[Term], loosened: list[Te
 
 
 def find_fixed_domain(initial: InitialValues, paths: Iterable[Path]) -> Term | None:
-    """Returns the constant domain of a function variable, or None if a path may change it."""
+    """Returns the constant domain of a function variable.
+
+    Returns None if Init does not show one, or a path may change it. The caller states the domain as
+    a lemma.
+    """
     first = initial.candidates
     first = first.operands[0] if first.kind is Kind.SET and len(first.operands) == 1 else first
     # Init says either `f \in [S -> T]` or `f = [x \in S |-> e]`. S may only read the variables that
@@ -149,7 +168,14 @@ def find_fixed_domain(initial: InitialValues, paths: Iterable[Path]) -> Term | N
 
 
 def write_variable(writer: Writer, initial: InitialValues) -> str:
-    """Writes the `var` line of a variable, with its type and its initial values."""
+    """Writes the `var` line of a variable, with its type and its initial values.
+
+        var x: T = v                        one candidate, and no test
+        var x: T in W where <x is in S>     W is a finite type that includes the candidates S
+        var x: T in S                       otherwise
+
+    The last two forms also have the tests after `where`.
+    """
     variable = initial.variable
     candidates = initial.candidates
     type = writer.type_of(variable)
@@ -181,6 +207,8 @@ def _can_filter(writer: Writer, item: t.Type, whole: t.Type, stored: t.Type) -> 
     """
     first = t.only_case(whole)
     second = t.only_case(stored)
+    # A function with infinitely many possible values can range over a narrower type with the same
+    # keys. Any other variable ranges over its own type, unless that is a scalar (of depth 0).
     if isinstance(first, t.Function) and isinstance(second, t.Function) and not t.is_finite(stored):
         is_stored = first.key == second.key and writer.is_stored_as(first.item, second.item)
     else:
@@ -204,11 +232,14 @@ def write_path(writer: Writer, path: Path, variables: int) -> Iterator[tuple[str
                 parameters.append(f"{step.name}: {step.domain}")
             else:
                 body.append(f"choose {step.name} in {step.domain}")
+        # The path assigns primed variables, but the statements name the unprimed ones.
         values = {
             make(Kind.VARIABLE, data=target.data): substitute(value, chosen)
             for target, value in path.values.items()
         }
         try:
+            # `steps` has a false guard only if an earlier one may have an error
+            # (`_expand_choices`).
             if len(values) < variables or code.FALSE in steps:
                 raise NoValue
             with writer.assuming(*steps):
@@ -227,8 +258,13 @@ def _expand_choices(
 ) -> Iterator[tuple[list[Loop | str], dict[Term, Term]]]:
     """Turns the choices among the steps `pending` into loops, in each way that their sets allow.
 
-    Yields the written loops and tests, and the element that stands for each chosen name. `done` and
-    `chosen` are the same for the earlier steps.
+    The writer describes a set by *generators*, each of which is some loops and tests and the
+    element that they build. A union of two sets of records may have one for each, with a loop for
+    each field. Every generator gives a result of its own.
+
+    A result is the loops and the written tests, and the element that stands for each chosen name.
+    `done` and `chosen` are the same for the earlier steps. A result ends at a false test, and is
+    dropped unless one of its tests may have an error.
     """
     for index, step in enumerate(pending):
         if isinstance(step, Choice):
@@ -261,6 +297,8 @@ def _write_assignments(writer: Writer, values: Mapping[Term, Term]) -> list[str]
         if value is not x
     }
 
+    # This searches the written text for the name. A match within a longer name costs at most a
+    # needless `let`.
     def is_read(variable: Term) -> bool:
         others = [lines for other, lines in pending.items() if other is not variable]
         return any(names[variable] in line for lines in others for line in lines)
@@ -281,7 +319,17 @@ def _write_assignments(writer: Writer, values: Mapping[Term, Term]) -> list[str]
 
 
 def _assign(writer: Writer, old: Term, place: str, type: t.Type, new: Term) -> list[str]:
-    """Returns statements that change `place` from `old` to `new`, in only the part that differs."""
+    r"""Returns statements that change `place` from `old` to `new`, in only the part that differs.
+
+    `place` is text such as `f[k]`, and `old` is the term for its present value.
+
+        old \cup S, old \ S        place += S, place -= S
+        [old EXCEPT !.a = v]       place.a := v
+        [old EXCEPT ![k] = v]      place[k] := v, under an `if` unless k is surely in the domain
+
+    Nested updates recurse. Anything else is assigned whole, and so is a *table*: a function with
+    unbounded keys, which is stored as a set of pairs.
+    """
     case = t.only_case(type)
     if new.kind in (Kind.EXCEPT, Kind.CUP, Kind.DIFFERENCE) and forms.is_same(new.operands[0], old):
         operand = new.operands[1]

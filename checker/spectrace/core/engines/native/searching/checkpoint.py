@@ -14,6 +14,16 @@ list. When one grows, the layout of all rows changes, and the search goes on in 
 REPLACEMENT. Its checkpoint counts as soon as it has as many levels as the old one, and only then
 are the old files removed. Its files move up when the search ends or, after a crash, when the folder
 is next used.
+
+Besides `format`, the `version` of spectrace and its own `checksum`, the manifest has these keys:
+
+    about    the settings, by name
+    same     the hashes that must be unchanged: those of the inputs, and of the layout of rows
+    search   the progress: `SavedLevels` for a search in memory. A sorted search (levels.py) lists
+             its levels in `sizes` instead of `ends`
+    rooms    the capacities
+
+A *witness* is the first state that was found to satisfy a reachability goal.
 """
 
 from __future__ import annotations
@@ -63,6 +73,7 @@ FORMATS = (FORMAT, SORTED, SHARED, SERIALISED)
 # Earlier formats, which differ from the current ones only in lacking checksums.
 WITHOUT_CHECKSUMS = {1: FORMAT, 2: SORTED, 3: SHARED}
 REPLACEMENT = "checkpoint.wider"
+# The files that any kind of search may write. The manifest must be first, for `_remove_replaced`.
 FILES = (
     "checkpoint.json",
     "states",
@@ -149,9 +160,10 @@ class SearchFolder:
         return self.path / "checkpoint.json"
 
     def read(self, layout_hash: str) -> tuple[int, dict[str, Any]] | None:
-        """The format and the data of the saved search; None if a new search begins.
+        """Returns the format and the manifest's `search` entry; None if a new search begins.
 
-        Raises CheckpointError, OSError.
+        `layout_hash` identifies how this search packs states into rows. Raises CheckpointError if
+        the folder does not fit this search, and OSError.
         """
         if not self.resumes:
             self.check_unused()
@@ -176,12 +188,14 @@ class SearchFolder:
             machines = "one machine" if self.shared else "several machines"
             hint = "resume it without --ray" if self.shared else "resume it with --ray"
             raise CheckpointError(f"{self.path} was saved by a search on {machines}", hint)
-        # A parameter that an edit has added is no setting that the user could restore.
+        # If an input was edited, only the saved settings are compared: a parameter that the edit
+        # has added is no setting that the user could restore. The next loop then reports the edit.
         is_edited = not self.input_hashes.items() <= saved_hashes.items()
         for name in settings if is_edited else dict.fromkeys([*settings, *self.settings]):
             old = settings.get(name)
             new = self.settings.get(name)
-            # Earlier releases stored no entries that are written like flags.
+            # Earlier releases stored no settings whose names begin with "-", so the manifest may
+            # lack these.
             if old != new and (name in settings or not name.startswith("-")):
                 raise CheckpointError(
                     f"{self.path} was saved with {_format_setting(name, old)}, "
@@ -218,10 +232,13 @@ class SearchFolder:
         Raises CheckpointError, OSError.
         """
         if self.replaces:
+            # This is the subfolder REPLACEMENT, so the folder above is locked. On release, the
+            # stack unwinds: the replacement is moved up or dropped, and then the lock is freed. If
+            # the move fails, the next search that uses the folder completes it.
             with ExitStack() as held:
                 held.callback(self.replaces.hold())
                 self.path.mkdir()
-                held.enter_context(suppress(OSError))  # then the next search moves the files
+                held.enter_context(suppress(OSError))
                 held.callback(_settle_replacement, self.replaces.path)
                 return held.pop_all().close
         if self.resumes and not exists(self.path):
@@ -261,6 +278,8 @@ class SearchFolder:
             return
         if self.resumes and not exists(self.file):
             raise CheckpointError(f"{self.path} holds no saved search", "--save FOLDER makes one")
+        # Without the mark, an existing file of one of these names is the user's. The exceptions are
+        # an empty `lock`, and the files of the search that is being resumed.
         for name in ("lock",) if self.resumes else FILES:
             if os.path.lexists(self.path / name) and (name, size) != ("lock", 0):
                 raise CheckpointError(
@@ -269,7 +288,11 @@ class SearchFolder:
         lock.write_bytes(LOCK_CONTENT)
 
     def write(self, version: int, layout_hash: str, search: dict[str, Any]) -> None:
-        """Replaces checkpoint.json. Raises OSError."""
+        """Replaces checkpoint.json, with `version` as its format. Raises OSError.
+
+        In the subfolder REPLACEMENT, this also removes the old search once it has been caught up
+        with.
+        """
         data = {
             "format": version,
             "version": self.version,
@@ -287,6 +310,7 @@ class SearchFolder:
 
 
 def _count_levels(path: Path) -> int:
+    """Returns the number of levels that are saved in a folder; 0 if its manifest is unreadable."""
     with suppress(*UNREADABLE):
         search = _read_manifest(path / "checkpoint.json")["search"]
         return len(search["sizes"] if "sizes" in search else search["ends"])
@@ -321,6 +345,8 @@ def _settle_replacement(path: Path) -> None:
     replacement = path / REPLACEMENT
     if _is_replaced(path):
         _remove_replaced(path)
+        # The manifest moves last: until then, the next search still finds it here and moves the
+        # rest.
         for entry in sorted(replacement.iterdir(), key=lambda x: x.name == "checkpoint.json"):
             if entry.match("[0-9]*-of-[0-9]*"):  # the share of one machine
                 shutil.rmtree(path / entry.name, ignore_errors=True)
@@ -376,6 +402,11 @@ class Checkpoint:
 
     `add` writes levels, and `commit` makes them valid. A background thread does that while the
     search continues. Its errors are raised by the next call of `due`, `add` or `commit`.
+
+    States are numbered in the order of the files. A row has `words` words of 8 bytes, and a parent
+    has 4 bytes. Anything beyond the committed rows is overwritten when the search resumes. The
+    thread reads rows from the search's own memory, so those from `copied` to `written` must stay
+    there.
     """
 
     def __init__(
@@ -442,7 +473,12 @@ class Checkpoint:
         return not self._pending and perf_counter() - self._last > self._pause
 
     def add(self, part: Partition, end: int, witnesses: dict[int, tuple[int, int]]) -> None:
-        """Writes the levels that are not yet written, up to the one that ends at `end`."""
+        """Starts to write the rows of `part`, the search's store of states, that are not yet
+        written.
+
+        `end` is the number of states up to the end of the last level to save. `witnesses` has the
+        form of `SavedLevels.witnesses`, and is stored by the next `commit`.
+        """
         pieces = part.arena.read_pieces(range(self.written, end))
         self._in_background(self._append_pieces, pieces, part.parent_ids())
         self.written = end
@@ -455,9 +491,11 @@ class Checkpoint:
     def take(
         self, pieces: Iterator[tuple[Rows, Ids]], witnesses: dict[int, tuple[int, int]]
     ) -> Iterator[tuple[Rows, Ids]]:
-        """Writes the first levels piece by piece, and yields the pieces again.
+        """Writes the levels that are carried over from an earlier search, while the new one loads
+        them.
 
-        witnesses: those in these levels.
+        Each piece is some rows and their parents. It is written at once, not in the background, and
+        then yielded again. `witnesses` are those in these levels.
         """
         self.witnesses = dict(witnesses)
         for rows, parents in pieces:
@@ -478,7 +516,7 @@ class Checkpoint:
         Raises OSError.
         """
         saved = SavedLevels(list(ends), **vars(counters))
-        saved.witnesses = self.witnesses  # by the numbers of their states
+        saved.witnesses = self.witnesses  # `counters` has their rows, but their numbers are saved
         self._in_background(self._commit, saved)
 
     def _commit(self, saved: SavedLevels) -> None:

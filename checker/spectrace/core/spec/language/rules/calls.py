@@ -7,6 +7,15 @@ a placeholder, whose unknown type causes no further errors.
 global definitions, built-in operators (CALLS), records, and last the definitions of a process as
 seen from outside it, as in a property. Most of the rest words the error for a name that is none of
 these.
+
+The `TypeChecker` holds the context. `scope` has the bound names (`locals`) and the process that the
+expression is in, if any; `names` has the spec's declarations, and `names.use` records a use of one.
+`checker.expr` types a subexpression, and `checker.apply` a built-in operator on typed arguments.
+`report.error(code, message, span, expected, hint)` records an error and goes on; `checker.reject`
+takes the same arguments and also returns the placeholder.
+
+A call may have `generators`, as `sum(e for x in S)` has; its only argument is then `e`. A
+*procedure* is a definition with a block of statements, which has no value.
 """
 
 from __future__ import annotations
@@ -64,6 +73,8 @@ def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
         }.get(name, f"a set is `{{{body} for …}}`")
         expected = "`sum`, `min`, `max`, `only`, `union` or `intersection` before it"
         return checker.reject("E302", f"`{name}` does not take a generator", e.span, expected, hint)
+    # A call that an imported module has resolved to a built-in stays one, whatever this spec
+    # declares. Otherwise a declaration shadows any built-in that is not RESERVED.
     if e.built_in:
         return _check_builtin(checker, e)
     own = checker.scope.process
@@ -165,6 +176,8 @@ def _report_not_callable(checker: TypeChecker, e: s.Call, what: str) -> ir.Expr:
     hint = None
     if variable:
         variable.read = True
+        # Inside its process, a variable has its declared type (`cell`). From outside, that of a
+        # process with several instances is a map from their identities.
         t = variable.cell if variable.process is checker.scope.process else variable.type
         if len(e.args) == 1 and isinstance(t, types.MapOf | types.Seq):
             hint = f"an index goes in `[…]`: `{name}[{checker.text(e.args[0])}]`"
@@ -190,7 +203,11 @@ def _recover_from_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
 
 
 def check_record(checker: TypeChecker, e: s.Call, t: types.Type | None = None) -> ir.Expr:
-    """Types a record constructor: `R(a, b)` or `R(f = a, g = b)`."""
+    """Types a record constructor: `R(a, b)` or `R(f = a, g = b)`.
+
+    `t` is given for a record that this spec does not declare: one of the abstract spec in a
+    refinement.
+    """
     checker.names.use(e.name.name, e.name.span)
     t = t or checker.names.types.get(e.name.name)
     if not isinstance(t, types.Record):
@@ -207,6 +224,8 @@ def check_record(checker: TypeChecker, e: s.Call, t: types.Type | None = None) -
 
 
 def _order_keyword_args(checker: TypeChecker, e: s.Call, t: types.Record) -> list[s.Expr] | None:
+    """Returns named arguments in the order of the record's fields; None after reporting an
+    error."""
     given = {a.name.name: a.value for a in e.args if isinstance(a, s.Keyword)}
     for a in e.args:
         if isinstance(a, s.Keyword) and a.name.name not in dict(t.fields):
@@ -238,9 +257,12 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
         e = s.Call(e.span, e.name, [s.Number(e.name.span, 0), *e.args])
     if name == "byzantine":
         return check_byzantine(checker, e)
+    # A name may have an operator for each number of arguments, as in `max(S)` and `max(a, b)`. If
+    # none fits, the first one gives the error.
     operator = next((r for r in CALLS[name] if len(r.params) == len(e.args)), CALLS[name][0])
     if not check_arity(checker, e, name, operator.params, e.args):
         return checker.placeholder(e.span)
+    # `len(Node)` is the size of the sort, for which no set is built.
     if name == "len" and isinstance(e.args[0], s.Name) and _is_sort(checker, e.args[0].name):
         checker.names.use(e.args[0].name, e.args[0].place)
         return checker.types.size(e.args[0].name, e.span)
@@ -255,9 +277,10 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
 def _select_by_order(
     checker: TypeChecker, e: s.Call, left: ir.Expr, right: ir.Expr
 ) -> ir.Expr | None:
-    """`max(a, b)` as `if a > b then a else b`, and `min` alike, for ordered types but numbers.
+    """Translates `max(a, b)` to `if a > b then a else b`, and `min` alike.
 
-    Numbers have operators of their own, which compute the interval of the result.
+    Returns None if the ordinary operator is to be applied instead. It reports arguments that have
+    no common ordered type, and for numbers it computes the interval of the result.
     """
     try:
         t = join(left.type, right.type)
