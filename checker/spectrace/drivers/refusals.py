@@ -17,6 +17,13 @@ of the spec, so the code must change and send nothing. There are three:
 which the code may be. Each of these is a *candidate*, or `Link`, and an input is added only if all
 of them refuse it. `tracking.py` then follows what the code may have kept, and `strategies.py`
 decides when to give which.
+
+Terms from graph.py and tracking.py: a `Node` is a state of the spec, and its `key` is that state in
+compact form. `graph.expand(node)` has the inputs that the spec enables there. A `Label` names a
+step, and its `signature` is the action or handler. An input's `receipt` says who gets which
+message. The *driver* is the user's adapter to the code, and `graph.methods` has its settings; for
+the signatures in `unrefused`, it wants no refused inputs. `Receivers` evaluates the guards of
+handlers.
 """
 
 from __future__ import annotations
@@ -36,7 +43,7 @@ from spectrace.drivers.models.spec import DrivenSpec
 if TYPE_CHECKING:
     from spectrace.drivers.tracking import Link
 
-MAX_SITUATIONS = 50_000  # that are remembered
+MAX_SITUATIONS = 50_000  # beyond so many, the cache of `extend` is cleared
 MAX_WAITING = 2  # calls that the code keeps at one time; each multiplies the candidates
 RULES = {  # by the kind of a refused input
     "handler": "the code has to ignore such a message, or keep it until the spec accepts it",
@@ -51,7 +58,7 @@ class Outstanding:
 
     def __init__(self) -> None:
         self.sent: frozenset[Message] = frozenset()
-        self.armed: dict[Hashable, AbstractInput] = {}
+        self.armed: dict[Hashable, AbstractInput] = {}  # for each timer, the input that fires it
 
     def update(self, last: AbstractInput | None, sent: Sequence[Message], now: Situation) -> None:
         """Notes an input, the messages that it has caused, and the situation after it."""
@@ -90,10 +97,18 @@ class Refusals:
         return Refusals(graph, receivers) if has_any else None
 
     def extend(self, plain: Situation, links: Sequence[Link], past: Outstanding) -> Situation:
-        """The situation of these candidates, with the refused inputs beside those of `plain`."""
-        # Many behaviours can share a situation, so its key has only what changes the inputs. Sent
-        # messages do if a handler has a `discard`, and those that the code may have kept (`held`)
-        # if the network counts copies.
+        """Returns the situation `plain` with the refused inputs added.
+
+        `plain` has only the inputs that the spec enables, and `links` are its candidates. A link's
+        `held` are the receipts of refused messages that the code may have kept, and `calls.waiting`
+        the requests that it keeps.
+
+        The result may also lack a delivery of `plain`, if the code may have kept all copies of that
+        message.
+        """
+        # Many behaviours can share a situation, so its key has only what changes the inputs. The
+        # messages sent so far matter only if a handler has a `discard`. Those that the code may
+        # have kept matter only if the network counts copies.
         has_copies = self.graph.spec.network != "set"
         sent = past.sent if self.receivers and self.receivers.discards else frozenset()
         has_room = all(len(link.calls.waiting) < MAX_WAITING for link in links if link.calls)
@@ -102,15 +117,18 @@ class Refusals:
         if key not in self._situations:
             if len(self._situations) > MAX_SITUATIONS:
                 self._situations.clear()
-            # The messages, the requests and the timers, each only if all candidates agree.
+            # First come the enabled inputs and refused deliveries on which all candidates agree.
             first, *others = (self._add_messages(plain.inputs, link, sent) for link in links)
             common = set(first).intersection(*others)
             inputs = [input for input in first if input in common]
+            # Then come the requests (here `held` means held back) and timers that all of them
+            # refuse.
             calls = self.graph.calls.values() if has_room else ()
             held = [x for x in calls if all(self._is_held_back(x, link) for link in links)]
             timers = sorted(past.armed.values(), key=lambda input: input.text)
             late = [x for x in timers if all(self._is_late(x, node) for node in plain.nodes)]
             inputs += map(self._mark_refused, [*held, *late])
+            # The last arguments are `is_restricted`, and the results of the inputs tried so far.
             self._situations[key] = Situation(plain.nodes, tuple(inputs), False, {})
         return self._situations[key]
 
@@ -131,8 +149,9 @@ class Refusals:
         key = link.node.key
         if call.signature in methods.unrefused or not self.receivers.is_running(call.label, key):
             return False
-        # If its action is enabled, only a running request can be in its way. If not, that must not
-        # be due to a limit that merely keeps the model finite (models/bounds.py).
+        # If the request's action is enabled, only another request of the same process can be in its
+        # way. If it is disabled, that must not be due to a limit that merely keeps the model finite
+        # (models/bounds.py).
         if call in self.graph.expand(link.node):
             return not requests.service.admits(link.calls, requests.calls[call.label])
         return not requests.is_beyond_model(call.label, key)
@@ -151,7 +170,12 @@ class Refusals:
     def _add_messages(
         self, enabled: Sequence[AbstractInput], link: Link, sent: frozenset[Message]
     ) -> Sequence[AbstractInput]:
-        """The enabled inputs, and the deliveries that one candidate refuses."""
+        """Returns the enabled inputs, and the deliveries that one candidate refuses.
+
+        Deliveries of a message are left out if the code may have kept all its copies.
+
+        sent: all messages of the behaviour so far; empty if no handler has a `discard`.
+        """
         if self.receivers is None:
             return enabled
         node = link.node
@@ -170,7 +194,13 @@ class Refusals:
     def _list_refused(
         self, node: Node, messages: Iterable[Message], accepted: Container[object], is_gone: bool
     ) -> list[AbstractInput]:
-        """The deliveries of these messages that can happen, and are not among the `accepted`."""
+        """Returns the deliveries of these messages that can happen, but that the spec does not
+        accept.
+
+        accepted: the receipts of the enabled deliveries.
+        is_gone: the messages are not in the spec's network, so they can arrive only where a
+        `discard` condition explains that.
+        """
         assert self.receivers
         refused = [
             input
@@ -195,9 +225,11 @@ class Refusals:
     # ── choosing and explaining ──
 
     def pick_new(self, situation: Situation, rng: random.Random) -> AbstractInput | None:
-        """A refused input that its process has never had while its variables had these values.
+        """Picks a refused input that its process has never had while its variables had these
+        values.
 
-        A process cannot see the variables of others, so one try stands for many states.
+        A process cannot see the variables of others, so one try stands for many states. The input
+        is noted as tried. Returns None if there is none.
         """
         key = situation.nodes[0].key
         variables: dict[Hashable, Hashable] = {}  # of each process
@@ -215,12 +247,15 @@ class Refusals:
         return input
 
     def _read_variables(self, label: Label, key: Hashable) -> Hashable:
+        """Returns the values of the variables of the label's process; for TLA+, the whole state."""
         return self.receivers.read_variables(label, key) if self.receivers else key
 
     def explain(self, inputs: Sequence[AbstractInput], situations: Sequence[Situation]) -> str:
-        """Returns a failure's remark on its last refused input: why the spec refuses it.
+        """Returns a remark for the report of a failure: why the spec refuses the last refused
+        input.
 
-        The text is empty if there is no such input.
+        `situations[i]` is the situation before `inputs[i]`. The text is empty if no input was
+        refused.
         """
         refused = [pair for pair in zip(inputs, situations, strict=False) if pair[0].is_refused]
         if not refused:

@@ -55,6 +55,13 @@ LISTED_STATES = 100_000  # -continue shows each violation among these
 
 
 class Search:
+    """One run of model checking, from loading the model to TLC's final counts.
+
+    The `session` has the command line (`settings`), the opened model with its evaluator, and the
+    `writer` of TLC's messages. The spec's output collects in `session.held` while that is a list,
+    and is written without waiting while it is None.
+    """
+
     def __init__(self, session: Session) -> None:
         self.session = session
         self.settings = settings = session.settings
@@ -87,8 +94,8 @@ class Search:
             self.options = replace(self.options, depth_first=True, threads=1)
         self._started = time.monotonic()
         self._has_counted_initial = False
-        self._has_continued = False
-        self._progress: Progress | None = None
+        self._has_continued = False  # has -continue gone on after a violation?
+        self._progress: Progress | None = None  # the latest report of the search
 
     def run(self) -> int:
         """Loads, searches and reports. Returns the exit code, and raises as `check` does."""
@@ -122,7 +129,10 @@ class Search:
         return self._conclude(result, report)
 
     def _search(self, model: TlaModel) -> tuple[Result, TlaReport]:
-        """Runs one search. If it cannot be saved, it is run without checkpoints."""
+        """Runs one search, and writes the count of initial states if that is still due.
+
+        If the search cannot be saved, it is run without checkpoints.
+        """
         try:
             result = check_model(model, self.options, self.session.end)
         except UsageError as error:
@@ -131,10 +141,12 @@ class Search:
             self.writer.write_warning(f"No checkpoints are made: {error.text}")
             self.options = replace(self.options, save=None)
             return self._search(model)
-        self.session.result = self.session.result or result
+        self.session.result = self.session.result or result  # it keeps that of the first search
         report = cast(TlaReport, make_report(result))
         if not (report.failure and is_initial(report.failure, report.model)):
             self._write_initial()
+        # After a failure or a complete search, there is nothing to resume. EFFECTS means that the
+        # search is complete, but a temporal property depends on an operator such as `TLCGet`.
         if self.options.save and (report.failure or result.stopped_by in (None, StopCause.EFFECTS)):
             self._remove_checkpoint(Path(self.options.save))
         return result, report
@@ -146,15 +158,18 @@ class Search:
     ) -> tuple[Result, TlaReport]:
         """Shows the violations, and returns the search without the violated properties.
 
-        pristine: a copy of the evaluator from before the first search.
+        The listing pass comes first, if the first search was small. Then each round drops one
+        violated property, shows its violation unless the listing has, and searches again.
+
+        pristine: a copy of the evaluator from before the first search, for the listing pass.
         """
         session = self.session
         self._has_continued = True
         self.options = replace(self.options, save=None, resume=None)
-        shown: set[str] = set()
-        has_all = False
+        shown: set[str] = set()  # the names of the properties whose violations were listed
+        has_all = False  # has the listing covered all states?
         if result.distinct_states <= LISTED_STATES:
-            session.held = None  # the next search prints the same
+            session.held = None  # drops the held output, which the listing prints again
             has_all = self._show_violations(pristine, shown)
         while _can_continue(report):
             failure = report.failure
@@ -168,7 +183,9 @@ class Search:
         if not has_all:
             self.writer.write(Code.GENERAL, NOT_ALL_SHOWN)
         elif result.verdict is Verdict.HOLDS:
-            session.check_postconditions(None)  # they hold, but their output is missing
+            # The postconditions hold, but the quiet search has not printed their output. None
+            # stands for no failure.
+            session.check_postconditions(None)
         return result, report
 
     def _show_violations(self, evaluator: Evaluator, shown: set[str]) -> bool:
@@ -186,7 +203,13 @@ class Search:
         return stopped_by in (None, StopCause.EXIT)
 
     def _list_violations(self, evaluator: Evaluator) -> tuple[list[Failure], str | None]:
-        """Returns the violations for `-continue`, and the limit that has ended their search."""
+        """Returns the violations for `-continue`, and the limit that has ended their search, if
+        any.
+
+        Machine code is used if the model is *repeatable* (it depends on neither chance nor the
+        registers of `TLCSet`), takes the interpreter too long, and can be compiled. Otherwise the
+        interpreter runs, and a warning names the operator to blame if that is slow.
+        """
         inspector = Inspector(evaluator.model, evaluator)
         if inspector.is_repeatable() and not self._ends_soon(evaluator.copy(quiet=True)):
             from spectrace.tlc_cli.violations import NotCompilable, list_violations
@@ -205,7 +228,7 @@ class Search:
             stopped_by = self._list_with_reference(evaluator)[1]
         if stopped_by == StopCause.INTERRUPT:
             raise KeyboardInterrupt
-        return stopped_by != StopCause.WORK
+        return stopped_by != StopCause.WORK  # WORK means that the meter has ended the trial
 
     def _list_with_reference(self, evaluator: Evaluator) -> tuple[list[Failure], str | None]:
         failures: list[Failure] = []
@@ -254,6 +277,7 @@ class Search:
         statistics = self.session.evaluator.statistics
         if progress.transitions:
             self._write_initial()
+            # With -continue, the output stays held as long as a listing pass may still repeat it.
             if not self.settings.continues or progress.distinct > LISTED_STATES:
                 self.session.release_output()
         if self._has_counted_initial and self.session.is_progress_due():
@@ -280,7 +304,8 @@ class Search:
         writer = self.writer
         failure = report.failure
         has_temporal = bool(report.model.temporal_properties) and result.stopped_by is None
-        # A finite prefix already violates the temporal property, so TLC finds it during its search.
+        # `bad_prefix` is a finite behaviour that already violates the temporal property. TLC finds
+        # that during its search, so there are no messages about checking temporal properties.
         if failure and failure.bad_prefix:
             failure = replace(failure, behaviour=failure.bad_prefix)
             has_temporal = False
@@ -315,6 +340,7 @@ class Search:
             from spectrace.tlc_cli.dump import write_dump
 
             write_dump(self._dump, report, self.settings, writer)
+        # No counts follow a violation in an initial state, but they do follow an evaluation error.
         if failure and is_initial(failure, report.model) and status != Status.EVALUATION:
             return status
         if self._coverage:
@@ -343,8 +369,11 @@ class Search:
         status: int = Status.SUCCESS
         if result.stopped_by == StopCause.EFFECTS:
             session.verdict = "unknown"  # a warning will name the properties
+        # EVENT means that a failure has ended the search, which is written below.
         elif result.stopped_by not in (None, StopCause.EVENT):
             status = self._write_stop(result)
+        # Has the search counted the predicates of the configuration's `_POSSIBLE`? If not,
+        # `check_postconditions` does not report that one of them was never true.
         has_counts = result.engine == "python"
         if failure:
             status = session.write_failure(failure)

@@ -12,7 +12,11 @@ from the whole table, mainly from what its operations *write*, that is, store in
 - A bare `true` is a truth value, but `"true"` inside a JSON cell is a string. If a table has both,
   the bare cell may be either, so the table is refused.
 
-Throughout, `names` maps each column's heading to its standard field name (fields.py).
+Throughout, `names` maps each column's heading to its standard field name (fields.py). A `row` has
+the text of its cells by heading, and `cells` has the same by field name. The constants of fields.py
+list the field names for one purpose: NAMES for the operation's name, and OLD and NEW for the two
+values of a `cas` (compare and swap). `cell_value` reads a text as a number, truth value, null or
+JSON if it can.
 """
 
 from __future__ import annotations
@@ -33,6 +37,7 @@ from spectrace.logs.files.tables import ROUNDED_HINT, CsvTable, cell_value
 VALUES = {*fields.ARGUMENTS, *fields.ANSWERS, *fields.OLD, *fields.NEW}
 TIMES = {*fields.FIRST, *fields.LAST, *fields.LENGTHS, *fields.STAMPS} - VALUES
 COMPARED = {*VALUES, *fields.KEYS, *fields.CALL_IDS, *fields.CLIENTS}
+# The operations that store no value from their row.
 WITHOUT_ARGUMENT = {"read", "dequeue", "acquire", "release", "increment", "decrement"}
 WITHOUT_ARGUMENT |= {"remove", "peek"}
 DECIMAL_COMMA = re.compile(r" *-?\d+,\d+(?:[eE][+-]?\d+)? *", re.ASCII)
@@ -53,12 +58,19 @@ def _cells_with_own_spaces(table: CsvTable, names: dict[str, str]) -> set[str]:
     rows = [{names[column]: cell for column, cell in row.items()} for _, row in table.rows]
     if _appends_texts(table, names):
         return {cell for cells in rows for name, cell in cells.items() if name in VALUES}
+    # If both "a" and " a" are written, both are kept. The empty text is included so that a written
+    # cell of only spaces differs from an empty one.
     written = {cells.get(name, "") for cells in rows for name in _written_columns(cells)} | {""}
     spellings = Counter(cell.strip() for cell in written)
     return {cell for cell in written if spellings[cell.strip()] > 1}
 
 
 def _decode_rows(table: CsvTable, names: dict[str, str]) -> Iterator[LogLine]:
+    """Yields a line for each row, with each cell as a text, a converted value, or None.
+
+    A cell stays text if it is one of `_cells_that_stay_text`, or a number that is a piece of an
+    appended text. An empty cell is None, and so is any other placeholder among the VALUES.
+    """
     texts = _cells_that_stay_text(table, names)
     decimal_comma = _has_decimal_commas(table, names)
     holds_texts = _appends_texts(table, names)
@@ -83,7 +95,8 @@ def _decode_rows(table: CsvTable, names: dict[str, str]) -> Iterator[LogLine]:
 
 
 def _check_unambiguous(table: CsvTable, names: dict[str, str], lines: list[LogLine]) -> None:
-    """Raises UsageError if a cell that is not read as a string is a string in a JSON cell."""
+    """Raises UsageError if a bare cell such as `true` also occurs as a string inside a JSON
+    cell."""
     columns = [column for column in table.columns if names[column] in VALUES]
     line_of_string: dict[str, int] = {}
     for line in lines:
@@ -100,6 +113,7 @@ def _check_unambiguous(table: CsvTable, names: dict[str, str], lines: list[LogLi
             if not cell or cell not in line_of_string:
                 continue
             value = line.data[column]
+            # Values are compared by this name. It is the same for 1 and "1", so they do no harm.
             if identity_name(value) == identity_name(cell):
                 continue
             if names[column] in fields.ANSWERS and not _returns_stored_value(row, names):
@@ -119,6 +133,7 @@ def _returns_stored_value(row: dict[str, str], names: dict[str, str]) -> bool:
 
 
 def _possible_actions(cells: dict[str, str]) -> Collection[str]:
+    """Returns the normalised name of a row's operation, and its synonyms."""
     return fields.possible_actions(fields.first(cells, (*fields.NAMES, "type"), "").strip())
 
 
@@ -140,8 +155,12 @@ def _has_decimal_commas(table: CsvTable, names: dict[str, str]) -> bool:
 
 
 def _cells_that_stay_text(table: CsvTable, names: dict[str, str]) -> set[str]:
-    """Returns the written cells that would otherwise be mistaken for null, or for another value."""
-    written: dict[str, set[str]] = defaultdict(set)
+    """Returns the written cells that would otherwise be mistaken for null, or for another value.
+
+    If one operation writes `NA`, that cell is a text wherever it is compared. If a column has
+    writes of both `1` and `1.0`, the first becomes a number and the second stays a text.
+    """
+    written: dict[str, set[str]] = defaultdict(set)  # the written cells, by their field name
     for _, row in table.rows:
         cells = {names[column]: cell for column, cell in row.items()}
         for name in _written_columns(cells):
@@ -154,7 +173,7 @@ def _cells_that_stay_text(table: CsvTable, names: dict[str, str]) -> set[str]:
                     written["new"].add(new)
     texts = set()
     for column in written.values():
-        spellings = defaultdict(list)
+        spellings = defaultdict(list)  # the cells for each value, by its usual spelling in JSON
         for cell in column:
             value = cell_value(cell)
             if not isinstance(value, str | list | dict):
@@ -169,7 +188,10 @@ def _cells_that_stay_text(table: CsvTable, names: dict[str, str]) -> set[str]:
 
 
 def _written_columns(cells: dict[str, str]) -> tuple[str, ...]:
-    """The columns of a row whose values the operation can store."""
+    """Returns the field names under which a row may have a value that its operation stores.
+
+    A row need not have them all. For a `cas` without a cell for the new value, the name is "".
+    """
     actions = _possible_actions(cells)
     if "cas" in actions:
         return (fields.first_name(cells, fields.NEW) or "",)

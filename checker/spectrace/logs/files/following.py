@@ -4,6 +4,9 @@ A search may read a log several times, each a *pass*, but a pipe or a rotated fi
 once. So the lines are copied to a temporary file, unless the reader needs only one pass. A pass
 reads that copy first, and then pulls new bytes from the source (tail.py). The copy is in UTF-8 and
 has only complete lines, with a marker where the source went on in another file.
+
+In this file, a *row* is the bytes of one line, before it is parsed into a `LogLine`. OTLP is the
+JSON format of OpenTelemetry, in which one line holds many spans or log records.
 """
 
 from __future__ import annotations
@@ -56,16 +59,23 @@ class FollowedLog(Log):
     """
 
     def __init__(self, name: str, has_peeked: bool = False) -> None:
-        """Waits until the log exists and has a line. Raises UsageError."""
+        """Waits until the log exists and has a line. Raises UsageError.
+
+        has_peeked: `is_stdin_ndjson` has run, so bytes wait in the buffer of standard input, where
+        polling the pipe would not see them.
+        """
         self._resources = ExitStack()
         self._copy = self._resources.enter_context(open_named_temporary())
         super().__init__(name)
-        self.keeps_lines = True  # in the copy; may be cleared if the next pass is the last one
-        # is called while no new line is there, and returns whether to end the pass
+        # Do new lines go into the copy? The reader may clear this if its next pass is the last.
+        self.keeps_lines = True
+        # The reader may set this. It is called while no new line is there, and ends the pass by
+        # returning true.
         self.on_idle: Callable[[], bool] | None = None
         self._recent = deque[LogLine](maxlen=RECENT_LINES)
         self._partial = b""  # the start of a line whose end has not arrived
-        # the first bytes of a file, until they tell its encoding; then None
+        # The first bytes of a file are collected here until they tell its encoding. Then it is
+        # None, and `_decoder` converts that encoding, or is None for UTF-8.
         self._undecided: bytes | None = b""
         self._decoder: codecs.IncrementalDecoder | None = None
         try:
@@ -79,6 +89,7 @@ class FollowedLog(Log):
             raise
 
     def _locate(self, name: str) -> Path:
+        """Makes the copy the `path` of this log, in place of the file that the user has named."""
         return Path(self._copy.name)
 
     def _open_source(self, name: str, has_peeked: bool) -> Pipe | RotatingFile:
@@ -104,6 +115,7 @@ class FollowedLog(Log):
         return self.is_otlp() and otlp.find_signal(self.start()) != "logs"
 
     def reread(self) -> Iterable[LogLine]:
+        """Returns only the most recent lines, since the earlier ones may not have been kept."""
         return self._recent
 
     def _lines(self) -> Iterator[LogLine]:
@@ -112,9 +124,13 @@ class FollowedLog(Log):
             yield line
 
     def _decode(self) -> Iterator[LogLine]:
+        """Returns the parsed lines of one pass, with a line of its own for each item of an OTLP
+        line."""
         lines = self.decode_rows(self._numbered_rows())
         if not self.is_otlp():
             return lines
+        # Line numbers repeat after a rotation, so a serial number tells the lines apart. `gaps`
+        # counts what their items lack.
         serials = count()
         self.gaps.clear()
         reader = otlp.Reader(self.gaps)
@@ -134,7 +150,13 @@ class FollowedLog(Log):
                 yield number, row
 
     def _rows(self) -> Iterator[Raw]:
-        """Yields the raw lines of one pass: those in the copy, then new ones from the source."""
+        """Yields the rows of one pass: those in the copy, then new ones from the source.
+
+        Each round reads the copy to its end, and then pulls once. The pass ends when the source has
+        ended or the user interrupts. It also ends when the source is idle, unless `follow` is set
+        and `on_idle` does not object. A pipe may never be idle, so without `follow` it is read for
+        CATCH_UP_SECONDS at most.
+        """
         deadline = None
         with self.path.open("rb") as copy:
             while True:
@@ -157,7 +179,12 @@ class FollowedLog(Log):
                     self.source.wait()
 
     def _pull(self) -> list[Raw] | None:
-        """Reads the source once. Returns the lines that are now complete; None if it is idle."""
+        """Reads the source once, and returns the rows that this completes.
+
+        They are also appended to the copy if `keeps_lines` is set. The list is empty if only a part
+        of a line has come. None means that the source is idle: nothing has come, but it has not
+        ended.
+        """
         chunk = self.source.read()
         if not (chunk.data or self.source.has_ended):
             return None
@@ -191,6 +218,7 @@ class FollowedLog(Log):
         """Converts the next bytes to UTF-8. The first bytes of each file decide its encoding."""
         if self._undecided is not None:
             data = self._undecided + data
+            # ZSTD is the four bytes with which such a compressed file begins. Wait for so many.
             if len(data) < len(ZSTD) and b"\n" not in data and not self.source.has_ended:
                 self._undecided = data
                 return b""

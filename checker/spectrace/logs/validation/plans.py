@@ -32,12 +32,16 @@ IF_ENABLED = "if enabled"
 
 @dataclass(frozen=True, eq=False)
 class ActionCall:
-    """One action with its arguments: name → (type, field, the field's text).
+    """One action of the spec, with the arguments that a plan gives to it.
 
-    `named`: parameters that take their value from [names].
-    `indexed`: an argument uses the number of the round, `i`.
-    `only_received`: only for the message that the event received.
-    `repeats`: it may have several rounds.
+    `args`: for each given parameter, its type, a function that reads its value from the fields of a
+    line, and the text of that expression (`value` for `v = value`).
+    `named`: the parameters that are not given, but take their value from the binding's table
+    [names], which declares names for fields, as in `self = "Server = node"`.
+    `indexed`: an argument uses `i`, the number of the repetition.
+    `only_received`: it was written as `receive`, so it may only handle the message that the line
+    received.
+    `repeats`: its item has `*` or `{n}`.
     `where`: a condition on its arguments and the state before it.
     """
 
@@ -70,11 +74,17 @@ class PlanItem:
     @property
     def title(self) -> str:
         names = ("receive" if x.only_received else x.action.name for x in self.calls)
+        # Further handlers of one message have names like `on Vote#2`, and are shown as one.
         return "/".join(dict.fromkeys(name.partition("#")[0] for name in names))
 
 
 class PlanParser:
-    """Parses plans, and checks their actions and arguments against the spec."""
+    """Parses plans, and checks their actions and arguments against the spec.
+
+    `reader` compiles expressions over the fields of a line, and `phrase_reader` those in the
+    language of the spec. `.spec` and TLA+ each have a subclass, which knows what its steps are
+    called.
+    """
 
     def __init__(
         self,
@@ -91,8 +101,9 @@ class PlanParser:
     def plan(self, text: str, args: Texts, near: Any, where: str = "") -> list[PlanItem]:
         """Parses a plan. Raises UsageError.
 
-        `args` has the arguments that its rule gives to all steps, and `where` a condition on each
-        step.
+        A *rule* of the binding has the plan for some lines. `args` has the arguments that the rule
+        gives to all steps, as expressions by parameter name; at least one step must take each.
+        `where` is a condition on each step.
         """
         used: set[str] = set()
         items = [
@@ -146,6 +157,10 @@ class PlanParser:
         return PlanItem(tuple(calls), kind, count)
 
     def _calls(self, text: str, args: Texts, used: set[str], near: Any) -> list[ActionCall]:
+        """Parses one alternative, such as `A(v = x)`, to a call for each action that has this name.
+
+        The arguments in its brackets override those of the rule.
+        """
         name, bracket, inside = text.partition("(")
         own: Texts = {}
         if bracket:
@@ -157,6 +172,10 @@ class PlanParser:
         ]
 
     def _arguments(self, inside: str, text: str, near: Any) -> Texts:
+        """Returns the expressions in the brackets of `text` by parameter name.
+
+        `inside` is what follows the opening bracket, such as `v = x)`.
+        """
         try:
             call: ast.expr | None = parse_expression("f(" + inside)
         except UsageError:
@@ -173,7 +192,8 @@ class PlanParser:
         return known[name]
 
     def list_parameters(self, action: Action) -> Mapping[str, Type]:
-        """What an event may specify of a step: its parameters and choices."""
+        """Returns what a line may specify of a step: its parameters and choices, with their
+        types."""
         return action.types
 
     def _call(

@@ -6,7 +6,13 @@ clients, an action `enter(c: Client)` has three rules. The branches of an `if` a
 rule where possible. template.py joins the rules into the transition relation.
 
 The program must be total (spec/lower/lowering.py): a Check statement precedes each operation that
-may be undefined. A failing Check gives a *fault*, with the condition under which it is reached.
+may be undefined. A failing Check gives a *fault*, which here means an evaluation error of the spec,
+with the condition under which it is reached.
+
+A `Bit` is a Python bool or a Boolean term of Z3, so `guard is False` means that a path is known to
+be impossible. A `Sym` is a value of the spec with Bits at its leaves (terms.py), and a `Mask` is a
+set with a Bit for each possible element. `merge(c, a, b)` is `a if c else b`. An *identity* is a
+member of a symmetric sort, such as the client c1.
 """
 
 from __future__ import annotations
@@ -36,7 +42,7 @@ MAX_RULES = 1 << 13
 class Rule:
     """One path through an action."""
 
-    action: int
+    action: int  # its index in `program.actions`
     guard: Bit
     after: dict[str, Sym]  # the new values of the variables that it writes
     chosen: tuple[Id, ...] = ()  # the identities among its choices, for order.py
@@ -53,7 +59,15 @@ class FaultRule:
 
 @dataclass(frozen=True)
 class ExecutionPath:
-    """A partial run: its condition, the current state, and the values of names."""
+    """A partial run through an action.
+
+    guard: the condition under which the run gets this far.
+    state: the current value of each variable. An assignment makes a new dict, and never changes
+    one.
+    env: the values of the local and chosen names.
+    written: the variables that it has assigned.
+    chosen: the identities among its choices, in order, for symmetry breaking (order.py).
+    """
 
     guard: Bit
     state: dict[str, Sym]
@@ -72,7 +86,7 @@ class RuleBuilder:
 
     vars: dict[str, types.Type]
     faults: list[tuple[Bit, ErrorSite]] = field(default_factory=list)
-    start: FiniteExpressions | None = None  # for what all paths evaluate before they write
+    start: FiniteExpressions | None = None
 
     def run(self, body: tuple[ir.Stmt, ...], path: ExecutionPath) -> Iterator[ExecutionPath]:
         """Every path through a block."""
@@ -85,6 +99,8 @@ class RuleBuilder:
             yield from self.run(body[1:], following)
 
     def _step(self, s: ir.Stmt, path: ExecutionPath) -> Iterator[ExecutionPath]:
+        """Yields the paths after one statement. `here` evaluates expressions in the state before
+        it."""
         here = self.start
         if here is None or here.state is not path.state:
             here = FiniteExpressions(path.state)
@@ -111,6 +127,8 @@ class RuleBuilder:
     def _choose(
         self, s: ir.Choose, path: ExecutionPath, here: FiniteExpressions
     ) -> Iterator[ExecutionPath]:
+        """Yields a path for each possible element of the domain, guarded by its being in the
+        domain."""
         domain = here.value(s.domain, path.env)
         flat = isinstance(domain, Mask) and is_flat(s.domain.type)  # then each choice is a constant
         for in_domain, x in here.each(s.domain.type, domain):
@@ -124,6 +142,11 @@ class RuleBuilder:
             self.faults.append((guard, ErrorSite.of(s)))
 
     def _assign(self, s: ir.Assign, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
+        """Runs an assignment, which may be to a part of a variable.
+
+        For `x[k].f = v`, `s.path` is the expression k and the field name "f". `put` follows it into
+        the old value, and rebuilds each level around the new part.
+        """
         value = here.value(s.value, path.env)
 
         def put(old: Sym, t: types.Type, rest: tuple[ir.Expr | str, ...]) -> Sym:
@@ -157,6 +180,7 @@ class RuleBuilder:
             yield from self.run(s.orelse, else_path)
             return
         ends = [*self.run(s.then, then_path), *self.run(s.orelse, else_path)]
+        # Each branch has one end, or none if its guard has become False.
         if len(ends) < 2:
             yield from ends
             return
@@ -167,7 +191,12 @@ class RuleBuilder:
         yield ExecutionPath(either(a.guard, b.guard), state, path.env, written, path.chosen)
 
     def _for_all(self, s: ir.ForAll, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
-        """Unrolls the loop. The front end has checked that the body has a single path."""
+        """Unrolls the loop. The front end has checked that the body has a single path.
+
+        The body runs for each possible element, like an `if` whose condition is that the element is
+        in the domain. If the body has no end, as when a Check always fails, only the path that
+        skips it is left.
+        """
         for in_domain, x in here.each(s.domain.type, here.value(s.domain, path.env)):
             if in_domain is False or path.guard is False:
                 continue
@@ -228,7 +257,9 @@ def build_rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], li
 class _InitialBuilder(RuleBuilder):
     """Runs the initial statements.
 
-    A choice becomes a solver variable instead of a fork, since processes choose independently.
+    A choice becomes a solver variable instead of a fork, since processes choose independently. So
+    there is at most one path. In this class, `rules` are constraints on those variables, and not
+    `Rule`s.
     """
 
     def __init__(self, vars: dict[str, types.Type], prefix: str = "start") -> None:
@@ -278,6 +309,7 @@ def run_initial(
 
 
 def _start_path(program: Program) -> ExecutionPath:
+    """Returns the path before the initial statements. Its values are placeholders, not unknowns."""
     return ExecutionPath(True, {name: arbitrary(t) for name, t in program.vars.items()}, {})
 
 

@@ -48,7 +48,12 @@ class ClientOperation:
 
 
 class Environment(Protocol):
-    """The parts of the simulation that a client uses."""
+    """The parts of the simulation that a client uses.
+
+    `after` schedules a call in simulated time, `delay` draws the delay of a message, and `note`
+    records an event. `request` hands a command to a node, which calls `answer` with the result, or
+    `refuse` if another node has to be asked. A node that is down calls neither.
+    """
 
     now: float
     rng: random.Random
@@ -80,9 +85,10 @@ class SimulatedClient:
         self.rng = rng
         self.workload = workload
         self.clock_rate = 1 + rng.uniform(-simulation.faults.drift, simulation.faults.drift)
-        self.number = 0
-        self.current: ClientOperation | None = None
-        self.asked: list[str] = []  # the nodes that get the commands, as long as they do not refuse
+        self.number = 0  # of the latest operation; answers and retries for older ones are ignored
+        self.current: ClientOperation | None = None  # the operation that awaits its answer
+        # For each role, the node that gets the commands, until it refuses or a retry is due.
+        self.asked: list[str] = []
         self.history: list[ClientOperation] = []
         self.lease: Lease | None = None
         self.script: Script = iter(())  # type: ignore[assignment]
@@ -107,7 +113,6 @@ class SimulatedClient:
             self.simulation.after(step / self.clock_rate, self._continue, None)
 
     def invoke(self, op: str, args: tuple[Any, ...]) -> None:
-        """Begins an operation."""
         self.number += 1
         self.current = ClientOperation(self.name, op, args, self.simulation.now)
         self.history.append(self.current)
@@ -183,7 +188,12 @@ class SimulatedClient:
 
 
 def store_workload(client: SimulatedClient) -> Script:
-    """Reads, writes, compares and runs transactions on a few keys. No value is written twice."""
+    """Reads, writes, compares and runs transactions on a few keys. Each write has a new value.
+
+    The arguments of a `txn` are its conditions, as [key, expected value], and its operations. It
+    returns their results, or False if a condition fails. `seen` has the last value of each key that
+    this client knows of.
+    """
     rng = client.rng
     seen = dict[str, Any]()
     while True:

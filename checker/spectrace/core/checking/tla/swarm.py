@@ -42,10 +42,14 @@ CUT_REMARK = "some walks were left out because their values did not fit into the
 
 
 class ModelSwarm:
-    """The swarm walks of a model. Call `run` once. The reference evaluator confirms nothing here.
+    """The swarm walks of a model. Call `run` once.
+
+    The walks run as machine code. Their failure is not confirmed here by the reference evaluator,
+    the interpreter in Python.
 
     evaluator: it must have no SYMMETRY.
-    liveness: the walks are paused for it when it is due.
+    pace: the number of threads, the time limit (`end`), and the flag that Ctrl-C sets (`halt`).
+    liveness: checks finished walks for temporal properties. The hunt pauses whenever it is due.
     """
 
     def __init__(
@@ -64,7 +68,8 @@ class ModelSwarm:
         """The statistics of the walks."""
         self._liveness = liveness
         self._taken = 0  # the walks that were passed to `liveness`
-        self._remark = ""
+        self._remark = ""  # CUT_REMARK, once a run has been skipped
+        # The bytes that one space may use.
         self.memory = options.limits.max_memory or min(
             HEAP_BYTES * pace.threads, available_memory() // 2
         )
@@ -74,10 +79,11 @@ class ModelSwarm:
 
     @with_deep_stack
     def run(self, on_draft: Callable[[list[State]], None] | None = None) -> list[State] | None:
-        """Walks, and returns the states up to a failure, or None if there is none.
+        """Walks, and returns the minimised states up to a failure, or None if no walk fails.
 
-        `Inspector.find_failure` can tell from them what fails. They are empty if the initial
-        predicate does.
+        The states do not say what fails; `Inspector.find_failure` finds that out from them. The
+        list is empty if the initial predicate fails. If `liveness` finds a violation, it keeps that
+        itself, and the result is None.
 
         on_draft: gets the states before they are fully minimised.
 
@@ -95,9 +101,10 @@ class ModelSwarm:
             if path is None:
                 self.result.stopped_by = self.hunt.stopped_by
                 return None
+            # The statistics tell how long the path was before it was minimised.
             if self.result.swarm:
                 self.result.swarm = replace(self.result.swarm, found_steps=path.steps)
-            with rehearse(self.evaluator):
+            with rehearse(self.evaluator):  # within it, the spec prints nothing and writes no files
                 return self._minimise(path, on_draft or (lambda _: None))
 
     @with_deep_stack
@@ -107,13 +114,15 @@ class ModelSwarm:
             self._compile()
             if self._space.has_initial_failure:
                 return []
-            # For a failing step, the path ends in the state before it.
+            # For a failing step, the path ends in the state before it. The 0 below is a placeholder
+            # for the number of the predicate or step property that fails.
             status = swarm_fields.STEP if fails_in_step else swarm_fields.PREDICATE
             rows = self._space.encode(states[:-1] if fails_in_step else states)
             return self._minimise(FailingPath(rows, status, 0), lambda _: None)
 
     def take_unchecked(self) -> Behaviour | None:
-        """The next walk whose liveness was not checked, if there is one. It names no actions."""
+        """Returns the next walk that `liveness` has not had yet, or None. Its steps name no
+        actions."""
         if self._taken >= self.hunt.tally.walks:
             return None
         self._taken += 1
@@ -122,34 +131,51 @@ class ModelSwarm:
 
     @with_deep_stack
     def _repeat_walk(self, number: int) -> list[State]:
-        """The states of a walk. They may differ from the first time, as it cannot restart now."""
+        """Takes the walk with this number again, as a run of its own, and returns its states.
+
+        They may differ from the first time, since no earlier walk of the run has left a state to
+        restart from.
+        """
         with rehearse(self.evaluator):
             if self._is_crowded():
                 self._space = TlaSpace(
                     self.model, self.evaluator, self.memory, self.hunt.pace.threads
                 )
-            self._space.release()
+            self._space.release()  # gives back the working memory that earlier walkers borrowed
             walker = Walker(self._space, self.hunt.settings, self.hunt.pace.halt.cell)
             walker.begin_run(number)
             walker.continue_run(number + 1)
-            rows = walker.retrace()
+            rows = walker.retrace()  # None if the walk was halted
             self._space.machine.raise_error()
             assert rows is not None
             return self._space.decode(rows)
 
     def _compile(self) -> None:
+        """Replaces the space by a new one, within the time limit."""
         with enforce_deadline(self.hunt.pace.end):
             self._space = TlaSpace(self.model, self.evaluator, self.memory, self.hunt.pace.threads)
 
     def _is_crowded(self) -> bool:
-        """Is the heap full, or would a new space free more than half of the allowed memory?"""
+        """Is the heap full, or would a new space free more than half of the allowed memory?
+
+        Strings and big numbers (`atom_bytes`) are not counted as freed.
+        """
         machine = self._space.machine
         freeable = machine.used_bytes - machine.heap.atom_bytes
         return self._space.is_full or freeable > self.memory // 2
 
     def _search(self) -> FailingPath | None:
-        """Hunts until a walk fails or the walks end, with pauses for liveness and for new
-        spaces."""
+        """Returns the path of the first walk that fails, or None if the walks end without one.
+
+        Each call of `hunt.search` goes on with the first unfinished run, and ends in one of three
+        ways:
+
+        - It pauses for `liveness`. The loop goes on unless that finds a violation or is
+          interrupted.
+        - The hunt is over: a walk fails, no more are wanted, or time or Ctrl-C stops it
+          (`stopped_by`).
+        - The space halts the walks (`is_halted`). The loop goes on in a new space.
+        """
         hunt = self.hunt
         liveness = self._liveness
         while True:
@@ -164,7 +190,8 @@ class ModelSwarm:
                 continue
             if path or hunt.stopped_by or not hunt.is_halted:
                 return path
-            # The space has halted the walks, as it does when its heap is full.
+            # The space has halted the walks. `raise_error` raises the reason: MemoryLimitExceeded
+            # for a full heap, or an error from a callback into Python, which is passed on.
             try:
                 self._space.machine.raise_error()
             except MemoryLimitExceeded:
@@ -177,6 +204,8 @@ class ModelSwarm:
             self._compile()
 
     def _record(self) -> None:
+        """Updates `result` and `sample`. The hunt's rows must still be those of the current
+        space."""
         hunt = self.hunt
         self.result = hunt.tally.describe(self.result, self._space.actions, self.options.seed)
         assert self.result.swarm
@@ -185,6 +214,10 @@ class ModelSwarm:
             self.sample = self._space.decode(hunt.deepest)
 
     def _minimise(self, path: FailingPath, on_draft: Callable[[list[State]], None]) -> list[State]:
+        """Returns the states of a failing path, shortened as far as time and Ctrl-C allow.
+
+        `path` has rows of the current space, which this method may replace.
+        """
         states = self._space.decode(path.rows)
         if self.hunt.stopped_by:
             return states
@@ -205,5 +238,6 @@ class ModelSwarm:
             self.hunt.pace = replace(self.hunt.pace, threads=1)
             self._space = TlaSpace(self.model, self.evaluator, self.memory, 1)
             repeated = minimise_in(self._space)
+            # Only a repetition that was cut short is compared with the first attempt.
             return min(repeated, shortest, key=len) if self.hunt.stopped_by else repeated
         return shortest

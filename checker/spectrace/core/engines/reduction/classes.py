@@ -32,17 +32,21 @@ PackedStep = tuple[int, Messages, Messages, int]
 
 
 class BisimulationClasses:
-    """The current partition of one graph's states.
+    """The current partition of one graph's states. States and classes are numbered from 0.
 
-    `strict`: stuttering steps count too. `persistent`: the kinds of messages that are never removed
-    from the network.
+    `strict`: stuttering steps count too, as they must if deadlocks are to be preserved.
+    `persistent`: the kinds of messages that are never removed from the network.
+
+    build.py calls `split` on the partitions of all processes until nothing changes, since what one
+    process can use decides which sends of the others count. `useful` is empty before the first
+    call.
     """
 
     def __init__(self, graph: LocalGraph, strict: bool, persistent: frozenset[str]) -> None:
         self.graph = graph
         self.strict = strict
         self.bits: dict[Rec, Messages] = {}  # the bit of each message, assigned on first use
-        self.steps = self._encode_steps()
+        self.steps = self._encode_steps()  # for each state, the steps from it
         persistent_messages = [m for m in self.bits if m.name in persistent]
         self.already_sent = self._sent_on_all_paths(self._mask(persistent_messages))
         self.of = _number_keys(_list_observations(graph))  # the class of each state
@@ -50,6 +54,11 @@ class BisimulationClasses:
         self.useful: list[frozenset[Rec]] = [frozenset()] * (max(self.of) + 1)
 
     def _encode_steps(self) -> list[list[PackedStep]]:
+        """Returns the steps of each state, without silent self-loops unless `strict` is set.
+
+        Steps have the same label if they agree in action, choices, received message and `effect`,
+        which is the number and order of the sends where these matter.
+        """
         labels: dict[Hashable, int] = {}
 
         def encode(edge: LocalStep) -> PackedStep:
@@ -94,10 +103,11 @@ class BisimulationClasses:
         return self.graph.add_copies(frozenset[Rec]().union(*self.useful))
 
     def split(self, keys: Iterable[Hashable], dead: frozenset[Rec]) -> bool:
-        """Splits the classes until they are stable. Returns whether any class was split.
+        """Splits the classes until they are stable, and updates `useful`. Returns whether any class
+        was split.
 
-        `keys`: one for each state; states with different keys are separated. `dead`: the messages
-        that no process can use.
+        `keys`: one for each state; states with different keys are separated.
+        `dead`: the messages that no process can use, so that sending them does not count.
         """
         last_class_before = max(self.of)
         dead_mask = self._mask(dead)
@@ -107,6 +117,8 @@ class BisimulationClasses:
             sent_in_class = [-1] * (max(self.of) + 1)
             for state, c in enumerate(self.of):
                 sent_in_class[c] &= self.already_sent[state]
+            # A state's signature is the set of its steps that count. States of one class stay
+            # together only if their signatures are equal.
             signatures = [
                 frozenset(self._non_stuttering(state, sent_in_class[c] | dead_mask))
                 for state, c in enumerate(self.of)
@@ -116,6 +128,7 @@ class BisimulationClasses:
             if max(finer) == max(self.of):
                 break
             self.of = finer
+        # In a stable partition, all states of a class have the same signature.
         steps_by_class = dict(zip(self.of, signatures, strict=True))
         self.useful = self._find_receivable([steps_by_class[c] for c in range(len(steps_by_class))])
         return max(self.of) > last_class_before
@@ -160,10 +173,13 @@ def _number_keys(keys: Iterable[Hashable]) -> list[int]:
 def _list_observations(graph: LocalGraph) -> list[Hashable]:
     """Returns, for each local state, what other processes and properties can observe of it.
 
-    That is the values of the `visible` variables, and the *residues* of the properties: the
-    expressions that remain when the state's values are put in (residue.py). If the process has
-    several instances (`keyed`), there is one residue for each *role*, a quantified name that may
-    stand for it.
+    That is the values of the `visible` variables, and the *residues* of the properties
+    (`process.conditions`): the expressions that remain when the state's values are put in
+    (residue.py). If a property is `x > 0 or y`, where only x belongs to the process, the states x =
+    1 and x = 2 leave the same residue.
+
+    If the process has several instances (`keyed`), the graph is that of one of them, `graph.me`.
+    There is then one residue for each *role*, a quantified name that may stand for this instance.
     """
     process = graph.process
     variables = frozenset(process.variables)

@@ -34,7 +34,7 @@ MAX_DEEPEST = 64  # states that a search keeps for this report
 MAX_ENTRY_LENGTH = 500
 
 Deepest = Sequence[tuple[State, int]]
-"""States with their levels."""
+"""The states that a search found furthest from the start, each with its level."""
 
 
 def may_follow_log(model: Model) -> bool:
@@ -42,7 +42,12 @@ def may_follow_log(model: Model) -> bool:
 
 
 def find_entries(model: Model) -> list[Term]:
-    """The terms like `Log[line]`, where `Log` is read from a file or written out as records."""
+    """Returns the terms like `Log[line]`, where `Log` is read from a file or written out as
+    records.
+
+    Their `operands` are the log and the index. They are sought in `Next` and in `model.bounds`,
+    which are the constraints and action constraints.
+    """
     roots = filter(None, [model.next, *(formula.term for formula in model.bounds)])
     # A term's own `level` is TLA+'s level of an expression, which is 0 for a constant.
     lookups = [x for x in walk(roots) if x.kind is Kind.APPLY and x.operands[1].level]
@@ -56,6 +61,8 @@ def reads_file(terms: Iterable[Term]) -> bool:
 
 
 def _is_log(term: Term) -> bool:
+    """Is a term a constant tuple of records or tuples, or read from a file without using a
+    variable?"""
     if term.kind is Kind.TUPLE:
         return not term.free and all(x.kind in (Kind.RECORD, Kind.TUPLE) for x in term.operands)
     return all(name.kind is Kind.BOUND for name in term.free) and reads_file([term])
@@ -67,13 +74,14 @@ class DeadEnd:
     def __init__(self, evaluator: Evaluator) -> None:
         self._evaluator = evaluator
         self._model = evaluator.model
-        self._entries = find_entries(self._model)
+        self._entries = find_entries(self._model)  # terms like `Log[line]`, not their values
         self._logs = {entry.operands[0] for entry in self._entries}
 
     def explain(self, failure: Failure | None, deepest: Deepest) -> list[str]:
         """Returns the lines that say at which entry of the log the search is stuck, and why.
 
-        There are none if the verdict is not about a log, or if the end of the log was reached.
+        `failure` is None if the check has passed. There are no lines if the verdict is not about a
+        log, or if the end of the log was reached.
         """
         states = self._select_states(failure, deepest)
         if not states:
@@ -90,8 +98,8 @@ class DeadEnd:
         for state, level in states:
             with suppress(EvaluationError):
                 self._search(nearest, state, level)
-        # If only a test such as `line <= Len(Log)` prevents a step, the log was followed to its
-        # end.
+        # A miss is a false conjunct that ends an attempt at a step. If there is none but a test
+        # such as `line <= Len(Log)`, the log was followed to its end.
         if all(self._tests_for_end(miss.term) for miss in nearest.misses.values()):
             return []
         steps = max(level for _, level in states) - 1
@@ -114,6 +122,8 @@ class DeadEnd:
             return deepest if deepest and any(map(self._tests_for_end, terms)) else ()
         terms = walk([failure.formula.term] if failure.formula else [])
         if failure.kind == "postcondition" and failure.formula and not failure.error:
+            # This finds the string in `TLCGet("stats").diameter` or `TLCGet("diameter")`. A
+            # postcondition with `is_possibility` only serves the configuration's `_POSSIBLE`.
             is_about_log = self._logs or any(term.data == "diameter" for term in terms)
             return deepest if is_about_log and not failure.formula.is_possibility else ()
         behaviour = failure.behaviour
@@ -128,16 +138,18 @@ class DeadEnd:
     def _find_position(self, state: State, level: int) -> tuple[int, Value]:
         """Returns the index of the last entry that a step from a state may read, and the log.
 
-        If no lookup can be evaluated, it returns the level and None.
+        The index counts from 1, and the log is a tuple of entries. If no lookup can be evaluated,
+        the result is the level and None.
         """
-        self._evaluator.level = level
+        self._evaluator.level = level  # what `TLCGet("level")` returns; the index may use it
         found = []
         for log, index in dict.fromkeys(entry.operands for entry in self._entries):
             with suppress(EvaluationError):
                 position = self._evaluator.evaluate(index, state, state)
                 entries = self._evaluator.evaluate(log)
                 if type(position) is int and type(entries) is tuple:
-                    # A primed index was evaluated in the same state, so take the next entry.
+                    # The state also stands in for its successor. So the index in `Log[line']` has
+                    # got the value of `line`, and the entry after that is meant.
                     found.append((position + (index.kind is Kind.NEXT), entries))
         return max(found, key=lambda pair: pair[0], default=(level, None))
 
@@ -163,6 +175,7 @@ class DeadEnd:
             nearest.search(_conjoin(model.constraints), step.state)
         if not (steps and nearest.misses):
             evaluator.level = level
+            # The term is `Next`, with the definitions in it marked by their names.
             nearest.search(model.mark_definitions(), state)
 
 

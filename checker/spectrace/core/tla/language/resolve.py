@@ -9,6 +9,12 @@ declarations or both definitions, with the same parameters), the first stays, as
 of TLC. And a spec may define a name of a built-in community module such as SequencesExt, which may
 have gained it after the spec was written. The built-in operator then *gives way*, and
 `Module.shadowed` remembers it.
+
+A *symbol* is what a name refers to. A *declaration* is a CONSTANT or VARIABLE, and a *unit* is one
+item of a module or a LET. A symbol's `arities` has a number for each parameter: `Op(x, F(_, _))`
+has (0, 2). An INSTANCE wraps the symbols that it imports, and `original_of` unwraps them. A
+`Native` symbol is an operator of a built-in module. A user may also have a *copy* of such a module,
+as a `.tla` file of the same name.
 """
 
 from __future__ import annotations
@@ -38,14 +44,16 @@ from spectrace.core.tla.semantics.terms import Location
 PRIMITIVE_SYMBOLS: dict[str, Symbol] = {
     name: syntax.Primitive(name, None, (0,) * arity) for name, arity in PRIMITIVES.items()
 }
-# The other built-in modules have grown over time, so a spec may define their names itself.
+# A spec must not define the names of these modules again. The other built-in modules have grown
+# over time, so a spec may define their names itself.
 FIXED_MODULES = frozenset({"Naturals", "Integers", "Reals", "Sequences", "FiniteSets"})
 
 
 def _may_be_shadowed(symbol: Symbol, fixed: Container[str] = ()) -> bool:
     """May a spec define the name of this symbol again? Only some built-in operators allow that.
 
-    fixed: further modules, besides `FIXED_MODULES`, whose operators do not.
+    fixed: further modules, besides `FIXED_MODULES`, whose names must not be defined again. These
+    are TLC and Bags, if the spec extends them itself (`Module.fixed_modules`).
     """
     builtin = syntax.builtin_of(original_of(symbol))
     return bool(builtin and builtin.module not in FIXED_MODULES and builtin.module not in fixed)
@@ -89,6 +97,7 @@ class Resolver:
         """The functions `f[x \\in S] == ...` being resolved. A use of one makes it recursive."""
 
     def resolve_module(self) -> None:
+        """Imports what the module extends, and then resolves its units in order."""
         module = self.module
         for name in module.extends:
             extended = self.lookup_module(name)
@@ -105,6 +114,7 @@ class Resolver:
             self.resolve_unit(unit, module.units, is_local=False)
         _check_recursive_sections(module.units)
         module.symbols = self.scope
+        # An INSTANCE has nothing to substitute in such a module, so it can share these symbols.
         if not module.declarations and not module.is_nested:
             module.parameter_free.update(module.exports.values())
 
@@ -114,9 +124,15 @@ class Resolver:
         return module
 
     def resolve_unit(self, unit: syntax.Unit, siblings: list[syntax.Unit], is_local: bool) -> None:
+        """Resolves one unit, and brings what it defines into scope.
+
+        siblings: all units of its module or LET, among which RECURSIVE finds its definitions.
+        """
         match unit:
             case Declaration():
                 known = self.scope.get(unit.name)
+                # A constant or variable that is declared again is treated like a second import: the
+                # first stays, with a warning.
                 if isinstance(known, Declaration) and known.is_variable == unit.is_variable:
                     self.add_import(unit, unit.location, is_local)
                 else:
@@ -130,13 +146,13 @@ class Resolver:
             case syntax.Recursive():
                 for operator in unit.operators:
                     self.announce(operator, siblings)
-            case syntax.Statement():
+            case syntax.Statement():  # an ASSUME, AXIOM or THEOREM; only the first `is_checked`
                 self.resolve(unit.definition.body)
                 if unit.definition.name:
                     self.add(unit.definition, is_local)
                 if unit.is_checked:
                     self.module.assumptions.append(unit.definition)
-            case Module():
+            case Module():  # a nested module, which sees the names so far but adds none
                 unit.is_nested = True
                 unit.unknown = self.module.unknown
                 unit.uses_proof_library = self.module.uses_proof_library
@@ -147,10 +163,15 @@ class Resolver:
                 self.submodules[unit.name] = self.module.submodules[unit.name] = unit
 
     def add(self, symbol: Symbol, is_local: bool = True) -> None:
-        """Brings a symbol that this module defines or binds into scope, if its name is free."""
+        """Brings a symbol that this module defines or binds into scope.
+
+        Its name must be free, or be that of a built-in operator which may give way. Adding the same
+        symbol again is allowed: recursive definitions are added before their bodies and after them.
+        """
         known = self.scope.get(symbol.name)
         if known and known is not symbol:
-            # The user's copy of a built-in module must not define its own names twice either.
+            # The second test is for the user's copy of a built-in module. Its definitions count as
+            # built in, but it must not define one of its own names twice.
             if not _may_be_shadowed(known, self.module.fixed_modules) or known in self.module.units:
                 assert symbol.location is not None
                 message = f"`{symbol.name}` is already defined {_describe_origin(known)}"
@@ -166,11 +187,14 @@ class Resolver:
     ) -> None:
         """Brings a symbol of another module into scope, and settles a clash of names.
 
-        Of two symbols with the same name and form, the first stays, as in SANY. An operator of a
-        community module gives way where SANY would refuse the spec, which is then meant for a
-        release without it.
+        If the name is taken, the first of these cases applies:
 
-        any_arity: ignore the parameters, as SANY does for EXTENDS.
+        1. It is the same symbol, imported in two ways, or the new one gives way. Nothing changes.
+        2. The known symbol gives way, and the new one replaces it.
+        3. They have the same form. The first stays, as in SANY, and the user gets a warning.
+        4. Otherwise it is an error.
+
+        any_arity: ignore the parameters in case 3, as SANY does for EXTENDS.
         """
         assert location is not None
         known = self.scope.get(symbol.name)
@@ -193,7 +217,12 @@ class Resolver:
             self.module.exports[symbol.name] = known
 
     def gives_way(self, operator: Symbol, other: Symbol) -> bool:
-        """Is this an operator of a community module that the other symbol cannot stand beside?"""
+        """Must `operator` leave its name to `other`?
+
+        It must if it has already given way to that symbol, or if it is an operator of a community
+        module and their forms differ. SANY would refuse such a spec, which is thus meant for a
+        release without the operator.
+        """
         if self.module.shadowed.get(original_of(other)) is original_of(operator):
             return True
         return _may_be_shadowed(operator) and not _have_same_form(operator, other)
@@ -224,7 +253,7 @@ class Resolver:
             self.scope[native.name] = self.module.exports[native.name] = native
             self.module.replaced.add(definition)
             return
-        if definition.is_function:
+        if definition.is_function:  # `f[x \in S] == ...` may use f without RECURSIVE
             self.add(definition)
             self.open_functions.add(definition)
         try:
@@ -232,11 +261,17 @@ class Resolver:
         except RecursionError:
             raise errors.too_deep(definition.location or definition.body.location) from None
         self.open_functions.discard(definition)
+        # The other definitions in such a copy note which built-in operator has their name.
         if self.module.name in builtins.MODULES and not is_local:
             definition.stands_for = builtins.defined_in(self.module.name).get(definition.name)
         self.add(definition, is_local)
 
     def resolve_instance(self, instance: Instance, is_local: bool) -> None:
+        """Resolves `INSTANCE M WITH c <- e`, and fills `instance.substitutions`.
+
+        A named instance, `I == INSTANCE M`, brings only `I` into scope, and `I!Op` is looked up
+        where it is used. One without a name imports all that M exports, except its declarations.
+        """
         assert instance.location is not None
         module = instance.module = self.lookup_module(instance.target)
         if not module.is_nested:
@@ -274,6 +309,7 @@ class Resolver:
                 # What no substitution can change stays the same symbol in the instance.
                 is_shared = symbol in module.parameter_free or isinstance(symbol, syntax.Native)
                 imported = symbol if is_shared else instance.member(symbol)
+                # A second symbol lets `Op <- Other` in the .cfg file replace only one of the two.
                 if is_shared and is_local:
                     imported = syntax.LocalCopy(
                         symbol.name, symbol.location, symbol.arities, instance, symbol
@@ -282,7 +318,11 @@ class Resolver:
         self.module.parameter_free |= module.parameter_free
 
     def enter(self, symbols: Iterable[Symbol]) -> dict[str, Symbol | None]:
-        """Brings symbols into scope. Returns what `leave` needs."""
+        """Brings parameters or bound names into scope.
+
+        Returns what each name meant before, or None if it was free, so that `leave` can restore
+        that.
+        """
         outer = {}
         for symbol in symbols:
             outer[symbol.name] = self.scope.get(symbol.name)
@@ -309,7 +349,7 @@ class Resolver:
         match expression:
             case Reference():
                 self.resolve_reference(expression, 0)
-            case syntax.Binding():
+            case syntax.Binding():  # it binds names, as `\A x \in S : p` does; S cannot use x
                 for bound in expression.bounds:
                     if bound.domain:
                         self.resolve(bound.domain)
@@ -353,14 +393,20 @@ class Resolver:
             raise _not_an_operator(argument, arity)
 
     def resolve_reference(self, reference: Reference, arity: int) -> None:
-        """Finds the symbol that a reference names. `arity` is 0 where a value is expected."""
+        """Sets `reference.symbol`, and checks and resolves the arguments.
+
+        `arity` is 0 where a value is expected. Otherwise the reference is passed as an operator
+        that takes so many values, like `Less` in `SortSeq(s, Less)`, and must have no arguments
+        itself.
+        """
         # Negation is called `-.`, to tell it from subtraction.
         if reference.name == "-" and arity == 1:
             reference.name = "-."
         symbol = self.scope.get(reference.name)
         if symbol is None:
-            # An editor wants all unknown names, and a library of the proof system may define this
-            # one. In those cases the error is kept in the symbol, and raised if it is expanded.
+            # The error is not raised here in two cases: an editor collects all unknown names in
+            # `module.unknown`, or a library of the proof system may define this one. It is then
+            # kept in the symbol, and raised only if the reference is expanded to a term.
             unknown = self.explain_unknown(reference)
             reference.symbol = syntax.Unknown(reference.name, reference.location, (), unknown)
             if self.module.unknown is not None:
@@ -376,6 +422,8 @@ class Resolver:
                 symbol = hidden
         if symbol in self.open_functions and isinstance(symbol, Definition):
             symbol.is_recursive = True
+        # The selectors of `I(a)!Op(b)` are the parts after `I(a)`. The whole becomes one symbol,
+        # which takes the arguments of all parts: (a, b).
         if reference.selectors:
             symbol = select(symbol, reference.selectors)
             for selector in reference.selectors:

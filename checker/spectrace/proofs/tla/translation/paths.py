@@ -18,6 +18,11 @@ it also turns on the rules for a maximum or minimum, and for `A \cdot B` (the ki
 Errors must not get lost. A failed Assert and a CASE without a matching arm are terms of the kind
 FAIL, as is UNDEFINED. A path that reaches one keeps it as a step, and the prover must show that no
 state leads there.
+
+A `Term` has a `kind`, `operands` and `data` (core/tla/semantics/terms.py). For a binder such as
+`\E n \in S : p`, the operands are S and p, `data` is the term for n, and `data.data.text` is "n".
+`free` has the variables and bound names that a term depends on, where x and x' are different
+terms.
 """
 
 from __future__ import annotations
@@ -58,7 +63,8 @@ class Path:
     """One branch of an action.
 
     `steps` are its choices and tests in the order of evaluation, and `values` maps each assigned
-    variable to its new value.
+    variable to its new value. A path whose last step is UNDEFINED may leave variables without one.
+    `name` and `location` are those of the action that traces show for it.
     """
 
     name: str = ""
@@ -92,7 +98,8 @@ class Path:
         return formula
 
     def list_values(self, target: Term) -> Term:
-        """The set of the values that the path can give to a variable."""
+        """Returns a set with all values that the path can give to a variable. It ignores the tests,
+        so the set may have more."""
         values = make(Kind.SET, self.values[target])
         for step in reversed(self.steps):
             if isinstance(step, Choice) and step.name in values.free:
@@ -124,7 +131,12 @@ class _Splitter:
     loosen: bool
 
     def split(self, pending: list[Term], path: Path) -> Iterator[Path]:
-        """Yields the ways to continue a path with the conjuncts `pending`."""
+        """Yields the ways to continue a path with the conjuncts `pending`.
+
+        The first conjunct is unwrapped, or has a CHOOSE, maximum or minimum replaced by a choice,
+        and is then taken again. Otherwise it is a failure, which ends the path; or it mentions a
+        variable without a value (`_list_branches`); or it is a test, which becomes a step.
+        """
         if not pending:
             yield self._end(path)
             return
@@ -149,12 +161,16 @@ class _Splitter:
         elif term is not FALSE:
             yield from self.split(rest, path.then(term))
         elif _may_fail(x for x in (*path.steps, *path.assertions) if isinstance(x, Term)):
-            yield path.then(FALSE).then(forms.UNDEFINED)  # an earlier Assert must still hold
+            # The conjunct is FALSE, which normally drops the path. But an earlier Assert must still
+            # hold, so this one is kept up to the test that nothing passes.
+            yield path.then(FALSE).then(forms.UNDEFINED)
 
     def _end(self, path: Path) -> Path:
-        """Completes a path.
+        """Completes a path that has no conjuncts left.
 
-        If a conjunct still waits, the prover must show that no state leads along the path.
+        A conjunct that still waits reads a variable that never got a value. In Next, the path then
+        ends in UNDEFINED, so the prover must show that no state leads along it. Elsewhere it is
+        refused.
         """
         # A `\A` or a recursive call (CALL) may be what assigns the variable, so it is refused.
         for term in path.waiting:
@@ -167,15 +183,22 @@ class _Splitter:
         return self.targets.isdisjoint(term.free)
 
     def _list_branches(self, term: Term, path: Path) -> list[tuple[list[Term], Path]]:
-        """Returns the alternatives for a conjunct that mentions a variable without a value.
+        r"""Returns the alternatives for a conjunct that mentions a variable without a value.
 
-        Each has the conjuncts to take next, and the path so far.
+        Each has the conjuncts to take next, and the path so far. There are three cases:
+
+        1. A disjunction, IF, implication, quantifier or `\cdot` is taken apart, if that is
+           possible.
+        2. Any other conjunct that is no assignment is added to those that wait.
+        3. An assignment gives its variable a value. For `\in` and `\subseteq`, that is a new
+           choice.
         """
         operands = term.operands
         match term.kind:
             case Kind.OR:
                 return [([operand], path) for operand in operands]
             case Kind.IF | Kind.IMPLIES if self._is_known(operands[0]):
+                # `IF c THEN a ELSE b` gives [c, a] and [~c, b]. `c => a` gives [c, a] and [~c].
                 otherwise = [forms.negation(operands[0]), *operands[2:]]
                 return [(list(operands[:2]), path), (otherwise, path)]
             case Kind.EXISTS if self._is_known(operands[0]):
@@ -189,7 +212,9 @@ class _Splitter:
         if not is_assignment(term, self.targets):
             waiting = replace(path, waiting=(*path.waiting, term))
             is_composed = any(part.kind is Kind.COMPOSE for part in walk([term]))
-            # Later values would be put into both steps, and later tests would hide an Assert.
+            # Two kinds of conjunct cannot wait. In `A \cdot B`, later values would be substituted
+            # in both A and B. And if a `\A` or a recursive call has an Assert, later tests would
+            # come first and hide it.
             if is_composed or (term.kind in (Kind.FORALL, Kind.CALL) and _may_fail([term])):
                 raise Untranslatable("it reads a variable that has no value yet", term.location)
             return [([], waiting)]
@@ -213,6 +238,8 @@ class _Splitter:
         # The state between A and B. It is an error if A leaves a variable without a value.
         middle = {make(Kind.VARIABLE, data=x.data): value for x, value in first.values.items()}
         then = substitute(second, middle) if len(middle) == len(self.targets) else forms.UNDEFINED
+        # The step TRUE only turns the pending assertions of A into steps. B assigns the variables
+        # anew.
         return [then], replace(first.then(TRUE), values={})
 
     def _find_choose(self, term: Term, path: Path) -> Term | None:
@@ -234,15 +261,20 @@ class _Splitter:
         return None
 
     def _split_choose(self, choose: Term, pending: list[Term], path: Path) -> Iterator[Path]:
+        r"""Replaces `CHOOSE x \in S : p` by a choice from `{x \in S : p}`."""
         name = new_bound(choose.data.data.text)
         candidates = make(Kind.FILTER, *choose.operands, data=choose.data, location=choose.location)
         path = replace(path, loosened=(*path.loosened, choose))
         return self._split_choice(choose, Choice(name, candidates), candidates, pending, path)
 
     def _find_extreme(self, term: Term, path: Path) -> Term | None:
-        """A maximum or minimum that an assignment evaluates under no condition."""
+        """Returns a maximum or minimum that an assignment evaluates under no condition, or None.
+
+        One of a listed set, such as `Max({a, b})`, is left as it is.
+        """
         parts = [term] if self.loosen and is_assignment(term, self.targets) else []
-        # `parts` grows during the loop. The body of a binder is skipped unless its set is constant.
+        # This is a breadth-first search, in which `parts` grows during the loop. Only the first
+        # operand is followed of a LAZY term, and of a binder whose set is not constant.
         for part in (part for part in parts if part.kind is not Kind.COMPOSE):
             is_extreme = forms.operator(part) in ("Max", "Min")
             if is_extreme and part.operands[0].kind is not Kind.SET and path.can_evaluate(part):
@@ -266,7 +298,11 @@ class _Splitter:
     def _split_choice(
         self, old: Term, choice: Choice, source: Term, pending: list[Term], path: Path
     ) -> Iterator[Path]:
-        """Replaces a term by a choice, which has a candidate unless the set `source` is empty."""
+        """Continues a path with the term `old` replaced in all `pending` conjuncts, in two ways.
+
+        Either `choice` is made, and its name replaces the term. Or the set `source` is empty, so
+        that there is no candidate, and UNDEFINED replaces it.
+        """
         branches: list[tuple[Term, Choice | Term]] = [
             (choice.name, choice),
             (forms.UNDEFINED, forms.equals(source, forms.EMPTY_SET)),
@@ -281,7 +317,10 @@ def _may_fail(terms: Iterable[Term]) -> bool:
 
 
 def _extract_assertions(value: Term) -> Term:
-    """A formula that fails where the value does for an Assert or a CASE, and is otherwise true."""
+    """Returns a formula that fails if evaluating the value reaches a FAIL, and is otherwise true.
+
+    For `IF c THEN 1 ELSE FAIL`, it is equivalent to `IF c THEN TRUE ELSE FAIL`.
+    """
     if value.kind is Kind.FAIL:
         return value
     if not _may_fail([value]) or value.kind is Kind.LAMBDA:

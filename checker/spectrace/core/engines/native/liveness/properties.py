@@ -13,6 +13,9 @@ renamings costs too much, the states are searched again without symmetry.
 
 `recoverable` says that a condition can be reached from every state without the steps of faults.
 That needs only a backward search from the condition.
+
+Both checks use a `LivenessGraph` (edges.py), in which the states keep the numbers of the search. A
+*row* is a state packed into 64-bit words, and a *slot* is the place of one variable in it.
 """
 
 from __future__ import annotations
@@ -64,9 +67,10 @@ from spectrace.core.system.clocks import perf_counter
 
 
 def check_liveness(exploration: Exploration, result: Result) -> Result:
-    """Checks the temporal properties after a search that found no violation.
+    """Checks the temporal properties after a search that found no violation, and returns its result
+    with their verdict.
 
-    If a limit has stopped that, there must be no `recoverable` property.
+    If a limit has stopped that search, the spec must have no `recoverable` property.
     """
     try:
         with enforce_deadline(exploration.end):
@@ -85,6 +89,7 @@ def _check_without_symmetry(exploration: Exploration, result: Result) -> Result:
     try:
         stopped_by = plain.run(remaining_limits(result, exploration.limits)).stopped_by
         assert exploration.outcome
+        # The second search must be complete, or end at the same kind of limit as the first.
         if stopped_by not in (None, exploration.outcome.stopped_by):
             return mark_unfinished(result, stopped_by)
         return check_liveness(plain, result)
@@ -100,7 +105,9 @@ class LivenessChecker:
         self.exploration = exploration
         self.search = exploration.search
         self.instance = exploration.instance
-        self._first_bits: dict[str, int] = {}  # of each property's conditions, see `_truths`
+        # For each property's name, the index of its first condition among those of all properties.
+        # `_truths` fills it.
+        self._first_bits: dict[str, int] = {}
 
     def check(self, result: Result) -> Result:
         started = perf_counter()
@@ -110,7 +117,7 @@ class LivenessChecker:
                     trace = self.counterexample(prop)
                 if trace is not None:
                     return report_liveness_violation(self.instance, result, prop, trace)
-        result.seconds["endless"] = perf_counter() - started
+        result.seconds["endless"] = perf_counter() - started  # the key of the time for liveness
         result.peak_memory_bytes = max(
             result.peak_memory_bytes, self.search.used_bytes + self.edges.peak
         )
@@ -136,8 +143,12 @@ class LivenessChecker:
         """Compiles the conditions of all properties to functions that return them as bits.
 
         A condition reads a bound name like a variable, from an extra slot after the state. So one
-        function serves all cases. Returns the layout with these slots, and the functions'
-        addresses.
+        function serves all cases. The name `n` of a property `Done` becomes the variable "n of
+        Done". Condition number k is bit `k % MAX_PREDICATES` of the function
+        `truths{k // MAX_PREDICATES}`.
+
+        Returns the layout of a row with the extra slots, and the address of each function by its
+        name.
         """
         base = state_layout(self.exploration.program.vars)
         lowering = Lowering(self.instance)
@@ -165,13 +176,15 @@ class LivenessChecker:
         return row_layout, code.addresses
 
     def _evaluate_pair(self, prop: Temporal, index: int, envs: list[Env]) -> Array:
-        """Returns the conditions `index` and `index + 1`, as two bits for each state and case.
+        """Returns an array `[state, case]` with two conditions of a property as bits 0 and 1.
 
-        `index` must be even. `envs` has the values of the bound names in each case.
+        They are the entries `index` and `index + 1` of `_list_conditions`. `index` must be even, so
+        that one function has both. `envs` has the values of the bound names in each case.
         """
         row_layout, functions = self._truths
         names = [name for name, _ in (*prop.binders, *_inner_binders(prop))]
         slots = [row_layout.slots[f"{name} of {prop.name}"].word for name in names]
+        # `values[case]` is the end of a row, from this property's first extra slot on.
         first_word = slots[0] if slots else row_layout.words
         values = np.zeros((len(envs), row_layout.words - first_word), np.uint64)
         for case, env in enumerate(envs):
@@ -183,6 +196,8 @@ class LivenessChecker:
         word, bit = divmod(self._first_bits[prop.name] + index, MAX_PREDICATES)
         part = self.edges.partition
 
+        # The kernel copies each state into `row`, and writes each case behind it in turn. It
+        # returns the number of states that it has done, which is too small after a halt.
         def evaluate(_thread: int, states: range) -> int:
             row = allocate_private(row_layout.words)
             return states.start + GRAPH_KERNELS.evaluate_cases(
@@ -194,11 +209,17 @@ class LivenessChecker:
         return truth
 
     def marks(self, prop: Temporal, envs: list[Env]) -> Array:
-        """The marks (kernels/liveness/graph_fields.py) of each state in each of these cases."""
+        """Returns an array `[state, case]` of marks, which are bits
+        (kernels/liveness/graph_fields.py).
+
+        For `recoverable`, VISITS marks the states in which the condition is true.
+        """
         truth = self._evaluate_pair(prop, 0, envs)
         if prop.kind == "recoverable":
             return np.where(truth & 1, g.STAYS | g.VISITS, g.STAYS).astype(np.uint8)
-        # The shape gives the marks from the two conditions. They are tabulated for all four values.
+        # The shape says how the marks follow from the two conditions: for `P leads_to Q`, BEGINS is
+        # `P and not Q`, STAYS is `not Q`, and VISITS is true. `marks` is a table of that for the
+        # four values of the two bits.
         shape = SHAPES[prop.kind]
         marks = np.zeros(4, np.uint8)
         for bits in range(4):
@@ -209,6 +230,7 @@ class LivenessChecker:
                 | g.VISITS * shape.visits(*now)
             )
         state_marks: Array = marks[truth]
+        # A counterexample to `eventually P` must begin in an initial state, which has no parent.
         if shape.initially:
             state_marks[self.edges.parents != NO_PARENT] &= ~g.BEGINS
         return state_marks
@@ -216,9 +238,11 @@ class LivenessChecker:
     # ── liveness ──
 
     def cases(self, prop: Temporal) -> Iterator[tuple[list[Env], Array]]:
-        """Yields groups of cases, each with its `moves`: how the permutations map its cases.
+        """Yields the groups of cases that are checked together, each with its table `moves`.
 
-        With symmetry a group is a whole orbit; without, one representative of an orbit.
+        An *orbit* is a set of cases that renamings turn into each other, such as n = n1 and n = n2.
+        If the search used symmetry, a group is a whole orbit, and `moves` has positions in the
+        group. If not, a group is one case that stands for its orbit, and no edge changes it.
         """
         if not self.exploration.symmetry:
             # symmetric cases have the same verdict
@@ -227,6 +251,9 @@ class LivenessChecker:
                 yield [env], NO_MOVES
             return
         envs = {tuple(env.values()): env for env in quantifier_cases(prop)}
+        # `neighbours` are the swaps of two adjacent identities. `numbers[n][i]` is the index in
+        # `valuations` of case n after swap i. `exchanged` is the same with positions in the orbit,
+        # and `rename_all` fills `moves` by composing each permutation from such swaps.
         valuations, numbers = close_under_renamings(envs, self.edges.neighbours)
         for orbit in find_orbits(numbers):
             moves = np.zeros((len(self.edges.permutations), len(orbit)), np.int32)
@@ -248,6 +275,8 @@ class LivenessChecker:
     def _search_simple(
         self, prop: Temporal, envs: list[Env], moves: Array
     ) -> tuple[Lasso, GraphWalk] | None:
+        """Searches one group of cases by their marks. Returns a lasso with the `GraphWalk` that
+        turns it into a trace, or None."""
         marks = self.marks(prop, envs).reshape(-1)
         early = SHAPES[prop.kind].may_begin_in_cycle
         return self.lassos.find(marks, moves, may_begin_in_cycle=early)
@@ -255,6 +284,12 @@ class LivenessChecker:
     def _search_nested(
         self, prop: Temporal, envs: list[Env], moves: Array
     ) -> tuple[Lasso, GraphWalk] | None:
+        """Does the same as `_search_simple` for a nested formula, with an automaton (a tableau).
+
+        Expanding the inner quantifiers leaves a formula over *atoms*. `case.atoms[i]` is the
+        condition of atom i, with the values of the names that are bound around it. All cases share
+        the formula of the first, and differ only in these values.
+        """
         cases = [ExpandedProperty(prop, env) for env in envs]
         if self.exploration.symmetry and not _agree_on_inner_values(prop, cases):
             raise TooManyPermutations  # the tableau would have to be renamed along each edge
@@ -281,11 +316,14 @@ class LivenessChecker:
     def _find_unrecoverable(self, prop: Temporal) -> Trace | None:
         """A shortest trace to a state from which the property's condition is unreachable."""
         edges = self._fault_free_edges
+        # The property has no `forall`, so there is one case, which binds no name.
         marks = self.marks(prop, [{}]).reshape(-1)
-        # The way back may lead through a step that leaves the graph, so its source counts as a
-        # goal.
+        # A step with the target -1 leaves the graph. The way to the condition may lead through it,
+        # so its source counts as a goal. The edges of state n begin at `ends[n]`.
         cut_steps = np.flatnonzero(edges.targets < 0)
         marks[np.searchsorted(edges.ends, cut_steps, "right") - 1] |= g.VISITS
+        # The kernel adds the mark RECURRENT to each state that can reach a goal, and counts them.
+        # These three arrays are only its working memory.
         starts = np.zeros(edges.count + 1, np.int64)
         sources = np.empty(len(edges.targets), np.int32)
         queue = np.empty(edges.count, np.int32)
@@ -299,7 +337,11 @@ class LivenessChecker:
 
 
 def _list_conditions(prop: Temporal) -> list[ir.Expr]:
-    """The conditions of a property. They are evaluated in pairs, so some are only padding."""
+    """Returns the conditions of a property, padded to pairs for `_evaluate_pair`.
+
+    `P leads_to Q` gives [P, Q], and `eventually P` gives [P, P]. A nested formula gives each of its
+    conditions followed by FALSE, since each is evaluated with bound values of its own.
+    """
     if prop.formula is None:
         return [prop.first, prop.then or prop.first]
     conditions = [part for part in list_parts(prop.formula) if isinstance(part, ir.Expr)]

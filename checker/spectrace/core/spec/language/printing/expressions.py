@@ -11,6 +11,11 @@ together. The tree has no nodes for brackets, so two arguments decide where they
 
 The author's brackets between Boolean operators, as in `(a and b) or c`, are kept for readability. A
 node's `inside` is set if the source had brackets around it.
+
+Each `Text` carries the source line of its word, so that comments can be put back where they were. A
+node's `span` includes the brackets around it, and `inside` is the span without them. `Break()` is a
+space if it is not taken, and `Break("")` is nothing. The second argument of `Group` forces its
+breaks, which keeps an expression split if the author has split it.
 """
 
 from __future__ import annotations
@@ -90,7 +95,7 @@ def bracket(
 
     Each item gets its own line if the source had line breaks between them, or if they do not fit.
     """
-    if isinstance(parts, s.Listed):
+    if isinstance(parts, s.Listed):  # a list that knows the span of its own brackets
         span = parts.span
     if not items:
         return [Text(left + right, span.line)]
@@ -105,8 +110,9 @@ def bracket(
 
 
 def _parenthesise(e: s.Expr) -> list[Doc]:
-    """An expression in brackets."""
-    inner = s.Name(inner_span(e), "")  # a dummy node with the span inside the brackets
+    # `bracket` keeps a line break after `(` if the first part starts on a later line. The span of
+    # `e` starts at the bracket itself, so it gets a dummy node with the span inside.
+    inner = s.Name(inner_span(e), "")
     return bracket("(", [RULES[type(e)](e, ANYTHING)], ")", e.span, [inner])
 
 
@@ -152,9 +158,8 @@ def _format_operand(operand: s.Expr, ops: set[str], level: int, open_ended: int)
     """Formats an operand of a run of operators. `ops` are the operators on either side of it."""
     if isinstance(operand, s.Binary):
         kept = operand.inside and {operand.op, *ops} <= BOOLEAN
-        if kept or (
-            operand.op == "&" and ops & {"+", "-"}
-        ):  # Python groups `a & b - c` differently
+        # `(a & b) - c` always gets its brackets, since Python groups `a & b - c` differently.
+        if kept or (operand.op == "&" and ops & {"+", "-"}):
             return _parenthesise(operand)
     return format_expr(operand, level + 1, open_ended)
 
@@ -173,7 +178,12 @@ def _keeps_left_brackets(e: s.Binary) -> bool:
 
 
 def _flatten_chain(e: s.Binary, level: int) -> tuple[list[s.Expr], list[s.Binary]]:
-    """The operands of a run of operators of one level, and the operators between them."""
+    """Returns the operands of a run of operators of one level, and the operators between them.
+
+    `a + b - c` gives [a, b, c] and the nodes of `+` and `-`, both in source order. `implies` nests
+    to the right, so its run is followed down the right operands, up to brackets in the source. The
+    others nest to the left, so they are collected from right to left, and then reversed.
+    """
     operands: list[s.Expr] = []
     operators: list[s.Binary] = [e]
     if e.op == "implies":
@@ -199,6 +209,8 @@ def _format_unary(e: s.Unary, open_ended: int) -> list[Doc]:
 
 
 def _format_ternary(e: s.Ternary, open_ended: int) -> list[Doc]:
+    """Formats a chain `a if p else b if q else c` as one group that may break before each
+    `else`."""
     docs: list[Doc] = []
     arms: list[s.Expr] = []
     last: s.Expr = e
@@ -288,8 +300,10 @@ def format_arguments(args: list[s.Expr], node: s.Node) -> list[Doc]:
 
 
 def _format_generators(generators: Sequence[s.Generator]) -> list[Doc]:
+    """Formats the clauses `for x in S if p` of a comprehension."""
     docs: list[Doc] = []
     for g in generators:
+        # This is the `open_ended` at the end of the clause, where a bracket or a `for` follows.
         last = ANYTHING if g is generators[-1] else NOTHING
         docs += [Break(), word(f"for {', '.join(n.name for n in g.names)} in ", g)]
         docs += format_expr(g.domain, TERNARY + 1, NOTHING if g.where else min(last, NO_WITH))
@@ -338,6 +352,7 @@ def _format_comprehension(left: str, e: s.Comprehension | s.Selection, right: st
 
 
 def _format_index(e: s.Index, open_ended: int) -> list[Doc]:
+    # The brackets have no span of their own. Only its lines matter, so the columns are 0.
     span = Span(e.base.span.end_line, 0, inner_span(e).end_line, 0)
     return [*format_expr(e.base, POSTFIX), *bracket("[", [format_expr(e.index)], "]", span)]
 
@@ -358,6 +373,7 @@ def _format_slice(e: s.Slice, open_ended: int) -> list[Doc]:
     return [*docs, Text("]", inner_span(e).end_line)]
 
 
+# For each kind of node, the function that formats it without brackets, given `open_ended`.
 RULES: dict[type[s.Expr], Callable[[Any, int], list[Doc]]] = {
     s.Name: lambda e, _: [word(e.name, e)],
     s.Number: lambda e, _: [word(str(e.value), e)],
