@@ -1,10 +1,10 @@
 """Follows code that serves the requests of clients, for a `drive` with `@request` methods.
 
-The test does not always know the state of the code, so tracking.py keeps *candidates*: states of
-the spec that fit all that the code has shown. Each is a `Link`. Here, each candidate also has its
-*calls* without a reply. A call is one request of a client to a process, its *node*, and usually
-stands for an action of the spec. (The class `Node`, as in `link.node`, is something else: a state
-of the spec. The process of an input is its `owner`.) A call goes through these stages:
+`drive` tests real code against a spec: it gives the code one *input* after another, such as a
+message or a request, and compares what the code does. It does not always know the state of the
+code, so tracking.py keeps *candidates*: states of the spec that fit all that the code has shown.
+Here, each candidate also has its *calls* without a reply. A call is one request of a client to a
+process, its *node*, and usually stands for an action of the spec. A call goes through these stages:
 
     waiting    the node has not taken it. It is *held back* while the spec disables its action,
                and *ready* if it is not, and is the first in line at its node
@@ -20,10 +20,23 @@ out those in which one is due.
 
 A reply has the status "ok", "refused" (no effect) or "unknown" (the code has *given up* the call,
 which may still have an effect). `requests.service` knows which replies the spec allows. A ready
-call that idle code leaves waiting, or turns away, is no failure, but is noted for the report.
+call that idle code leaves waiting, or *turns away* with a status other than "ok", is no failure,
+but is noted in `evidence`, the counts for the report.
 
 Timers may take steps that the test does not see. `check_timeouts` therefore adds all the states
 that they can reach, before it compares what they have brought.
+
+These names come from tracking.py and graph.py:
+
+    link             a candidate. `link.node` is its state of the spec, and not a process;
+                     `link.calls` has its calls, and `link.held` the messages that it has kept
+    input.owner      the process that gets an input
+    label, edge      a step without its states; a pair (label, key), where a key is a compact state
+    graph.expand     gives the inputs that are enabled in a state, each with its edges
+    graph.calls      the input that makes each possible call, by its label
+    session.replies  the code's replies that are not compared yet, as (id of call, status, value)
+    call_spec(f, x)  `f(x)`, where an exception does not count as a failure of the code
+    CannotFollow     ends this *behaviour*, one run of the code, without a failure
 """
 
 from __future__ import annotations
@@ -42,7 +55,7 @@ from spectrace.drivers.models.requests import DrivenRequests
 from spectrace.drivers.refusals import MAX_WAITING
 from spectrace.drivers.tracking import Candidates, CannotFollow, Link, call_spec, is_within_bound
 
-MAX_UNSEEN = 1000  # states that the timers of a node may have reached; with more, all is allowed
+MAX_UNSEEN = 1000  # candidates that timers may have led to; with more, the behaviour ends unjudged
 
 
 class ServingCandidates(Candidates):
@@ -71,11 +84,14 @@ class ServingCandidates(Candidates):
 
     def take(self, input: AbstractInput) -> None:
         """Replaces each candidate by its outcomes. A request also becomes a new call in each."""
+        # The base class follows an input that is no request. Only its path for kept messages goes
+        # through `_follow`, which updates the calls, so that path is always used.
         self._has_held |= input.is_refused
         if input.label not in self.graph.calls:
             self._take_after_held(input)
             return
         assert input.label
+        # A new step begins, in which the code may first have handled what it has kept.
         self.forget_sent()
         self._handle_held()
         self.made.append(self.graph.calls[input.label])
@@ -89,7 +105,8 @@ class ServingCandidates(Candidates):
     def _receive(self, link: Link) -> list[Link]:
         """Returns the candidates that one leads to when the newest call arrives.
 
-        The call may queue behind one that waits at its node.
+        The call is added to `link.calls` in place. If another call waits at its node, it may queue
+        behind that one. Otherwise the node has to take it now, if the spec allows that.
         """
         input = self.made[-1]
         assert input.label and link.calls
@@ -104,10 +121,12 @@ class ServingCandidates(Candidates):
         return list(self._take_call(link, input)) or [link]
 
     def _list_waiting(self, link: Link) -> list[AbstractInput]:
+        """Returns the inputs that made the waiting calls of a candidate, without repetitions."""
         assert link.calls
         return list(dict.fromkeys(map(self._find_input, link.calls.waiting)))
 
     def _find_input(self, call: Call) -> AbstractInput:
+        """Returns the input that makes a call, whatever the call's id and stage are."""
         return self.graph.calls[self.requests.labels[Call(call.name, call.me, call.arguments)]]
 
     def _take_call(self, link: Link, input: AbstractInput) -> Iterator[Link]:
@@ -116,6 +135,7 @@ class ServingCandidates(Candidates):
         if self.requests.actions[input.label.signature] is None:
             return
         edges = call_spec(self.graph.expand, link.node).get(input, ())
+        # Real code would take a call that is disabled only because the model is finite.
         if not edges and self.requests.is_beyond_model(input.label, link.node.key):
             raise CannotFollow
         for edge in edges:
@@ -128,12 +148,15 @@ class ServingCandidates(Candidates):
             yield from self._take_call(link, input)
 
     def _follow(self, link: Link, edge: Edge, held: tuple[Receipt, ...]) -> Iterator[Link]:
-        """Yields the candidates after an edge: one for each waiting call that may have caused
-        it."""
+        """Yields the candidates after an edge, with their calls advanced by that step.
+
+        There is one for each waiting call that may have caused the step.
+        """
         assert link.calls
         label, target = edge
         spec = self.graph.spec
         outcomes = [link.calls]
+        # The values of a state beyond the instance's bound may be unknown.
         if link.calls.calls and spec.is_known(target):
             step = spec.table.make_step(label.number, spec.table.state(target))
             before = spec.table.state(link.node.key)
@@ -145,7 +168,11 @@ class ServingCandidates(Candidates):
             yield Link(self.graph.node(target), label, link, link.sent + label.sent, held, calls)
 
     def find_situation(self) -> Situation:
-        """The situation without the calls that a busy node would not take now."""
+        """Returns the candidates' states, and the inputs from which the test picks the next.
+
+        Unlike in the base class, these lack the calls that a busy node would not take now. `admits`
+        says whether a node may take a call beside those that it is running.
+        """
         plain = super().find_situation()
         admits = self.requests.service.admits
         opened = [link.calls for link in self.links if link.calls and link.calls.calls]
@@ -160,6 +187,7 @@ class ServingCandidates(Candidates):
         if not blocked:
             return plain
         inputs = tuple(input for input in plain.inputs if input not in blocked)
+        # A situation remembers which inputs were tried in it (the `{}`), so an equal one is reused.
         narrowed = Situation(plain.nodes, inputs, plain.is_restricted, {})
         return self.graph.situations.setdefault((plain, inputs), narrowed)
 
@@ -204,6 +232,8 @@ class ServingCandidates(Candidates):
             if not kept:
                 raise Mismatch(reason)
             self.links = kept
+            # The report counts the replies whose values were compared. It also lists the requests
+            # that were given up after they had begun to run, if all candidates agree on that.
             self.evidence.results += status == "ok"
             if status == "unknown":
                 given_up = [link.calls.given_up for link in kept if link.calls]
@@ -212,10 +242,12 @@ class ServingCandidates(Candidates):
                 self._ended.add((self.made[number], status))
 
     def follow_late_replies(self, session: Session, due: set[Hashable]) -> None:
-        """Compares the due replies that timers have brought after the last step.
+        """Compares the due replies that timers have brought after the last step, and drops the
+        rest.
 
-        Timers may take steps that the test does not see, so other replies cannot be judged. And a
-        time-out is no substitute for a reply that was due.
+        `due` has the ids of the calls whose replies were due. Timers may take steps that the test
+        does not see, so other replies cannot be judged. And a time-out ("unknown") is no substitute
+        for a reply that was due.
         """
         session.replies[:] = [x for x in session.replies if x[0] in due and x[1] != "unknown"]
         self._compare_replies(session)
@@ -223,7 +255,11 @@ class ServingCandidates(Candidates):
     def list_stages(self) -> list[tuple[str, str]]:
         """Returns the request and the stage of each call on which a timer could act.
 
-        The runner lets time pass once for each such pair, to test the code's time-outs.
+        For each such pair, player.py remembers the shortest behaviour that reaches it. The runner
+        repeats that and lets time pass, to test the code's time-outs. A stage only serves as a key:
+        it is "running" (taken), "held" (waiting), "ready", or for a call that has ended a text like
+        "refused, enabled: True". Only the first candidate is described, and nothing is listed while
+        it owes a reply.
         """
         opened = self.links[0].calls
         assert opened
@@ -243,7 +279,8 @@ class ServingCandidates(Candidates):
         for an acknowledgement can neither succeed nor fail by a time-out, unless the spec says so.
         A call that the code could take, and that no timer has taken either, may be lost.
 
-        Wrong variables count only if the code is idle, since periodic timers outrun any instance.
+        `observed` has the code's variables. A difference in them is a failure only if the code is
+        idle, since periodic timers can take it beyond any finite instance. Raises WrongTimeout.
         """
         was_waiting = self._list_left_waiting()
         if not (session.replies or was_waiting or is_idle):
@@ -264,7 +301,8 @@ class ServingCandidates(Candidates):
             raise WrongTimeout(why.text) from None
 
     def _add_unseen_steps(self, owners: set[Hashable] | None) -> None:
-        """Adds the candidates that the timers of these nodes, or of all, may have led to."""
+        """Adds the candidates that the timers of these nodes may have led to; None means all
+        nodes."""
         seen = {(link.node, link.calls) for link in self.links}
         for link in self.links:  # a breadth-first search, which appends to this list
             if len(seen) > MAX_UNSEEN or not is_within_bound(link):
@@ -281,13 +319,18 @@ class ServingCandidates(Candidates):
         for number, target in call_spec(self.graph.spec.table.expand, link.node.key):
             label, _ = self.graph.classify(number)
             step = label.signature
+            # A timer may take an action of its own node, unless only a request causes that action.
+            # An *output* is a step that the code takes by itself, at any node.
             is_own = owners is None or step.process is None or (step.process, label.actor) in owners
             is_timed = step.kind == "action" and step not in methods.requested
             if (is_own and is_timed) or step in methods.outputs:
                 yield from self._follow(link, (label, target), link.held)
 
     def require_replies(self, circumstance: str) -> None:
-        """Rules out the candidates in which a reply is due, now that no more can come."""
+        """Rules out the candidates in which a reply is due, now that no more can come.
+
+        Raises Mismatch if none is left. `circumstance` ends its message, as in "the code is idle".
+        """
         kept = [link for link in self.links if link.calls and not link.calls.due]
         if not kept:
             assert self.links[0].calls
@@ -321,8 +364,10 @@ class ServingCandidates(Candidates):
         return {call.id: call.name for call in first.values() if call}
 
     def check_history(self) -> None:
-        """Raises WrongHistory unless the calls and replies, alike in all candidates, are
-        linearizable."""
+        """Raises WrongHistory unless the calls and replies so far are linearizable.
+
+        They are the same in all candidates, so only the first is checked.
+        """
         opened = [link.calls for link in self.links if link.calls]
         if violation := call_spec(self.requests.service.check_history, opened[0]):
             raise WrongHistory(violation[1])

@@ -9,6 +9,11 @@ Figures are in *delays*, the mean time of a message. The *silence* is the longes
 operations were pending and none ended. An operation that never ends counts with the time that it
 has waited. cluster.py has the network, the faults, and the hooks `_take` and `_complete`, which the
 simulator calls when a step begins and when it is on disk.
+
+A run has a *condition*, which sets its load or its fault, such as "one_client" or "node_stops"
+(`CONDITIONS` in cluster.py). `now` and all stored times are simulated seconds, of which DELAY are
+one delay. A `Ready` is a step of a node, with its `name` and the node's `state` after it. A node
+that is down has no `core`, and one that is `writing` waits for its disk.
 """
 
 from __future__ import annotations
@@ -30,7 +35,7 @@ FAULT_WINDOW = 4.0  # the fault strikes at a random time within this many delays
 LOAD = {  # operation → bounds, in delays, of the pause before a node begins it
     "acquire": (20.0, 60.0),
     "release": (1.0, 3.0),
-    "commit": (1e9, 1e9),  # `TransactionCluster` begins it
+    "commit": (1e9, 1e9),  # its timer never fires, since `TransactionCluster` begins it
 }
 OTHER_LOAD = {"one_client": 5.0, "full_load": 0.02}  # condition → factor for these pauses
 # in delays: warm-up, measurement, and time for pending operations to finish
@@ -47,9 +52,12 @@ def with_standard_load(plan: ClusterPlan, condition: str) -> ClusterPlan:
         process = plan.nodes.processes[operation.process]
         action = operation.begins[0]
         bounds = LOAD.get(name)
-        if name in LATENCY_FIGURES:  # as often as clients of a store read and write
+        # Each node has a timer for reads and one for writes. Together they begin an operation
+        # every INTERVAL, which is as often as the clients of a store do.
+        if name in LATENCY_FIGURES:
             mean = 2 * INTERVAL * len(process.identities)
             bounds = 0.5 * mean, 1.5 * mean
+        # Only a *spontaneous* action, one that receives no message, has a timer.
         if bounds and action in process.spontaneous:
             factor = 1.0 if name in ("release", "commit") else OTHER_LOAD.get(condition, 1.0)
             low, high = (bound * DELAY * factor for bound in bounds)
@@ -60,7 +68,14 @@ def with_standard_load(plan: ClusterPlan, condition: str) -> ClusterPlan:
 class OperationCluster(MeasuredCluster):
     """A cluster whose operations are timed.
 
-    `latencies`: the latencies of finished operations, by kind.
+    A run has three phases. During the warm-up, `begun` is None, and operations are tracked but not
+    counted. `_begin` then sets it to the current time and injects the fault. For LENGTH, new
+    operations are counted. In the rest of the run none begins but `release`, and the pending ones
+    can finish.
+
+    A `release` is tracked only to know who holds the lock. It has no latency and ends no silence.
+
+    latencies: the latencies of finished operations, by kind. `measure` adds the pending ones.
     """
 
     def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
@@ -75,9 +90,9 @@ class OperationCluster(MeasuredCluster):
         }
         self.pending: dict[tuple[str, str], float] = {}  # node and operation → when it began
         self.latencies: dict[str, list[float]] = {name: [] for name in self.operations}
-        self.results: list[Any] = []
+        self.results: list[Any] = []  # what `Operation.result` gave for the finished operations
         self.first: float | None = None  # when the first operation began
-        self.last_end = 0.0
+        self.last_end = 0.0  # when the last counted operation ended, or the measurement began
         self.silence = 0.0
         self.holder: str | None = None  # the node that has acquired the lock
 
@@ -109,6 +124,7 @@ class OperationCluster(MeasuredCluster):
         """Records the latency of an operation that has ended, and the silence before that."""
         if self.begun is not None and began >= self.begun and name != "release":
             others = [start for (_, kind), start in self.pending.items() if kind != "release"]
+            # The silence began at the last end, or later if no operation was pending then.
             since = max(self.last_end, min([began, *others]))
             self.silence = max(self.silence, self.now - since)
             self.last_end = self.now
@@ -141,12 +157,14 @@ class OperationCluster(MeasuredCluster):
         return self.rng.choice([m for m in self.machines if m not in users] or list(self.machines))
 
     def stop(self, node: SimulatedNode) -> None:
+        """Stops a node. Its pending operations are dropped, and do not count as unanswered."""
         super().stop(node)
         for key in [k for k in self.pending if k[0] == node.address.name]:
             del self.pending[key]
 
     def _begin(self) -> None:
-        # start between two operations, so that none is counted in part
+        # With equal delays (the condition "one_client"), messages and syncs are counted for each
+        # operation. So the measurement begins between two operations, and none is counted in part.
         if self.equal_delays and self.pending:
             self.after(DELAY, self._begin)
             return
@@ -179,7 +197,13 @@ class OperationCluster(MeasuredCluster):
 def latency_figures(
     latencies: list[float], unfinished: int, runs: Sequence[MeasuredCluster]
 ) -> dict[str, Any]:
-    """The figures for these latencies, of which `unfinished` belong to pending operations."""
+    """Returns the figures for these latencies, of which `unfinished` are of pending operations.
+
+    "answers" is a count, and "unanswered" a fraction. Under full load there is "throughput", in
+    operations per delay, and otherwise the median "latency" and "latency_99". With equal delays,
+    the latency is also the number of "rounds", and the costs of an operation are added
+    (`count_costs`).
+    """
     done = len(latencies) - unfinished
     figures: dict[str, Any] = {"answers": done, "unanswered": unfinished / max(1, len(latencies))}
     if not latencies:
@@ -196,9 +220,10 @@ def latency_figures(
 
 
 class TransactionCluster(OperationCluster):
-    """A single transaction, or another decision.
+    """A single transaction, or another decision. The protocol has exactly one operation.
 
-    It is over when every node that is up knows the outcome.
+    There is no warm-up. The transaction is over when every node of the operation's process that is
+    up knows the outcome. `duration` is the time until then, and stays None if it is blocked.
     """
 
     def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
@@ -254,6 +279,8 @@ def measure_transactions(
     for n in range(TRANSACTIONS):
         runs.append(TransactionCluster(plan, seed * TRANSACTIONS + n, condition))
         runs[-1].run(DEADLINE * DELAY)
+        # A `finding` is a violated property. A `fault` is here an error in evaluating the spec, and
+        # not the injected failure.
         if runs[-1].outcome.finding or runs[-1].outcome.fault:
             break
     latencies = [DEADLINE * DELAY if r.duration is None else r.duration for r in runs]

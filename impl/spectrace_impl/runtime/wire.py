@@ -1,10 +1,13 @@
 """The wire format of a real cluster: values of the spec as msgpack, and frames for TCP.
 
 Both ends know the type of a value, so it has no tags: a record is the list of its fields, a value
-of a sort is its index, and a union is a list with one slot for each variant, of which one is not
-None. `unpack(pack(v, t), t) == v`. An integer of more than 64 bits is a string of hexadecimal
-digits, and a very long one is binary. Sets are sorted, so equal values have equal bytes. A node's
-database stores values in the same way.
+of a sort (a set of identities, such as the nodes) is its index, and a union is a list with one slot
+for each variant, of which one is not None. `unpack(pack(v, t), t) == v`. An integer of more than 64
+bits is a string of hexadecimal digits, and a very long positive one is binary. Sets are sorted, so
+equal values have equal bytes. A node's database stores values in the same way.
+
+A map is a list of [key, value], and a bag a list of [element, count]. A *sparse* map has so many
+keys that it stores a default, `rest`, and only the entries that differ. It is [default, entries].
 
 A frame is its length in four bytes, then msgpack. A message between nodes is a number and a body,
 in as many frames as it needs. The number is its sequence number on a reliable link, and 0 on a
@@ -27,8 +30,8 @@ MAX_FRAME = 1 << 26  # bytes of a frame between nodes
 MAX_SHORT_FRAME = 1 << 16  # bytes of an introduction, a client's request or an acknowledgement
 PART_BYTES = 1 << 20  # a longer message is split
 PART = -2  # the number of a frame whose message continues in the next one
-MAX_HEXADECIMAL_BITS = 2048
-MESSAGE = msgspec.msgpack.Decoder(tuple[int, bytes])
+MAX_HEXADECIMAL_BITS = 2048  # a longer positive integer is packed as bytes, in msgpack's `Ext`
+MESSAGE = msgspec.msgpack.Decoder(tuple[int, bytes])  # decodes a frame with a number and a body
 CLIENT = "a client"  # the introduction of a client; a node introduces itself by its name
 
 
@@ -96,7 +99,11 @@ def unpack(d: Any, t: types.Type) -> Value:
 
 
 def describe_shape(t: types.Type) -> str:
-    """A type without its sizes. Packed values can be read as any type of the same shape."""
+    """Returns a type as text without its sizes, such as `Seq[Int]`.
+
+    Packed values can be read as any type of the same shape. So a node's database (node/disk.py)
+    compares this text to tell whether its values fit the spec.
+    """
     match t:
         case types.Record(name, fields):
             return f"{name}({', '.join(f'{n}: {describe_shape(f)}' for n, f in fields)})"

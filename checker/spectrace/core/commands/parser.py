@@ -79,6 +79,8 @@ class Parser:
             context_settings=HELP,
             help=DESCRIPTION,
         )
+        # `top` runs before any command, and also if none is given. It handles `--version`. `_top`
+        # is the group of all commands, in the form in which typer parses and runs it.
         self.app.callback(invoke_without_command=True)(top)
         hints = get_type_hints(top, include_extras=True)
         self._top = _with_fast_conversion(typer.main.get_command(self.app), hints)
@@ -127,7 +129,12 @@ def top(
 
 
 def _make_command(name: str, module: ModuleType) -> Any:
-    """Builds a module's typer command. Its `arrange_words`, if any, first rewrites the words."""
+    """Builds the typer command for a module, and overwrites the signature of its `command`.
+
+    A module may define `arrange_words`, which rewrites the words of the command line before typer
+    parses them. That keeps an option in TLC's style, such as `-config`, from being read as a group
+    of short flags.
+    """
     arrange = getattr(module, "arrange_words", list)
 
     class Command(GroupedCommand):
@@ -144,6 +151,10 @@ def _make_command(name: str, module: ModuleType) -> Any:
 
 
 def _to_parameter(flag: Flag) -> Parameter:
+    """Returns the annotated parameter from which typer derives a flag.
+
+    A `Flag` without *spellings*, such as `--instance` and `-i`, is a positional argument.
+    """
     kind = flag.given_type
     make = typer.Option if flag.spellings else typer.Argument
     declaration = make(
@@ -155,15 +166,19 @@ def _to_parameter(flag: Flag) -> Parameter:
 
 
 def _with_fast_conversion(command: Any, types: dict[str, Any]) -> Any:
-    """Patches a command to bypass typer's conversion of simple values.
+    """Patches a command to bypass typer's conversion of simple values, and returns it.
 
     That conversion imports pydantic, which takes as long as exploring a small spec.
+
+    types: the annotation of each parameter, by its name.
     """
     params_of = command.get_params
 
     def get_params(ctx: Any) -> Any:
         params = params_of(ctx)
         for param in params:
+            # `get_params` is called repeatedly. A parameter that is patched already has
+            # `process_value` as an attribute of its own, and not only from its class.
             if hasattr(param, "process_value") and "process_value" not in vars(param):
                 param.process_value = _make_converter(param, types.get(str(param.name)))
         return params
@@ -180,6 +195,7 @@ def _make_converter(param: Any, hint: Any) -> Callable[[Any, Any], Any]:
     """
     convert = param.process_value
     many = param.multiple or param.nargs != 1
+    # A hint is usually `Annotated[int | None, typer.Option(...)]`: see `_to_parameter`.
     kind, option = get_args(hint)[:2] if get_origin(hint) is Annotated else (hint, None)
 
     def process_value(ctx: Any, value: Any) -> Any:
@@ -190,7 +206,7 @@ def _make_converter(param: Any, hint: Any) -> Callable[[Any, Any], Any]:
             converted = int(value)
         elif isinstance(value, list | tuple) and value and kind in (list[str], list[str] | None):
             converted = list(value)
-        elif (
+        elif (  # the flag was not given, and its default needs no conversion
             value is param.default
             and not param.required
             and not isinstance(value, str)
@@ -210,7 +226,10 @@ def _is_allowed(text: str, option: Any) -> bool:
 
 
 def _check_repeated_flags(command: Any, argv: list[str]) -> None:
-    """Warns of a flag that is given twice though only its last value counts."""
+    """Warns of a flag that is given twice though only its last value counts.
+
+    For `--faults` it raises UsageError instead. Words after `--` are not flags.
+    """
     own = argv[: argv.index("--")] if "--" in argv else argv
     names = [word.partition("=")[0] for word in own if word.startswith("-")]
     for param in command.params:

@@ -3,6 +3,10 @@
 The first node shows its whole state, and the others their differences from it. Violations and
 deadlocks are marked, and so is a shortest path to one. In a large graph, states are merged if they
 agree on all variables that the properties read.
+
+The same code serves both languages. The `Presenter` (presenter.py) turns states and steps into
+text, and its `machine` takes the steps. States outside the model's *bound*, its constraint on what
+is explored, are left out.
 """
 
 from __future__ import annotations
@@ -41,11 +45,13 @@ class ExploredGraph:
         self.machine = presenter.machine
         self.states: list[State] = []
         self.levels: list[int] = []  # the depth of each state, from 1
-        self.numbers: dict[Hashable, int] = {}  # by the key of a state
-        self.edges: dict[EdgeId, dict[str, None]] = {}  # with the labels of their steps
-        self.parents: dict[int, int] = {}  # on a shortest path; initial states have none
-        self.without_successors: set[int] = set()
-        self.bad_states: dict[int, str] = {}  # with their violations
+        self.numbers: dict[Hashable, int] = {}  # the hashable form of a state → its number
+        # The labels of each edge's steps, as the keys of a dict, which keeps their order.
+        self.edges: dict[EdgeId, dict[str, None]] = {}
+        # Each state's predecessor on a shortest path. Exactly the initial states have none.
+        self.parents: dict[int, int] = {}
+        self.without_successors: set[int] = set()  # a step that leaves the bound counts as one
+        self.bad_states: dict[int, str] = {}  # the text is "violates NAMES" or "deadlock"
         self.bad_edges: dict[EdgeId, str] = {}
         self.checked = False  # whether the properties were checked everywhere in time
         self._explore()
@@ -68,9 +74,11 @@ class ExploredGraph:
                 self.parents[n] = self._number(path.previous)
 
     def _number(self, path: Path) -> int:
+        """Returns the number of a path's last state. A new state gets the next free number."""
         return self.numbers.setdefault(self.machine.key(path.state), len(self.numbers))
 
     def _expand(self, path: Path) -> Iterator[Path]:
+        """Yields the path extended by each step within the bound, and records these as edges."""
         source = self._number(path)
         self.without_successors.add(source)
         for step in self.machine.steps(path.state, level=path.level):
@@ -90,6 +98,8 @@ class ExploredGraph:
                 kinds = ["invariant", "lemma"] + ([] if n in self.parents else ["initial"])
                 if violation := self._describe_violation(kinds, state, self.levels[n], None):
                     self.bad_states[n] = violation
+                # A `terminal` state may have no step. In `holds(before, state, level)`, `before` is
+                # None for a condition on one state.
                 if n in self.without_successors and not self.machine.terminal.holds(None, state, 1):
                     self.bad_states.setdefault(n, "deadlock")
             for source, target in self.edges:
@@ -104,6 +114,10 @@ class ExploredGraph:
     def _describe_violation(
         self, kinds: list[str], state: State, level: int, before: State | None
     ) -> str:
+        """Names the violated properties of these kinds, or returns "" if all hold.
+
+        before: the source of the step for step properties, and otherwise None.
+        """
         properties = [p for p in self.machine.properties if p.kind in kinds]
         violated = [p.name for p in properties if not p.holds(before, state, level)]
         return f"violates {', '.join(dict.fromkeys(violated))}" if violated else ""
@@ -161,10 +175,14 @@ class ExploredGraph:
 
     @cached_property
     def _observed(self) -> set[str]:
+        """The variables that the properties read."""
         return self.presenter.find_observed()
 
     def _describe_state(self, state: State, first: State, merge: bool) -> tuple[str, ...]:
-        """The values in a node. With `merge`, only those that the properties read."""
+        """Returns the lines of a node: all of `first`, and for another state what differs from it.
+
+        With `merge`, only the variables that the properties read are shown.
+        """
         presenter = self.presenter
         only = self._observed if merge else None
         if state is first:
@@ -173,8 +191,11 @@ class ExploredGraph:
             lines = [
                 f"{change.path} = {change.new}"
                 for change in presenter.list_changes(first, state)
+                # A path such as `log[n1].term` begins with the name of its variable.
                 if only is None or change.path.partition("[")[0].partition(".")[0] in only
             ]
+        # A `.spec` also has rows for its messages in transit and its budgets of faults. Unless
+        # states are merged, those that the first state has are left out.
         unchanged = [] if merge else presenter.format_network(first)
         network = [row for row in presenter.format_network(state, only) if row not in unchanged]
         return (*lines, *(f"{name}: {value}" for name, value in network))

@@ -1,10 +1,10 @@
 """Widening: repeats a search with larger capacities until nothing overflows.
 
 The native engine packs states into a fixed number of bits, but a spec may leave sizes out, as in
-`log: seq[Entry]` or `count: int`. Each such size gets a guessed limit, its *capacity*, which is
-named by its place in the source. A value that does not fit ends the search with an overflow. That
-is no error of the spec, so the model is *bound* again, which means instantiated with larger
-capacities (spec/instantiate/bind.py), and searched again.
+`log: seq[Entry]` or `count: int`. Each such size gets a guessed limit, its *capacity*. A value that
+does not fit ends the search with an overflow. That is no error of the spec, so the *model* (the
+typed spec) is *bound* again, which means that an *instance* with larger capacities is made from it
+(spec/instantiate/bind.py), and searched again. `explore_with_widening` is that loop.
 
 Breadth-first search finds most overflows early, in small levels, where a restart is cheap. After a
 later overflow, the finished levels are carried over (engines/native/carry.py). The final capacities
@@ -19,10 +19,18 @@ Nothing is carried over if the old and new states do not fit in memory together;
 or with `--reduce`; if a set overflows that had no capacity; or when capacities shrink after the
 trial, as they may be too small for intermediate values of earlier steps.
 
-In the code, capacities and needs are dicts by name. The lower end of an `int` is negative, so sizes
-are compared by `abs`. `model.capacities` has those that differ from the first guess, and with
-DEFAULT_KEY in it they are practically unlimited. The depth to which a recursive definition is
-unfolded is a capacity too (`Instance.depths`).
+In the code, capacities and *needs*, the sizes that values really take, are dicts by name. A name is
+usually the place of the type in the source, and an `int` has a capacity for each end:
+
+    {"raft.spec:12:10": 16, "least raft.spec:14:9": -64, "most raft.spec:14:9": 63}
+
+The lower end is negative, so sizes are compared by `abs`. `model.capacities` has those that differ
+from the first guess, and with DEFAULT_KEY in it they are practically unlimited. The depth to which
+a recursive definition is unfolded is a capacity too (`Instance.depths`).
+
+A `Result` has two such dicts. `needed` has the largest sizes in the stored states. `growing` has
+those that were still growing when a limit ended the search; after an overflow in an initial value
+or in an *abstract spec*, one that this spec refines, it has the needs of that value instead.
 """
 
 from __future__ import annotations
@@ -71,7 +79,9 @@ MAX_ELEMENTS = 1 << 14  # a collection that needs more elements is taken to be u
 MAX_MAGNITUDE = 1 << 62  # likewise for the magnitude of a number
 # limits of the first search, whose generous capacities are only a guess
 TRIAL = Limits(max_states=1 << 15, max_memory=1 << 28)
-VIEW_TRIAL_STATES = 1 << 17  # counts under a view depend on the capacities, so this must not change
+# The trial's limit for a spec with a *view*, a list of expressions that alone tell states apart.
+# Counts of states then depend on the capacities, and so on this number, which must not change.
+VIEW_TRIAL_STATES = 1 << 17
 SMALL_SIZE = 4  # see `_extrapolate`
 
 
@@ -93,7 +103,8 @@ def needed_capacities(instance: Instance, result: Result) -> dict[str, int]:
     """The sizes that the overflowing values need; empty if the search had no overflow."""
     if not has_overflowed(result):
         return {}
-    if result.growing:  # in an abstract spec, or in an initial value
+    # For an overflow in an abstract spec or in an initial value, the result has the needs.
+    if result.growing:
         return result.growing
     needed: dict[str, int] = {}
     # The reference evaluator repeats the steps from the last state, and its errors tell the sizes.
@@ -115,6 +126,7 @@ def _find_errors(instance: Instance, state: State) -> Iterator[EvaluationError]:
             yield outcome.fault
         if outcome.state is not None:
             successors.append(outcome.state)
+    # `asked` yields all that a search evaluates in each state, such as invariants and the bound.
     expressions = [*(prop.expr for prop, _ in instance.asked()), *instance.view]
     evaluations = [(e, EvaluationScope(instance, state)) for e in expressions]
     for prop in instance.properties:
@@ -134,6 +146,8 @@ class BindArguments:
     An instance carries them as `_bind_arguments`. That is no field, so `replace` drops it, and a
     changed instance is never swapped for the cached original.
 
+    instance: the name of the instance in the spec.
+    sizes: the values that the caller gives to sorts and parameters.
     bind: makes the instance for given capacities; None after unpickling.
     """
 
@@ -167,6 +181,8 @@ class BindArguments:
         return move_capacities(json.loads(data), self.source.name, lines)
 
     def with_capacities(self, capacities: Capacities) -> Instance:
+        """Returns the instance with these capacities, from the cache of instances if it is
+        there."""
         sizes = dict(self.sizes)
         if capacities:  # under a name that no size has, to make them part of the model cache's key
             sizes[""] = self.encode(capacities)
@@ -203,6 +219,11 @@ def widen(instance: Instance, needed: Capacities, times: float = 1.5) -> Instanc
 def _with_larger_capacities(
     instance: Instance, capacities: Capacities, needed: Capacities, times: float = 1.5
 ) -> Instance:
+    """Binds an instance with `capacities`, where those in `needed` become `times` the need.
+
+    Lists are then rounded to whole words. A capacity that is in neither dict goes back to the first
+    guess.
+    """
     from spectrace.core.spec.lower.whole_words import round_capacities
 
     enlarged = enlarge_capacities(capacities, needed, times)
@@ -227,7 +248,11 @@ def cache_capacities(instance: Instance) -> None:
 
 
 def _rebind_cached(instance: Instance, capacities: Capacities) -> Instance:
-    """Binds an instance with other capacities, through the cache of instances."""
+    """Binds an instance with other capacities, through the cache of instances if possible.
+
+    An instance that was changed after it was bound has no `get_cache_key`. It goes to `rebind`,
+    which keeps its selection of properties.
+    """
     arguments: BindArguments | None = vars(instance).get("_bind_arguments")
     if arguments and arguments.bind and get_cache_key(instance):
         return arguments.with_capacities(capacities)
@@ -281,9 +306,10 @@ def rebind(instance: Instance, capacities: Capacities) -> Instance:
 def measure_usage(
     exploration: Exploration, result: Result
 ) -> tuple[dict[str, int], dict[str, int]]:
-    """The sizes that were reached and, if a limit ended the search, those that still grow.
+    """Returns a result's `needed` and `growing`: the sizes reached, and those that still grow.
 
-    A size counts as growing unless it reaches its final value in the first quarter of the states.
+    The second dict is empty unless the verdict is `unknown`. A size counts as growing unless it
+    reaches its final value in the first quarter of the states.
     """
     from spectrace.core.engines.native.searching.search import MemorySearch
     from spectrace.core.sizing.usage import measure_sizes
@@ -314,7 +340,8 @@ def explore_with_widening(
     exceeds TRIAL, it restarts with the sizes needed so far plus a margin.
 
     small: allow the trial search.
-    masks: capacities with which the trial begins, and which it does not shrink.
+    masks: capacities with which the trial begins, and which it does not shrink. They are large
+        enough for some sets to be stored as bit masks (`choose_masks`).
     """
     end = None if limits.time_limit is None else perf_counter() + limits.time_limit
     # Capacities in the model come from an earlier search, or are unlimited, so they need no trial.
@@ -322,9 +349,10 @@ def explore_with_widening(
     masks = dict(masks or {}) if is_trial else {}
     if masks:
         instance = _rebind_cached(instance, masks)
-        is_trial = bool(capacities_of(instance))
+        is_trial = bool(capacities_of(instance))  # the masks may have left no size to guess
     trial = replace(TRIAL, max_states=VIEW_TRIAL_STATES) if instance.view else TRIAL
-    overflowed: tuple[Instance, Result] | None = None  # the last search that had an overflow
+    # The last search that had an overflow, as `unknown`, in case no later one gets as far.
+    overflowed: tuple[Instance, Result] | None = None
     while True:
         try:
             result = explore(instance, _cap_limits(limits, trial) if is_trial else limits, is_trial)
@@ -355,6 +383,7 @@ def explore_with_widening(
                 return instance, result.with_(stopped_by=StopCause.TIME)
             is_trial = False
             needed = {name: n for name, n in _extrapolate(result).items() if name not in masks}
+            # The trial's other capacities are not passed on, so they may shrink here.
             instance = _with_larger_capacities(instance, instance.depths | masks, needed)
         else:
             return _choose_result(instance, result, overflowed)
@@ -366,6 +395,7 @@ def _extrapolate(trial: Result) -> dict[str, int]:
     The usual margin is half of a size. For a small size, that leaves no room for a message that a
     step sends and then discards.
     """
+    # The condition adds 1 if it is true. `n > 0` leaves out lower ends, and sizes never used.
     return {
         name: n + (n > 0 and (n < SMALL_SIZE or name in trial.growing))
         for name, n in trial.needed.items()
@@ -393,7 +423,7 @@ def give_up(result: Result, stopped_by: StopCause, growing: dict[str, int]) -> R
 def _choose_result(
     instance: Instance, result: Result, overflowed: tuple[Instance, Result] | None
 ) -> tuple[Instance, Result]:
-    """The last search, or the one that overflowed if a limit kept the last from getting as far."""
+    """Returns the last search, or the one that overflowed if a limit stopped the last earlier."""
     hit_limit = result.stopped_by in (
         StopCause.TIME,
         StopCause.MEMORY,
@@ -403,7 +433,7 @@ def _choose_result(
     if not overflowed or result.verdict is not Verdict.UNKNOWN or not hit_limit:
         return instance, result
     earlier_instance, earlier = overflowed
-    # A message names the saved levels, so it must be shown.
+    # A message in the last result tells where its levels were saved, so that result is kept.
     if result.distinct_states < earlier.distinct_states and not result.message:
         return earlier_instance, earlier.with_(stopped_by=result.stopped_by)
     if not result.needed:
@@ -412,7 +442,7 @@ def _choose_result(
 
 
 def _nearly_full(instance: Instance, used: Capacities) -> dict[str, int]:
-    """The sizes that are close to their capacities.
+    """Returns the sizes in `used` that, with the usual margin, would exceed their capacities.
 
     They are widened too, or they would soon end the next search.
     """
@@ -425,13 +455,13 @@ def _nearly_full(instance: Instance, used: Capacities) -> dict[str, int]:
 
 
 def _hit_trial_limit(result: Result, limits: Limits, trial: Limits) -> bool:
-    """Did a search end at the limits of the trial, before the given ones?"""
+    """Did a search end at a limit of the `trial` that is tighter than the user's `limits`?"""
     assert trial.max_states is not None
     # A refinement is also checked after a limit; its violation then replaces `stopped_by`.
     stopped_by = (
         StopCause.STATES if result.distinct_states >= trial.max_states else result.stopped_by
     )
-    ends = {
+    ends = {  # by `StopCause`: the user's limit and the trial's; None is no limit
         "states": (limits.max_states, trial.max_states),
         "memory": (limits.max_memory, trial.max_memory),
     }
@@ -475,7 +505,11 @@ def _source_names(model: Model) -> Iterator[str]:
 
 
 def _relocate(name: str, paths: Mapping[str, str]) -> str:
-    """Updates the path in the name of a saved capacity, since the spec may have moved."""
+    """Updates the path in the name of a saved capacity, since the spec may have moved.
+
+    paths: the present path of each source file, by its file name.
+    """
+    # A name such as "most specs/raft.spec:14:9" has a prefix, a path and a position.
     parts = re.fullmatch(rf"({LOWER_PREFIX}|{UPPER_PREFIX}|)(.+)(:\d+:\d+)", name)
     if not parts:
         return name

@@ -57,7 +57,7 @@ ARGUMENTS = (
     "payload",
 )
 ANSWERS = ("output", "result", "answer", "returned", "return_value", "reply", "response")
-# did the operation change anything?
+# The fields that say whether the operation has changed anything.
 CHANGED = ("succeeded", "success", "swapped", "applied", "acquired", "committed")
 # The two arguments of a compare-and-set (`cas`).
 OLD = ("old", "expected", "expect", "from", "prev", "previous", "old_value")
@@ -83,6 +83,7 @@ TIMES = (
     ("request", "response"),
     ("sent", "received"),
 )
+# The names of start times, of end times, of durations, and of the only time of a line.
 FIRST = tuple(dict.fromkeys(a for a, _ in TIMES))
 LAST = tuple(dict.fromkeys(b for _, b in TIMES))
 LENGTHS = ("duration", "latency", "elapsed", "took", "response_time")
@@ -112,19 +113,23 @@ END |= {"fail": "fail"}
 # With these outcomes, the operation may have taken effect.
 END |= dict.fromkeys(("info", "unknown", "timeout", "timed_out", "timedout", "error"), "info")
 END |= dict.fromkeys(("failed", "failure", "exception", "crash", "crashed", "cancelled"), "info")
+# The fields whose value may be an outcome, in the order in which `outcome_of` reads them.
 OUTCOMES = ("type", "status", "outcome")
 ERRORS = ("error", "err", "exception")
 KEYWORDS = {*NAMES, *KINDS, *OUTCOMES, *CLIENTS}  # fields whose values are words, not data
 # The names that `field_name` recognises as they are, without removing a suffix.
 OTHER_FIELDS = {*KEYS, *CALL_IDS, *ARGUMENTS, *ANSWERS, *CHANGED, *OLD, *NEW, *ERRORS, *KEYWORDS}
 
+# What tools write for a missing value, in lower case: the entry with a backslash is `\N`.
 PLACEHOLDERS = {"null", "nil", "<nil>", "(nil)", "<null>", "(null)", "none", "undefined"}
-PLACEHOLDERS |= {"na", "n/a", "#n/a", "<na>", "nan", "nat", "\\n", "-"}  # in lower case
-NO_ERROR = {"", "0", "false", "no", "ok", "success", "no error"}
+PLACEHOLDERS |= {"na", "n/a", "#n/a", "<na>", "nan", "nat", "\\n", "-"}
+NO_ERROR = {"", "0", "false", "no", "ok", "success", "no error"}  # as the value of a field `error`
 TRUTH = dict.fromkeys(("true", "t", "yes", "y", "1"), True)
 TRUTH |= dict.fromkeys(("false", "f", "no", "n", "0"), False)
 
-SYNONYMS = (  # the first name of each row is an action of a shipped object
+# Each row has names for one operation. The first is an action of a *shipped object*, one of the
+# specs that come with spectrace, such as a register or a queue. A name may be in several rows.
+SYNONYMS = (
     ("read", "get", "r", "fetch", "load", "members", "smembers"),
     ("write", "put", "set", "w", "store", "save"),
     ("cas", "compareandset", "compareandswap"),
@@ -202,7 +207,10 @@ def field_name(key: str) -> str:
 
 
 def unit_of(key: str) -> dict[str, int]:
-    """The unit in the name of a field, in decimal places: {"start": 3} for `start_ms`."""
+    """Returns the unit in a field's name, in decimal places: {"start": 3} for `start_ms`.
+
+    The dict is empty if the name has no unit.
+    """
     match = UNIT.search(_snake_case(key))
     return {field_name(key): UNITS[match[0]]} if match else {}
 
@@ -219,7 +227,10 @@ def first_name(data: dict[str, Any], names: tuple[str, ...]) -> str | None:
 
 
 def find_answer(data: dict[str, Any]) -> str | None:
-    """The field with the result. A table may have several such columns, and fill one of them."""
+    """Returns the name of the field with the result, or None if there is none.
+
+    A table may have several such columns, and fill only one of them, which is then preferred.
+    """
     names = [name for name in ANSWERS if name in data]
     return next((name for name in names if data[name] is not None), names[0]) if names else None
 
@@ -255,7 +266,10 @@ def parse_bool(x: Any) -> bool | None:
 
 
 def old_and_new(given: Any) -> Any:
-    """The argument of a `cas` as [old, new], if it is an object that names both."""
+    """Returns the argument of a `cas` as [old, new] if it is an object that names both.
+
+    Any other argument is returned as it is.
+    """
     if isinstance(given, dict):
         parts = normalize_fields(given)
         pair = [first(parts, OLD, MISSING), first(parts, NEW, MISSING)]
@@ -281,7 +295,12 @@ def parse_outcome(reported: Any) -> str | None:
 
 
 def arguments(data: dict[str, Any], is_cas: bool) -> Any:
-    """The arguments of an operation, from the fields of a line; MISSING if no field gives them."""
+    """Returns the arguments of an operation, from the fields of a line.
+
+    A `cas` with two fields such as `old` and `new` gets the list of both, unless its usual field
+    for arguments has a list. Otherwise the first such field that is not null counts, and `new` is
+    the last resort. The result is None if all of them are null, and MISSING if the line has none.
+    """
     if is_cas and not isinstance(first(data, ARGUMENTS), list):
         pair = first(data, OLD, MISSING), first(data, NEW, MISSING)
         if MISSING not in pair:
@@ -291,7 +310,11 @@ def arguments(data: dict[str, Any], is_cas: bool) -> Any:
 
 
 def find_unread_keys(rows: list[dict[str, Any]]) -> list[str]:
-    """Returns the unknown fields that could be keys, because each call has one of a few values."""
+    """Returns the unknown fields that could be keys, because each call has one of a few values.
+
+    A *key* says which object an operation is about. Such a field is a string or an integer in every
+    row, and has at least two values, and at most half as many as there are rows.
+    """
     known = {*KNOWN, *OTHER_FIELDS, "index"}
     candidates = []
     for name in dict.fromkeys(k for data in rows for k in data if k not in known):
@@ -302,7 +325,11 @@ def find_unread_keys(rows: list[dict[str, Any]]) -> list[str]:
 
 
 def outcome_of(data: dict[str, Any], line: LogLine) -> str:
-    """The outcome in a response: "ok", "fail" or "info" (unknown). Raises UsageError."""
+    """Returns the outcome in a response: "ok", "fail" or "info" (unknown). Raises UsageError.
+
+    The fields in OUTCOMES are asked first, then a field `ok`, then those in ERRORS. The last two
+    can only give "info". If no field says otherwise, the outcome is "ok".
+    """
     for name in OUTCOMES:
         if name not in data or is_blank(reported := data[name]):
             continue

@@ -8,6 +8,10 @@ rest cannot be found, there is a warning.
 A rename shows in the inode. A truncation need not show in the size, as the file may have grown
 back. So each read repeats the last bytes that were read and compares them. The same bytes identify
 the copy.
+
+`Pipe` and `RotatingFile` have the same interface. `read` never waits for the writer, and `wait`
+pauses until it is worth calling again. `has_ended` says that no more can come, `rotations` counts
+the changes of file, and `warnings` has texts for the report.
 """
 
 from __future__ import annotations
@@ -25,7 +29,7 @@ from spectrace.logs.files.encodings import is_compressed
 
 POLL_SECONDS = 0.1  # between two reads of a log that has nothing new
 CHUNK_BYTES = 1 << 18
-OVERLAP_BYTES = 1024  # that are read again, to notice a file that was truncated and has grown back
+OVERLAP_BYTES = 1024  # bytes that are read again, to notice a file that was truncated and has grown
 STAMP = r"[._-](\d[\d._T:-]*)"  # the number or date in the name of a rotated file
 
 
@@ -37,7 +41,11 @@ class Chunk(NamedTuple):
 
 
 class Pipe:
-    """Standard input, or a named pipe."""
+    """Standard input, or a named pipe.
+
+    has_buffered_data: the caller has peeked into the stream. Bytes may then wait in its buffer
+    although the pipe itself is empty.
+    """
 
     def __init__(self, stream: BinaryIO, has_buffered_data: bool = False) -> None:
         self.has_ended = False
@@ -71,8 +79,8 @@ class Pipe:
 class Rotated(NamedTuple):
     """A file that rotation has made. They sort from old to new."""
 
-    modified: int
-    rank: tuple[int, str]
+    modified: int  # in nanoseconds
+    rank: tuple[int, str]  # orders files of the same time by their names: see `_list_rotated`
     inode: int
     path: Path
 
@@ -92,6 +100,7 @@ class RotatingFile:
         self._starts_file = False
         name = re.escape(path.name)
         stem = re.escape(path.stem)
+        # For `app.log`, this matches names like `app.log.1` and `app-2024-05-01.log`.
         self._rotated_name = re.compile(f"{name}{STAMP}|{stem}{STAMP}{re.escape(path.suffix)}")
 
     def wait(self) -> None:
@@ -101,7 +110,12 @@ class RotatingFile:
         self._file.close()
 
     def read(self) -> Chunk:
-        """Returns the next bytes, from the next file if the current one is finished."""
+        """Returns the next bytes, from the next file if the current one is finished.
+
+        `_read_on` has three results. New bytes are returned. None means that the file was
+        truncated, so reading goes on in its copy. No bytes mean the end of the file, which is left
+        only if it has a successor and still has nothing new after that was opened.
+        """
         while True:
             data = self._read_on(self._file)
             if data is None:
@@ -125,12 +139,17 @@ class RotatingFile:
             return chunk
 
     def _read_on(self, file: BinaryIO) -> bytes | None:
-        """Returns the next bytes of a file, or None if it lacks those that were read last."""
+        """Returns the bytes of a file after the offset, without advancing that; b"" at its end.
+
+        Returns None if the bytes before the offset are not those that were read last.
+        """
         known = self._last_bytes
         data = read_at(file.fileno(), len(known) + CHUNK_BYTES, self._offset - len(known))
         return data[len(known) :] if data.startswith(known) else None
 
     def _start(self, file: BinaryIO) -> None:
+        """Goes on at the beginning of a file, which may be the current one, and counts a
+        rotation."""
         if file is not self._file:
             self._file.close()
         self._file = file
@@ -169,6 +188,8 @@ class RotatingFile:
                     return None
             except FileNotFoundError:
                 return None  # it is being replaced
+            # The name belongs to another file by now. `own` is the current file among the rotated
+            # ones, and `later` has those that must be read before the one with the name.
             rotated = self._list_rotated()
             own = next((r for r in rotated if r.inode == current.st_ino), None)
             if own is None:  # it was deleted, compressed or moved away
@@ -187,10 +208,11 @@ class RotatingFile:
                     return None  # the writer may still use the old file
                 if later and own is None:
                     self._warn(f"{self.path} was rotated faster than read, so files may be missing")
-                stack.pop_all()
+                stack.pop_all()  # the file stays open; on the other paths it is closed
                 return file
 
     def _list_rotated(self) -> list[Rotated]:
+        """Returns the rotated files beside the log, from old to new, without compressed ones."""
         rotated = []
         for name in os.listdir(self.path.parent):
             if not (match := self._rotated_name.fullmatch(name)):
@@ -203,7 +225,8 @@ class RotatingFile:
             except OSError:
                 continue
             stamp = match[1] or match[2]
-            # Clocks of file systems are coarse. Of `.1` and `.2`, the second is the older.
+            # Clocks of file systems are coarse, so the names break ties. A short number is a
+            # counter, and `.2` is older than `.1`. Any other stamp is a date, which sorts as text.
             rank = (-int(stamp), "") if stamp.isdigit() and len(stamp) < 6 else (0, stamp)
             rotated.append(Rotated(status.st_mtime_ns, rank, status.st_ino, path))
         return sorted(rotated)

@@ -1,15 +1,23 @@
 """Finds the values in a log that its validation never reads, so that the report can list them.
 
-A log may be accepted only because the binding, the user's mapping from lines to steps, ignores a
-field. Its expressions can compute anything from a line, so this is found out by experiment. The
-*uses* of an event are all that the search takes from it: its rule, arguments, compared values,
-messages and place in the order. A value is *read* if another value in its place changes a use.
+Validation checks a log against a spec. The *binding* is the user's mapping from lines to steps: its
+*rules* say which step an *event*, a line or a group of lines, stands for. A log may be accepted
+only because the binding ignores a field. Its expressions can compute anything from a line, so this
+is found out by experiment. The *uses* of an event are functions of its fields, for all that the
+search takes from it: its rule, arguments, compared values, messages and place in the order. A value
+is *read* if another value in its place changes the result of a use.
 
-Trying that for every value would take longer than the validation. So values that the binding treats
-alike are only counted (`Shape`), and the first line with each kind of value is kept as a *sample*
-and tried at the end (`LineProbe`, `_judge_parts`). Two values are alike if they have the same path,
-and their lines have the same rule and take the same branches of its expressions. Items of lists
-must also be alike (see `label_items`):
+Trying that for every value would take longer than the validation. So there are two phases:
+
+1. During the search, `FieldSurvey.add` only counts the values that the binding treats alike, in a
+   tree of `Shape`s for each kind of line. The first line with each kind of value is kept as a
+   *sample*.
+2. At the end, `FieldSurvey.judged` walks through each sample (`_judge_parts`), and tries other
+   values in it (`LineProbe`). The answer counts for all values of that kind.
+
+Two values are alike if they have the same *path*, such as `items[].v`, and their lines have the
+same rule and take the same *branches* of its expressions: `a if c else b` reads `a` only where `c`
+holds. Items of lists must also be alike (see `label_items`):
 
     {"ev": "add", "items": [{"v": 2}, {"v": 77}]}      do = "Add(v = items[0].v)"
 
@@ -33,13 +41,14 @@ from spectrace.logs.events.expressions import Fields, Getter
 from spectrace.logs.validation.embedded import repack, unpack
 from spectrace.logs.validation.rules import BindingRules, DecodedEvent
 
-MAX_KEYS = 200  # of one object; one with more is a map, whose further keys are like the others
+MAX_KEYS = 200  # labels that are told apart at one path; further ones share the label OTHER
 MAX_NAMED = 16  # a larger object of which nothing is read is named as a whole
-POSITIONS = 4  # of a list, that are told apart; a longer one is a sequence of like items
+POSITIONS = 4  # the leading items of a list that are told apart; later ones are taken to be alike
 CONTAINERS = frozenset([dict, list])
 ITEM = "[]"  # in a path, for the items of a list
 OTHER = "\N{REPLACEMENT CHARACTER}"  # a value, and a key, that no binding expects
-# `len(xs) > 0`, `x[2] == 3`, `x.kind == 3`, or any other comparison with a number
+# This matches `len(xs) > 0`, `x[2] == 3`, `x.kind == 3`, or any other comparison with a number. Its
+# groups are the `len(xs)`, the index, the field and the number.
 COMPARED_NUMBER = re.compile(r"(?:(len\(\w+\))|\[(\d)\]|\.(\w+))? ?[!=<>]=? *(\d{1,18})")
 
 
@@ -66,9 +75,9 @@ class Shape:
     """
 
     def __init__(self, words: frozenset[Hashable]) -> None:
-        self.words = words  # those by which the binding may select items
-        self.counts: dict[Hashable, int] = {}  # of the parts that have no parts themselves
-        self.inner: dict[Hashable, Shape] = {}  # of the other parts
+        self.words = words  # the result of `_list_selecting_words`
+        self.counts: dict[Hashable, int] = {}  # label → how often it had a scalar or an empty value
+        self.inner: dict[Hashable, Shape] = {}  # label → the shape of its lists and objects
 
     def count(self, value: Any) -> bool:
         """Counts the parts of a value, and says if one is of a new kind. It runs for each line."""
@@ -95,6 +104,10 @@ class Shape:
         `items[0]` and `items[-1]` go by its position, `[x.v for x in items if x.op == 'put']` by
         its *tags*, such as 'put', and `{x.op: x.v for x in items}` keeps only the last item with
         the same tags.
+
+        So a label is (position, is it the last item?, tags, is it the last with these tags?). For
+        an item with tags, the position only says whether it is the first. If the binding has no
+        comprehension, the label is just a number for the position.
         """
         if not self.words:
             return zip(_label_positions(len(items)), items)
@@ -106,7 +119,11 @@ class Shape:
         ]
 
     def _list_tags(self, item: Any) -> tuple[Any, ...]:
-        """The booleans in an item, and those of its values that occur in the binding."""
+        """Returns the tags of an item: its booleans, and its values that occur in `words`.
+
+        An integer comes as a pair with its key or index. Inner objects are searched too, but inner
+        lists are not.
+        """
         tags: list[Any] = []
         words = self.words
         parts = enumerate(item if type(item) is list else ())
@@ -128,12 +145,18 @@ class Shape:
 
 
 def _list_selecting_words(binding: str) -> frozenset[Hashable]:
-    """The values by which the text of a binding may select items. Too many only cost time."""
+    """Returns the values by which the text of a binding may select items of lists.
+
+    There are none if it has no comprehension. Otherwise they are all its words and quoted texts,
+    and the numbers that comprehensions compare with: ("kind", 3) for `x.kind == 3`, (2, 3) for
+    `x[2] == 3`, and a bare 3 for `x == 3`. Too many only cost time.
+    """
     binding = re.sub(r"(^|\s)# .*", "", binding)
     comprehensions = " ".join(re.findall(r"\bfor [\w, ()]+ in\b.*", binding))
     if not comprehensions:
         return frozenset()
-    numbers: list[Hashable] = []  # with their keys where that is plain, as small ones are common
+    # Small numbers are common in logs, so a number is paired with its key if the text shows one.
+    numbers: list[Hashable] = []
     for length, index, name, number in COMPARED_NUMBER.findall(comprehensions):
         key = int(index) if index else name
         if not length:
@@ -144,26 +167,34 @@ def _list_selecting_words(binding: str) -> frozenset[Hashable]:
 
 @lru_cache(maxsize=64)
 def _label_positions(length: int) -> tuple[int, ...]:
-    """The labels of the items of a list without tags. That of the last item is negative."""
+    """Returns the labels of the items of a list without tags: (0, 1, 2, 3, 4, 4, -5) for seven.
+
+    The label of the last item is negative, since `items[-1]` can select it.
+    """
     *others, last = (min(n, POSITIONS) for n in range(length))
     return (*others, -1 - last)
 
 
 def _limit_label(label: Hashable, known: dict[Hashable, Any]) -> Hashable:
+    """Returns the label, or OTHER if it is new and `known` has MAX_KEYS labels already."""
     return label if label in known or len(known) < MAX_KEYS else OTHER
 
 
 class Progress:
-    """What is known about the parts at one path. The entries of a map share one of these."""
+    """What the samples so far have shown about the parts at one path, in a tree like `Shape`.
+
+    A *map* is an object that the binding reads with all its keys, so that its values are alike.
+    They share one entry in `parts`, under the label ITEM.
+    """
 
     def __init__(self) -> None:
         self.judged: dict[Hashable, tuple[str, bool]] = {}  # label → its path, and if it is read
         self.parts: dict[Hashable, Progress] = defaultdict(Progress)
-        self.is_map: bool | None = None  # it is read with all its keys, so its values are alike
+        self.is_map: bool | None = None  # None until an object at this path has been tried
 
 
 class JudgedValues(NamedTuple):
-    """The values of one kind."""
+    """The values of one kind. `first` is the sample in which they were judged."""
 
     path: str
     is_read: bool
@@ -172,7 +203,11 @@ class JudgedValues(NamedTuple):
 
 
 class FieldSurvey:
-    """The values of one pass through the logs. `list_uses` gives functions of an event's data."""
+    """Counts the values of one pass through the logs, and judges them at the end.
+
+    list_uses: returns the uses of an event. A `DecodedEvent` is an event with what the binding has
+    made of it, such as its rule, which is called `kind` there.
+    """
 
     def __init__(
         self, rules: BindingRules, list_uses: Callable[[DecodedEvent], Iterable[Getter]]
@@ -180,7 +215,7 @@ class FieldSurvey:
         self._rules = rules
         self.list_uses = list_uses
         self._shapes: dict[Hashable, Shape] = {}
-        # An event may be a group of lines, so each sample has the index of its line in it.
+        # Each sample is an event, the index of the line in it, and the shape that counts that line.
         self.samples: list[tuple[DecodedEvent, int, Shape]] = []
         self._words = _list_selecting_words(rules.binding.text)
         # Strings that hold JSON are opened (embedded.py) only if the binding parses any.
@@ -201,12 +236,14 @@ class FieldSurvey:
         return self._add_line(decoded, event, len(lines) - 1, kind)
 
     def _add_line(self, decoded: DecodedEvent, event: LogEvent, n: int, kind: Hashable) -> Shape:
+        """Counts line n of an event, keeps it if it shows something new, and returns its shape."""
         data = unpack(event.lines[n].data) if self.unpacks else event.lines[n].data
         key = kind, len(data), n == 0
         shape = known = self._shapes.get(key)
         if shape is None:
             shape = self._shapes[key] = Shape(self._words)
-        if shape.count(data) or known is None:  # an empty line has nothing new
+        # The first line of a shape is always kept, even if it is empty and so has no new value.
+        if shape.count(data) or known is None:
             self.keep(decoded, event, n, shape)
         return shape
 
@@ -220,6 +257,7 @@ class FieldSurvey:
         progress: dict[Shape, Progress] = defaultdict(Progress)
         readers: dict[Hashable, list[int]] = {}
         judged = []
+        # The changed lines are not in the log, so the rules must not count them.
         with self._rules.without_records():
             for decoded, n, shape in self.samples:
                 probe = LineProbe(decoded.event, n, self.list_uses(decoded), readers)
@@ -239,15 +277,19 @@ class LineProbe:
     ) -> None:
         """Prepares to change line `n` of an event.
 
-        `readers` has, for each place in a line, the uses that have read it in other lines. They are
-        tried first.
+        One use that changes is enough, so the likely ones are tried first. `readers` is shared by
+        all probes, and has for each place the indexes of the uses that have read it in other lines.
+        A *place* is a path, or for an item of a list a tuple (see `_judge_parts`). It only affects
+        the order of the tries.
         """
         self._lines = [line.data for line in event.lines]
         self._is_group = event.data is not self._lines[0]
         self._n = n
-        self._uses = list(uses)[::-1]  # so those of the order and the messages have fixed indexes
+        # The uses for the messages and the order come last, after a varying number of others.
+        # Reversed, they have the same indexes in different lines, which `readers` relies on.
+        self._uses = list(uses)[::-1]
         self._data = event.data
-        self._originals: dict[int, list[Any]] = {}  # of the uses that were needed so far
+        self._originals: dict[int, list[Any]] = {}  # index of a use → its result for the real line
         self._readers = readers
         self._latest = 0  # the use that has read the previous value, and may read the next too
 
@@ -267,10 +309,13 @@ class LineProbe:
         return reader is not None
 
     def is_changed_by_unpacked(self, place: Hashable, line: Fields) -> bool:
+        """Like `is_changed_by`, for a line in which strings with JSON were parsed (embedded.py)."""
         return self.is_changed_by(place, repack(line, self._lines[self._n]))
 
     def _find_changed(self, indexes: Collection[int], line: Fields) -> int | None:
-        # The two lines do not alternate, since [fields] are cached for only one.
+        """Returns the first of these uses whose result `line` changes, or None."""
+        # All results for the real line are computed first. The binding's [fields] are cached for
+        # only one line, so alternating between the two would compute them again and again.
         for n in indexes:
             if n not in self._originals:
                 self._originals[n] = _try(self._uses[n], self._data)
@@ -296,6 +341,9 @@ def _judge_parts(
     `matters(place, x)` says whether a use changes if x replaces this value. Counts are removed from
     the shape as they are yielded, so that no value is reported twice. A large value of which
     nothing is read is yielded as a whole.
+
+    `value` is a list or an object at `path`, which is "" for the whole line. `shape` has counted
+    it, and `done` has the answers from earlier samples, to which this adds.
     """
     if (
         path
@@ -326,6 +374,7 @@ def _judge_parts(
             is_read = bool(done.is_map and done.judged) or any(
                 part_matters(place, x) for x in PROBES
             )
+            # An unread entry shows that the object is no map after all.
             done.is_map = done.is_map and is_read
             done.judged[label] = part_path, is_read
         if shape.counts[label]:

@@ -6,6 +6,10 @@ official tools. But the verdict is then about another algorithm than the one tha
 each check in this file recognises one quirk and says how to avoid it.
 
 Name clashes that make the translation invalid TLA+ need no warning, since loading it fails.
+
+A *routine* is a process or a procedure. The translation renames variables and labels that clash. So
+a variable's `token.text` and a label's `name` are as the user wrote them, while the variable's
+`name` and the label's `action` are those in TLA+.
 """
 
 from __future__ import annotations
@@ -48,6 +52,7 @@ def _find_writes(statement: Statement) -> set[str]:
 
 
 def _find_target(statement: Statement) -> str | None:
+    """Returns the label of a `goto` or the procedure of a `call`; None for other statements."""
     if isinstance(statement, syntax.Goto):
         return statement.target
     return statement.name if isinstance(statement, Call) else None
@@ -69,7 +74,10 @@ def list_captures(algorithm: Algorithm) -> list[str]:
     warnings = []
 
     def scan(block: Block, parameters: set[str]) -> dict[str, Token]:
-        """The names in the expansion of a block that do not stand for these parameters."""
+        """Returns the names in the expansion of a block that do not stand for these parameters.
+
+        Each comes with the token of a statement that uses it. Warnings are appended on the way.
+        """
         names: dict[str, Token] = {}
         for statement in block:
             used = _find_reads(statement) | _find_writes(statement)
@@ -85,12 +93,15 @@ def list_captures(algorithm: Algorithm) -> list[str]:
         return names
 
     def scan_call(call: syntax.MacroCall) -> dict[str, Token]:
+        """Warns of the names that a call's arguments capture, and returns the macro's other
+        names."""
         macro = macros[call.name]
         if call.name not in other_names:
             other_names[call.name] = {}  # recursion is reported by the expansion
             other_names[call.name] = scan(macro.body, set(macro.parameters))
         names = dict(other_names[call.name])
         for name, argument in zip(macro.parameters, call.arguments, strict=False):
+            # It is harmless if the argument is that very name, as in `outer(k)`.
             if name in names and split_tokens(argument) != [name]:
                 problem = (
                     f"this `{name}` is not the parameter of the macro `{call.name}`, "
@@ -105,7 +116,7 @@ def list_captures(algorithm: Algorithm) -> list[str]:
     return warnings
 
 
-# ── afterwards ──
+# ── after macros are expanded and names are final ──
 
 
 def list_mistranslations(algorithm: Algorithm, options: Options) -> Iterator[str]:
@@ -147,6 +158,8 @@ def _check_tail_calls(algorithm: Algorithm, procedure: Routine) -> Iterator[str]
     That matters if an outer call of P continues afterwards.
     """
     calls = _list_calls(procedure)
+    # `call.then` is a `goto` or `return` directly after the call. P has an outer call that
+    # continues only if one of its calls that are no tail calls can lead back to P.
     continued = [call for call in calls if not isinstance(call.then, syntax.Return)]
     if not procedure.parameters or procedure.name not in _find_reachable(algorithm, continued):
         return
@@ -161,8 +174,10 @@ def _check_tail_calls(algorithm: Algorithm, procedure: Routine) -> Iterator[str]
 
 def _check_fairness(algorithm: Algorithm, process: Routine, options: Options) -> Iterator[str]:
     """Warns of a procedure that lacks the fairness of its caller, since a macro calls it."""
+    # The options of the algorithm can turn fairness off ("nof"), or make all processes fair.
     if options.fairness == "nof" or not (process.fairness or options.fairness in ("wf", "sf")):
         return
+    # `find_callees` follows only the calls outside macros, as the official translator does.
     fair = {procedure.name for procedure in find_callees(algorithm, process)}
     for name, call in _find_reachable(algorithm, _list_calls(process)).items():
         if name not in fair and call.macro_call:
@@ -177,6 +192,7 @@ def _check_initial_sets(process: Routine) -> Iterator[str]:
     # The names whose initial values may differ between the processes.
     varying = {"self"}
     for variable in process.variables:
+        # `is_set` means that the variable is declared with `\in`.
         used = find_names(variable.value) & varying
         if used and variable.is_set:
             problem = (
@@ -213,8 +229,11 @@ def _check_renamed_labels(routine: Routine) -> Iterator[str]:
     Of two labels `cs`, one becomes `cs_`, but the string in the test stays as it is.
     """
     renamed = [label for label in routine.labels if label.action != label.name]
+    # The test may be anywhere in the module, as in an invariant, so its whole text is searched.
     text = _TRANSLATION_OR_COMMENT.sub("", routine.token.source.text) if renamed else ""
     for label in renamed:
+        # This matches `pc = "cs"`, `pc[p] # "cs"`, `pc[p] /= "cs"` and `pc[p] \in {"a", "cs"}`,
+        # also with `\notin`. If the module mentions "cs_" too, the user knows of the renaming.
         test = rf'\bpc(\[[^]]*\])?\s*([=#]|/=|\\(not)?in\s*\{{[^}}]*)\s*"{re.escape(label.name)}"'
         if re.search(test, text) and f'"{label.action}"' not in text:
             problem = (

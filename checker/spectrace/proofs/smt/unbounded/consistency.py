@@ -11,6 +11,13 @@ An initial state is checked likewise. `sat` is the good answer, and `unsat` rais
 solver rarely finds a model of quantified axioms, so quantifiers are first replaced by their
 instances at a few values (solving/expansion.py). That only weakens the formulas, so it can miss a
 contradiction, but not invent one.
+
+The *encoding* (encoding.py) is the proof's translation of the spec into Z3 formulas. Its `state`
+and `net` are the symbols of an arbitrary state and its network, and `good` is the induction
+hypothesis, by the name of each lemma and invariant. A path has its conditions, `guards`, and its
+final `state` and `net`, as terms over those symbols. `formula.pos` is the Z3 term by which a
+formula is asserted. An `Instance` is the spec with finite sizes, whereas MAX_INSTANCES and `limit`
+count instances of quantifiers.
 """
 
 from __future__ import annotations
@@ -36,10 +43,10 @@ from spectrace.proofs.smt.unbounded.solving.expansion import MAX_INSTANCES, Doma
 from spectrace.proofs.smt.unbounded.terms.formula import Formula, symbols
 
 # The solver's work is limited instead of its time, so that every run checks the same steps.
-RESOURCES = 1_000_000  # for one question
-RESOURCES_PER_UNIT = 2  # of the `Meter`, which counts the work of the whole audit
-FEW_INSTANCES = 16  # of each axiom and lemma, after the solver has given up on more
-MAX_TERMS = 5  # at which a quantifier over collections is instantiated
+RESOURCES = 1_000_000  # Z3's `rlimit` for one question
+RESOURCES_PER_UNIT = 2  # so many are one unit of the `Meter`, which counts the whole audit's work
+FEW_INSTANCES = 16  # the limit for each axiom and lemma, after the solver has given up on more
+MAX_TERMS = 5  # the terms at which a quantifier over collections is instantiated
 
 
 class Excluded(Exception):
@@ -52,23 +59,32 @@ class Excluded(Exception):
 
 
 class ProofAxioms:
-    """The axioms of all queries of a proof."""
+    """The axioms of all queries of a proof.
+
+    general: those that are true in every state, and so are asserted for every question. `of_path`
+    gives the others.
+    symbols: the functions and constants in the proof's formulas, the constants first.
+    """
 
     def __init__(self, encoding: Encoding) -> None:
         self.encoding = encoding
         theory = encoding.theory
+        # `rest(frozenset())` lists the queries, with no invariant skipped as implied by others.
+        # Each has *cases*, lists of formulas that the proof shows to be unsatisfiable. Cases share
+        # formulas, so these are taken once each, by `id`.
         cases = [case for q in encoding.plan.rest(frozenset()) for case in encoding.cases(q)]
         hypotheses = [formula.pos for formula in encoding.good.values()]
         formulas = [*hypotheses, *{id(f): f.pos for case in cases for f in case}.values()]
 
         # A recursive definition is also unfolded in the state at the end of a path, which need not
-        # be well-typed unless that path is taken. All other axioms are true in every state.
+        # be well-typed unless that path is taken. `_of_paths` has the Z3 ids of these axioms. All
+        # others are true in every state. `background` gives the axioms that some formulas need.
         self._of_paths = theory.definitions.recursive_axiom_ids()
         if self._of_paths:
             self._of_paths -= {axiom.get_id() for axiom in encoding.background(hypotheses)}
         axioms = [*encoding.background(formulas), *message_axioms(theory, encoding.net)]
         self.general = [x for x in axioms if x.get_id() not in self._of_paths]
-        self.general += encoding.last_axioms
+        self.general += encoding.last_axioms  # that every key of a map has a value
         self.symbols = sorted(symbols([*formulas, *axioms]), key=lambda symbol: symbol.arity())
 
     def of_path(self, path: ActionPath) -> list[Any]:
@@ -102,7 +118,7 @@ class InstanceChecker:
         self.numbers = numbers
         self.meter = meter
         self.end = end
-        self.limit = MAX_INSTANCES  # of each axiom and lemma
+        self.limit = MAX_INSTANCES  # for each axiom and lemma; `allows` may lower it for good
 
     @cached_property
     def concrete(self) -> Concrete:
@@ -110,6 +126,7 @@ class InstanceChecker:
 
     @cached_property
     def expander(self) -> Expander:
+        """The `Expander`, with a `Domain` for each sort: the values at which it instantiates."""
         theory = self.encoding.theory
         domains = dict(self.concrete.domains)
         domains[z3.IntSort().name()] = Domain([z3.IntVal(n) for n in self.numbers])
@@ -119,6 +136,7 @@ class InstanceChecker:
 
     @cached_property
     def solver(self) -> z3.Solver:
+        """A solver with the instance's sizes and the general axioms. Questions use `_assuming`."""
         solver = z3.SimpleSolver()
         solver.set("rlimit", RESOURCES)
         assume(solver, map(self.expander.expand, self.concrete.facts))
@@ -128,8 +146,8 @@ class InstanceChecker:
     def allows(self, trace: Trace) -> bool:
         """Checks the last step of a trace, or its initial state if it has no step.
 
-        Returns False if the solver gives no answer. Raises Excluded, TooLarge and
-        WorkLimitExceeded.
+        Returns True if the encoding allows it, and False if the solver gives no answer. Raises
+        Excluded if the encoding contradicts it, and may raise TooLarge and WorkLimitExceeded.
         """
         before = trace.states[-2] if trace.steps else trace.initial
         # If the proof is right, its induction hypothesis is true in every reachable state.
@@ -169,7 +187,9 @@ class InstanceChecker:
 
     def _takes(self, path: ActionPath, before: State, after: State) -> Any:
         """The solver's answer to whether the step can take this path."""
-        # A variable that the path does not write keeps its object, and needs no solver.
+        # A variable that the path does not write still has the very term of `encoding.state`. If
+        # the real step changes such a variable, it has not taken this path, and no solver is
+        # needed.
         changed = {name: x for name, x in path.state.items() if x is not self.encoding.state[name]}
         if any(before[name] != after[name] for name in path.state if name not in changed):
             return z3.unsat
@@ -191,10 +211,12 @@ class InstanceChecker:
         return None
 
     def _equals(self, state: State) -> Iterator[Formula]:
+        """The formulas that say that the encoding's arbitrary state is this one."""
         return self.concrete.equals_state(self.encoding.state, self.encoding.net, state)
 
     @contextmanager
     def _assuming(self, formulas: Iterable[Formula], limit: int = MAX_INSTANCES) -> Iterator[None]:
+        """Asserts formulas during a `with` block, with up to `limit` instances of each part."""
         instances = [self.expander.expand(formula.pos, limit) for formula in formulas]
         with self._metered():
             self.solver.push()
@@ -210,7 +232,10 @@ class InstanceChecker:
 
     @contextmanager
     def _metered(self) -> Iterator[None]:
-        """Charges the solver's work, but lets the current question be answered."""
+        """Adds the solver's work in a `with` block to the meter.
+
+        It does not raise if that exhausts the budget, so the current question is still answered.
+        """
 
         def used() -> int:
             return int(dict(list(self.solver.statistics())).get("rlimit count", 0))
@@ -221,7 +246,11 @@ class InstanceChecker:
 
 
 def _term_domains(functions: list[Any], domains: dict[str, Domain]) -> dict[str, Domain]:
-    """For the sorts whose elements cannot be listed, some of the terms that the queries have."""
+    """Returns domains for the sorts whose elements cannot be listed, such as collections.
+
+    Their values are terms: the proof's constants of that sort, and its functions applied to values
+    from `domains`.
+    """
     terms: dict[str, list[Any]] = {}
     for function in functions:
         sort = function.range().name()

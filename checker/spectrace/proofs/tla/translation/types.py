@@ -2,7 +2,8 @@ r"""The types that are inferred for TLA+ values, so that `prove` can store them 
 
 A type is a set of *cases*, no two of which share a value: `Node \cup {Nil}` is a `Sort` and a
 `Literal`. The empty type is that of an expression that never has a value. The bounds of a range
-are linear in the constants, such as `N - 1`, and GREATEST stands for the end of `Nat` (bounds.py).
+are linear in the constants, such as `N - 1`. `Nat` is translated as `0..GREATEST`, where GREATEST
+is one more constant, for all of whose large values the proof holds (bounds.py).
 
 inference.py joins the types of all values that a variable may get. To keep the cases disjoint, a
 join merges those that may share a value, and all numbers. Tuples, sequences, records and functions
@@ -43,7 +44,7 @@ class Boolean(Case):
 
 @dataclass(frozen=True)
 class Literal(Case):
-    """One string or model value, `<<>>` or `{}`."""
+    """One string or model value, `<<>>` or `{}`. The only number among them is MINUS_ONE."""
 
     value: Value
 
@@ -83,7 +84,7 @@ class Function(Case):
 
 @dataclass(frozen=True)
 class Product(Case):
-    """A tuple with the keys 1, 2, …, or a record with its field names in order."""
+    """A tuple with the keys 1, 2, …, or a record with its field names sorted."""
 
     keys: tuple[int | str, ...]
     items: tuple[Type, ...]
@@ -141,6 +142,7 @@ def list_cases(type: Type) -> list[Case]:
 
 
 def list_parts(case: Case) -> tuple[Type, ...]:
+    """Returns the types directly inside a case: those of its keys, elements or fields."""
     if isinstance(case, Function):
         return case.key, case.item
     if isinstance(case, Set | Seq):
@@ -210,7 +212,11 @@ def describe(case: Case) -> str:
 
 
 class Lattice:
-    """Joins and compares types, given what is known about the constants in their bounds."""
+    """Joins and compares types, given what is known about the constants in their bounds.
+
+    `bounds.is_ordered(a, b, gap)` says whether `a + gap <= b` is certain. `bounds.lower(a, b)` and
+    `bounds.upper(a, b)` return a bound below or above both, or None if none is known.
+    """
 
     def __init__(self, bounds: Bounds) -> None:
         self.bounds = bounds
@@ -221,8 +227,11 @@ class Lattice:
         It is `Int` if a bound is missing, or if no range is certain to have them and not to be
         empty. A range from a natural number up to GREATEST is widened to NAT.
         """
+        # A `Range` must not be empty, so `low` is lowered to a bound of both ends: `1..N` becomes
+        # `0..N` if N may be 0. If no such bound is known, as for `1..N - F`, `high` is raised
+        # first.
         if low and high and high != GREATEST and not self.bounds.lower(low, high):
-            high = self.bounds.upper(low, high)  # `1..N - F` is a part of `1..N`
+            high = self.bounds.upper(low, high)
         if low is None or high is None or (low := self.bounds.lower(low, high)) is None:
             return INT
         if high == GREATEST and low == Linear(-1):
@@ -240,11 +249,13 @@ class Lattice:
         return part <= whole or self.join(whole, part) == whole
 
     def join(self, *types: Type) -> Type:
+        """Returns a type with the values of all these types, and perhaps more."""
         if len(set(types)) == 1:
             return types[0]
         cases: list[Case] = []
         for case in list_cases(NOTHING.union(*types)):
             cases = self._add(cases, case)
+        # `range` restores the normal forms: a merged `-1..GREATEST` is MINUS_ONE and NAT again.
         parts = (self.range(x.low, x.high) if isinstance(x, Range) else x.type for x in cases)
         return NOTHING.union(*parts)
 
@@ -256,6 +267,7 @@ class Lattice:
         return [*cases, new]
 
     def may_overlap(self, one: Case, other: Case) -> bool:
+        """May two cases share a value? Unlike `merge`, this tells disjoint ranges apart."""
         first = self.numbers_of(one.type)
         second = self.numbers_of(other.type)
         if first and second:
@@ -264,7 +276,10 @@ class Lattice:
         return self.merge(one, other) is not None
 
     def merge(self, one: Case, other: Case) -> Case | None:
-        """A case with the values of both; None only if they have no value in common."""
+        """Returns a case with the values of both, or None if they can stay separate cases.
+
+        None is returned only if they have no value in common. Numbers are always merged.
+        """
         if one == other:
             return one
         first = self.numbers_of(one.type)
@@ -286,6 +301,7 @@ class Lattice:
                 return one
             case Product(keys, firsts), Product(others, seconds) if keys == others:
                 return Product(keys, tuple(map(self.join, firsts, seconds)))
+            # The other is a function, tuple or record that has a value at exactly these keys.
             case Function(key, item), _ if self.keys_of(other) == key and _is_total(other):
                 return Function(key, self.join(item, self.items_of([other])))
             case Seq() | Function(), _ if is_sequence(one) and is_sequence(other):
@@ -301,12 +317,14 @@ class Lattice:
         A record or tuple whose keys are all different from the function's stays a case of its own.
         """
         keys = self.join(one.key, self.keys_of(other))
+        # If the join has as many cases as its two sides together, it has merged none of them.
         are_disjoint = len(keys) == len(one.key) + len(self.keys_of(other))
         if are_disjoint and isinstance(other, Product):
             return None
         return Function(keys, self.items_of([one, other]) | {ABSENT})
 
     def keys_of(self, case: Case) -> Type:
+        """Returns the type of the keys of a function, tuple, record or sequence; else NOTHING."""
         if isinstance(case, Product):
             return self.join(*map(type_of_key, case.keys))
         if isinstance(case, Function):
@@ -314,7 +332,8 @@ class Lattice:
         return INT if isinstance(case, Seq) else NOTHING
 
     def items_of(self, cases: Iterable[Case]) -> Type:
-        """The elements of sets, and the values of functions."""
+        """Returns the join of what these cases hold: elements, fields and values, without
+        ABSENT."""
         items: list[Type] = []
         for case in cases:
             items += [case.item - {ABSENT}] if isinstance(case, Function) else list_parts(case)

@@ -2,16 +2,24 @@
 
 A search in memory hands its finished levels over when it is full. From then on there is no hash
 table of all states, and duplicates are dropped once for each level (delayed duplicate detection). A
-state is a *row* of words, and each finished level is a sorted list of rows, stored in blocks
-(levels.py). A level is explored in two phases:
+state is a *row* of 64-bit words, and a *level* is the states at one depth. Each finished level is a
+sorted list of rows, stored in compressed *blocks* (levels.py). An `Index` is an array with a line
+for each of some blocks: its first and last row, and its place in the file. So a slice of an index
+stands for the states in those blocks. A level is explored in two phases:
 
-1. Expand. Threads read the last level in *chunks*. Each has a *partition*, an array of rows with a
-   hash table, whose first rows hold the chunk and whose others collect the successors. When its
-   memory is full, the thread writes these to a file as a sorted *run*.
+1. Expand. Threads read the last level in *chunks* of a few blocks. Each has a *partition*, an array
+   of rows with a hash table. Its first `_chunk` rows hold the chunk, and the others collect the
+   successors of all its chunks. When its memory is full, the thread writes these to a file as a
+   sorted *run*. What remains at the end is sorted too, and is a run in memory.
 2. Merge. All runs are cut at the same rows into ranges. A thread merges one range, drops the states
    of earlier levels, and stores the rest as a part of the new level.
 
-Invariant: counts, events (violations, errors and deadlocks) and paths are those of a search in
+The inner loops are precompiled *kernels*, which call the spec's compiled functions (a `Kernel`).
+`part.put(END=n)` sets a field that they read (../kernels/fields.py). `levels.commit` saves the
+finished levels as a checkpoint for `--resume`. The methods from `path` to `has_deadlock` read the
+states after the search, and are those of `StateStore` (states.py).
+
+Invariant: counts, *events* (violations, errors and deadlocks) and paths are those of a search in
 memory. No parents are stored, so a path is found backwards, by scanning each level for a
 predecessor. States have no numbers either; only the few that are reported get an id.
 """
@@ -67,13 +75,14 @@ from spectrace.core.system.memory import available_memory
 
 CHUNK = 1 << 16  # states that a thread reads at once; fewer with little memory
 MERGE_STATES = 1 << 21  # states that a thread merges at once; fewer with little memory
-PENDING_RANGES = 32  # of a merge, for each thread
+PENDING_RANGES = 32  # ranges that a merge gives to the pool at once, for each thread
 SUCCESSOR_SHARE = 0.75  # fraction of the memory for successors; the rest is for merging
-# each thread needs this multiple of its buffers as memory; with less, fewer threads run
+# Each thread needs this multiple of its buffers as memory. With less, fewer threads run.
 BUFFER_FACTOR = 4
-# and room for this many chunks of one-word states, or its runs are too short to merge fast
+# Each thread also needs room for this many chunks of one-word states, or its runs are too short to
+# merge fast.
 THREAD_CHUNKS = 16
-SMALL_INDEX_BYTES = 8 << 20  # these fit into the reserve beside the memory limit
+SMALL_INDEX_BYTES = 8 << 20  # indices up to this size fit into the reserve beside the memory limit
 SLICE_TRANSITIONS = 1 << 20  # transitions between checks of the limits
 PARALLEL_LEVEL = 1 << 16  # level size from which several threads are faster
 
@@ -117,7 +126,11 @@ class MemoryRun:
         return self.rows[::distance]
 
     def split(self, bounds: Rows) -> list[Callable[[], Rows]]:
-        """Splits the list at the bounds; returns a reader for each range."""
+        """Splits the list before each of the sorted rows `bounds`.
+
+        Returns a *reader* for each range: a function that returns the range's rows when it is
+        called. There is one more range than there are bounds.
+        """
         positions = [0, *(count_less(self.rows, bound) for bound in bounds), len(self.rows)]
         return [partial(self.rows.__getitem__, slice(a, b)) for a, b in pairwise(positions)]
 
@@ -135,10 +148,13 @@ class FileRun:
         return self.firsts
 
     def split(self, bounds: Rows) -> Iterator[Callable[[], Rows]]:
+        """Like `MemoryRun.split`. A block is read only when a reader needs it."""
         ends: Iterable[Rows | None] = chain([None], bounds, [None])
         return (partial(self._between, low, high) for low, high in pairwise(ends))
 
     def _between(self, low: Rows | None, high: Rows | None) -> Rows:
+        """Reads the rows from `low` up to, but without, `high`. None means no bound."""
+        # The last block that begins before `low` may also have rows of the range.
         first = 0 if low is None else max(0, count_less(self.firsts, low) - 1)
         last = len(self.firsts) if high is None else count_less(self.firsts, high)
         rows = self.file.rows(self.index[first:last])
@@ -152,11 +168,12 @@ class Levels(Protocol):
     """What the caller of a search from disk has to know of its saved levels."""
 
     folder: SearchFolder
-    committed: bool
+    committed: bool  # does the folder have a checkpoint, from which a later search can resume?
 
 
 class SpilledSearch(Search):
-    """A search that can continue one whose memory is full."""
+    """A search that can continue one whose memory is full: `DiskSearch`, or the one for TLA+ in
+    ../tla/disk.py."""
 
     levels: Levels
 
@@ -179,7 +196,9 @@ class DiskSearch(SpilledSearch):
     """
 
     first_levels: Iterable[Iterable[Rows]] = ()
-    """Levels that `run` stores before it goes on. They are saved only if they are complete."""
+    """Levels that `run` stores first, each as arrays of rows. The caller sets them to continue a
+    search that had narrower states. No checkpoint is written unless all of them were stored.
+    """
 
     def __init__(
         self,
@@ -208,33 +227,39 @@ class DiskSearch(SpilledSearch):
         ]
         words = kernel.words
         rows = block_rows(kernel.words)
+        # A word has 8 bytes. So a chunk takes about 1/32 of a partition's memory at most, and
+        # below, a range takes about 1/8 of a thread's memory for merging at most.
         chunk_rows = min(CHUNK, self._partition_memory // (256 * words))
         self._blocks = max(1, chunk_rows // rows)  # blocks in a chunk
-        self._chunk = self._blocks * rows
+        self._chunk = self._blocks * rows  # rows that each partition reserves for its chunk
         merge_memory = int(memory - SUCCESSOR_SHARE * memory) // threads
         self._merge_rows = max(rows, min(MERGE_STATES, merge_memory // (64 * words)))
         self._runs = BlockFile(levels.folder.path / "runs", words, 0, levels.folder.spare)
-        self._run_indices: list[Index] = []
+        self._run_indices: list[Index] = []  # the blocks of each run in that file
         self._continue_counting(counters)
+        # A checkpoint gets these counters and not the current ones, since a resumed search expands
+        # the last level again from its start.
         self._at_level_end = counters
-        self._rows_by_id: list[tuple[Rows, int]] = []  # states that have an id, with their depths
+        # The row and the depth of each state that has an id. The id is its position in this list.
+        self._rows_by_id: list[tuple[Rows, int]] = []
         witnesses = {
             which: (self._new_id(row, depth), depth)
             for which, (row, depth) in counters.witnesses.items()
         }
         self._findings.restore(witnesses)
-        # the least state for each event in this level
+        # The least row at which each event has occurred in this level, so that the result does not
+        # depend on the threads. The key encodes the event's kind and number (findings.py).
         self._event_rows: dict[int, tuple[int, ...]] = {}
         self._lock = threading.Lock()
         self._pool = start_pool(threads)
-        self._chunks: Iterator[Index] = iter(())
+        self._chunks: Iterator[Index] = iter(())  # the chunks that no thread has taken yet
         self._unexpanded = 0  # states of this level that are still to be expanded
         self._merged = 0  # new states found in this level
 
     # -- running
 
     def take(self, levels: Iterable[Iterable[Rows]]) -> StopCause | None:
-        """Stores the first levels, and may sort their rows in place.
+        """Stores the first levels, each given as arrays of rows, which it may sort in place.
 
         Returns the limit or interrupt that stopped it, or None.
         """
@@ -245,9 +270,12 @@ class DiskSearch(SpilledSearch):
         return self.take(search.hand_over())
 
     def run(self) -> SearchOutcome:
+        # Within `_halt`, the deadline or Ctrl-C sets a flag, which the kernels and `_check_halt`
+        # poll.
         with self._halt(self._end):
             incomplete = catch_limits(partial(self._store_levels, self.first_levels))
             stopped = incomplete or catch_limits(self._explore_levels)
+        # After a limit, report the events of the unfinished level, and save for `--resume`.
         if not incomplete and stopped not in (StopCause.DONE, StopCause.EVENT):
             self._collect_events(len(self.levels.sizes) - 1)
             self._save()
@@ -281,7 +309,10 @@ class DiskSearch(SpilledSearch):
         Returns what stopped the search, or None.
         """
         self._collect_events(level)
-        if self._findings.events:  # if it is an overflow, a wider search continues from here
+        # The event may be an overflow: a value that does not fit the bits of a state. A search with
+        # wider states must then expand this level again, so the checkpoint is written before the
+        # new level is added.
+        if self._findings.events:
             with suppress(OSError):
                 self.levels.commit(vars(self._at_level_end))
         self._exhausted = not len(index)
@@ -308,7 +339,10 @@ class DiskSearch(SpilledSearch):
             pass
 
     def hand_over(self) -> Iterator[Iterable[Rows]]:
-        """Yields the states of each finished level, in pieces."""
+        """Yields the states of each finished level, in pieces, for another search to take over.
+
+        This frees the partitions at the start, and closes the search at the end.
+        """
         self._parts = []
         for level in range(len(self.levels.sizes)):
             yield map(self.levels.file.rows, self._split_index(self.levels.level(level)))
@@ -325,6 +359,8 @@ class DiskSearch(SpilledSearch):
         self._merged = 0
         self._chunks = self._split_index(self.levels.level(level))
         for part in self._parts:
+            # LAST keeps the kernel from going on to the next level by itself. WANT is the mask of
+            # the predicates that it still has to evaluate.
             part.put(DEPTH=level, LAST=level, WANT=self._findings.want)
         self._run_in_pool(
             self._expand_chunks,
@@ -347,9 +383,10 @@ class DiskSearch(SpilledSearch):
             return next(self._chunks, None)
 
     def _expand_chunks(self, part: Partition) -> None:
-        """Expands chunks until none is left."""
+        """Expands chunks until none is left, and then sorts the successors still in `part`."""
         try:
             while (chunk := self._next_chunk()) is not None:
+                # `read` puts the chunk into the partition's first rows, and returns their number.
                 self._explore(part, self.levels.file.read(chunk, part.arena.address))
             sort(part.rows()[self._chunk :])
         except BaseException:
@@ -360,6 +397,9 @@ class DiskSearch(SpilledSearch):
         """Expands the first `n` rows of a partition."""
         part.put(SOURCE=0, END=n)
         while (status := part.explore(SLICE_TRANSITIONS)) != k.LEVEL_DONE:
+            # ARENA_FULL: the partition has no room for more rows. BUFFER_FULL: one state has more
+            # successors than their buffer holds. Otherwise the slice is used up, or the search was
+            # halted.
             if status == k.ARENA_FULL:
                 self._spill(part)
             elif status == k.BUFFER_FULL and not part.enlarge():
@@ -402,13 +442,15 @@ class DiskSearch(SpilledSearch):
         return size < SMALL_INDEX_BYTES or 2 * size < available_memory()
 
     def _put(self, file: BlockFile, rows: Rows) -> Index:
+        """Appends sorted rows to a file, piece by piece, and returns the index of their blocks."""
         step = self._merge_rows
         return np.concatenate([file.put(rows[i : i + step]) for i in range(0, len(rows), step)])
 
     # -- merging
 
     def _take_runs(self) -> list[MemoryRun | FileRun]:
-        """The sorted lists of all successors."""
+        """Returns the runs of this level, in the file and in the partitions, and forgets the
+        former."""
         runs: list[MemoryRun | FileRun] = [
             FileRun(self._runs, index) for index in self._run_indices
         ]
@@ -426,7 +468,11 @@ class DiskSearch(SpilledSearch):
         runs: list[MemoryRun | FileRun],
         work: Callable[[tuple[Callable[[], Rows], ...]], Any],
     ) -> list[Any]:
-        """Splits the sorted lists into common key ranges, and calls `work` for each range."""
+        """Splits the runs into common ranges of rows, and returns the results of `work` in order.
+
+        `work` is called in the thread pool, once for each range, with that range's reader from
+        every run.
+        """
         self._update_peak()
         distance = self.levels.file.block_rows
         # Each sample stands for about one block of rows, so a range has about `_merge_rows` rows.
@@ -449,6 +495,8 @@ class DiskSearch(SpilledSearch):
         rows = merge_rows((read() for read in readers), file.words)
         if len(rows):
             marks = np.zeros(len(rows), np.uint8)
+            # `mark` flags the rows that these blocks have. `drop` moves the other rows to the
+            # front, and returns their number.
             file.mark(self.levels.index, rows, marks)
             rows = rows[: BLOCK_KERNELS.drop(address_of(rows), len(rows), file.words, marks)]
         with self._lock:
@@ -474,7 +522,8 @@ class DiskSearch(SpilledSearch):
         for part in self._parts:
             self._take_events(part)
         for index, row in sorted(self._event_rows.items()):
-            # A predicate is evaluated in a successor; the other events name their source.
+            # Keys below STEPS are predicates on states, whose row is a successor. For the other
+            # events (step properties, deadlocks, errors), the row is the expanded state.
             depth = level + 1 if index < k.STEPS else level
             self._findings.add(index, self._new_id(row, depth), level)
         self._event_rows = {}
@@ -540,7 +589,8 @@ class DiskSearch(SpilledSearch):
     def _predecessor(self, level: int, row: Rows) -> Rows | None:
         """The first state of a level with a step to this one, if there is one."""
         for part in self._parts:
-            # any known state other than `row`
+            # A successor that is in the cache `recent` is dropped, so `row` must not be in it. The
+            # cache is overwritten with a state of this level, which `row` is not.
             part.recent[:] = self.levels.file.rows(self.levels.level(level)[:1])[0]
         remaining = self._split_index(self.levels.level(level))
         scan = partial(self._predecessor_in_chunk, row)
@@ -580,10 +630,12 @@ class DiskSearch(SpilledSearch):
         return map(self.levels.file.rows, self._split_index(self.levels.index))
 
     def has_deadlock(self, terminal_address: int, depth: int | None) -> bool:
-        # its buffer is large enough for the successors of any state
+        # `cap` is how many successors of one state a partition's buffer holds. The largest buffer
+        # is enough for any state that was expanded.
         part = max(self._parts, key=lambda part: part.cap)
         stats = np.zeros_like(part.stats)
         event = np.zeros(EVENT_WORDS, np.int64)
+        # The last level has been expanded only if the search found nothing new beyond it.
         expanded = len(self.levels.sizes) - (not self._exhausted)
         with self.halting():
             for level in range(expanded if depth is None else min(depth + 1, expanded)):

@@ -59,7 +59,9 @@ class TypeChecker(ABC):
         self.types = types
         self.scope = scope
         self.report = names.report
-        self.updates: dict[int, s.With] = {}  # id of an update's value → its `with` expression
+        # For each `r with f = v` so far, the `id` of the node `v` → the whole expression. It serves
+        # a hint for `r with f = v if c else r`, in which the `if` belongs to `v`.
+        self.updates: dict[int, s.With] = {}
 
     @abstractmethod
     def expr(self, e: s.Expr) -> ir.Expr:
@@ -79,7 +81,8 @@ class TypeChecker(ABC):
             return self.reject(
                 "E305", f"{what} is {value_of_type(value.type)}", e.span, "a bool", hint
             )
-        if isinstance(value.type, Unknown) and isinstance(value, ir.Apply):  # as in `last([])`
+        # A type can be unknown without an error, as that of `last([])`. `Fit` makes it a bool.
+        if isinstance(value.type, Unknown) and isinstance(value, ir.Apply):
             return ir.Fit(BOOL, value, span=value.span)
         return value
 
@@ -89,6 +92,7 @@ class TypeChecker(ABC):
 
     def fit(self, value: ir.Expr, t: Type, what: str, span: Span) -> ir.Expr:
         """The value converted to type t. Reports an error if the types are incompatible."""
+        # A literal such as `none`, `{}` or `[]` takes its type from t.
         value = retype(value, t)
         if not fits(value.type, t):
             return self.reject(
@@ -98,11 +102,14 @@ class TypeChecker(ABC):
                 f"`{describe(t)}`",
                 self._fit_hint(value.type, t, span),
             )
+        # A type with an integer in it gets its check at run time even if both types are equal.
         if isinstance(t, Unknown) or is_placeholder(value) or (value.type == t and not has_int(t)):
             return value
         return ir.Fit(t, value, what, span=span)
 
     def _fit_hint(self, actual: Type, t: Type, span: Span) -> str | None:
+        """Suggests how to turn the expression at `span`, of the type `actual`, into one of
+        type t."""
         text = self.report.source.snippet(span)
         if isinstance(actual, Set | Option) and isinstance(actual.elem, Unknown):
             if isinstance(t, MapOf) and isinstance(actual, Set):
@@ -152,7 +159,11 @@ class TypeChecker(ABC):
         self.scope.locals = outer
 
     def declare(self, name: s.Ident, t: Type, what: str) -> ir.Local:
-        """Declares a bound name. Shadowing a visible name is an error."""
+        """Declares a bound name until the caller restores `scope.locals`, and returns its IR.
+
+        In the IR the name is unique, such as `x#7`. Shadowing a visible name is an error. Here
+        `what` says which kind of name it is, such as "the parameter".
+        """
         local = ir.Local(t, self.names.fresh(name.name), span=name.span)
         self.names.uses.binders[local.name] = name.span
         self.stands_for(name, local, what)
@@ -161,7 +172,9 @@ class TypeChecker(ABC):
     def stands_for(self, name: s.Ident, value: ir.Expr, what: str) -> None:
         """Binds a name to an expression, which replaces each use of the name.
 
-        Where primes are allowed, the expression must read no variable: a prime would reach it.
+        For example, a name that unpacks a tuple in a comprehension stands for a component of the
+        element. Where primes are allowed, the expression must read no variable, since a prime on an
+        expression with that name would make it read the variable in the next state.
         """
         self._check_shadowing(name, what)
         self.names.uses.bound[name.span] = Bound(what, value.type)
@@ -169,13 +182,16 @@ class TypeChecker(ABC):
             self.scope.locals[name.name] = LocalName(value, what, name.span)
 
     def _check_shadowing(self, name: s.Ident, what: str) -> None:
-        # A lemma file may shadow the names of the spec, with one exception. Its statements are
-        # appended to a step, and a `steps` block then assigns the next label, an enum member, to
-        # its program counter. A `let` (whose `what` is "the name") must not capture that label.
+        # A lemma file, which adds to a spec from outside, may shadow the spec's names, with one
+        # exception. Its statements are appended to a step, and a `steps` block then assigns the
+        # next label, an enum member, to its program counter. A `let` (whose `what` is "the name")
+        # must not capture that label.
         is_label = what == "the name" and name.name in self.names.members
         if self.report.source.lemma_file_of(name.span.line) and not is_label:
             return
         hidden = None
+        # Lines of imported modules are offset by multiples of LINES_PER_MODULE. A symbol whose span
+        # is NOWHERE is declared in another file, and may be shadowed.
         if outer := self.scope.locals.get(name.name):
             hidden = f"{outer.what} `{name.written}` of line {outer.span.line % LINES_PER_MODULE}"
         elif self.scope.process and name.name in self.scope.process.vars:
@@ -246,6 +262,8 @@ class TypeChecker(ABC):
             at = e
             actual = mismatch.actual
             hint: str | None = None
+            # `position` is the index of the argument at fault, if the type rule blames a single
+            # one.
             if mismatch.position is not None:
                 position = min(mismatch.position, len(parts) - 1)
                 at = parts[position]
