@@ -1,4 +1,4 @@
-; made from 3b093f0e0b69d26c1af2e0b56c72020c37e5c4787aacaead2e2a84e76d8ff297
+; made from 7df9505ffe4aab9e81c398e0d26b2b4233fc1d71ca050db7627c7df1026e0722
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @is_violated(ptr %0, i64 %1, i64 %2, ptr %3, i64 %4, ptr %5, i64 %6, i64 %7, ptr %8, i64 %9, i64 %10) nounwind {

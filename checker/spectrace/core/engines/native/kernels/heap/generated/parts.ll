@@ -1,4 +1,4 @@
-; made from 8abe52bb888e26628651e8cbb9bd4ffaa8826ad1f918528dfc5e4182b13cacf3
+; made from 8c90437e7f1396e3458682a2ac3aab7a47c27c339657b1578e8aac91797c6653
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
 @1 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8

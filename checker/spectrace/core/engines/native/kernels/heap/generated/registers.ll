@@ -1,4 +1,4 @@
-; made from 990764153d38cebf8b6965d4e591c20eafec1e0502552b9ba0fac2f3a7d36978
+; made from 3dc64724e5c07162532e02860f12925a3ea2456ec0d97372a7fe986ace515b1b
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1

@@ -1,4 +1,4 @@
-; made from 68ff496593b3386dfafbb1f1bdf21fd1f553663321337a1a712f2023b95b8df4
+; made from 774987cadbe2d118ddf96538de929523346f36710890348b29eaa3748cea8220
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null

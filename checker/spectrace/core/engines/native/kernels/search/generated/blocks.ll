@@ -1,4 +1,4 @@
-; made from e8e74ba8f09d13cfd39152b673465747cf18e9ed2b212c0e7fedfc9334c9571c
+; made from 47baf31809612c9cab4ee609a4b601bcbf7fd858382ea0b39bfb43d2ecc4c4ab
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3

@@ -1,4 +1,4 @@
-; made from ba016435f90f218cc814d54500cfaa8136d19e3550e127df98f1e30a004b0a2d
+; made from 4153a35f8ca536658d700c8a42ecb006ed6e4ef80e61368380e5fe0ee9351118
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8

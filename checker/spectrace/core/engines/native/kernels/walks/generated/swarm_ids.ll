@@ -1,4 +1,4 @@
-; made from d2de4086970548b7cb99f700d78d22434b67c121710b17ac3ce7c34c8fbcfd20
+; made from 8834447ebc4a4069cc90e4f6e1a76c3e7233e35615ae6b5ba20b827d66dea6eb
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192

@@ -1,4 +1,4 @@
-; made from 16140ce491c75c2a924134b03e89b2e0cf6c1756dc0fd764d179ac1ea58bee6d
+; made from 1db9c76f8489a07e337d7fa3185b284e8ceddf882584bc937e98d84ff8a80791
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
