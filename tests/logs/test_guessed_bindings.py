@@ -154,3 +154,27 @@ def test_a_binding_for_messages_without_ids_is_valid_toml(event, tmp_path, capsy
     assert run(["new", "--binding", str(log), "--spec", "paxos", "-o", "-"]) == 0
     when = tomllib.loads(capsys.readouterr().out)["receive"]["when"]
     assert when == ('ev == "recv"' if event == "recv" else "false")
+
+
+def test_a_second_log_is_not_proposed_as_the_output(tmp_path, capsys):
+    logs = [tmp_path / "a.ndjson", tmp_path / "b.ndjson"]
+    for log in logs:
+        log.write_text('{"ev": "Open"}\n')
+    assert run(["new", "--binding", *map(str, logs)]) == 1
+    assert "hint: give one log" in capsys.readouterr().err
+
+
+def test_a_single_process_sends_beside_messages_with_a_sender(tmp_path):
+    spec = LEASES.replace("on Returned(c)", "on Returned(c) from d")
+    granted = {"to": "c1", "mid": 1, "msg": {"type": "Granted", "n": 1}}
+    returned = {"to": "Manager", "mid": 2, "msg": {"type": "Returned", "c": "c1"}}
+    rows = [
+        {"node": "Manager", "ev": "Grant", "c": "c1", "sent": [granted]},
+        {"node": "c1", "ev": "recv", "src": "Manager", "mid": 1},
+        {"node": "c1", "ev": "Leave", "sent": [returned]},
+        {"node": "Manager", "ev": "recv", "src": "c1", "mid": 2},
+    ]
+    binding = guess(tmp_path, spec, rows)
+    assert binding.verdict == "accept" and 'from = "src"' in binding.text
+    rows[3]["src"] = "Manager"
+    assert guess(tmp_path, spec, rows).verdict == "reject"

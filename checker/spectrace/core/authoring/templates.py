@@ -132,7 +132,9 @@ def new(
         raise UsageError("-i goes with --driver")
     if binding:
         if name:
-            raise UsageError("NAME is for a spec; a binding goes where -o says", f"-o {name}")
+            # An existing file is most likely a second log, which `-o` would overwrite.
+            hint = "give one log; `cat` joins several" if os.path.exists(name) else f"-o {name}"
+            raise UsageError("NAME is for a spec; a binding goes where -o says", hint)
         if write:
             raise UsageError("write=True is for a spec; a binding goes where `output` says")
         return _create_binding(str(binding), spec, file_of(output), LoadOptions(**tla))

@@ -296,6 +296,10 @@ class MessageReader:
         patterns = self._patterns(e, self.message(e.data), self.binding.receive.message)
         if raw_sender is MISSING:
             return patterns, None
+        # A line that gives only an id may be of any kind. But a single process has no identity, and
+        # so has not sent the kinds that carry one.
+        if len(patterns) > 1 and self._is_single_process(raw_sender):
+            patterns = [pattern for pattern in patterns if not pattern.message.sender] or patterns
         has_sender = False
         for pattern in patterns:
             if t := pattern.message.sender:
