@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 from shipped import load
 
+import spectrace
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.semantics.initial import initial_states
 from spectrace.core.spec.semantics.interpreter import (
@@ -205,3 +206,62 @@ def test_an_invariant_with_a_sum_is_not_cheap(tmp_path: Path) -> None:
 )
 def test_common_prefix_length(a: str, b: str, n: int) -> None:
     assert common_prefix_length(tuple(a), tuple(b)) == common_prefix_length(tuple(b), tuple(a)) == n
+
+
+# Each invariant holds initially, and `Step` changes that in a way that is easy to overlook.
+OVERLOOKED = {
+    "another self": """
+type Node = 0..1
+process Node
+    var up: bool = true
+    def is_up() = up
+    def is_up_and(x: bool) = up and x
+    action Step
+        require self == 1
+        up := false
+invariant P: forall a: Node. a == 0 implies is_up_and(a, is_up(1 - a))
+""",
+    "another default": """
+type Key = 0..2000000000
+var m: map Key -> 0..1 = {k: 0 for k in Key}
+action Step
+    m := {k: 1 for k in Key}
+invariant P: m[3] == 0
+""",
+    "an optional map": """
+type Table = map bool -> 0..1
+var m: Table? = none
+action Step
+    m := {k: 1 for k in bool}
+invariant P: m == none
+""",
+    "a quantifier within a definition": """
+type Node = 0..2
+var log: seq[0..2, 3] = [1, 1]
+var done: map Node -> 0..3 = {k: 1 for k in Node}
+var slack: 0..1 = 1
+def is_covered(s: int, k: int) = exists n: Node. k < done[n] + s
+action Step
+    slack := 0
+invariant P: forall i in indices(log). is_covered(slack, i)
+""",
+    "an unused argument": """
+var log: seq[0..2, 3] = [1]
+var limit: 0..3 = 1
+def is_small(unused: 1..3, x: 0..2) = x <= 1
+action Step
+    limit := 0
+invariant P: forall i in indices(log). is_small(limit, log[i])
+""",
+}
+
+
+@pytest.mark.parametrize("case", OVERLOOKED)
+def test_an_indirect_change_is_noticed(case: str, tmp_path: Path) -> None:
+    spec = tmp_path / "p.spec"
+    spec.write_text(f"protocol p{OVERLOOKED[case]}")
+    (tmp_path / "binding.toml").write_text('[[event]]\ndo = "Step"')
+    log = tmp_path / "log.ndjson"
+    log.write_text('{"ev": "step"}\n')
+    result = spectrace.validate(spec, log)
+    assert result.verdict == "reject" and " P" in str(result)

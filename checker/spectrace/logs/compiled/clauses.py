@@ -56,6 +56,7 @@ Evaluate = Callable[[ir.Expr, dict[str, Value]], Value]  # evaluates an expressi
 # {"log": {"s", "t"}}, so a change of `log[N1]` affects only the rows in which one of them is N1.
 # A variable that is also read in any other way has None, and its change affects all rows.
 Cells = dict[str, frozenset[str] | None]
+Aliases = dict[str, str | None]  # the name of a `let` → the binder that it stands for, if any
 
 
 @dataclass(frozen=True)
@@ -446,13 +447,13 @@ def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> It
                     yield from _inputs(x, i, (*names, (n, v)))
         # An input that uses the name takes the `let` along, so it can be evaluated alone.
         case ir.Let(name=n, value=v, body=body) if i not in free_names(v):
+            if n not in free_names(body):  # an unused value is still evaluated, and may fault
+                yield from _inputs(v, i, names)
             for dependency in _inputs(body, i, names):
                 within = replace(e, type=dependency.expr.type, body=dependency.expr)
-                yield (
-                    replace(dependency, expr=within, names=names)
-                    if n in free_names(dependency.expr)
-                    else dependency
-                )
+                needed = tuple(dict.fromkeys((*dependency.names, *names)))
+                uses_name = n in free_names(dependency.expr)
+                yield replace(dependency, expr=within, names=needed) if uses_name else dependency
         # A `let` that only gives the index another name.
         case ir.Let(name=n, value=v, body=body) if i not in free_names(body) and _offset(v, i) == 0:
             yield from _inputs(body, n, names)
@@ -526,7 +527,7 @@ def _is_expensive(e: ir.Expr) -> bool:
 
 
 def reads_at(
-    instance: Instance, e: ir.Expr, binders: frozenset[str], names: dict[str, str] | None = None
+    instance: Instance, e: ir.Expr, binders: frozenset[str], names: Aliases | None = None
 ) -> Iterator[tuple[str, str | None]]:
     """The variables that an expression reads, each with the binder that indexes it, or None.
 
@@ -543,8 +544,11 @@ def reads_at(
             else:
                 yield var.var, None
                 yield from reads_at(instance, key, binders, names)
-        case ir.Let(name=n, value=v, body=body) if (at := _binder(v, binders, names)) is not None:
-            yield from reads_at(instance, body, binders, {**names, n: at})
+        # The name may hide an outer one: each call of a process's definition binds `self` anew.
+        case ir.Let(name=n, value=v, body=body):
+            yield from reads_at(instance, v, binders, names)
+            aliases = {**names, n: _binder(v, binders, names)}
+            yield from reads_at(instance, body, binders - {n}, aliases)
         case ir.Read():
             yield e.var, None
         case _:
@@ -554,7 +558,7 @@ def reads_at(
                 yield from reads_at(instance, part, binders, names)
 
 
-def _binder(e: ir.Expr, binders: frozenset[str], names: dict[str, str]) -> str | None:
+def _binder(e: ir.Expr, binders: frozenset[str], names: Aliases) -> str | None:
     """The binder that an expression stands for, also by a local name."""
     while isinstance(e, ir.Fit):
         e = e.value

@@ -30,7 +30,7 @@ from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import Expr, base_name
 from spectrace.core.spec.typed.model import Property
 from spectrace.core.spec.typed.traversal import expressions_of, statements
-from spectrace.core.spec.typed.values import Map, Value
+from spectrace.core.spec.typed.values import Map, Sparse, Value
 from spectrace.logs.compiled.clauses import (
     Evaluate,
     PropertyClause,
@@ -260,9 +260,11 @@ def _changes(variables: list[str], before: State, after: State) -> Changed:
     changes: list[tuple[str, tuple[Value, ...] | None]] = []
     for name in variables:
         old: Any = before.get(name)
-        new = after.get(name)
+        new: Any = after.get(name)
         if new is not old:
-            if not isinstance(new, Map):
+            # An optional map may have been none, and a new default changes almost every key.
+            is_new_default = type(new) is type(old) is Sparse and new.rest != old.rest
+            if not isinstance(new, Map) or old is None or is_new_default:
                 changes.append((name, None))
             # `Map.new` lists the items whose values are not the same objects as in `old`.
             elif keys := [k for k, y in new.new(old) if type(y) is tuple or y != old[k]]:
