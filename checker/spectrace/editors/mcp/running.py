@@ -55,7 +55,7 @@ ARGUMENTS = {
     "--binding": "binding",
     "--kinds": "kinds",
 }
-FLAG = re.compile(rf"(?<=[ (\"])(`?)({'|'.join(ARGUMENTS)})(?![\w-])\1")
+FLAG = re.compile(rf"(?:(?<=[ (])|(?<=\"message\":\"))(`?)({'|'.join(ARGUMENTS)})(?![\w-])\1")
 
 
 class Runner:
