@@ -245,6 +245,14 @@ action Step
     slack := 0
 invariant P: forall i in indices(log). is_covered(slack, i)
 """,
+    "an optional bound": """
+type Index = 0..3
+var log: seq[0..2, 3] = [0, 1]
+var upto: Index? = none
+action Step
+    upto := 1
+invariant P: forall i in indices(log). i < upto implies log[i] == 1
+""",
     "an unused argument": """
 var log: seq[0..2, 3] = [1]
 var limit: 0..3 = 1

@@ -75,7 +75,7 @@ class ClauseInput:
             return 1 << 62  # beyond every index
         if self.kind == "items":
             return common_prefix_length(old, new) - self.offset
-        return min(old, new) if self.kind == "bound" else 0
+        return min(old, new) if self.kind == "bound" and None not in (old, new) else 0
 
 
 @dataclass
