@@ -66,11 +66,9 @@ from spectrace.core.spec.typed.subtyping import (
 )
 from spectrace.core.spec.typed.traversal import (
     LEAVES,
-    binds,
     map_parts,
     parts,
     rewrite,
-    subst,
 )
 from spectrace.core.spec.typed.values import Bag, Value
 
@@ -332,15 +330,7 @@ class Binder:
             for a, (n, t) in zip(e.args, definition.params, strict=True)
         ]
         body = self._body(definition, tuple(a.type for a in args))
-        params = list(definition.params)
-        for i, (name, t) in enumerate(definition.params):
-            # The call becomes nested `let`s, so each argument lies in the scope of the earlier
-            # parameters. In `f(a, f(b, c))`, the inlined inner call would bind the first
-            # parameter's name again within that scope, so the outer one is renamed.
-            if name != "self" and any(binds(later, name) for later in args[i + 1 :]):
-                params[i] = fresh_name(ir.base_name(name)), t
-                body = subst(body, {name: ir.Local(args[i].type, params[i][0])})
-        return inline_call(params, args, body, e.span)
+        return inline_call(definition.params, args, body, e.span)
 
     def _body(self, definition: Def, arg_types: tuple[types.Type, ...]) -> ir.Expr:
         """Returns the bound body of a definition for arguments of these types.

@@ -45,7 +45,15 @@ from spectrace.core.spec.typed.capacities import (
 )
 from spectrace.core.spec.typed.model import Def
 from spectrace.core.spec.typed.operators.table import apply, fresh_name, number
-from spectrace.core.spec.typed.traversal import free_names, parts, reads, rename_locals
+from spectrace.core.spec.typed.traversal import (
+    binds,
+    free_names,
+    is_local,
+    parts,
+    reads,
+    rename_locals,
+    subst,
+)
 from spectrace.core.spec.typed.uses import walk_with_definitions
 from spectrace.core.spec.typed.values import Value
 
@@ -80,8 +88,24 @@ def inline_call(
     body: ir.Expr,
     span: Span | None = None,
 ) -> ir.Expr:
-    """The body of a definition, with its parameters bound to the arguments."""
-    for a, (n, _) in reversed(list(zip(args, params, strict=True))):
+    """Returns the body of a definition, with its parameters bound to the arguments.
+
+    The call becomes nested `let`s, so each argument lies in the scope of the earlier parameters.
+    Such a parameter is renamed in two cases:
+
+    - A later argument uses an outer local of its name. In `follows(k, self)`, the parameter `self`
+      of a process's definition would make the second argument mean `k`.
+    - A later argument binds its name again, as the inlined inner call does in `f(a, f(b, c))`.
+      `self` stays then, since the code of a process knows its own variables by that name.
+    """
+    names = [name for name, _ in params]
+    for i, (name, arg) in enumerate(zip(names, args, strict=True)):
+        later = args[i + 1 :]
+        captures = not is_local(arg, name) and any(name in free_names(x) for x in later)
+        if captures or (name != "self" and any(binds(x, name) for x in later)):
+            names[i] = fresh_name(ir.base_name(name))
+            body = subst(body, {name: ir.Local(arg.type, names[i])})
+    for a, n in reversed(list(zip(args, names, strict=True))):
         body = ir.Let(body.type, n, a, body, span=span)
     return body
 
@@ -302,7 +326,7 @@ def _with_lets(body: ir.Expr, names: list[str], args: list[ir.Expr], at: ir.Node
     """Binds `names` to `args` around a body, except for arguments that were substituted into it."""
     for name, a in reversed(list(zip(names, args, strict=True))):
         is_substituted = isinstance(a, ir.Const) and _known_value(a) is not None
-        if not is_substituted and not (isinstance(a, ir.Local) and a.name == name):
+        if not is_substituted and not is_local(a, name):
             body = ir.Let(body.type, name, a, body, span=at.span)
     return body
 

@@ -15,7 +15,8 @@ from typing import Any
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.field_tables import read_fields
 from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.operators.table import FALSE
+from spectrace.core.spec.typed.operators.table import FALSE, fresh_name
+from spectrace.core.spec.typed.types import Type, Unknown
 
 Env = dict[str, ir.Expr]
 Block = tuple[ir.Stmt, ...]
@@ -154,6 +155,8 @@ def subst(e: ir.Expr, env: Env) -> ir.Expr:
     """Substitutes free locals.
 
     Respects shadowing, which occurs where one inlined call of a definition is nested in another.
+    A binder is renamed if it would capture a name of a new value: `self` for `x` turns
+    `let self = n in f(x)` into `let self2 = n in f(self)`.
     """
     return _substitute(env, e)
 
@@ -162,13 +165,35 @@ def _substitute(env: Env, e: ir.Expr) -> ir.Expr:
     if type(e) in LEAVES:
         return env.get(e.name, e) if type(e) is ir.Local else e
     change = partial(_substitute, env)  # a recursive closure would be a reference cycle
-    if not isinstance(e, BINDERS) or e.name not in env:
+    if not isinstance(e, BINDERS):
         return map_parts(e, change)
     rest = {name: value for name, value in env.items() if name != e.name}
+    captured = [name for name, value in rest.items() if e.name in free_names(value)]
+    # `let self = self` captures nothing. It stays, since a process needs that name.
+    is_same = isinstance(e, ir.Let) and is_local(e.value, e.name) and e.name not in env
+    if captured and not is_same and not free_names(e).isdisjoint(captured):
+        name = fresh_name(ir.base_name(e.name))
+        rest[e.name] = ir.Local(_bound_type(e), name)
+        e = replace(e, name=name)
+    elif e.name not in env:
+        return map_parts(e, change)
     # The binder hides the name in its `where` and `body`, but not in its `value` or `domain`.
     outside = [name for name in ("value", "domain") if hasattr(e, name)]
     inside = [name for name in ("where", "body") if hasattr(e, name)]
     return _map_fields(_map_fields(e, change, *outside), partial(_substitute, rest), *inside)
+
+
+def _bound_type(e: Any) -> Type:
+    """Returns the type of the name that a binder binds."""
+    if isinstance(e, ir.Let):
+        return e.value.type
+    if isinstance(e, ir.Mapping):
+        return getattr(e.type, "key", Unknown())
+    return getattr(e.domain.type, "elem", Unknown())
+
+
+def is_local(e: ir.Expr, name: str) -> bool:
+    return isinstance(e, ir.Local) and e.name == name
 
 
 def rename_locals(
