@@ -90,3 +90,18 @@ process Node
 invariant P: forall n: Node. not bad[n]
 """)
     assert "2 = (self + 1)" in spectrace.export(file, to="tla").text
+
+
+def test_an_unbounded_recursion_reads_the_ghost_of_a_peer(tmp_path: Path) -> None:
+    text = """protocol nested
+type Node = 0..1
+def peek(k: Node) = g[k]
+process Node
+    ghost g: 0..1 = 0
+    var c: int = 1
+    def far(n: int): int = peek(1 - self) if n <= 0 else far(n - 1)
+    action Go
+        g := 1
+invariant P: far(0, c[0]) == g[1]
+"""
+    assert summarise(text, tmp_path / "nested.spec", "python") == (4, 8)

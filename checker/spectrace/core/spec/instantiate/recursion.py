@@ -282,6 +282,11 @@ class Unfolding:
         own = frozenset(
             v for v in read if me and v in model.vars and model.vars[v].process == d.process
         )
+        # A definition outside the process may read the entry of any identity.
+        for call in walk_with_definitions(model, d.body):
+            if isinstance(call, ir.Call) and model.defs[call.name].process != d.process:
+                inside = walk_with_definitions(model, model.defs[call.name].body)
+                own -= {x.var for x in inside if isinstance(x, ir.Read)}
         cells = []
         for name in read:
             whole = ir.Read(variables[name], name)
