@@ -55,6 +55,7 @@ ARGUMENTS = {
     "--binding": "binding",
     "--kinds": "kinds",
 }
+# A flag after a space or a bracket, or at the start of a message. Other strings may be user data.
 FLAG = re.compile(rf"(?:(?<=[ (])|(?<=\"message\":\"))(`?)({'|'.join(ARGUMENTS)})(?![\w-])\1")
 
 

@@ -37,7 +37,7 @@ from spectrace.core.engines.python.operators import format_type_test, has_python
 from spectrace.core.spec.semantics.interpreter import sort_elements
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.operators.table import FALSE, apply, number
-from spectrace.core.spec.typed.traversal import free_names
+from spectrace.core.spec.typed.traversal import free_names, is_local
 
 MAX_TRIED = 8  # for types with more values, properties over a log try only values from messages
 LONG_LOOP = 500  # within more iterations than this, a narrowed loop is estimated as a whole one
@@ -70,14 +70,10 @@ def check_size(e: ir.Expr, t: types.Type) -> None:
         raise DomainTooLarge(e, types.card(t))
 
 
-def _is_local(e: ir.Expr, name: str) -> bool:
-    return isinstance(e, ir.Local) and e.name == name
-
-
 def _is_entry(e: ir.Expr, sequence: ir.Expr, index: str) -> bool:
     if not (isinstance(e, ir.Apply) and e.op == "index"):
         return False
-    return e.args[0] == sequence and _is_local(e.args[1], index)
+    return e.args[0] == sequence and is_local(e.args[1], index)
 
 
 class DomainWriter:
@@ -233,7 +229,7 @@ class DomainWriter:
                 op=op, args=(a, b)
             ):
                 item, path = split_fields(a)
-                is_item = _is_local(item, name) if over == "elems" else _is_entry(item, items, name)
+                is_item = is_local(item, name) if over == "elems" else _is_entry(item, items, name)
                 is_ordered = op in MIRRORED and all(has_python_order(x.type) for x in (a, b))
                 if is_item and is_ordered and name not in free_names(b):
                     value = self.code.try_total(lambda: self.expr(b))
@@ -315,7 +311,7 @@ class DomainWriter:
             case ir.Apply(op="ne", args=(ir.Apply(op="index", args=(mapping, key)), value)):
                 is_sparse = isinstance(mapping.type, types.MapOf) and types.is_sparse(mapping.type)
                 is_invariant = name not in free_names(mapping) | free_names(value)
-                if is_sparse and is_invariant and _is_local(key, name):
+                if is_sparse and is_invariant and is_local(key, name):
                     return self.code.try_total(lambda: (self.expr(mapping), self.expr(value)))
         return None
 
@@ -325,10 +321,10 @@ class DomainWriter:
             return None
         left, right = cond.args
         op = cond.op
-        if _is_local(right, name):
+        if is_local(right, name):
             left, right = right, left
             op = MIRRORED[op]
-        if not (_is_local(left, name) and isinstance(right.type, types.Int)):
+        if not (is_local(left, name) and isinstance(right.type, types.Int)):
             return None
         if name in free_names(right):
             return None
