@@ -59,6 +59,7 @@ from spectrace.core.spec.typed.operators.table import FALSE, TRUE, apply, fresh_
 from spectrace.core.spec.typed.subtyping import (
     TypeMismatch,
     card_of,
+    has_unknown,
     join,
     max_elements,
     result_set_type,
@@ -232,6 +233,7 @@ class Binder:
             case ir.Call():
                 return self._call(e, env)
             case ir.Fit():
+                assert not has_unknown(e.type), f"a value is fitted to an unknown type at {e.span}"
                 return fit(self.expr(e.value, env), self.type(e.type), e.what, e.span)
             case ir.Quant():
                 domain = self.expr(e.domain, env)

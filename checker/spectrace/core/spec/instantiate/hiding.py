@@ -19,7 +19,12 @@ from spectrace.core.base.graphs import reachable_from
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.model import InstanceDecl, Model, VarDecl
 from spectrace.core.spec.typed.operators.table import FALSE, apply
-from spectrace.core.spec.typed.traversal import statements, without_assignments
+from spectrace.core.spec.typed.traversal import (
+    Block,
+    rewrite_statements,
+    statements,
+    without_assignments,
+)
 from spectrace.core.spec.typed.types import BOOL
 from spectrace.core.spec.typed.uses import walk_with_definitions
 
@@ -39,13 +44,22 @@ def hide_ghosts(model: Model, ghosts: Iterable[str]) -> Model:
         nodes = walk_with_definitions(model, *filter(None, es))
         return not any(isinstance(x, ir.Read) and x.var in hidden for x in nodes)
 
+    def strip(body: Block) -> Block:
+        """Removes the assignments, and the `let` in which a hoisted sum keeps the old value."""
+        rest = without_assignments(body, hidden)
+        used = {x.name for x in walk_with_definitions(model, *rest) if isinstance(x, ir.Local)}
+
+        def is_kept(s: ir.Stmt) -> bool:
+            return not isinstance(s, ir.LetStmt) or s.name in used or reads_nothing_hidden(s.value)
+
+        return rewrite_statements(rest, lambda s: [s] if is_kept(s) else [])
+
     return replace(
         model,
         vars={name: v for name, v in model.vars.items() if name not in hidden},
-        actions=tuple(replace(a, body=without_assignments(a.body, hidden)) for a in model.actions),
+        actions=tuple(replace(a, body=strip(a.body)) for a in model.actions),
         processes={
-            name: replace(p, on_restart=without_assignments(p.on_restart, hidden))
-            for name, p in model.processes.items()
+            name: replace(p, on_restart=strip(p.on_restart)) for name, p in model.processes.items()
         },
         properties=tuple(p for p in model.properties if reads_nothing_hidden(p.expr)),
         temporal=tuple(

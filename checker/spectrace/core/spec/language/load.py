@@ -57,8 +57,10 @@ from spectrace.core.spec.language.unused import warn_unused
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed import model as m
 from spectrace.core.spec.typed.operators.table import TRUE
+from spectrace.core.spec.typed.subtyping import has_unknown
 from spectrace.core.spec.typed.temporal import join_conditions
 from spectrace.core.spec.typed.types import BOOL, INT, Set, Sort, Type
+from spectrace.core.spec.typed.uses import walk_with_definitions
 
 
 @dataclass
@@ -130,8 +132,27 @@ def read_text(
             Diagnostic("E307", what, span, read.source)
             for span in dict.fromkeys(report.placeholders)
         ]
+    if not errors:
+        what = "the type of this is not known: it is that of a part of `none`, `{}` or `[]`"
+        errors = [Diagnostic("E307", what, at, read.source) for at in _find_untyped(model)]
     shared = loader.imports.shared
     return Reading(read.tree, read.source, loader.names, loader.types, model, errors, shared)
+
+
+def _find_untyped(model: m.Model) -> Iterator[Span]:
+    """Yields the places where a value is converted to a type that is not known.
+
+    Later stages rely on Unknown having no values, and drop a quantifier over a set of them. So a
+    typing rule that makes such a conversion must end in an error, and not in a verdict.
+    """
+    bodies = [a.body for a in model.actions] + [p.on_restart for p in model.processes.values()]
+    roots: list[ir.Node] = [statement for body in bodies for statement in body]
+    roots += [d.body for d in model.defs.values()]
+    roots += [v.init for v in model.vars.values()]
+    roots += [p.expr for p in model.properties]
+    for node in walk_with_definitions(model, *roots):
+        if isinstance(node, ir.Fit) and has_unknown(node.type):
+            yield node.span or Span(1, 1, 1, 1)
 
 
 class Loader:

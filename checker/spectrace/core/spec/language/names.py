@@ -12,7 +12,7 @@ LINES_PER_MODULE, so a span shows whether it is in the spec's own file.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import field
 from difflib import get_close_matches
 from functools import cached_property
@@ -118,7 +118,8 @@ class Report:
 
     def warning(self, code: str, message: str, span: Span, hint: str | None = None) -> None:
         # no warnings in imported modules: other specs may use the rest
-        if span.line < LINES_PER_MODULE:
+        is_repeated = any((w.span, w.message) == (span, message) for w in self.warnings)
+        if span.line < LINES_PER_MODULE and not is_repeated:
             self.warnings.append(FixableDiagnostic(code, message, span, self.source, None, hint))
 
 
@@ -225,6 +226,7 @@ class Definition:
     body: ir.Expr | None = None
     used: bool = False
     callers: list[Definition] = field(default_factory=list)  # the definitions that call it
+    pending: list[Callable[[], None]] = field(default_factory=list)  # checks that wait for its body
 
     @property
     def type(self) -> Type:

@@ -43,6 +43,7 @@ from spectrace.core.spec.language.wording import through
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed import model as m
 from spectrace.core.spec.typed.capacities import OpenSize
+from spectrace.core.spec.typed.subtyping import has_unknown
 from spectrace.core.spec.typed.traversal import rewrite
 from spectrace.core.spec.typed.types import INT, Enum, Type
 
@@ -397,8 +398,3 @@ class MappingTyping(Infer):
             if isinstance(a, s.Keyword):
                 self.names.uses.refer(a.name.span, ExternalDecl("", f"{e.name.name}.{a.name.name}"))
         return record
-
-
-def has_unknown(t: Type) -> bool:
-    """Does the type contain Unknown, left by an earlier error?"""
-    return isinstance(t, types.Unknown) or any(map(has_unknown, types.children(t)))

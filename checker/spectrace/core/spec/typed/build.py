@@ -21,8 +21,11 @@ from spectrace.core.spec.typed.subtyping import (
     TypeMismatch,
     check_keys,
     fits,
+    has_unknown,
     is_subtype,
     join,
+    max_elements,
+    result_set_type,
     with_sizes_from,
 )
 from spectrace.core.spec.typed.traversal import parts
@@ -131,6 +134,11 @@ def _build_element_op(op: str, args: tuple[ir.Expr, ...], span: Span | None) -> 
         if op == "bag_remove":  # fails, as the bag is empty
             return build(op, (fit(collection, types.BagOf(x.type, 1)), x), None, span)
         return keep_errors(if_absent, *args)
+    # So are some parts of its elements, as in `{none}`, and x cannot be converted to their type.
+    if has_unknown(element_type):
+        common = join(element_type, x.type)
+        collection = fit(collection, _with_elements(collection.type, common))
+        element_type = elem(collection)
     # These operators accept a number of any range.
     if isinstance(x.type, types.Int) and isinstance(element_type, types.Int):
         return apply_to(x)
@@ -144,6 +152,13 @@ def _build_element_op(op: str, args: tuple[ir.Expr, ...], span: Span | None) -> 
     lookup = apply_to(ir.Fit(element_type, x, "", span=span))
     absent = keep_errors(if_absent, collection)
     return ir.If(lookup.type, can_be_element, lookup, absent, span=span)
+
+
+def _with_elements(collection: types.Type, element: types.Type) -> types.Type:
+    """The type of the same collections, with a wider type for their elements."""
+    if isinstance(collection, types.Set):
+        return result_set_type(element, max_elements(collection))
+    return types.rebuild(collection, lambda _: element)
 
 
 def fit(e: ir.Expr, t: types.Type, what: str = "", span: Span | None = None) -> ir.Expr:
@@ -160,7 +175,8 @@ def fit(e: ir.Expr, t: types.Type, what: str = "", span: Span | None = None) -> 
     if isinstance(e, ir.Const) and _constant_fits(e.value, t):
         v = Bag() if isinstance(t, types.BagOf) and not isinstance(e.value, Bag) else e.value
         return ir.Const(t, v, span=e.span)
-    if not (fits(e.type, t) or isinstance(e.type, types.Option) or isinstance(t, types.BagOf)):
+    unwraps = isinstance(e.type, types.Option) and not has_unknown(t)
+    if not (fits(e.type, t) or unwraps or isinstance(t, types.BagOf)):
         raise TypeMismatch(types.show(t), actual=types.show(e.type))
     return ir.Fit(t, e, what, span=span or e.span)
 

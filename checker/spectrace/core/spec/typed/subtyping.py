@@ -98,6 +98,12 @@ def join(a: types.Type, b: types.Type) -> types.Type:
     raise TypeMismatch(f"{types.show(a)} and {types.show(b)} have nothing in common")
 
 
+@memoized_in_tree
+def has_unknown(t: types.Type) -> bool:
+    """Does the type contain Unknown, from a literal such as `{}` or from an earlier error?"""
+    return isinstance(t, types.Unknown) or any(map(has_unknown, types.children(t)))
+
+
 def variants(t: types.Type) -> tuple[types.Record, ...]:
     """The records that a value of this type can be."""
     if isinstance(t, types.Union):
@@ -241,6 +247,11 @@ def with_sizes_from(a: types.Type, t: types.Type) -> types.Type:
     match a, t:
         case types.Int() | types.Unknown(), types.Int(None, None):
             return a
+        case (
+            types.Unknown(),
+            types.Tuple() | types.Set() | types.Seq() | types.BagOf() | types.MapOf(),
+        ):
+            return _make_finite(t)
         case types.Int(_, int(high)), types.Int(int(lo), None):
             return types.Int(lo, max(lo, high))
         case types.Int(int(low), _), types.Int(None, int(hi)):
@@ -261,6 +272,16 @@ def with_sizes_from(a: types.Type, t: types.Type) -> types.Type:
         case types.MapOf(_, x), types.MapOf(k, y):
             return types.MapOf(k, with_sizes_from(x, y))
     return t
+
+
+def _make_finite(t: types.Type) -> types.Type:
+    """Fills in the missing sizes of the type of a value that cannot exist, so any will do."""
+    match t:
+        case types.Int(None, None):
+            return types.Int(0, 0)
+        case types.Seq(elem, None) | types.BagOf(elem, None):
+            return type(t)(_make_finite(elem), 1)
+    return types.rebuild(t, _make_finite)
 
 
 def card_of(t: types.Type) -> int:

@@ -398,7 +398,7 @@ def _has_valid_parts(v: Value, t: Type) -> bool:
     if type(t) is Tuple:
         return all(is_member(x, e) for x, e in zip(v, t.elems, strict=True))
     if not isinstance(t, (Seq, Set, BagOf)) or not v:
-        return True
+        return type(t) is not Unknown
     if t.cap is not None and len(v) > t.cap:  # type: ignore[operator]
         return False
     if type(t.elem) is Int and None not in v:  # a fast path for long sequences

@@ -247,13 +247,12 @@ class UnboundedOperators:
             return self.once(m, [k], lambda: sequences.at(self.theory, m, k, e.type))
         return self.once(m, [k], lambda: m.at(self.fit(m.key, k)))
 
-    def _op_with_index(self, _: ir.Apply, m: Value, k: Value, v: Value) -> Value:
+    def _op_with_index(self, e: ir.Apply, m: Value, k: Value, v: Value) -> Value:
         if isinstance(m, SymbolicSequence):
-            return (
-                m
-                if m.items is None
-                else sequences.with_item(self.theory, m, k, self.fit(m.elem, v))
-            )
+            m = self.fit(e.type, m)
+            if m.items is None:
+                return m
+            return sequences.with_item(self.theory, m, k, self.fit(m.elem, v))
         return self.theory.with_entry(m, self.fit(m.key, k), v)
 
     def _op_len(self, _: ir.Apply, s: SymbolicSequence) -> Value:

@@ -10,30 +10,35 @@ throughout, and the loop stays as it is. The interval analysis at the end of thi
 signs of the terms. Any other sum is *hoisted*: computed before the loop, provided that its terms
 are known there. `n += d(a)` in `for a in S` becomes:
 
-    check that n + sum(min(d(a), 0) for a in S) is in range
-    check that n + sum(max(d(a), 0) for a in S) is in range
-    n += sum(d(a) for a in S)
+    let old = n
+    n := old + sum(min(d(a), 0) for a in S)     the least value in any order
+    n := old + sum(max(d(a), 0) for a in S)     the greatest
+    n := old + sum(d(a) for a in S)
 
-In the IR, such a check is a `Fit`, a conversion that fails outside its type, bound by a `let` that
-nothing reads. The *path* of an assignment is the indices and fields after its variable.
+The first two are assignments, and not mere checks, so that a `bound` can cut the step where they
+overflow. The *path* of an assignment is the indices and fields after its variable.
 """
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from functools import partial, reduce
 from typing import Any
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language.names import Names
 from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.build import can_fail
 from spectrace.core.spec.typed.operators.table import TRUE
 from spectrace.core.spec.typed.traversal import assigned_variables, parts, rename_locals, statements
 from spectrace.core.spec.typed.tree import Tree
-from spectrace.core.spec.typed.types import BOOL, INT, Int, MapOf, Set, Type
+from spectrace.core.spec.typed.types import BOOL, INT, Int, MapOf, Type
 
 # The least and the greatest value of a number; None where unknown.
 Bounds = tuple[int | None, int | None]
 ACCUMULATIONS = {"add": "add", "sub": "add", "union": "union", "diff": "diff"}
 ZERO = ir.Const(INT, 0)
+ONE = ir.Const(INT, 1)
 NETWORK = ""  # a pseudo-variable for the sent messages
 
 
@@ -102,8 +107,8 @@ class Sums:
     def hoist(self, loop: ir.ForAll, writes: list[ir.Assign]) -> list[ir.Stmt]:
         """The statements to put before the loop. Raises CannotHoist.
 
-        These are range checks for the intermediate values, then `x += sum(…)`. If the iterations
-        add at different keys, the assignment is `m := {k: m[k] + sum(… terms for k) …}`.
+        If the iterations add at different keys, each assignment has the form
+        `m := {k: old[k] + sum(… terms for k) …}`.
 
         writes: the loop's `+=` and `-=` of one variable, in the order of the text.
         """
@@ -127,40 +132,23 @@ class Sums:
             (i for i, step in enumerate(w.path) if self._varies(i, step, writes, bound)),
             len(w.path),
         )
-        old: ir.Expr = without_fit(w.value).args[0]
-        if fixed == len(w.path):
-            total = self._total(loop, self._net_change(loop, writes, None))
-            return [
-                *self._range_checks(loop, writes, old, None),
-                replace(w, value=_refit(w.value, old, total)),
-            ]
-        if (
-            fixed < len(w.path) - 1
-            or not isinstance(old, ir.Apply)
-            or not isinstance(old.args[0].type, MapOf)
-        ):
-            raise CannotHoist
-        # The last index varies, as in `m[f(a)] += d(a)`. So check each key of the map, and assign
-        # the whole map.
-        table = old.args[0]
-        assert isinstance(table.type, MapOf)
-        at, key = (ir.Local(table.type.key, self.names.fresh("k")) for _ in range(2))
-        everywhere = ir.Apply(Set(at.type), "all", (), at.type)
-        checks = ir.ForAll(
-            at.name,
-            everywhere,
-            tuple(self._range_checks(loop, writes, replace(old, args=(table, at)), at)),
-            span=loop.span,
-        )
-        body = _refit(
-            w.value,
-            replace(old, args=(table, key)),
-            self._total(loop, self._net_change(loop, writes, key)),
-        )
-        return [
-            checks,
-            replace(w, path=w.path[:-1], value=ir.Mapping(table.type, key.name, body, span=w.span)),
-        ]
+        target: ir.Expr = without_fit(w.value).args[0]
+        if fixed < len(w.path):
+            if fixed < len(w.path) - 1 or not isinstance(parts(target)[0].type, MapOf):
+                raise CannotHoist
+            target = parts(target)[0]
+        old = ir.Local(target.type, self.names.fresh("old"))
+        hoisted: list[ir.Stmt] = [ir.LetStmt(old.name, target, span=w.span)]
+        for extreme in ("min", "max", None):
+            value = self._compute_value(loop, writes, old, extreme)
+            hoisted.append(replace(w, path=w.path[:fixed], value=value))
+        if len(writes) == 1 and not can_fail(target):
+            return hoisted
+        # A target such as `m[the(leader)]` need have no value unless an iteration updates it.
+        updates = self._sum(loop.body, writes, lambda _: ONE, frozenset()) or ZERO
+        is_updated = ir.Apply(BOOL, "lt", (ZERO, updates))
+        reached = ir.Quant(BOOL, "exists", loop.name, loop.domain, is_updated)
+        return [ir.IfStmt(self._rename_binders(reached), tuple(hoisted), (), span=loop.span)]
 
     def _varies(
         self, i: int, step: ir.Expr | str, writes: list[ir.Assign], bound: set[str]
@@ -170,83 +158,71 @@ class Sums:
             isinstance(step, ir.Expr) and bool(_locals(step) & bound)
         )
 
-    def _range_checks(
-        self, loop: ir.ForAll, writes: list[ir.Assign], old: ir.Expr, key: ir.Local | None
-    ) -> list[ir.Stmt]:
-        """Returns range checks that cover every order of the iterations.
+    def _compute_value(
+        self, loop: ir.ForAll, writes: list[ir.Assign], old: ir.Local, extreme: str | None
+    ) -> ir.Expr:
+        """The number or map after the loop, or with "min" or "max", its extreme during the loop."""
+        first = writes[0].value
+        key = None
+        number: ir.Expr = old
+        if isinstance(old.type, MapOf):
+            key = ir.Local(old.type.key, self.names.fresh("k"))
+            number = ir.Apply(old.type.val, "index", (old, key))
+        if extreme:
+            change = self._extreme_change(loop, writes, key, extreme)
+        else:
+            change = self._total(loop, self._net_change(loop, writes, key))
+        value: ir.Expr = ir.Apply(INT, "add", (number, change), span=first.span)
+        if key:
+            value = ir.Mapping(MapOf(key.type, INT), key.name, value, span=first.span)
+        return replace(first, type=old.type, value=value) if isinstance(first, ir.Fit) else value
+
+    def _extreme_change(
+        self, loop: ir.ForAll, writes: list[ir.Assign], key: ir.Local | None, extreme: str
+    ) -> ir.Expr:
+        """The least ("min") or greatest ("max") change at any point, in any order of iterations.
 
         In the worst order all decreasing (or increasing) iterations come first. If an iteration has
         several updates, they are followed by a prefix of the updates of one more iteration. For
         example, `n += 2` and then `n -= 2` change nothing in total, but `n + 2` must be in range.
-        So a new loop checks the value after each update of each iteration, assuming that the worst
-        of the other iterations have come before it.
 
-        old: the value before the loop.
         key: if given, only the updates of the map at this key count.
         """
-        fitted = writes[0].value
-        out = list[ir.Stmt]()
-        for op in ("min2", "max2"):
-            # This is `min(x, 0)` or `max(x, 0)`: an iteration counts only if it goes in that
-            # direction.
-            def part(x: ir.Expr, op: str = op) -> ir.Expr:
-                return ir.Apply(INT, op, (x, ZERO))
 
-            extreme = self._total(loop, part(self._net_change(loop, writes, key)))
-            if len(writes) == 1:
-                out.append(
-                    ir.LetStmt(
-                        self.names.fresh("_"), _refit(fitted, old, extreme), span=writes[0].span
-                    )
-                )
-                continue
-            worst = ir.Local(INT, self.names.fresh("worst"))
-            run = self.names.fresh(ir.base_name(loop.name))
-            net = self._net_change(loop, writes, key)
-            # The extreme total of all iterations but the one whose prefixes are checked.
-            rest = ir.Apply(INT, "sub", (worst, part(net)))
-            steps = [
-                ir.Apply(
-                    INT, "add", (rest, self._net_change(loop, writes[: i + 1], key)), span=w.span
-                )
-                for i, w in enumerate(writes)
-            ]
-            lets = [
-                ir.LetStmt(
-                    self.names.fresh("_"),
-                    self._rename_binders(_refit(w.value, old, x), {loop.name: run}),
-                    span=w.span,
-                )
-                for w, x in zip(writes, steps, strict=True)
-            ]
-            out += [
-                ir.LetStmt(worst.name, extreme, span=loop.span),
-                ir.ForAll(run, loop.domain, tuple(lets), span=loop.span),
-            ]
-        return out
+        def worse(a: ir.Expr, b: ir.Expr) -> ir.Expr:
+            return ir.Apply(INT, f"{extreme}2", (a, b))
+
+        counted = worse(self._net_change(loop, writes, key), ZERO)
+        total = self._total(loop, counted)
+        if len(writes) == 1:
+            return total
+        prefixes = [self._net_change(loop, writes[: i + 1], key) for i in range(len(writes))]
+        excess = ir.Apply(INT, "sub", (reduce(worse, prefixes, ZERO), counted))
+        worst = ir.Fold(INT, extreme, loop.name, loop.domain, TRUE, excess, span=loop.span)
+        return ir.Apply(INT, "add", (total, self._rename_binders(worst)))
 
     def _net_change(
         self, loop: ir.ForAll, writes: list[ir.Assign], key: ir.Local | None
     ) -> ir.Expr:
         """The net amount that one iteration adds by `writes`. Raises CannotHoist."""
-        return self._sum(loop.body, writes, key, frozenset()) or ZERO
+        return self._sum(loop.body, writes, partial(_amount, key), frozenset()) or ZERO
 
     def _total(self, loop: ir.ForAll, each: ir.Expr) -> ir.Expr:
         """Returns `sum(each for a in S)`, where the loop is `for a in S`."""
-        return self._rename_binders(ir.Fold(INT, "sum", loop.name, loop.domain, TRUE, each), {})
+        return self._rename_binders(ir.Fold(INT, "sum", loop.name, loop.domain, TRUE, each))
 
     def _sum(
         self,
         body: tuple[ir.Stmt, ...],
         writes: list[ir.Assign],
-        key: ir.Local | None,
+        amount: Callable[[ir.Assign], ir.Expr],
         changed: frozenset[str],
     ) -> ir.Expr | None:
         """Returns an expression for the total that `body` adds by `writes`; None if it has none.
 
         It keeps the `let`s and `if`s of the body on which the terms depend.
 
-        key: if given, only the updates of the map at this key count.
+        amount: gives the term of one update.
         changed: the variables that the iteration has already written.
         """
         if not body:
@@ -256,27 +232,16 @@ class Sums:
         after = changed | assigned_variables((st,))
         if any(isinstance(x, ir.Send) for x in statements((st,))):
             after |= {NETWORK}
-        rest = self._sum(body[1:], writes, key, after)
+        rest = self._sum(body[1:], writes, amount, after)
         match st:
             case ir.LetStmt() if rest is not None and st.name in _locals(rest):
                 return ir.Let(
                     INT, st.name, self._before_loop(st.value, changed), rest, span=st.span
                 )
             case ir.Assign() if any(st is w for w in writes):
-                value = without_fit(st.value)
-                term = self._before_loop(value.args[1], changed)
-                term = term if value.op == "add" else ir.Apply(INT, "neg", (term,), span=st.span)
-                if key is not None:
-                    at = self._before_loop(without_fit(st.path[-1]), changed)
-                    term = ir.If(
-                        INT,
-                        ir.Apply(BOOL, "eq", (at, key), span=st.span),
-                        term,
-                        ZERO,
-                        span=st.span,
-                    )
+                term = self._before_loop(amount(st), changed)
             case ir.IfStmt():
-                then, orelse = (self._sum(b, writes, key, changed) for b in (st.then, st.orelse))
+                then, orelse = (self._sum(b, writes, amount, changed) for b in (st.then, st.orelse))
                 if then is not None or orelse is not None:
                     term = ir.If(
                         INT,
@@ -303,15 +268,22 @@ class Sums:
             or any(map(self._reads_network, parts(e)))
         )
 
-    def _rename_binders(self, e: ir.Expr, names: dict[str, str | ir.Const]) -> ir.Expr:
+    def _rename_binders(self, e: ir.Expr) -> ir.Expr:
         """A copy with fresh bound names, because the original stays in the same action."""
-        return rename_locals(e, names, self.names.fresh)
+        return rename_locals(e, {}, self.names.fresh)
 
 
-def _refit(value: ir.Expr, old: ir.Expr, total: ir.Expr) -> ir.Expr:
-    """`old + total`, with the same Fit (range check) as `value`."""
-    new = ir.Apply(INT, "add", (old, total), span=value.span)
-    return replace(value, value=new) if isinstance(value, ir.Fit) else new
+def _amount(key: ir.Local | None, update: ir.Assign) -> ir.Expr:
+    """What an update adds. With a key, that is 0 unless it updates this entry of the map."""
+    term = added_term(update.value)
+    if without_fit(update.value).op == "sub":
+        term = ir.Apply(INT, "neg", (term,), span=update.span)
+    if key is None:
+        return term
+    index = update.path[-1]  # with its Fit, so that an index which is no key remains an error
+    assert isinstance(index, ir.Expr)
+    is_entry = ir.Apply(BOOL, "eq", (index, key), span=update.span)
+    return ir.If(INT, is_entry, term, ZERO, span=update.span)
 
 
 def _locals(e: ir.Expr) -> set[str]:

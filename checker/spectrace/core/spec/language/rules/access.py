@@ -90,7 +90,6 @@ def report_not_local(checker: TypeChecker, at: Span, what: str) -> None:
 
 def check_reads(checker: TypeChecker, d: Definition, at: Span) -> None:
     """Checks that the calling scope may read everything that the definition reads."""
-    checker.scope.footprint.add(d.footprint, at)
     variables = checker.names.by_key
     # The reads of a process's own definition were checked in its body, except for ghosts.
     own = d.process is not None and d.process is checker.scope.process

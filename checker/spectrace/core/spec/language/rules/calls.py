@@ -29,6 +29,7 @@ from spectrace.core.spec.language.rules.comprehensions import (
     check_sum,
     collect_set,
     fold_generators,
+    warn_of_duplicates,
 )
 from spectrace.core.spec.language.rules.definitions import call_definition, check_arity
 from spectrace.core.spec.language.rules.lookup import report_message_as_value, report_missing_field
@@ -267,6 +268,9 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
         checker.names.use(e.args[0].name, e.args[0].place)
         return checker.types.size(e.args[0].name, e.span)
     args = list(map(checker.expr, e.args))
+    if name == "sorted":
+        count = "`len({{k for k in keys({m}) if {m}[k] >= x}})` to find the rank of x"
+        warn_of_duplicates(checker.report, args[0], count)
     if name in FOLDS and len(args) == 1:
         args = [as_set(args[0])]
     elif name in FOLDS and (extreme := _select_by_order(checker, e, *args)):

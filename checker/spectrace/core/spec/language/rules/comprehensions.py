@@ -25,6 +25,7 @@ from contextlib import contextmanager
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.names import Report
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.lookup import all_values
 from spectrace.core.spec.language.scope import element
@@ -37,6 +38,7 @@ from spectrace.core.spec.typed.subtyping import is_ordered
 
 BOUND_NAME = "the bound name"
 # operators whose sets of numbers are iterated in ascending order
+LOOP_OVER_KEYS = "`for k in keys({m})`, and use `{m}[k]`"
 RANGES = ("range", "span", "indices")
 
 
@@ -70,6 +72,21 @@ def as_set(e: ir.Expr) -> ir.Expr:
     if isinstance(e.type, types.Seq):
         return ir.Apply(types.Set(e.type.elem), "elems", (e,), span=e.span)
     return e
+
+
+def warn_of_duplicates(report: Report, items: ir.Expr, rewrite: str) -> None:
+    """Warns if `items` is `values(m)`, in a place where it matters that equal values count once.
+
+    rewrite: what to write instead, with `{m}` for the map.
+    """
+    match items:
+        case ir.Apply(op="values", args=(table,)) if items.span and table.span:
+            m = report.source.snippet(table.span)
+            text = f"`values({m})` is a set, so equal values count once, unlike in Python"
+            hint = (
+                f"write {rewrite.format(m=m)}; if you mean the set, `{{{m}[k] for k in keys({m})}}`"
+            )
+            report.warning("W606", text, items.span, hint)
 
 
 def check_set_comprehension(checker: TypeChecker, e: s.Comprehension) -> ir.Expr:
@@ -136,6 +153,8 @@ def fold_generators(
         return ir.Apply(element(values.type), f"{kind}set", (values,), span=at)
     with _generator_scope(checker, g) as loop:
         where = _check_filter(checker, g)
+        if kind == "sum":
+            warn_of_duplicates(checker.report, loop.domain, LOOP_OVER_KEYS)
         if rest:
             term = fold_generators(checker, kind, rest, body, at)
         else:
@@ -147,6 +166,7 @@ def fold_generators(
 def check_sum(checker: TypeChecker, items: s.Expr, at: Span) -> ir.Expr:
     """`sum(items)`"""
     loop, x = _make_loop(checker, items, s.Ident(items.span, "x"))
+    warn_of_duplicates(checker.report, loop.domain, "`sum({m}[k] for k in keys({m}))`")
     term = _check_operand(checker, "sum", x, items)
     return loop.fold(types.INT, "sum", TRUE, term, at)
 

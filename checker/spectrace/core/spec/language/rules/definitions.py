@@ -15,6 +15,8 @@ outside, as in a property, `f(p, a)`.
 
 from __future__ import annotations
 
+from functools import partial
+
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.names import Definition
@@ -54,7 +56,12 @@ def call_definition(checker: TypeChecker, d: Definition, args: list[s.Expr], e: 
             typed_args.insert(0, ir.Local(d.process.ident, "self", span=e.span))
         elif not inside and not d.footprint.uses_self:
             omitted.append(typed_args.pop(0))
-    check_reads(checker, d, e.span)
+    checker.scope.footprint.add(d.footprint, e.span)
+    if checker.names.busy and checker.scope.where == "def":
+        # In a recursion, the footprint is complete only when the outermost definition is.
+        checker.names.busy[0].pending.append(partial(check_reads, checker, d, e.span))
+    else:
+        check_reads(checker, d, e.span)
     return keep_errors(ir.Call(d.type, d.key, tuple(typed_args), span=e.span), *omitted)
 
 
@@ -119,6 +126,8 @@ def check_definition(checker: TypeChecker, d: Definition) -> None:
     # In a recursion, some callers were finished before all the reads of `d` were known.
     for caller in _find_finished_callers(d)[1:]:
         caller.footprint.add(replace(d.footprint, uses_self=False), caller.decl.name.span)
+    while d.pending:
+        d.pending.pop(0)()
 
 
 def _record_recursion(checker: TypeChecker, d: Definition) -> None:

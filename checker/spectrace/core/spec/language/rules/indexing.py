@@ -10,10 +10,12 @@ from __future__ import annotations
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.hints import unwrap_hint
-from spectrace.core.spec.language.rules.checker import TypeChecker
+from spectrace.core.spec.language.rules.checker import TypeChecker, is_placeholder
+from spectrace.core.spec.language.rules.coercion import retype_empty
 from spectrace.core.spec.language.rules.lookup import report_missing_field
 from spectrace.core.spec.language.wording import value_of_type
 from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.subtyping import TypeMismatch, join
 
 
 def check_index(checker: TypeChecker, e: s.Index) -> ir.Expr:
@@ -123,8 +125,10 @@ def _apply_update(checker: TypeChecker, base: ir.Expr, u: s.Update, e: s.With) -
         value = checker.expr_as(u.value, dict(t.fields)[u.key.name], f"`{u.key.name}`")
         return ir.Apply(t, "with_field", (base, value), u.key.name, span=span)
     if isinstance(t, types.Tuple) and isinstance(u.key, s.Number) and u.key.value < len(t.elems):
-        value = checker.expr_as(u.value, t.elems[u.key.value], f"component {u.key.value}")
-        return ir.Apply(t, "with_item", (base, value), u.key.value, span=span)
+        at = u.key.value
+        value, item = _check_new_part(checker, u.value, t.elems[at], f"component {at}")
+        result = types.Tuple((*t.elems[:at], item, *t.elems[at + 1 :]))
+        return ir.Apply(result, "with_item", (base, value), at, span=span)
     return _update_index(checker, base, u, e, span)
 
 
@@ -138,12 +142,31 @@ def _update_index(
         if not isinstance(t, types.Unknown):
             report_not_indexable(checker, t, e.base)
         return checker.placeholder(span)
+    result: types.Type
     if isinstance(t, types.MapOf):
         key = checker.expr_as(key_at, t.key, "the index")
-        value = checker.expr_as(u.value, t.val, "the element")
+        value, item = _check_new_part(checker, u.value, t.val, "the element")
+        result = types.MapOf(t.key, item)
     else:
         key = checker.expr(key_at)
-        value = checker.expr_as(u.value, t.elem, "the element")
-    return checker.apply(
-        "with_index", [base, key, value], e, [e.base, key_at, u.value], label="an index"
-    )
+        value, item = _check_new_part(checker, u.value, t.elem, "the element")
+        result = types.Seq(item, t.cap)
+    entry = checker.apply("index", [base, key], e, [e.base, key_at], label="an index")
+    if is_placeholder(entry) or is_placeholder(value):
+        return checker.placeholder(span)
+    return ir.Apply(result, "with_index", (base, key, value), span=e.span)
+
+
+def _check_new_part(
+    checker: TypeChecker, e: s.Expr, old: types.Type, what: str
+) -> tuple[ir.Expr, types.Type]:
+    """Types the new value of a part. Returns it with the type that the part then has.
+
+    `old` is inferred, not declared, so it does not restrict the value: the entries of
+    `{n: none for n in Node} with [a] = true` have the type `bool?`.
+    """
+    value = retype_empty(checker.expr(e), old)
+    try:
+        return value, join(old, value.type)
+    except TypeMismatch:  # an error, unless they are maps whose keys agree in the instance
+        return checker.fit(value, old, what, e.span), old
