@@ -18,7 +18,7 @@ from pathlib import Path
 import pytest
 from archives import DATA, unpack
 
-from spectrace import load, validate
+from spectrace import drive, load, validate
 from spectrace.logs.files.lines import Log
 from spectrace_impl.records.record import validate_record
 from spectrace_impl.records.versions import load_stored_model, texts_of_format_0
@@ -47,6 +47,19 @@ def test_records_are_accepted(path: Path) -> None:
 def test_a_record_with_a_specs_own_requests_is_accepted() -> None:
     result = validate(DATA.parent / "specs" / "stock.spec", DATA / "services" / "stock.ndjson.gz")
     assert result.verdict == "accept"
+
+
+def test_a_record_of_format_4_with_faults_of_a_bag_is_accepted() -> None:
+    result = validate(DATA.parent / "specs" / "notes.spec", DATA / "services" / "notes.ndjson.gz")
+    assert result.verdict == "accept"
+
+
+def test_a_tour_is_validated_and_replayed(tmp_path: Path) -> None:
+    specs = DATA.parent / "specs"
+    tour = DATA / "tours" / "tour_000001.itf.json"
+    assert validate(specs / "tickets.spec", tour).verdict == "accept"
+    result = drive(f"{specs}/tickets_driver.py:Locked", replay=tour, saved=tmp_path)
+    assert (result.verdict, result.steps) == ("accept", 4)
 
 
 def assert_restarts(name: str, parent: Path) -> None:

@@ -74,6 +74,10 @@ SEARCHES |= {
     "v6_tla": SEARCHES["v5_tla"],
     "v6_tla_parts": SEARCHES["v5_tla"],
 }
+# saved by 0.7.0
+SEARCHES |= {
+    "v7_shipped": SEARCHES["v3_shipped"],
+}
 
 
 def manifest(folder):
