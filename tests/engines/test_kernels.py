@@ -1,5 +1,6 @@
 """The generated LLVM IR of the kernels matches their sources."""
 
+import ast
 import runpy
 import sys
 from pathlib import Path
@@ -60,6 +61,28 @@ def test_a_change_in_another_folder_is_noticed(line: str, tmp_path: Path) -> Non
         (tmp_path / "shared" / "numbers.py").write_text(f"ONE = {value}\n")
         hashes.add(hash_sources(tmp_path / "job" / "loops.py"))
     assert len(hashes) == 2
+
+
+@pytest.mark.slow
+def test_the_hash_leaves_out_comments_and_nothing_else(tmp_path):
+    def dump_code(text):
+        tree = ast.parse(text)
+        for node in ast.walk(tree):
+            if isinstance(getattr(node, "body", None), list):
+                node.body = [x for x in node.body if not is_docstring(x)]
+        return ast.dump(tree)
+
+    def is_docstring(node):
+        return isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant)
+
+    files = list(SOURCES)
+    for file in files:
+        text = file.read_text()
+        files += set(kernel_code._find_imports(file, text)).difference(files)
+        assert dump_code(kernel_code.strip_comments(text)) == dump_code(text), file
+    (tmp_path / "plain.py").write_text("ONE = 1\n")
+    (tmp_path / "explained.py").write_text('"""Numbers."""\n\n# the first\nONE = 1  # odd\n')
+    assert hash_sources(tmp_path / "plain.py") == hash_sources(tmp_path / "explained.py")
 
 
 def test_kernels_outside_the_package_depend_on_the_files_that_they_import(tmp_path, monkeypatch):

@@ -1,4 +1,4 @@
-; made from 6c2112b0947b1c4ea925337c551923a7dc665a69dd6e719450d2a97eb8a9b79e
+; made from 209cde265769c8c4d12bf848502d9d605468d084f53777cf77a0b0f43d757734
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @memory = common global [32 x i64] zeroinitializer
 define i64 @two_phase_expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {

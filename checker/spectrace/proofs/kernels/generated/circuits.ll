@@ -1,4 +1,4 @@
-; made from 50ea4c77f35c55e44cdb8e554389e7636a7ed5d9211050de04b6f50f824c3a34
+; made from 42b2ed792f9cf64c6fb79b710e5eac01e3bc0fadb3b5ffe3ade138d80fd6535c
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @evaluate_gates(ptr readonly %0, i64 %1, ptr %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = ptrtoint ptr %2 to i64

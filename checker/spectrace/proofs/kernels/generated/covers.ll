@@ -1,4 +1,4 @@
-; made from 7df9505ffe4aab9e81c398e0d26b2b4233fc1d71ca050db7627c7df1026e0722
+; made from d9671f2fefdce3c9fb813b058949eb9605dc0cb2ab5862df802c9f9cd5e4c277
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @is_violated(ptr %0, i64 %1, i64 %2, ptr %3, i64 %4, ptr %5, i64 %6, i64 %7, ptr %8, i64 %9, i64 %10) nounwind {

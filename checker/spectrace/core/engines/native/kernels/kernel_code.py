@@ -7,7 +7,7 @@ the object code is cached (base/cache.py). That takes seconds for all functions,
 only those that it uses: `get_kernels("search/bfs").explore` compiles `explore` and what it calls.
 
 The first line of a generated file has a hash of its sources, the imported files included. Numba is
-needed only if that hash is stale, after a change of the sources.
+needed only if that hash is stale, after a change of their code. Comments do not count.
 """
 
 from __future__ import annotations
@@ -46,6 +46,7 @@ NOT_COMPILED = "kernel_code"  # an imported file that does not affect the compil
 # starts the first line of a generated file; a hash of the sources follows
 MADE_FROM = "; made from "
 COMMENT = re.compile(r"\n;.*")
+PYTHON_COMMENT = re.compile(r"#.*")
 NUMBERED = re.compile(r"@(\d+)")  # an internal function or constant, which needs a name for linking
 CALLEE = re.compile(r"@(\w+)\(")  # not the intrinsics, whose names have dots
 
@@ -219,9 +220,23 @@ def hash_sources(source: Path) -> str:
     todo = [source]
     for path in todo:
         if path not in texts:
-            texts[path] = path.read_text(encoding="utf-8")  # which reads CRLF as LF
+            texts[path] = strip_comments(path.read_text(encoding="utf-8"))  # CRLF is read as LF
             todo += _find_imports(path, texts[path])
     return hashlib.sha256("\0".join(texts.values()).encode()).hexdigest()
+
+
+@functools.cache
+def strip_comments(text: str) -> str:
+    """A source without comments, docstrings and empty lines.
+
+    Parsing it would slow down every start. A test confirms that no code of a kernel is lost.
+    """
+    code, *parts = text.split('"""')
+    for string, after in zip(parts[::2], parts[1::2]):
+        is_docstring = not code.rpartition("\n")[2].strip()
+        code += after if is_docstring else f"{string!r}{after}"
+    code = PYTHON_COMMENT.sub("", code)
+    return "\n".join(filter(None, map(str.rstrip, code.split("\n"))))
 
 
 @functools.cache  # most kernels import the same files

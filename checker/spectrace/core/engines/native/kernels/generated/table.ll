@@ -1,4 +1,4 @@
-; made from 5c2659675e1f846fee22934f8f24fac92ae42eac03c31849e4b644b91785ad39
+; made from bba208795edecee203b628e22223e73f4d5a5a9b4650939b1c924c9e60db5af3
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @split_groups(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {

@@ -1,4 +1,4 @@
-; made from 87ce2c031d4b8d6e97422285a86ed1ee7a043fd9d82a2df786c17d937eb9e5c8
+; made from 56f3f3faa6905baae12bd26758ba1260c42b1bfdba2aa666e2f6dff803ff546e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257

@@ -1,4 +1,4 @@
-; made from 4fd679f8f676944994868b1a23574e2c4c142e0472a454892467c883da367575
+; made from a5d7e6e4ee49049f3d86ab01cc4ddedf388ac598c45120f49ff47a19bd3dd6bd
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
 @1 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8

@@ -1,4 +1,4 @@
-; made from 8c90437e7f1396e3458682a2ac3aab7a47c27c339657b1578e8aac91797c6653
+; made from 5e17a8345e1f7a613658ac682a1abeeb60d0488aed3bfcfb73f01a2c8af5e603
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
 @1 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8

@@ -1,4 +1,4 @@
-; made from 7ae68beb7f10f65e2ae506cbbde2ad0bee06c86bfcec9c710e6624b5098b9198
+; made from b365a9890febfc2a1db9165eec6d6da4c59a3be893aadbd51b542622bd948eca
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @undo_expansion(i64 %0, i64 %1) nounwind {
   %3 = add i64 %1, 64

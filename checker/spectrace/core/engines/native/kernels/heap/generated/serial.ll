@@ -1,4 +1,4 @@
-; made from 092dc6f3c7eec926f0ecdeb80dc1675c5f22d763799d55892eff705e1ec3f177
+; made from a52beac38ce08269eb03ce86abfc1f8412c962bf45a69dad9d181211fc0f0681
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 64

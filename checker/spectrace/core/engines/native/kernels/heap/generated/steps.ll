@@ -1,4 +1,4 @@
-; made from 01bf15986edbafcefb653cbaeeff0580df5b8c5ff62d43f0cadd085774c5fd8e
+; made from e064f9c47af623a58a86fa42d1d5f044cf90a7469678579e93571c82dbde139c
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {

@@ -1,4 +1,4 @@
-; made from 774987cadbe2d118ddf96538de929523346f36710890348b29eaa3748cea8220
+; made from 4b3e6bdff75a24e3bd0bc644039976a2c64d1f9b2e03dbf4b4078da46dc7817d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null

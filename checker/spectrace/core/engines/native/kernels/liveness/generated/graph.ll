@@ -1,4 +1,4 @@
-; made from a9233f3d9583767c4f889f4511e583d03aa5c8056a5b04244863ded58d60bcc9
+; made from 3c3341aca530da0b3ca5920bf6f2f985d492a424ef9ca3aa9fac28f40aa7c879
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, ptr readonly %7, i64 %8, i64 %9, ptr writeonly %10, i64 %11, i64 %12) nounwind {
   %14 = icmp slt i64 %11, 1

@@ -1,4 +1,4 @@
-; made from 90a9ebb4e5d65f71b86477a3cf5b9296695ce0cd095d851483a0ae37ebbc85a7
+; made from 6e341b0687c559c6d4da90708f6754dbbe585dfaf5c80b6e135daf29b5e734b5
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72

@@ -1,4 +1,4 @@
-; made from 68bc9ce612bca632dde928aa7e016cbc854f1c0911b7304cd9996a6bbb43a680
+; made from 6d4c9abfb031b4378f43c54529013d60fa40d0072df987c5612f466972795b6f
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4

@@ -1,4 +1,4 @@
-; made from 47baf31809612c9cab4ee609a4b601bcbf7fd858382ea0b39bfb43d2ecc4c4ab
+; made from b7df08fa0f173b05a9ed4bb414c898e43a92dec48f2bd93bd0875e3714122f13
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3

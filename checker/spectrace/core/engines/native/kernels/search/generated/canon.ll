@@ -1,4 +1,4 @@
-; made from 4153a35f8ca536658d700c8a42ecb006ed6e4ef80e61368380e5fe0ee9351118
+; made from 62263dda7fcb8a28a13fc9339c588ff63b73262eff54a6d10534a32f95c7a8d5
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8

@@ -1,4 +1,4 @@
-; made from 20684e6f82a0d1a582baeeeea5461f65bc2d53c6ca2150614a320a9408f2e021
+; made from 5dfc31ba238c51f86b9c12f540d2079d935576c44973b035519555d97f1e29cc
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

@@ -1,4 +1,4 @@
-; made from 85a64c9c729e63a22be93f17fe7fcb637f8ecbc06e497cd7558f631cd5806073
+; made from 65603c213fc8fb489de686c3480fecad46856b20d892e0e8482a0273896d7f7a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

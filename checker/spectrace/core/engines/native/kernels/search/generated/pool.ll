@@ -1,4 +1,4 @@
-; made from 0a24b637c1f4cc6e202ed52c76122509492b448a42ffeb29d97109c8b6e1e450
+; made from ed30c0c687d38f3c6dfc08f8ba463bc777b440b3e83268af8368ba1b8abf5ba5
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @serve(i64 %0, i64 %1) nounwind {
   %3 = inttoptr i64 %0 to ptr

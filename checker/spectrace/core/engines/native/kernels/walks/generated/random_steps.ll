@@ -1,4 +1,4 @@
-; made from bbd65397059ebc8c330fea01a282f10318cb5a2a5d809a4430b391ce26c9b97f
+; made from 6edf4a4dda2f266af068727fe9159f92820e5449233b44a5eae3eb6fd97bf643
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {

@@ -1,4 +1,4 @@
-; made from 5b6d7669f8b23ec22cd59685bd6bb0f5e75b2928c1d70c718a5b46aa6682ee04
+; made from 5be2cc3487aecd60f5f6494c7e874d7d6c00e3547e38b6487e891e342659476c
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {

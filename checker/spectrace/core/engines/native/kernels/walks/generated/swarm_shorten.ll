@@ -1,4 +1,4 @@
-; made from 8650a7dccfb97498518dfeb7e2eec9694c60dc53197c8a512876fdaf980623e3
+; made from d09cb0c00af5b5edaa03f814b2f2d2a60b0e4626dfd76e6a1a1abaa9aaf1eb58
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [8 x i64] [i64 1, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 4611686018427387904], align 8
 define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {
