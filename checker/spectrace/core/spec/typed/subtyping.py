@@ -80,7 +80,7 @@ def join(a: types.Type, b: types.Type) -> types.Type:
             return types.Seq(join(x, y), _max_bound(c1, c2))
         case types.Tuple(xs), types.Tuple(ys) if len(xs) == len(ys):
             return types.Tuple(tuple(map(join, xs, ys)))
-        case types.MapOf(k1, v1), types.MapOf(k2, v2) if k1 == k2:
+        case types.MapOf(k1, v1), types.MapOf(k2, v2) if _unnamed(k1) == _unnamed(k2):
             return types.MapOf(k1, join(v1, v2))
         case types.Record(n, fs), types.Record(m, gs) if n == m:
             if not same_declaration(a, b):
@@ -96,6 +96,11 @@ def join(a: types.Type, b: types.Type) -> types.Type:
             new = (r for n, r in other.items() if n not in own)
             return types.Union((*(join(r, other.get(n, r)) for n, r in own.items()), *new))  # type: ignore[arg-type]
     raise TypeMismatch(f"{types.show(a)} and {types.show(b)} have nothing in common")
+
+
+def _unnamed(t: types.Type) -> types.Type:
+    """The type without the names of its ranges, so that `Slot` equals `0..1`."""
+    return types.Int(t.lo, t.hi) if isinstance(t, types.Int) else types.rebuild(t, _unnamed)
 
 
 @memoized_in_tree
