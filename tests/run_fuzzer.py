@@ -14,21 +14,38 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--output", type=Path, default=Path("findings"), metavar="FOLDER")
     parser.add_argument("--shrink", type=int, default=5, metavar="N", help="findings of each kind")
     parser.add_argument("--reasons", action="store_true", help="list the incompatible pairs, too")
+    parser.add_argument(
+        "--composed",
+        nargs="*",
+        metavar="COMPARISON",
+        help="draw composed specs; make these comparisons, `all`, or by default a sample",
+    )
     return parser.parse_args()
 
 
 def run(arguments: argparse.Namespace) -> int:
     from fuzz import pairs
     from fuzz.campaign import Campaign, warm_up
+    from fuzz.composed.cases import COMPARISONS, sample_comparisons
+
+    def select(seed: int) -> list[str]:
+        if arguments.composed == ["all"]:
+            return list(COMPARISONS)
+        return arguments.composed or sample_comparisons(seed)
 
     first, end = map(int, arguments.seeds.split(":"))
     campaign = Campaign(arguments.output, f"python {sys.argv[0]}", arguments.shrink)
     warm_up()
     try:
-        campaign.run(range(first, end), arguments.cpu)
+        if arguments.composed is None:
+            campaign.run(range(first, end), arguments.cpu)
+        else:
+            campaign.command += " --composed all"
+            campaign.run_composed(range(first, end), arguments.cpu, select)
     except KeyboardInterrupt:
         print("interrupted")
-    print("\n".join(pairs.report(campaign.covered, arguments.reasons)))
+    if campaign.covered:
+        print("\n".join(pairs.report(campaign.covered, arguments.reasons)))
     print(
         "trials:", ", ".join(f"{count:,} {name}" for name, count in campaign.trials.most_common())
     )
@@ -39,6 +56,7 @@ def run(arguments: argparse.Namespace) -> int:
 
 
 if __name__ == "__main__":
+    sys.path.append(str(Path(__file__).parent / "support"))
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
     with tempfile.TemporaryDirectory() as cache:  # thousands of specs would flush the user's cache
         os.environ["SPECTRACE_CACHE_DIR"] = cache

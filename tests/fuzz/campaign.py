@@ -1,4 +1,4 @@
-"""Long runs.  Each seed has a process of its own, so that a hang or a signal is a finding, too."""
+"""Long runs.  Seeds run in child processes, so that a hang or a signal is a finding, too."""
 
 from __future__ import annotations
 
@@ -16,11 +16,13 @@ from typing import TypeVar
 import spectrace
 from fuzz import pairs, thresholds
 from fuzz.cases import Case, Report
+from fuzz.composed.cases import ComposedCase
 from fuzz.shrinking import shrink
 from fuzz.tree import Switches
 from fuzz.trials import Trial
 
 T = TypeVar("T")
+BATCH = 100  # composed specs in one process
 HANG_SECONDS = 300
 HANG = "no result in five minutes"
 ENDED = "the process ends with code"
@@ -118,7 +120,52 @@ class Campaign:
                 report = _shrink_in_child(case, report)
             self._write(case, report)
 
-    def _write(self, case: Case, report: Report) -> None:
+    def run_composed(self, seeds: range, cpu_budget: float, select: Callable[[int], list]) -> None:
+        """These specs take less time than a fork, so they share processes.
+
+        select: gives the comparisons for a seed.
+        """
+        end = cpu_seconds() + cpu_budget
+        for start in range(0, len(seeds), BATCH):
+            if cpu_seconds() >= end:
+                break
+            batch = seeds[start : start + BATCH]
+            self._run_batch(batch, select)
+            print(f"seed {batch[-1]}: {self.summary()}", flush=True)
+
+    def _run_batch(self, seeds: range, select: Callable[[int], list]) -> None:
+        try:
+            self.specs, self.trials, self.findings = _in_child(
+                partial(self._compose, seeds, select)
+            )
+        except Died as died:
+            if len(seeds) == 1:
+                self.findings[str(died)] += 1
+                print(f"seed {seeds[0]}: {died}", flush=True)
+                return
+            for seed in seeds:
+                self._run_batch(range(seed, seed + 1), select)
+
+    def _compose(self, seeds: range, select: Callable[[int], list]) -> tuple:
+        for seed in seeds:
+            with tempfile.TemporaryDirectory() as folder:
+                self._compare(ComposedCase(seed, Path(folder), select(seed)))
+            gc.freeze()
+        return self.specs, self.trials, self.findings
+
+    def _compare(self, case: ComposedCase) -> None:
+        self.specs += 1
+        for trial in case.trials:
+            report = case.run(trial)
+            self.trials[trial.command] += bool(report.features)
+            if report.kind:
+                self.findings[report.kind] += 1
+                if self.findings[report.kind] <= self.shrunk:
+                    report = shrink(case, report, case.run)
+                self._write(case, report)
+                return
+
+    def _write(self, case: Case | ComposedCase, report: Report) -> None:
         folder = self.output / f"{case.seed}-{report.trial.seed}"
         for name, text in report.texts.items():
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
@@ -133,7 +180,7 @@ class Campaign:
         return (
             f"{self.specs:,} specs, {self.trials.total():,} trials, "
             f"{self.findings.total():,} findings,"
-            f" {len(self.covered & pairs.possible_pairs()):,} pairs, {cpu_seconds():,.0f} s of CPU"
+            f" {cpu_seconds():,.0f} s of CPU"
         )
 
 

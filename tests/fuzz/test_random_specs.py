@@ -9,6 +9,7 @@ import spectrace
 from fuzz import constructs, pairs, scenarios
 from fuzz.atoms import draw_atoms
 from fuzz.cases import Case
+from fuzz.composed.specs import Composer
 from fuzz.expressions import Style
 from fuzz.focus import FEATURES, FOCUSES
 from fuzz.generator import generate
@@ -99,6 +100,8 @@ def test_all_listed_constructs_are_really_drawn(tmp_path):
         rng = random.Random(seed)
         if seed % 6 == 0 and syntax - SCENARIO_SYNTAX:
             spec = generate(rng, rng.choice(TEMPORAL_FOCUSES), workspace)
+        elif seed % 2:
+            spec = Composer(rng).compose()
         else:
             spec = draw_draft(rng, Style(frozenset(rng.sample(FEATURES, 3))))
         text = spec.render(frozenset(x for x in REWRITES if rng.random() < 0.3) - spec.forbidden)

@@ -1,0 +1,1 @@
+"""Specs in which any expression of the right type may stand anywhere. See ../README.md."""

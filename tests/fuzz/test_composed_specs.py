@@ -1,0 +1,36 @@
+"""The engines and the prover agree with the oracle on specs that are built by composition."""
+
+from collections import Counter
+
+import pytest
+from tiers import chunks
+
+from fuzz.composed.cases import COMPARISONS, ComposedCase, sample_comparisons
+
+CHUNK = 60
+
+
+def compare(seeds, folder, select) -> Counter:
+    """How often each comparison was made. Asserts that there is no finding."""
+    made = Counter()
+    for seed in seeds:
+        case = ComposedCase(seed, folder / str(seed), select(seed))
+        for trial in case.trials:
+            report = case.run(trial)
+            hint = f"python tests/run_fuzzer.py --composed all --seeds {seed}:{seed + 1} shrinks it"
+            assert not report.kind, f"{report.kind}\n{case.text.text}\n{report.detail}\n{hint}"
+            made.update(report.features)
+    return made
+
+
+def test_the_front_end_agrees_with_the_oracle(tmp_path):
+    assert compare(range(30), tmp_path, lambda _: ["interpreter"])["interpreter"] > 20
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("chunk", chunks(30))
+def test_engines_and_prover_agree_with_the_oracle(chunk, tmp_path):
+    first = 100 + chunk * CHUNK
+    made = compare(range(first, first + CHUNK), tmp_path, sample_comparisons)
+    assert set(made) >= set(COMPARISONS) - {"any size"}
+    assert made["machine code"] > 0.75 * CHUNK
