@@ -25,6 +25,7 @@ from spectrace.proofs.smt.unbounded.solving import clauses, grounding
 from spectrace.proofs.smt.unbounded.steps import SymbolicExecutor
 from spectrace.proofs.smt.unbounded.terms import arithmetic, comparisons, names, values
 from spectrace.proofs.smt.unbounded.terms.formula import TRUE, both, lift
+from spectrace.proofs.smt.unbounded.terms.network import EMPTY_NETWORK
 from spectrace.proofs.smt.unbounded.terms.shapes import Term
 from spectrace.proofs.smt.unbounded.terms.values import ValueOperations
 from spectrace.proofs.smt.unbounded.theories.counting import CountedSets
@@ -53,10 +54,9 @@ def _nothing_sent(
     s: Any,
     path: Any,
     env: Any,
-    old: Any,
-    original: Any = SymbolicExecutor._sent,
+    original: Any = SymbolicExecutor._evaluate_fields,
 ) -> Any:
-    return original(r, s, replace(path, net=old), env, old)
+    return original(r, s, replace(path, net=EMPTY_NETWORK), env)
 
 
 def _first_bit(row: Row, var: str, t: Type, v: Any, original: Any = Row.changes) -> Iterator[Any]:
@@ -77,7 +77,9 @@ ANY_SIZE = {
         5,
         ((encoding, "list_steps", lambda m, d: [s for s in list_steps(m, d) if s.kind != "stop"]),),
     ),
-    "nothing was sent before a `for`": Defect(2250, ((SymbolicExecutor, "_sent", _nothing_sent),)),
+    "nothing was sent before a `for`": Defect(
+        2250, ((SymbolicExecutor, "_evaluate_fields", _nothing_sent),)
+    ),
     "a parameter has the name of something else": Defect(
         2430, ((names, "param", lambda name: "one" if name == "members" else name),)
     ),

@@ -131,7 +131,7 @@ def test_a_lemma_file_for_other_proofs_is_not_used(path, instance, unbounded, re
 
 REFUSED = {
     "a spec with `network fifo`": ("network fifo\n", "network bag\n"),
-    "one kind of process": ("terminal:", "single process Other\n    var x: int = 0\nterminal:"),
+    "`channel_log_Node_Node`": ("terminal:", "single process Other\n    var x: int = 0\nterminal:"),
     "in place of `discard`": ("        gap :=", "        discard gap\n        gap :="),
     "needs the name `Item`": ("terminal:", "enum Kind = Item\nterminal:"),
     "needs the name `channel_head`": ("terminal:", "def channel_head() = 0\nterminal:"),

@@ -95,12 +95,10 @@ def test_the_written_lemmas_prove_the_protocol(name: str, tmp_path: Path) -> Non
 
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("name", [NEED_ANY_INT[0], *with_tiers(NEED_ANY_INT[1:])])
-def test_lemmas_over_all_integers_are_proved_but_not_written(name: str, tmp_path: Path) -> None:
+def test_lemmas_over_all_integers_are_written_with_finite_sets(name: str, tmp_path: Path) -> None:
     path, result = search(tmp_path, read(name), write=True)
-    assert result.verdict == "holds"
-    assert any("forall i: int" in lemma for lemma in result.data()["found_lemmas"])
-    assert path.read_text() == read(name) and result.data()["written_to"] is None
-    assert "cannot be added to the spec" in "\n".join(result.lines())
+    assert result.verdict == "holds" and result.data()["written_to"], str(result)
+    assert spectrace.prove(path, unbounded=True, jobs=1, audit=False).verdict == "holds"
 
 
 @SLOW
@@ -203,7 +201,7 @@ action Credit
     choose wire in wires
     total += {amount}
 """
-    assert len(describe_gaps(load_model(Source("wires.spec", text)), (), True)) == count
+    assert len(describe_gaps(load_model(Source("wires.spec", text)), ())) == count
 
 
 @SLOW

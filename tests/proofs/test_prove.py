@@ -365,7 +365,8 @@ def test_the_first_proof_is_shown_if_no_lemmas_are_found(prove, monkeypatch):
     monkeypatch.setattr("spectrace.proofs.lemmas.find.Finder._search", late)
     result = prove("tokens.spec", "--find-lemmas")
     assert result.code == 15 and "not inductive: " in result.out
-    assert "no proof found: time limit reached" in result.out and "tried: " in result.out
+    assert "no proof found: time limit reached" in result.out
+    assert "no instance was sampled" in result.out
 
 
 @pytest.mark.parametrize(

@@ -153,12 +153,6 @@ def bind_text(text: str) -> Instance:
 
 
 REFUSED = {
-    "in flight": (
-        "network bag capacity 3\nmessage Ping\nprocess Node\n    on Ping\n        pass\n"
-        "invariant Few: in_flight < 2",
-        "message counts are not encoded",
-        8,
-    ),
     "a sum over pairs": (
         "var s: set[(Node, 0..2)] = {}\ninvariant I: sum(p[1] for p in s) < 9",
         "a sum over values of type",

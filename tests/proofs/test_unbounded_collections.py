@@ -873,7 +873,7 @@ def test_a_register_of_any_length_is_proved() -> None:
 def test_the_scope_names_the_network_abstractions() -> None:
     scope = encode_instance(model_of(RIGHT["bag: faults"])).scope()
     assert {"any number of messages lost", "any number of messages duplicated"} < set(scope)
-    assert "any order of messages in the network, and any number of copies of each" in scope
+    assert "any order of messages in the network" in scope
 
 
 REPORTS = """protocol reports

@@ -190,9 +190,9 @@ def test_a_violation_that_the_walks_have_missed_ends_the_search_for_lemmas() -> 
     clauses.find.side_effect = Inexpressible
     clauses.enlarge_language.return_value = False
     with pytest.raises(Inexpressible):
-        Finder._find_clauses(Mock(_explore=lambda _: None), clauses)
+        Finder._find_clauses(Mock(artefact="", _explore=lambda _: None), clauses)
     with pytest.raises(search.Violated):
-        Finder._find_clauses(Mock(_explore=lambda _: Mock()), clauses)
+        Finder._find_clauses(Mock(artefact="", _explore=lambda _: Mock()), clauses)
 
 
 def test_a_violation_among_the_rare_states_ends_the_search_for_lemmas(

@@ -21,7 +21,14 @@ from spectrace.core.interface.reports import (
     Unchecked,
     list_omitted_properties,
 )
-from spectrace.core.interface.spec import Instance, find_disabled_actions, ir
+from spectrace.core.interface.spec import (
+    Instance,
+    Model,
+    find_disabled_actions,
+    find_recursive_definitions,
+    ir,
+    walk_with_definitions,
+)
 
 if TYPE_CHECKING:
     from spectrace.proofs.audit import ProofAudit
@@ -69,6 +76,16 @@ def list_omissions(proof: Proof, audit: ProofAudit | None) -> Iterator[NotChecke
         switched_off = find_disabled_actions(instance, names)
         for name in dict.fromkeys(name for name in names if name not in switched_off):
             yield NotChecked(Unchecked.ACTION, name, NOT_AUDITED, RAISE_AUDIT)
+
+
+def describe_recursion(model: Model) -> list[str]:
+    """Names the recursive definitions in the claims, since no proof uses induction over them."""
+    claims = [prop.expr for prop in model.properties if prop.kind != "reachable"]
+    called = {x.name for x in walk_with_definitions(model, *claims) if isinstance(x, ir.Call)}
+    return [
+        f"how a step changes the recursive `{name}` (keep its value in a ghost variable)"
+        for name in sorted(called.intersection(find_recursive_definitions(model.defs)))
+    ]
 
 
 def describe_deadlock(reason: str) -> NotChecked:

@@ -35,6 +35,7 @@ from spectrace.core.interface.spec import (
     ir,
     lower,
 )
+from spectrace.proofs.abstraction import find_artefact
 from spectrace.proofs.induction import (
     Attempt,
     ask_all,
@@ -209,6 +210,8 @@ class UnboundedAttempt(Attempt):
             examine_counterexample(proof, settings)
         if proof.counterexample is None:
             proof.counterexample = search_counterexample(proof.instance, settings)
+        if proof.counterexample is None:
+            proof.artefact = find_artefact(proof.instance, settings)
 
     def settle(self) -> None:
         self.proof.settle()
@@ -277,7 +280,7 @@ def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
     encoded = encode(instance.model, decl, find_switches(instance))
     # `good` has the formula of each lemma and invariant, whose weight is the length of its text.
     weights = {name: len(formula.pos.sexpr()) for name, formula in encoded.good.items()}
-    encoded.small = Small(instance, encoded.steps, weights, settings.end)
+    encoded.small = Small(instance, encoded.steps, weights, settings.end, settings.narrow)
     encoded.end = settings.end
     proof = Proof(instance, settings, encoded.plan, name_actions(encoded.steps), [])
     proof.encoding = encoded

@@ -44,6 +44,8 @@ class Settings:
     """How many additional bytes may be used."""
     finds_dead_actions: bool = True
     """Whether to ask if each action can be enabled."""
+    is_translated: bool = False
+    """Whether the spec stands for a TLA+ module, in whose language found lemmas are written."""
     narrow: Callable[[Instance], Instance] | None = None
     """Gives an instance small capacities, with which a counterexample is found sooner."""
 
@@ -113,6 +115,9 @@ class Proof:
     """The variables and messages on which the counterexample to induction depends."""
     suspects: list[str] = field(default_factory=list)
     """Some of the `relevant` ones, whose values in the CTI no sampled state has together."""
+
+    artefact: str = ""
+    """What the encoding for any size allows, unlike the instance, that breaks the spec."""
 
     # The names that these attributes had in earlier releases.
     found = property(attrgetter("counterexample"))

@@ -35,7 +35,7 @@ from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
 from spectrace.proofs.smt.plan import START, Query
 from spectrace.proofs.smt.terms import TooLarge
 from spectrace.proofs.smt.unbounded.paths import SymbolicStep
-from spectrace.proofs.smt.unbounded.small import translate_query
+from spectrace.proofs.smt.unbounded.small import encode_small, translate_query
 from spectrace.proofs.trial_sizes import with_trial_capacities
 
 SECONDS = 30.0  # for the search at the configured size, and for that at small sizes
@@ -99,7 +99,9 @@ class CtiSearch:
         with self.within(seconds, share):
             for small in _list_small_instances(proof.instance):
                 try:
-                    is_proved &= self.ask(_encode(small), queries, proof.cti is earlier)
+                    is_proved &= self.ask(
+                        encode_small(small, proof.settings.narrow), queries, proof.cti is earlier
+                    )
                 except TooLarge:
                     is_proved = False
                 if is_proved:

@@ -48,15 +48,15 @@ from spectrace.core.interface.spec import (
     ir,
     messages_in_network,
 )
+from spectrace.proofs.account import describe_recursion
 from spectrace.proofs.proof import Proof, Reachability
 from spectrace.proofs.sizes import format_sizes
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Answered, Query
 
 COPIES_HINT = (
-    "hint: a message is in the network more than once, and a lemma cannot count copies (only "
-    "`in_flight` can, and only in an instance); "
-    "number the messages, or let the receiver ignore duplicates"
+    "hint: a message is in the network more than once; a lemma can exclude that with "
+    "`len(sent M(…)) <= 1`"
 )
 IN_NETWORK = "in the network"  # the name of the messages in a printed state
 MISSING_LEMMA = "a lemma that excludes it is missing"
@@ -161,9 +161,14 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
         if proof.switches:
             yield _format_switches(proof, verbose)
         yield from proof.scope
+        if proof.artefact:
+            yield f"this failure is due to the encoding: {proof.artefact}"
         if proof.verdict is Verdict.UNKNOWN and not (proof.vacuous or proof.interrupted):
             yield "the undecided queries may be an artefact of the encoding"
             yield from list_undecided_facts(proof)
+            yield from (
+                f"a proof knows little of {x}" for x in describe_recursion(proof.instance.model)
+            )
             if largest := proof.largest_proved:
                 sizes = _format_sizes("at sizes up to ", proof, largest)
                 yield f"no counterexample {sizes or 'with small numbers and collections'}"
@@ -315,6 +320,8 @@ def _format_cti(proof: Proof, advice: str) -> text.Lines:
     lines += mark_variables(text.format_trace(proof.cti_instance, trace, heading), marked)
     lines += proof.cti_report.why()
     lines += paragraph([Text(format_reachability(proof.reachability), text.BOLD)])
+    if proof.artefact:
+        return lines
     lines += format_suspects(proof)
     if not proof.reachability.why_not:
         # `reachable` is None if the search was incomplete and did not find the state.
@@ -402,6 +409,7 @@ def to_json(proof: Proof, total: float, omitted: Sequence[NotChecked] = ()) -> d
         "warnings": [entry.warning for entry in omitted if entry.warning],
         "seconds": {**proof.seconds, "total": total},
         "cti": _cti_to_json(proof),
+        "artefact": proof.artefact,
         "relevant": proof.relevant,
         "suspects": proof.suspects,
         "inductive_as_configured": proof.is_inductive_as_configured,

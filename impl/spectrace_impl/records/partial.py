@@ -24,7 +24,7 @@ def without_history(instance: Instance) -> tuple[Instance, list[str]]:
 
     Returns the new instance and the names of these properties.
     """
-    unknown = {v.name for v in instance.vars.values() if v.ghost} | {IN_FLIGHT}
+    unknown = {v.name for v in instance.vars.values() if v.ghost or v.hidden == "network"}
     actions = tuple(replace(a, body=tuple(_without(a.body, unknown))) for a in instance.actions)
     checkable = tuple(
         p

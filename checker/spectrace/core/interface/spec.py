@@ -110,6 +110,7 @@ if TYPE_CHECKING:
         Receive,
         Temporal,
         VarDecl,
+        name_channel_ghosts,
     )
     from spectrace.core.spec.typed.operators.table import FALSE, TABLE, TRUE
     from spectrace.core.spec.typed.ranks import STEP_RANK

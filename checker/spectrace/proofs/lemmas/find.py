@@ -31,7 +31,7 @@ from dataclasses import dataclass, field, replace
 from itertools import chain, count
 from operator import attrgetter
 
-from spectrace.core.interface.errors import STOPS
+from spectrace.core.interface.errors import STOPS, BindError, SpecErrors
 from spectrace.core.interface.runtime import (
     MemoryLimitExceeded,
     Progress,
@@ -41,6 +41,7 @@ from spectrace.core.interface.runtime import (
 )
 from spectrace.core.interface.search import Verdict, capacities_of
 from spectrace.core.interface.spec import Instance, Model, SpecReport, bind, ir, types
+from spectrace.proofs.abstraction import find_artefact
 from spectrace.proofs.any_size import UnboundedAttempt, prepare
 from spectrace.proofs.induction import FIRST_TIMEOUT, Attempt
 from spectrace.proofs.lemmas.atoms import Atom, load_with_lines
@@ -72,6 +73,7 @@ from spectrace.proofs.sizes import format_sizes, open_sizes
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
 from spectrace.proofs.smt.plan import Answered, Query
+from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
 SECONDS = 120.0  # for everything, by default
 FIRST_PROOF_SHARE = 0.4  # of the time, at most, for a proof without new lemmas
@@ -88,6 +90,8 @@ INTERRUPTED_SECONDS = 5.0  # after Ctrl-C, for sorting out the lemmas, and again
 INTERRUPTED = "interrupted"
 OUT_OF_TIME = "time limit reached"
 VIOLATED = "a property is violated"
+ARTEFACT = "the encoding for any size allows a violation that the spec does not"
+NO_INSTANCE = "no small instance has an initial state, and fits into the solver in time"
 OVERFITTED = "the lemmas that were found suffice only for small sizes and numbers"
 UNPROVED = "small instances need no further lemma, but the proof for any size fails"
 LARGE_NUMBERS = "the numbers in the spec are too large to search, and smaller ones break it"
@@ -171,7 +175,7 @@ def prove_with_search(
             return first.finish(end), FoundLemmas(failure=INTERRUPTED)
 
     # Search, but keep some time for explaining a failure.
-    if progress and (gaps := describe_gaps(instance.model, (), unbounded)):
+    if progress and (gaps := describe_gaps(instance.model, ())):
         note = f"searching for lemmas, which cannot express {'; '.join(gaps[:MAX_ANNOUNCED])}"
         progress(Progress(0, 0, 0, 0, perf_counter() - now, 0, note=note))
     remaining = end - perf_counter()
@@ -219,12 +223,16 @@ def prove_with_search(
         search.failure = ""
     elif proof.counterexample is not None:
         search.lemmas = []
+    elif artefact := finder.artefact or proof.artefact:
+        proof.artefact = artefact
+        search.are_proved = are_proved
+        search.failure = ARTEFACT
     else:
         search.are_proved = are_proved
         search.open = [_describe_obligation(proof, x.query) for x in proof.status("refuted")]
         add_suspects(proof)
         search.suspects = proof.suspects
-        search.gaps = describe_gaps(instance.model, search.suspects, unbounded)
+        search.gaps = describe_gaps(instance.model, search.suspects)
         if search.failure in (INEXPRESSIBLE, OVERFITTED, SWAMPED) and not search.gaps:
             search.gaps = [GENERAL_GAP]
     return proof, search
@@ -324,6 +332,7 @@ class Finder:
         self.real_numbers: dict[int, int] = {}
         self.search: ClauseSearch | None = None
         self.names: dict[str, Clause] = {}  # the lemmas of the result by name, the simplest first
+        self.artefact: str | None = None  # the result of `find_artefact`, once it was asked
         self.settled: set[Query] = set()  # goals that small instances need not prove again
 
     def run(self) -> FoundLemmas:
@@ -343,8 +352,22 @@ class Finder:
                 self._salvage()
             except KeyboardInterrupt:
                 self.result.failure = INTERRUPTED
+        if not (self.result.can_be_written or self.settings.is_translated):
+            self._make_storable()
         self.result.seconds = perf_counter() - self.started
         return self.result
+
+    def _make_storable(self) -> None:
+        """Rewrites the lemmas without infinite types, unless that loses their proof."""
+        original = self.result.lemmas
+        with suppress(*STOPS, SpecErrors, BindError, NotEncodable), enforce_deadline(self.last_end):
+            self._name_lemmas(list(self.names.values()), finite=True)
+            if self.result.proof is None:
+                self._instance_with_lemmas()  # raises if they are ill-typed
+                return
+            if self._prove(replace(self.settings, end=self.last_end)).verdict is Verdict.HOLDS:
+                return
+        self.result.lemmas = original
 
     def _search(self) -> str | None:
         """Returns the reason why there is no proof, or None if one was found.
@@ -377,7 +400,7 @@ class Finder:
         self.search = search
         try:
             if not search.add_instances(self._main_instances(), 1):
-                return "no small instance has an initial state and fits into the solver"
+                return NO_INSTANCE
             main = search.instances[0].small.instance
             self.result.sizes = format_sizes(open_sizes(main))
             if not self.unbounded:
@@ -436,6 +459,10 @@ class Finder:
             try:
                 return search.find()
             except Inexpressible:
+                if self.unbounded and self.artefact is None:
+                    self.artefact = find_artefact(self.instance, self.settings)
+                if self.artefact:
+                    raise
                 # When the second language has failed too, the property may simply be false, in a
                 # state that the random samples have missed.
                 if search.level == 1:
@@ -455,6 +482,8 @@ class Finder:
             not self.unbounded and instance is not self.instance
         ):
             return None
+        if instance.model.network != self.model.network:  # its small bag would be full at once
+            instance = replace(bind(self.model, instance.name, instance.sizes), bound=None)
         report = search_counterexample(instance, self.settings)
         if report is None or (
             self.unbounded and report.result.error_kind is ir.ErrorKind.NETWORK_FULL
@@ -643,7 +672,7 @@ class Finder:
 
     # lemmas
 
-    def _name_lemmas(self, clauses: list[Clause]) -> None:
+    def _name_lemmas(self, clauses: list[Clause], finite: bool = False) -> None:
         """Makes the clauses the current lemmas: replaces `names` and the texts in `result.lemmas`.
 
         They are named Found1, Found2 and so on, the simplest first, and get the spec's real
@@ -656,7 +685,9 @@ class Finder:
         ordered = sorted(clauses, key=lambda clause: (clause.cost(atoms), clause))
         self.names = dict(zip(names, ordered, strict=False))
         integers = ANY_INT if self.unbounded else types.show(find_int_range(self.instance))
-        texts = (write_clause(clause, atoms, self.sizes.model, integers) for clause in ordered)
+        texts = (
+            write_clause(clause, atoms, self.sizes.model, integers, finite) for clause in ordered
+        )
         self.result.lemmas = [
             f"lemma {name}: {replace_numbers(text, self.real_numbers)}"
             for name, text in zip(self.names, texts, strict=True)

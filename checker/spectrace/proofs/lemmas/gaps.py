@@ -18,6 +18,7 @@ from spectrace.core.interface.spec import (
     types,
     walk_with_definitions,
 )
+from spectrace.proofs.account import describe_recursion
 from spectrace.proofs.lemmas.elements import is_wide
 from spectrace.proofs.lemmas.quantities import list_increments
 from spectrace.proofs.lemmas.search import LANGUAGES
@@ -29,18 +30,16 @@ GENERAL_GAP = (
 )
 
 
-def describe_gaps(model: Model, suspects: Collection[str], unbounded: bool) -> list[str]:
+def describe_gaps(model: Model, suspects: Collection[str]) -> list[str]:
     """Returns the texts of the gaps that concern the suspects, or all if none does.
 
     suspects: the variables and messages that the missing lemma seems to be about (suspects.py).
     """
     gaps = [*_of_types(model), *_of_arithmetic(model)]
     texts = [text for name, text in gaps if name in suspects] or [text for _, text in gaps]
-    if model.messages and model.network.kind != "set":
-        order = " and their order" if model.network.kind == "fifo" else ""
-        prover = ", of which a proof for any size keeps no count" if unbounded else ""
-        texts.append(f"the copies of a message in the {model.network.kind} network{order}{prover}")
-    return list(dict.fromkeys(texts))
+    if model.messages and model.network.kind == "fifo":
+        texts.append("the order of the messages in a channel")
+    return list(dict.fromkeys([*describe_recursion(model), *texts]))
 
 
 def _of_types(model: Model) -> Iterator[tuple[str, str]]:

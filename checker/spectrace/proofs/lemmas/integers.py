@@ -5,8 +5,8 @@ variable takes its set from a premise (a negated literal): `i < n implies …` i
 `forall i in range(0, n). …`. Premises are recognised by their text, in which `$0`, `$1`, … are the
 variables of the clause.
 
-No set has the numbers in the messages that were sent. For these the lemma says `forall n: int`,
-which only the search reads. To get that past the type checker, `with_stand_in` in patterns.py
+For any other, the lemma says `forall n: int` until the search has ended; domains.py then finds it a
+set. To get that past the type checker, `with_stand_in` in patterns.py
 replaces `int` by a range with a conspicuous bound, and `without_stand_in` here opens that range
 again in the typed expression.
 """

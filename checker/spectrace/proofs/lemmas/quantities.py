@@ -116,6 +116,9 @@ def list_quantities(vocabulary: Vocabulary) -> list[Quantity]:
     for message in (*vocabulary.list_messages(), *records):
         if message.cost == 1 and len(message.slots) == 1:
             found += _count(message, model)
+    if model.network.kind != "set":
+        copies = (x for x in vocabulary.list_messages() if x.cost == 1 and len(x.slots) <= 1)
+        found += [Quantity(Pattern(f"len({x.text})", x.slots), Role.SIZE) for x in copies]
     for selection in _list_groups(vocabulary):
         found += _count(selection, model, 1)  # the members `$0` of each group `$1`
     found += _of_conditions(model)

@@ -14,6 +14,7 @@ MAX_OPEN = 5  # obligations that are named
 MAX_GAPS = 4
 NEXT_STEP = "add a lemma or a `def` that excludes the first state above, and search again"
 MORE_TIME = "the search may succeed with more time, or with some of the lemmas written by hand"
+NOT_SAMPLED = "no instance was sampled; sizes such as `0..n` and `seq[T, n]` make that cheaper"
 NOT_PROVED = "they are not proved and may be false, so --write does not store them"
 NOT_WRITTEN = (
     "they cannot be added to the spec, which cannot quantify over `int` or `seq[T]`; "
@@ -34,7 +35,11 @@ def format_report(search: FoundLemmas, verbose: bool) -> text.Lines:
     lines = [
         Text(""),
         Text.assemble(("no proof found", text.BOLD), f": {search.failure}"),
-        Text("  tried: " + _format_statistics(search)),
+        Text(
+            f"  tried: {_format_statistics(search)}"
+            if search.statistics.states
+            else f"  {NOT_SAMPLED}"
+        ),
     ]
     lines += [Text(f"  open: {obligation}") for obligation in search.open[:MAX_OPEN]]
     if len(search.open) > MAX_OPEN:

@@ -76,6 +76,7 @@ PATIENCE = 8  # the factor by which `allow_more_conflicts` raises that limit
 BRIEF_STEPS = 100
 LARGE_BITS = 200  # of a state; then more instances are added only after a proof has failed
 MAX_TERMS = 30_000  # the most ways to fill the slots of one atom in a further instance
+FIRST_SHARE = 0.4  # of the remaining time, for the first instance; then a smaller one is tried
 SETUP_SHARE = 0.2  # of the remaining time, for encoding and sampling one further instance
 
 # A small language comes first: it is quicker to search, and fewer of its clauses hold by accident.
@@ -189,12 +190,14 @@ class ClauseSearch:
 
         If the search has begun, the clauses that are false in the new sample are given up.
         """
-        share = SETUP_SHARE if self.instances else 1.0
+        share = SETUP_SHARE if self.instances else FIRST_SHARE
+        atoms = list(self.atoms)
         try:
             with enforce_deadline(self.end - seconds_left(self.end) * (1 - share)):
                 prepared = self._prepare(instance)
         except TimeLimitExceeded:
             seconds_left(self.end)  # raises if not just the share is used up
+            self.atoms = self.atoms if self.instances else atoms
             return
         if prepared is None:
             return

@@ -48,6 +48,7 @@ from spectrace.core.interface.spec import (
     bind,
     ir,
     parts,
+    statements,
     types,
 )
 from spectrace.proofs.lemmas.families import find_thresholds, list_declared
@@ -93,6 +94,7 @@ class SizeChooser:
         self.given = given
         self.unbounded = unbounded
         self.model = given.model
+        self._sampled = _with_small_bag(given) if unbounded else self.model
         step = _find_largest_step(self.model) if is_scaled else MAX_STEP
         # The largest value of an `int` variable. `_least` is the smallest.
         self._most = _magnitude(list_literals(self.model), step)
@@ -247,7 +249,7 @@ class SizeChooser:
         """
         for changed in islice(self._adjustments(sizes, fixed), MAX_TRIES):
             with suppress(BindError, TypeMismatch, types.Infinite):
-                instance = bind(self.model, self.given.name, self.given.sizes | changed)
+                instance = bind(self._sampled, self.given.name, self.given.sizes | changed)
                 instance = self.narrow(instance, elements)
                 break
         else:
@@ -290,7 +292,7 @@ class SizeChooser:
                     ends.append((lower, upper))
         for lower, upper in ends:
             capacities |= {lower: 0, upper: self._most_inner}
-        return bind(replace(self.model, capacities=capacities), self.given.name, instance.sizes)
+        return bind(replace(instance.model, capacities=capacities), self.given.name, instance.sizes)
 
     def _adjustments(self, sizes: Sizes, fixed: str | None) -> Iterator[Sizes]:
         """Yields the sizes, and then variants with up to MAX_ADJUSTED changes by 1, the fewest
@@ -342,6 +344,26 @@ class SizeChooser:
             most = min(most, self._most_inner + 1 if is_nested else self._most_listed)
         for part in types.children(t):
             yield from self._capacities(part, most, elements)
+
+
+def _with_small_bag(instance: Instance) -> Model:
+    """Gives a bag network room for a few messages, since a proof for any size has no capacity.
+
+    A large bag is slow to solve. But a spec that broadcasts needs room for two broadcasts.
+    """
+    model = instance.model
+    if model.network.kind != "bag":
+        return model
+    steps = [s for action in model.actions for s in statements(action.body)]
+    in_loops = [x for s in steps if isinstance(s, ir.ForAll) for x in statements(s.body)]
+    broadcasts = any(
+        s in in_loops or not (s.to or instance.messages[s.message].receiver)
+        for s in steps
+        if isinstance(s, ir.Send)
+    )
+    room = ir.Const(types.INT, 2 * MOST_SIZE if broadcasts else ELEMENTS)
+    instances = {name: replace(decl, network=None) for name, decl in model.instances.items()}
+    return replace(model, network=replace(model.network, capacity=room), instances=instances)
 
 
 def _list_taken(instance: Instance) -> set[str]:

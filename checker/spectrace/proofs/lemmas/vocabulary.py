@@ -170,6 +170,7 @@ class Vocabulary:
                 *self._of_slots(),
                 *(a for t in terms for a in self.list_tests(t)),
                 *self.list_messages(),
+                *self._of_copies(),
                 *self._definitions(),
                 *self._pairs([t for t in terms if " - 1 in " not in t.guard]),
                 *(a for t in terms if isinstance(t.type, types.Seq) for a in self._of_suffixes(t)),
@@ -517,6 +518,12 @@ class Vocabulary:
             atoms.sort(key=_rank)
             for atom in atoms[:MAX_PATTERNS]:
                 yield replace(atom, cost=atom.cost + 1)
+
+    def _of_copies(self) -> Iterator[Pattern]:
+        """Yields the atoms that at most one message in transit matches a pattern."""
+        if self.model.network.kind != "set":
+            for atom in self.list_messages():
+                yield replace(atom, text=f"len({atom.text}) <= 1", cost=atom.cost + 1)
 
     def _with_address(self, atoms: list[Pattern], keyword: str, t: types.Type) -> Iterator[Pattern]:
         """Each atom with every possible `to` or `from` clause at no extra cost, and without one."""

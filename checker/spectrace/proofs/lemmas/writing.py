@@ -14,6 +14,7 @@ from collections.abc import Sequence
 from spectrace.core.interface.spec import Model
 from spectrace.proofs.lemmas.atoms import Atom, Expression, Literal, Quantified
 from spectrace.proofs.lemmas.clauses import Clause
+from spectrace.proofs.lemmas.domains import list_sources
 from spectrace.proofs.lemmas.integers import find_domains
 from spectrace.proofs.lemmas.patterns import (
     ANY_INT,
@@ -22,6 +23,7 @@ from spectrace.proofs.lemmas.patterns import (
     declared_names,
     fresh_name,
     is_element,
+    with_stand_in,
 )
 from spectrace.proofs.lemmas.phrases import NAME
 
@@ -31,18 +33,27 @@ RELATION = re.compile(rf" ({'|'.join(sorted(OPPOSITES, key=len, reverse=True))})
 
 
 def write_clause(
-    clause: Clause, atoms: Sequence[Atom], model: Model, integers: str = ANY_INT
+    clause: Clause,
+    atoms: Sequence[Atom],
+    model: Model,
+    integers: str = ANY_INT,
+    finite: bool = False,
 ) -> str:
-    """A clause as a formula. `integers`: the type for integer variables that have no set."""
-    return _Writer(atoms, declared_names(model)).clause(clause, integers)
+    """A clause as a formula. `integers`: the type for integer variables that have no set.
+
+    finite: look harder for such sets (domains.py), so that a spec can have the formula.
+    """
+    return _Writer(atoms, model, finite).clause(clause, integers)
 
 
 class _Writer:
     """Writes one clause. `taken`: the names that a new variable must not have."""
 
-    def __init__(self, atoms: Sequence[Atom], taken: set[str]) -> None:
+    def __init__(self, atoms: Sequence[Atom], model: Model, finite: bool) -> None:
         self.atoms = atoms
-        self.taken = taken
+        self.model = model
+        self.finite = finite
+        self.taken = declared_names(model)
         self.ranges: list[str] = []  # such as `i in indices(log)`, which no guard need repeat
 
     def clause(self, clause: Clause, integers: str) -> str:
@@ -64,6 +75,10 @@ class _Writer:
             for v, kind in enumerate(clause.types)
             if is_element(kind)
         }
+        typed = {v: clause.types[v] for v in order if v not in domains}
+        premises = [(atom, variables, not sign) for atom, variables, sign in literals]
+        sources, implied = self._take_from_sets(typed, premises, by_number, set(domains))
+        replaced += [(atom, variables, not sign) for atom, variables, sign in implied]
         self.ranges = [
             f"{names[v]} in {Pattern(text).fill(by_number)}" for v, (text, _) in domains.items()
         ]
@@ -72,10 +87,41 @@ class _Writer:
         if not names:
             return body
 
-        typed = [v for v in order if v not in domains]
         kinds = [integers if clause.types[v] == ANY_INT else clause.types[v] for v in typed]
         heads = [_declare([names[v] for v in typed], kinds)] if typed else []
-        return f"forall {', '.join(heads + self.ranges)}. {body}"
+        return f"forall {', '.join(heads + sources + self.ranges)}. {body}"
+
+    def _take_from_sets(
+        self, typed: dict[int, str], premises: Sequence[Literal], names: list[str], later: set[int]
+    ) -> tuple[list[str], list[Literal]]:
+        """Returns binders for the variables of infinite types, and the premises that these imply.
+
+        Such variables leave `typed`, and their `names` become parts of the new binders.
+        later: the variables that are bound after these.
+        """
+        binders: list[str] = []
+        implied = []
+        used: set[int] = set()  # by the sets so far, so they must stay as they are
+        sources = (
+            [*list_sources(premises, self.atoms, self.model, self._new_name("x"))]
+            if self.finite
+            else []
+        )
+        for source in 2 * sources:  # a set may need a variable that a later one supplies
+            infinite = {v for v, kind in typed.items() if kind != with_stand_in(kind)}
+            needed = set(map(int, re.findall(r"\$(\d+)", source.text)))
+            if infinite.isdisjoint(source.paths) or needed & (infinite | later):
+                continue
+            used |= needed
+            element = self._new_name("m")
+            binders.append(f"{element} in {Pattern(source.text).fill(names)}")
+            taken = (source.paths.keys() & typed.keys()) - used
+            if source.premise and taken == set(source.paths):
+                implied.append(source.premise)
+            for v in taken:
+                names[v] = source.paths[v].replace("{}", element)
+                del typed[v]
+        return binders, implied
 
     def _is_range(self, literal: Literal, names: Sequence[str]) -> bool:
         """Is the literal a premise that the quantifier states already?"""
@@ -152,13 +198,17 @@ class _Writer:
     def _quantified(self, meaning: Quantified, arguments: list[str]) -> str:
         bound = [self._new_name(kind) for kind in meaning.bound]
         names = [*arguments, *bound]
+        typed = dict(enumerate(meaning.bound, len(arguments)))
+        premises = meaning.literals if meaning.conjunctive else ()
+        sources, _ = self._take_from_sets(typed, premises, names, set())
         if meaning.conjunctive:
             body = " and ".join(self._literal(literal, names) for literal in meaning.literals)
         else:
             body = self._disjunction(meaning.literals, names)
         self.taken.difference_update(bound)
         if meaning.family is None:
-            return f"(exists {_declare(bound, meaning.bound)}. {body})"
+            heads = [_declare([names[v] for v in typed], list(typed.values()))] if typed else []
+            return f"(exists {', '.join(heads + sources)}. {body})"
         family = meaning.family
         if isinstance(family.test, Expression):
             members = f"{{{bound[0]} for {bound[0]} in {family.sort} if {body}}}"

@@ -21,7 +21,15 @@ from typing import Any
 
 from spectrace.core.interface.spec import TABLE, Value, free_names, ir, types
 from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, either, negation
-from spectrace.proofs.smt.terms import FiniteMap, Mask, OneHot, Sym, arbitrary, constant_value
+from spectrace.proofs.smt.terms import (
+    FiniteMap,
+    Mask,
+    OneHot,
+    Sym,
+    arbitrary,
+    constant_value,
+    count,
+)
 from spectrace.proofs.smt.values import SymbolicOperations
 
 Env = dict[str, Sym]
@@ -127,6 +135,11 @@ class FiniteExpressions(SymbolicOperations):
         return self._extreme(e, env)
 
     def _sum(self, e: ir.Fold, env: Env) -> OneHot:
+        match e.body:
+            case ir.Apply(op="count", args=(bag, ir.Local(name=e.name))) if bag == e.domain:
+                # The copies of the selected elements are counted without comparing the slots.
+                slots = self.value(bag, env).items
+                return count(both(g, self.value(e.where, {**env, e.name: x})) for g, x in slots)
         zero = OneHot({0: True})
         total = zero
         for guard, x in self._guarded_bodies(e, env):

@@ -38,6 +38,7 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.instantiate.enabling import enabling_condition
 from spectrace.core.spec.instantiate.folding import fold_constant
 from spectrace.core.spec.instantiate.hiding import hidden_ghost_error
+from spectrace.core.spec.instantiate.matching import MatchingMessages
 from spectrace.core.spec.instantiate.quorums import count_quorums
 from spectrace.core.spec.instantiate.recursion import Unfolding, inline_call
 from spectrace.core.spec.instantiate.subsets import premise, sized_subsets
@@ -235,6 +236,8 @@ class Binder:
             case ir.Fit():
                 assert not has_unknown(e.type), f"a value is fitted to an unknown type at {e.span}"
                 return fit(self.expr(e.value, env), self.type(e.type), e.what, e.span)
+            case ir.Quant(domain=ir.SentMessages() as sent):
+                return self.expr(self._match(sent).quantify(e), env)
             case ir.Quant():
                 domain = self.expr(e.domain, env)
                 if _is_untyped_empty(domain):
@@ -252,6 +255,8 @@ class Binder:
                 key = self.type(e.type.key)
                 body = self.expr(e.body, {**env, e.name: key})
                 return replace(e, type=types.MapOf(key, body.type), body=body)
+            case ir.SentCount() | ir.SentMessages():
+                return self.expr(self._match(e).collect(), env)
             case ir.Sent():
                 return self._sent(e, env)
             case ir.InFlight():
@@ -412,6 +417,9 @@ class Binder:
         message = self.messages[e.message]
         assert message.sender or not e.sender, f"`from` would be ignored for {e.message}"
         return map_parts(e if message.to else replace(e, to=None), lambda a: self.expr(a, env))
+
+    def _match(self, e: ir.Sent) -> MatchingMessages:
+        return MatchingMessages(e, self.messages[e.message], self.vars)
 
     def _byzantine(self, e: ir.Byzantine) -> ir.Expr:
         """Returns the set of Byzantine processes, which is empty if the instance has no such fault.

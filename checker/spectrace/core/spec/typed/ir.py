@@ -234,6 +234,20 @@ class Sent(Expr):
     sender: Expr | None = None
     primed: bool = False
 
+    def convert(self, kind: type[Sent], t: Type) -> Sent:
+        """Returns another question about the same messages."""
+        return kind(t, self.message, self.args, self.to, self.sender, self.primed, span=self.span)
+
+
+@dataclass(frozen=True)
+class SentCount(Sent):
+    """`len(sent M(…))`: how many messages match, with their copies (level model only)."""
+
+
+@dataclass(frozen=True)
+class SentMessages(Sent):
+    """`x in sent M(…)`: the set of the records of the matching messages (level model only)."""
+
 
 @dataclass(frozen=True)
 class InFlight(Expr):

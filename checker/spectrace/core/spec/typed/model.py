@@ -28,6 +28,11 @@ CHANNEL_LOG = "channel_log"  # all messages that were sent
 CHANNEL_HEAD = "channel_head"  # how many of them were received
 
 
+def name_channel_ghosts(sender: str, receiver: str) -> tuple[str, str]:
+    """Returns the names of these two ghosts in a spec with several kinds of process."""
+    return f"{CHANNEL_LOG}_{sender}_{receiver}", f"{CHANNEL_HEAD}_{sender}_{receiver}"
+
+
 @dataclass(frozen=True)
 class ParamDecl(Node):
     """A parameter of the protocol."""

@@ -14,6 +14,7 @@ all majorities, and is encoded as a sort with a membership relation.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
 from functools import partial
@@ -24,6 +25,7 @@ import z3
 
 from spectrace.core.interface.errors import BindError
 from spectrace.core.interface.spec import (
+    Bag,
     Binder,
     EvaluationScope,
     Instance,
@@ -36,7 +38,7 @@ from spectrace.core.interface.spec import (
     types,
 )
 from spectrace.proofs.smt.terms import TooLarge
-from spectrace.proofs.smt.unbounded.removal import MessageKind
+from spectrace.proofs.smt.unbounded.messages import MessageKind
 from spectrace.proofs.smt.unbounded.solving.expansion import Domain
 from spectrace.proofs.smt.unbounded.terms import names, sequences
 from spectrace.proofs.smt.unbounded.terms.formula import (
@@ -45,6 +47,8 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
     Formula,
     all_of,
     any_of,
+    equivalent,
+    every,
     fresh_const,
     negation,
 )
@@ -63,6 +67,7 @@ from spectrace.proofs.smt.unbounded.theories.quorums import Family
 from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
 MAX_ELEMENTS = 12  # of a sort or an ordered type that get a constant
+MAX_COPIES = 3  # of a message, that are compared
 MAX_KEYS = 64  # of a map
 MAX_QUORUM_MEMBERS = 5  # the quorums among more values are not listed
 MAX_COUNTED_MEMBERS = 2  # nor are the sets of more values than this
@@ -86,6 +91,8 @@ class Concrete:
         # A cache, as most parts of states recur. A key is (symbolic value, concrete value), or
         # (network, kind of message, its messages).
         self._conditions: dict[tuple[Any, ...], Formula] = {}
+        # Asking about n copies after a reception declares a relation for n + 1, so this is a copy.
+        self._repeated = [key for key in theory.relations.repeated if key[-1] <= MAX_COPIES]
         self._sizes = []  # pairs of the Z3 symbol of a size or parameter, and its value
         for name, n in instance.sizes.items():
             if type(n) is int:
@@ -250,6 +257,40 @@ class Concrete:
             if key not in self._conditions:
                 self._conditions[key] = self._has_messages(net, message, records)
             yield self._conditions[key]
+            if message in self.theory.relations.counted:
+                yield from self._has_copies(net, message, state)
+
+    def _has_copies(self, net: Net, message: str, state: State) -> Iterator[Formula]:
+        """Yields the conditions that the numbers which the proof uses are those of a state."""
+        theory = self.theory
+        relations = theory.relations
+        kind = MessageKind(theory, message)
+        records = messages_in_network(EvaluationScope(self.instance, state), message)
+        if isinstance(bag := state[self.instance.messages[message].var], Bag):
+            records = [record for record in records for _ in range(bag[record])]
+        elif not self.model.messages[message].sender:  # only the channels know the senders
+            records = [Rec(message, record.values[:-1]) for record in records]
+        copies = Counter(records)
+        rows = [(self._list_fields(kind, record), n) for record, n in copies.items()]
+        for name, pattern, least in self._repeated:
+            if name == message:
+                terms = [fresh_const(sort) for sort in relations.sorts(message, pattern)]
+                real = any_of(kind.matches(row, pattern, terms) for row, n in rows if n >= least)
+                yield every(terms, equivalent(net.has_copies(message, pattern, terms, least), real))
+        for pattern in [pattern for name, pattern in relations.counts if name == message]:
+            terms = [fresh_const(sort) for sort in relations.sorts(message, pattern)]
+            matches = partial(kind.matches, pattern=pattern, terms=terms)
+            total = add_up(
+                theory, [x for x, n in rows for _ in range(n)], matches, lambda _: Numeral(1)
+            )
+            yield every(terms, theory.equal(net.count(message, pattern, terms), total))
+
+    def _list_fields(self, kind: MessageKind, record: Rec) -> list[Value]:
+        """Returns those fields of a stored message that the encoding has."""
+        declared = self.model.messages[kind.message]
+        values = list(record.values[: len(declared.payload.fields) + bool(declared.to)])
+        values += record.values[-1:] if declared.sender else ()
+        return [self.value(t, value) for (_, t), value in zip(kind.fields, values, strict=True)]
 
     def _equals(self, symbolic: Value, t: types.Type, v: Any) -> Formula:
         if (symbolic, v) not in self._conditions:
@@ -260,13 +301,7 @@ class Concrete:
         """The condition that a network has exactly these messages of one kind."""
         theory = self.theory
         kind = MessageKind(theory, message)
-        # `full` is the record type of a stored message, with `to` and `from` if the network keeps
-        # them. A row has the symbolic values of one message, for the fields that the encoding has.
-        full = self.instance.messages[message].full
-        rows = [
-            [self.value(t, record.values[full.index(name)]) for name, t in kind.fields]
-            for record in sort_elements(records)
-        ]
+        rows = [self._list_fields(kind, record) for record in sort_elements(records)]
         matchers = [kind.matcher(row) for row in rows]
         conditions = [kind.equals(net, lambda fields: any_of(x(fields) for x in matchers))]
         # No axiom says that the encoding has a value for each collection in a message, so that is

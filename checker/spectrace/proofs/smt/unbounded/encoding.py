@@ -43,6 +43,7 @@ from spectrace.core.interface.spec import (
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import STEP_BOUND, ProofPlan, Query
 from spectrace.proofs.smt.unbounded.channels import keeps_order
+from spectrace.proofs.smt.unbounded.copies import find_counted, list_copy_axioms
 from spectrace.proofs.smt.unbounded.expr import UnboundedExpressions
 from spectrace.proofs.smt.unbounded.footprints import Footprints
 from spectrace.proofs.smt.unbounded.initial import has_initial_value
@@ -64,7 +65,7 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
     negation,
     skolem,
 )
-from spectrace.proofs.smt.unbounded.terms.network import empty_network, symbolic_network
+from spectrace.proofs.smt.unbounded.terms.network import EMPTY_NETWORK, Net
 from spectrace.proofs.smt.unbounded.terms.shapes import (
     Env,
     NeedsIntegers,
@@ -108,11 +109,12 @@ class Encoding:
         self.symbols = Symbols(self.theory, names.VARIABLE)
         self.steps = list_steps(self.model, self.decl)
         self.theory.declare_faults(self.decl)
+        self.theory.relations.counted = find_counted(self.model, decl)
         self.props = {prop.name: prop for prop in self.model.properties}
 
         # An arbitrary state, from which the induction step starts.
         self.state = self._symbolic_state()
-        self.net = symbolic_network(self.theory.relations)
+        self.net = Net(self.theory.relations.has_copies, self.theory.relations.count)
         self.here = UnboundedExpressions(self.theory, self.state, self.net)
 
         # `defined` has, by name, the condition that an expression such as the bound has no
@@ -149,6 +151,7 @@ class Encoding:
         implied = [self.plan.implied(name, frozenset()) for name in self.plan.maybe_implied]
         for query in (*implied, *self.plan.rest(frozenset())):
             list(self.cases(query))
+        self.symbols.axioms += list_copy_axioms(self.theory, self.net)
 
     def _property_names(self, kind: str) -> tuple[str, ...]:
         return tuple(prop.name for prop in self.model.properties if prop.kind == kind)
@@ -223,7 +226,7 @@ class Encoding:
         state: dict[str, Value] = {}
         conditions: list[Formula] = []
         # `state` grows below, so each initial value sees only the earlier variables.
-        earlier = UnboundedExpressions(self.theory, state, empty_network)
+        earlier = UnboundedExpressions(self.theory, state, EMPTY_NETWORK)
 
         def initial_cell(var: VarDecl, process: Value) -> Value:
             return earlier.fit(var.cell, earlier.value(var.init, {"self": process}))
@@ -314,7 +317,7 @@ class Encoding:
         if not var.choice:
             return self.theory.equal(self.state[var.name], start.state[var.name])
         return self._choice_condition(
-            var, UnboundedExpressions(self.theory, self.state, empty_network)
+            var, UnboundedExpressions(self.theory, self.state, EMPTY_NETWORK)
         )
 
     # formulas of queries
@@ -482,7 +485,7 @@ class Encoding:
         if self.keeps_order:
             lines.append("any number of messages in each channel, in the order of sending")
         elif self.model.network.kind != "set" and self.model.messages:
-            lines.append("any order of messages in the network, and any number of copies of each")
+            lines.append("any order of messages in the network")
         if self.model.limited:
             lines.append("any number of messages in the network")
         return lines + self.theory.assumptions()

@@ -29,7 +29,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
-from functools import partial
+from functools import partial, reduce
 from typing import Any, Self
 
 import z3
@@ -43,6 +43,7 @@ from spectrace.core.interface.spec import (
     types,
     variants,
 )
+from spectrace.proofs.smt.unbounded.copies import Copies
 from spectrace.proofs.smt.unbounded.enabling import expand_enabled
 from spectrace.proofs.smt.unbounded.operators import UnboundedOperators, element_type
 from spectrace.proofs.smt.unbounded.recursion import encode_call
@@ -62,7 +63,7 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
     is_true,
     some,
 )
-from spectrace.proofs.smt.unbounded.terms.network import WILDCARD, Net, Pattern
+from spectrace.proofs.smt.unbounded.terms.network import Net
 from spectrace.proofs.smt.unbounded.terms.shapes import (
     Cut,
     Env,
@@ -71,7 +72,7 @@ from spectrace.proofs.smt.unbounded.terms.shapes import (
     NotEncodable,
     Numeral,
     Opt,
-    Pick,
+    Parts,
     SymbolicMap,
     SymbolicSequence,
     Term,
@@ -184,10 +185,9 @@ class Evaluator(UnboundedOperators):
             case ir.Enabled():
                 return self.value(expand_enabled(self.theory, e), env)
             case ir.InFlight():
-                raise NotEncodable(
-                    "in_flight: message counts are not encoded",
-                    "test for individual messages: `sent M(…)`",
-                )
+                kinds = (Copies(self.theory, name) for name in self.theory.model.messages)
+                counts = (kind.count(self.net, kind.wildcards, []) for kind in kinds)
+                return reduce(self.theory.plus, counts, Numeral(0))
         raise NotEncodable(f"`{type(e).__name__.lower()}` has no encoding for any size")
 
     def constant(self, t: types.Type, v: Any) -> Value:
@@ -465,46 +465,38 @@ class Evaluator(UnboundedOperators):
         is_negative = theory.less(sequences.NUMBER, length, Numeral(0))
         return low, theory.merge(is_negative, Numeral(0), length)
 
-    def _sent(self, e: ir.Sent, env: Env) -> Formula:
-        """Encodes `sent M(…)`: a disjunction over the alternatives that the arguments can take.
+    def _sent(self, e: ir.Sent, env: Env) -> Value:
+        """Encodes `sent M(…)` as a test, as a number of messages, or as the set of them."""
+        theory = self.theory
+        kind = Copies(theory, e.message)
+        wanted = self._evaluate_pattern(e, env)
+        if isinstance(e, ir.SentCount):
+            total: Value = Numeral(0)
+            for guard, pattern, scalars in kind.list_patterns(wanted):
+                count = theory.with_terms(scalars, partial(kind.count, self.net, pattern))
+                total = theory.merge(guard, count, total)
+            return total
+        if not isinstance(e, ir.SentMessages):
+            return kind.is_in(self.net, wanted)
 
-        The network's relations take only scalars, so there is one for each *pattern*, which has for
-        each field a wildcard or the tag of one alternative of its type (terms/network.py). For an
-        optional ballot b, `sent M(b, _)` has two cases: b is none, with the pattern `("none", "_")`
-        and no scalar; or b is present, with another pattern and the ballot as its scalar.
-        """
+        def has(record: Parts) -> Formula:
+            pairs = zip(record.values, wanted, strict=False)
+            agree = [theory.equal(field, value) for field, value in pairs if value is not None]
+            is_sent = kind.is_in(self.net, [*record.values, *wanted[len(e.args) :]])
+            return all_of([theory.fits(element_type(e), record), *agree, is_sent])
+
+        return Members(element_type(e), has)
+
+    def _evaluate_pattern(self, e: ir.Sent, env: Env) -> list[Value]:
+        """Returns what `sent` asks for in each field of the stored message, or None."""
         message = self.theory.model.messages[e.message]
-        args = list(e.args)
-        if message.to:
-            args.append(e.to)
-        if message.sender:
-            args.append(e.sender)
+        args = [*e.args, *([e.to] if message.to else []), *([e.sender] if message.sender else [])]
+        return [None if arg is None else self.value(arg, env) for arg in args]
 
-        # Each case has a condition, a pattern, and the scalars of the fields so far.
-        cases: list[tuple[Formula, Pattern, list[Value]]] = [(TRUE, (), [])]
-        for arg, (_, t) in zip(args, self.theory.relations.fields(e.message), strict=True):
-            if arg is None:
-                cases = [
-                    (guard, (*pattern, WILDCARD), scalars) for guard, pattern, scalars in cases
-                ]
-                continue
-            # The argument's type may be wider than the field's. `possible` is the condition that it
-            # can be a value of the field at all.
-            possible, value = self.theory.narrow(t, self.value(arg, env))
-            forms = [] if is_false(possible) else self.theory.decompose(t, value)
-            cases = [
-                (
-                    all_of((guard, possible, form.condition)),
-                    (*pattern, form.tag),
-                    scalars + list(map(_with_box, form.scalars)),
-                )
-                for guard, pattern, scalars in cases
-                for form in forms
-            ]
-        return any_of(
-            both(guard, self.theory.with_terms(scalars, partial(self.net, e.message, pattern)))
-            for guard, pattern, scalars in cases
-        )
+    def has_messages(self, e: ir.Sent, env: Env, n: int) -> Formula:
+        """Do at least n messages match a `sent`? n is 1 or 2."""
+        kind = Copies(self.theory, e.message)
+        return kind.ask(self._evaluate_pattern(e, env), partial(kind.has_at_least, self.net, n))
 
     def _apply(self, e: ir.Apply, env: Env) -> Value:
         """Encodes an operator by its method `_op_NAME`, or else by the table's expansion of it.
@@ -583,13 +575,3 @@ class Evaluator(UnboundedOperators):
         if isinstance(collection, ir.Apply) and collection.op == "set":
             return any_of(theory.equal(x, self.value(arg, env)) for arg in collection.args)
         return self.membership(collection, env)(x)
-
-
-def _with_box(scalar: Value) -> Value:
-    """Marks a sequence in `sent` so that the formula also asserts that it has a box.
-
-    A box is the solver's term for a whole collection (terms/boxes.py). Without one, no formula
-    could name the message.
-    """
-    is_sequence = isinstance(scalar, Pick) and scalar.is_sequence
-    return Pick(scalar.sort, scalar.at, is_box=True) if is_sequence else scalar

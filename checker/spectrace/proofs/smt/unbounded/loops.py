@@ -24,6 +24,7 @@ from typing import Any
 
 from spectrace.core.interface.runtime import dataclass
 from spectrace.core.interface.spec import ir, statements, types, walk_with_definitions
+from spectrace.proofs.smt.unbounded.copies import Copies
 from spectrace.proofs.smt.unbounded.operators import element_type
 from spectrace.proofs.smt.unbounded.paths import ActionPath
 from spectrace.proofs.smt.unbounded.terms.formula import (
@@ -34,7 +35,7 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
     either,
     negation,
 )
-from spectrace.proofs.smt.unbounded.terms.network import Pattern, empty_network
+from spectrace.proofs.smt.unbounded.terms.network import Pattern
 from spectrace.proofs.smt.unbounded.terms.shapes import (
     Env,
     Members,
@@ -96,7 +97,7 @@ class SymbolicLoops(Writer):
         """Refuses bodies in which one element could see what another sends."""
         sent = {b.message for b in statements(s.body) if isinstance(b, ir.Send)}
         for x in walk_with_definitions(self.model, *s.body):
-            if isinstance(x, ir.Sent) and x.message in sent:
+            if (isinstance(x, ir.Sent) and x.message in sent) or (sent and type(x) is ir.InFlight):
                 raise NotEncodable(
                     "a `for` that tests for the messages it sends",
                     "do the test before the `for`, and bind its result with `let`",
@@ -265,18 +266,25 @@ class SymbolicLoops(Writer):
             return all_of([*conditions, self._sendable(s, path, env)])
 
         path = self._require_for_all(loop, path, is_defined)
-        old = path.net
+        kind = Copies(self.theory, s.message)
+        # A broadcast is one more loop, over the receivers.
+        receivers = [t for e, t in self._fields(s) if e is None]
+        iteration = types.Tuple((*loop.variables.values(), *receivers))
 
-        def net(message: str, pattern: Pattern, terms: list[Any]) -> Formula:
-            if message != s.message:
-                return old(message, pattern, terms)
+        def list_senders(pattern: Pattern, terms: list[Any]) -> Members:
+            def sends(*chosen: Value) -> Formula:
+                values = dict(zip(loop.variables, chosen, strict=False))
+                fields = self._evaluate_fields(s, path, loop.env(values))
+                fields = [chosen[-1] if x is None else x for x in fields]
+                exists = [self.theory.fits(t, chosen[-1]) for t in receivers]
+                return all_of([loop.when(values), *exists, kind.matches(fields, pattern, terms)])
 
-            def is_sent(env: Env) -> Formula:
-                return self._sent(s, path, env, empty_network)(message, pattern, terms)
+            first, *others = types.children(iteration)
+            return (
+                Members(iteration, lambda x: sends(*x.values)) if others else Members(first, sends)
+            )
 
-            return either(old(message, pattern, terms), loop.exists(self.theory, is_sent, {}))
-
-        return replace(path, net=net)
+        return replace(path, net=kind.add_all(path.net, list_senders))
 
 
 def _map_cells(

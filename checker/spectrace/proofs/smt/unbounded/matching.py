@@ -21,8 +21,9 @@ import z3
 from spectrace.core.interface.runtime import cap_timeout
 from spectrace.proofs.smt.direct import assume
 from spectrace.proofs.smt.timeouts import check
+from spectrace.proofs.smt.unbounded.messages import MessageKind
 from spectrace.proofs.smt.unbounded.paths import ActionPath
-from spectrace.proofs.smt.unbounded.removal import Discarded, MessageKind
+from spectrace.proofs.smt.unbounded.removal import Discarded
 from spectrace.proofs.smt.unbounded.solving.clauses import (
     Clause,
     clauses_of,
@@ -31,9 +32,8 @@ from spectrace.proofs.smt.unbounded.solving.clauses import (
     with_triggers,
 )
 from spectrace.proofs.smt.unbounded.solving.hints import QUICK, Attempt, Effort
-from spectrace.proofs.smt.unbounded.terms.formula import Formula, all_of, negation
+from spectrace.proofs.smt.unbounded.terms.formula import Formula
 from spectrace.proofs.smt.unbounded.terms.network import Net
-from spectrace.proofs.smt.unbounded.terms.shapes import Value
 from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
 
@@ -110,21 +110,9 @@ def _key(case: list[Formula]) -> tuple[int, ...]:
 
 def message_axioms(theory: Theory, net: Net) -> list[Any]:
     """What matching assumes about the messages that have a `discard` condition."""
-    return [_fields_fit(theory, net, x).pos for x in Discarded(theory.model).handlers]
-
-
-def _fields_fit(theory: Theory, net: Net, message: str) -> Formula:
-    """Returns the axiom that the fields of these messages in the network fit their types.
-
-    That is true because sending any other message is an evaluation error.
-    """
-    kind = MessageKind(theory, message)
-
-    def is_malformed(values: list[Value]) -> Formula:
-        pairs = zip(kind.fields, values, strict=True)
-        return negation(all_of(theory.fits(t, value) for (_, t), value in pairs))
-
-    return negation(kind.exists(net, is_malformed))
+    return [
+        MessageKind(theory, x).are_well_typed(net).pos for x in Discarded(theory.model).handlers
+    ]
 
 
 class _ClauseCache:

@@ -72,7 +72,7 @@ def _inputs(here: Any, definition: Def) -> tuple[Any, ...]:
         variables = set(here.state)
     else:
         variables = {node.var for node in nodes if isinstance(node, ir.Read)}
-    reads_network = any(isinstance(node, ir.Enabled | ir.Sent) for node in nodes)
+    reads_network = any(isinstance(node, ir.Enabled | ir.Sent | ir.InFlight) for node in nodes)
     return (here.net if reads_network else None, *(here.state[var] for var in sorted(variables)))
 
 

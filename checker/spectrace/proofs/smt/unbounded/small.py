@@ -7,6 +7,7 @@ only these the proof for any size is found quickly. Invariant: this never proves
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -20,7 +21,7 @@ from spectrace.core.interface.runtime import (
     enforce_deadline,
     seconds_left,
 )
-from spectrace.core.interface.spec import Instance, TypeMismatch, bind, types
+from spectrace.core.interface.spec import Instance, TypeMismatch, bind, has_capacities, types
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
 from spectrace.proofs.smt.interrupts import run_solver
@@ -43,6 +44,7 @@ class Small:
     steps: list[SymbolicStep]  # of the encoding for any size
     weight: dict[str, int]  # for each lemma, how much it slows down a proof
     end: float | None = None  # the deadline (perf_counter)
+    narrow: Callable[[Instance], Instance] | None = None  # gives an instance small capacities
 
     @cached_property
     def induction(self) -> Induction | None:
@@ -61,7 +63,7 @@ class Small:
         for params in (numbers | pairs, numbers, {})[0 if pairs else 1 :]:
             try:
                 small = bind(model, self.instance.name, {**sizes, **sorts, **params})
-                return Induction(small, deadlock=False, ignored=CAPACITY_ERRORS)
+                return encode_small(small, self.narrow)
             except (BindError, TypeMismatch, types.Infinite, TooLarge):
                 continue
         return None
@@ -99,6 +101,13 @@ class Small:
         solver.add([z3.Implies(use[n], self.induction.holds(n)) for n in hypotheses])
         ordered = sorted(hypotheses, key=lambda n: -self.weight[n])
         return run_solver(solver, milliseconds, lambda: _minimal_core(solver, use, ordered))
+
+
+def encode_small(instance: Instance, narrow: Callable[[Instance], Instance] | None) -> Induction:
+    """Encodes a small instance. Each value of a message costs a rule, so these get few values."""
+    if narrow and any(has_capacities(message.payload) for message in instance.messages.values()):
+        instance = narrow(instance)
+    return Induction(instance, deadlock=False, ignored=CAPACITY_ERRORS)
 
 
 def translate_query(query: Query, steps: list[SymbolicStep], instance: Instance) -> Query | None:

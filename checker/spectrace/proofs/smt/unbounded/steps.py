@@ -6,8 +6,8 @@ forks at an `if`, and for each *alternative* of such a value: an optional parame
 or a constant. Where an evaluation error is possible, a further path goes to `self.faults`, and the
 proof must show that none of those can be taken.
 
-The network is a set of messages. So receiving from a bag or channel forks too: another copy may
-remain, or this was the last one.
+Unless the spec counts a kind of message (copies.py), receiving it from a bag or channel forks too:
+another copy may remain, or this was the last one.
 
 A *fault* is a crash or stop of a process, or the loss or duplication of a message; only
 `self.faults` means evaluation errors. The number of crashes is not limited, stopped processes may
@@ -31,11 +31,12 @@ from dataclasses import replace
 from functools import partial
 
 from spectrace.core.interface.spec import Action, Receive, VarDecl, ir, restart_of, types
-from spectrace.proofs.smt.unbounded.channels import keeps_order, receive_next
+from spectrace.proofs.smt.unbounded.channels import find_ghosts, keeps_order, receive_next
+from spectrace.proofs.smt.unbounded.copies import Copies
 from spectrace.proofs.smt.unbounded.initial import has_initial_value
 from spectrace.proofs.smt.unbounded.loops import SymbolicLoops
 from spectrace.proofs.smt.unbounded.paths import ActionPath, SymbolicStep
-from spectrace.proofs.smt.unbounded.removal import DiscardCondition, Discarded, MessageKind
+from spectrace.proofs.smt.unbounded.removal import DiscardCondition, Discarded
 from spectrace.proofs.smt.unbounded.terms.formula import (
     Formula,
     all_of,
@@ -88,10 +89,11 @@ class SymbolicExecutor(SymbolicLoops):
             path = self._correct(action.process, chosen)
             if action.receive is None:
                 yield from self.run(action.body, path)
-            elif keeps_order(self.model, self.decl):
-                # The handler takes the next message of a channel (channels.py). The sender has the
-                # type of `self`, which is the only parameter of a handler.
-                sender = [(action.receive.sender or "", t) for _, t in params]
+            elif keeps_order(self.model, self.decl) and find_ghosts(
+                self.model, action.receive.message
+            ):
+                senders = self.model.messages[action.receive.message].sender
+                sender = [(action.receive.sender or "", senders)] if senders else []
                 for bound in self._with_params(path, sender):
                     received = receive_next(self.theory, action.receive, bound)
                     yield from self.run(action.body, received)
@@ -144,14 +146,17 @@ class SymbolicExecutor(SymbolicLoops):
                 _, receiver = self.theory.narrow(message.to, receiver)
             values = [receiver if name == "self" else bound.env[name] for name in names]
             received = bound.assume(self._in_network(receive.message, values))
-            yield received
-            if self.model.network.kind != "set":
-                yield self._remove_message(receive.message, values, received)
+            if self.model.network.kind == "set":
+                yield received
+            else:
+                yield from self._take_copy(receive.message, values, received)
 
-    def _remove_message(self, message: str, values: list[Value], path: ActionPath) -> ActionPath:
-        """The path on which the last copy of this message leaves the network."""
-        kind = MessageKind(self.theory, message)
-        return replace(path, net=kind.without(path.net, kind.matcher(values)))
+    def _take_copy(self, message: str, values: list[Value], path: ActionPath) -> list[ActionPath]:
+        """Returns the paths on which one copy of this message leaves the network."""
+        kind = Copies(self.theory, message)
+        if message in self.theory.relations.counted:
+            return [replace(path, net=kind.take(path.net, values))]
+        return [path, replace(path, net=kind.without(path.net, kind.matcher(values)))]
 
     def _fault_paths(self, step: SymbolicStep) -> Iterator[ActionPath]:
         """The paths on which a message is lost or duplicated, or a process stops."""
@@ -162,9 +167,12 @@ class SymbolicExecutor(SymbolicLoops):
             for bound in self._with_params(self._empty_path(), params):
                 values = [bound.env[name] for name, _ in params]
                 path = bound.assume(self._in_network(message, values))
-                yield path  # a copy remains, so the set of messages is unchanged
                 if step.kind == "loss":
-                    yield self._remove_message(message, values, path)
+                    yield from self._take_copy(message, values, path)
+                elif message in self.theory.relations.counted:
+                    yield replace(path, net=Copies(self.theory, message).add(path.net, values))
+                else:
+                    yield path
 
     def _in_network(self, message: str, values: list[Value]) -> Formula:
         """Returns the formula that a message with these fields is in the network.

@@ -16,25 +16,21 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
-import z3
-
 from spectrace.core.interface.spec import InstanceDecl, Model, ir, types
+from spectrace.proofs.smt.unbounded.copies import Copies
 from spectrace.proofs.smt.unbounded.expr import UnboundedExpressions
 from spectrace.proofs.smt.unbounded.paths import ActionPath
 from spectrace.proofs.smt.unbounded.terms import sequences
 from spectrace.proofs.smt.unbounded.terms.formula import (
-    FALSE,
     TRUE,
     Formula,
     all_of,
     both,
-    either,
     is_true,
-    lift,
     negation,
 )
-from spectrace.proofs.smt.unbounded.terms.network import WILDCARD, Net, Pattern
-from spectrace.proofs.smt.unbounded.terms.shapes import Env, Parts, SymbolicMap, Term, Value
+from spectrace.proofs.smt.unbounded.terms.network import Net
+from spectrace.proofs.smt.unbounded.terms.shapes import Env, Parts, SymbolicMap, Value
 from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
 
@@ -134,18 +130,11 @@ class Writer:
 
     def _sent(self, s: ir.Send, path: ActionPath, env: Env, old: Net) -> Net:
         """The network `old` with the message of this `send` added."""
+        return Copies(self.theory, s.message).add(old, self._evaluate_fields(s, path, env))
+
+    def _evaluate_fields(self, s: ir.Send, path: ActionPath, env: Env) -> list[Value]:
         here = self._here(path)
-        values = [
-            None if e is None else here.fit(t, here.value(e, env)) for e, t in self._fields(s)
-        ]
-
-        def net(message: str, pattern: Pattern, terms: list[Any]) -> Formula:
-            was_sent = old(message, pattern, terms)
-            if message != s.message:
-                return was_sent
-            return either(was_sent, self._matches(message, values, pattern, terms))
-
-        return net
+        return [None if e is None else here.fit(t, here.value(e, env)) for e, t in self._fields(s)]
 
     def _sendable(self, s: ir.Send, path: ActionPath, env: Env) -> Formula:
         """Do the fields, the receiver and the sender of a message fit their types?"""
@@ -162,32 +151,6 @@ class Writer:
             exprs.append(s.sender)
         fields = self.theory.relations.fields(s.message)
         return [(e, t) for e, (_, t) in zip(exprs, fields, strict=True)]
-
-    def _matches(
-        self, message: str, values: list[Value], pattern: Pattern, terms: list[Any]
-    ) -> Formula:
-        """Does the message with these fields match a pattern and its terms?"""
-        fields = self.theory.relations.fields(message)
-        by_field = self.theory.relations.split(message, pattern, terms)
-        condition = TRUE
-        for (_, t), value, tag, field_terms in zip(fields, values, pattern, by_field, strict=True):
-            if tag == WILDCARD:
-                continue
-            if value is None:  # a broadcast reaches the processes, not every integer
-                receiver = self.theory.alternative(t, tag).make(field_terms)
-                condition = both(condition, self.theory.fits(t, receiver))
-                continue
-            form = next((f for f in self.theory.decompose(t, value) if f.tag == tag), None)
-            if form is None:
-                return FALSE
-            pairs = zip(form.scalars, field_terms, strict=True)
-            equalities = [self.theory.equal(scalar, _as_value(term)) for scalar, term in pairs]
-            condition = all_of([condition, form.condition, *equalities])
-        return condition
-
-
-def _as_value(x: Any) -> Value:
-    return lift(x) if z3.is_bool(x) else Term(x)
 
 
 def _types_along(t: Any, path: tuple[ir.Expr | str, ...]) -> Iterator[types.Type]:

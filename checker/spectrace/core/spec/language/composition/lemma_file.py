@@ -30,6 +30,7 @@ from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.composition.channel_ghosts import (
     ANY_MESSAGE,
     add_channel_ghosts,
+    find_channels,
     find_obstacle,
 )
 from spectrace.core.spec.language.composition.imports import Imports
@@ -77,11 +78,14 @@ class _Restrictions:
         # The named blocks of statements that the lemma file declares. It may run only these.
         self.blocks = {d.name.name for d in self.decls if isinstance(d, s.ProcedureDecl)}
         self.spec_names = _used_names(spec)
+        pairs = find_channels(spec.decls).values()
+        self.ghost_names = {name for pair in pairs for name in (pair.log, pair.head)}
         self.channel_ghost = self._find_channel_ghost()
 
     def _find_channel_ghost(self) -> s.Name | None:
         """The first use of a channel ghost, unless its name stands for something else."""
-        free = {CHANNEL_LOG, CHANNEL_HEAD} - self.spec_names - set(declared_names(self.decls))
+        free = {CHANNEL_LOG, CHANNEL_HEAD, *self.ghost_names} - self.spec_names
+        free -= set(declared_names(self.decls))
         uses = (x for x in nodes(self.lemmas) if isinstance(x, s.Name) and x.name in free)
         return next(uses, None)
 
@@ -146,9 +150,12 @@ class _Restrictions:
             return
         if obstacle := find_obstacle(self.spec):
             self._refuse(f"use `{use.name}` with this spec", use.span, f"a spec with {obstacle}")
+        elif use.name not in self.ghost_names:
+            known = " or ".join(f"`{x}`" for x in sorted(self.ghost_names) if use.name in x)
+            self._refuse(f"use `{use.name}` with several kinds of process", use.span, known)
         declared = self.spec_names.union(declared_names(self.decls))
         messages = [d.name.name for d in self.spec.decls if isinstance(d, s.MessageDecl)]
-        for name in (CHANNEL_LOG, CHANNEL_HEAD, ANY_MESSAGE, *messages):
+        for name in sorted({CHANNEL_LOG, CHANNEL_HEAD, *self.ghost_names, ANY_MESSAGE, *messages}):
             if name in declared:
                 what = f"use `{use.name}`, which needs the name `{name}`"
                 self._refuse(what, use.span, f"another name for the other `{name}`")
@@ -165,13 +172,15 @@ class _Restrictions:
                 self._refuse("declare a size that depends on a parameter", written.span, expected)
 
     def _check_senders(self) -> None:
-        """Refuses a `from` that would change the value of `in_flight`, the number of messages.
+        """Refuses a `from` that would change a number of messages, such as `in_flight`.
 
         A message stores its sender once something asks for it. Equal messages from two senders then
         count as two.
         """
         # Searching the text errs on the safe side: the word also counts in a comment.
-        if "in_flight" not in self.report.source.whole:
+        calls = (x for x in nodes(self.spec) if isinstance(x, s.Call) and x.name.name == "len")
+        has_count = any(isinstance(x, s.Sent) for call in calls for x in nodes(call))
+        if not has_count and "in_flight" not in self.report.source.whole:
             return
         stored = {x.message.name for x in _asking_for_senders(self.spec)}
         for node in _asking_for_senders(self.lemmas):

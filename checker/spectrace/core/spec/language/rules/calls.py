@@ -20,6 +20,7 @@ A call may have `generators`, as `sum(e for x in S)` has; its only argument is t
 
 from __future__ import annotations
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.names import Variable
 from spectrace.core.spec.language.resolve import BUILT_IN, RESERVED
@@ -268,6 +269,8 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
         checker.names.use(e.args[0].name, e.args[0].place)
         return checker.types.size(e.args[0].name, e.span)
     args = list(map(checker.expr, e.args))
+    if name == "len" and type(args[0]) is ir.Sent:
+        return replace(args[0].convert(ir.SentCount, types.INT), span=e.span)
     if name == "sorted":
         count = "`len({{k for k in keys({m}) if {m}[k] >= x}})` to find the rank of x"
         warn_of_duplicates(checker.report, args[0], count)

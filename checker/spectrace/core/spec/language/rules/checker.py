@@ -37,6 +37,7 @@ from spectrace.core.spec.typed.types import (
     Int,
     MapOf,
     Option,
+    Record,
     Seq,
     Set,
     Type,
@@ -211,6 +212,9 @@ class TypeChecker(ABC):
         """Returns `value`, the IR of `e`, if it is a set. Otherwise reports an error."""
         if isinstance(value.type, Set | Unknown):
             return value
+        if type(value) is ir.Sent:
+            record = Record(value.message, tuple(self.names.messages[value.message].fields))
+            return value.convert(ir.SentMessages, Set(record))
         text = self.text(e)
         hints: dict[type, str] = {
             Seq: f"its elements are `elems({text})`, its indices `indices({text})`",

@@ -12,6 +12,7 @@ axiom. It has an `exists`, on which the solver may not terminate, so it is state
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from functools import partial
 from itertools import product
 from typing import Any
@@ -22,13 +23,14 @@ from spectrace.core.interface.spec import MessageDecl, types
 from spectrace.proofs.smt.unbounded.terms import names
 from spectrace.proofs.smt.unbounded.terms.formula import (
     FALSE,
+    TRUE,
     Formula,
     every,
     fresh_const,
     implies,
     lift,
 )
-from spectrace.proofs.smt.unbounded.terms.shapes import Term
+from spectrace.proofs.smt.unbounded.terms.shapes import NeedsIntegers, Numeral, Term, Value
 from spectrace.proofs.smt.unbounded.terms.values import ValueOperations
 
 WILDCARD = "_"
@@ -37,7 +39,32 @@ WILDCARD = "_"
 Pattern = tuple[str, ...]
 
 # Tells whether the network has a message of some kind that matches a pattern and its terms.
-Net = Callable[[str, Pattern, list[Any]], Formula]
+Presence = Callable[[str, Pattern, list[Any]], Formula]
+
+
+@dataclass(frozen=True, eq=False)
+class Net:
+    """A network, as functions of a kind of message, a pattern and its terms. It is a `Presence`."""
+
+    at_least: Callable[[str, Pattern, list[Any], int], Formula]
+    """Are there so many copies? For more than one, the pattern has no wildcard."""
+    count: Callable[[str, Pattern, list[Any]], Value]
+    """The number of matching messages in a bag or fifo network (../copies.py)."""
+
+    def __call__(self, message: str, pattern: Pattern, terms: list[Any]) -> Formula:
+        return self.at_least(message, pattern, terms, 1)
+
+    def has_copies(self, message: str, pattern: Pattern, terms: list[Any], n: int) -> Formula:
+        return self.at_least(message, pattern, terms, n) if n else TRUE
+
+    def with_kind(
+        self, kind: str, at_least: Callable[..., Formula], count: Callable[..., Value]
+    ) -> Net:
+        """Returns the network with other functions for one kind of message."""
+        return Net(
+            lambda name, *args: at_least(*args) if name == kind else self.at_least(name, *args),
+            lambda name, *args: count(*args) if name == kind else self.count(name, *args),
+        )
 
 
 def is_finer(fine: Pattern, coarse: Pattern) -> bool:
@@ -52,6 +79,9 @@ class Relations:
         self.theory = theory
         self.messages = messages
         self.used: dict[tuple[str, Pattern], Any] = {}
+        self.counted: list[str] = []  # the kinds whose copies are followed through a step
+        self.repeated: dict[tuple[str, Pattern, int], Any] = {}  # "at least n copies", for n > 1
+        self.counts: dict[tuple[str, Pattern], Any] = {}  # the number of matching messages
 
     def fields(self, message: str) -> list[tuple[str, types.Type]]:
         """The fields of a message, followed by its receiver and sender if it has them."""
@@ -93,6 +123,25 @@ class Relations:
                 self.used[key] = lambda *_: z3.Bool(name)
         return self.used[key]
 
+    def has_copies(self, message: str, pattern: Pattern, terms: list[Any], n: int) -> Formula:
+        """Has the arbitrary network at least n such messages?"""
+        if n == 1:
+            return lift(self.symbol(message, pattern)(*terms))
+        for k in range(2, n + 1):  # an axiom links each to the one before
+            name = f"{names.message(message, pattern)} {k} times"
+            relation = z3.Function(name, *self.sorts(message, pattern), z3.BoolSort())
+            self.repeated[message, pattern, k] = relation
+        return lift(self.repeated[message, pattern, n](*terms))
+
+    def count(self, message: str, pattern: Pattern, terms: list[Any]) -> Value:
+        """Returns how many such messages the arbitrary network has. Raises NeedsIntegers."""
+        if not self.theory.numbers:
+            raise NeedsIntegers
+        name = f"{names.message(message, pattern)} count"
+        function = z3.Function(name, *self.sorts(message, pattern), z3.IntSort())
+        self.counts[message, pattern] = function
+        return Term(function(*terms))
+
     def whole(self, message: str) -> list[Pattern]:
         """The patterns without wildcards."""
         tags = [
@@ -101,7 +150,7 @@ class Relations:
         ]
         return list(product(*tags))
 
-    def _project(self, message: str, fine: Pattern, coarse: Pattern, terms: list[Any]) -> list[Any]:
+    def project(self, message: str, fine: Pattern, coarse: Pattern, terms: list[Any]) -> list[Any]:
         """Drops those terms of the pattern `fine` whose fields are wildcards in `coarse`."""
         kept = []
         for tag, field_terms in zip(coarse, self.split(message, fine, terms), strict=True):
@@ -115,7 +164,7 @@ class Relations:
             if message == other_message and is_finer(fine, coarse):
                 terms = [fresh_const(sort) for sort in self.sorts(message, fine)]
                 matches_fine = self.used[message, fine](*terms)
-                projected = self._project(message, fine, coarse, terms)
+                projected = self.project(message, fine, coarse, terms)
                 matches_coarse = self.used[message, coarse](*projected)
                 yield every(terms, implies(lift(matches_fine), lift(matches_coarse))).pos
 
@@ -133,7 +182,7 @@ class Relations:
             if not is_finer(full_pattern, pattern):
                 continue
             fresh = [fresh_const(sort) for sort in self.sorts(message, full_pattern)]
-            projected = self._project(message, full_pattern, pattern, fresh)
+            projected = self.project(message, full_pattern, pattern, fresh)
             agree = [x == term for x, term in zip(projected, terms, strict=True)]
             in_range = self._ranges(message, pattern, self.split(message, full_pattern, fresh))
             condition = z3.And(self.symbol(message, full_pattern)(*fresh), *agree, *in_range)
@@ -147,11 +196,4 @@ class Relations:
                 yield self.theory.fits(t, Term(terms[0])).pos
 
 
-def empty_network(_message: str, _pattern: Pattern, _terms: list[Any]) -> Formula:
-    """The network before any message is sent."""
-    return FALSE
-
-
-def symbolic_network(relations: Relations) -> Net:
-    """An arbitrary network: the one that the relations stand for."""
-    return lambda message, pattern, terms: lift(relations.symbol(message, pattern)(*terms))
+EMPTY_NETWORK = Net(lambda *_: FALSE, lambda *_: Numeral(0))

@@ -104,6 +104,12 @@ class ValueOperations(Comparisons):
             return Cut(a.sort, lambda x: a.ge(x + b.n), lambda x: a.gt(x + b.n))
         return self.with_integers([a, b], lambda xs: Term(xs[0] - xs[1]))
 
+    def one_if(self, condition: Formula) -> Value:
+        """Returns `1 if condition else 0`. Raises NeedsIntegers."""
+        if not self.numbers:
+            raise NeedsIntegers
+        return self.merge(condition, Numeral(1), Numeral(0))
+
     def with_entry(self, old: SymbolicMap, key: Value, value: Value) -> SymbolicMap:
         """The map with a new value for one key."""
         return SymbolicMap(old.key, lambda x: self.merge(self.equal(x, key), value, old.at(x)))

@@ -14,6 +14,7 @@ for all values of the parameters. If it has none, the caller falls back on count
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import partial
 from typing import Any, NamedTuple, Protocol
 
@@ -49,6 +50,7 @@ class Evaluator(Protocol):
     def evaluator_for(self, e: ir.Expr) -> Evaluator: ...
     def value(self, e: ir.Expr, env: Env) -> Value: ...
     def arguments(self, e: ir.Call, env: Env) -> Env: ...
+    def has_messages(self, e: ir.Sent, env: Env, n: int) -> Formula: ...
     def declared_type(self, e: ir.Expr) -> types.Type | None: ...
 
 
@@ -75,11 +77,16 @@ def compare_size(here: Evaluator, e: ir.Apply, env: Env) -> Formula | None:
     if len(counted) != 1:
         return None
     ((inner, collection, inner_env),) = counted
-    members = inner.value(collection, inner_env)
     theory = here.theory
+    if isinstance(collection, ir.SentCount):
+        at_least = partial(inner.evaluator_for(collection).has_messages, collection, inner_env)
+        return _by_elements(theory, at_least, condition)
+    members = inner.value(collection, inner_env)
     if isinstance(members.elem, types.Unknown):
         return None
-    if (by_elements := _by_elements(theory, members, condition)) is not None:
+    if (
+        by_elements := _by_elements(theory, partial(theory.at_least, members), condition)
+    ) is not None:
         return by_elements
     # A condition such as `2 * len(s) <= len(Node)` is the negation of one about quorums.
     if (answer := _by_quorums(theory, members, condition, e)) is None:
@@ -102,6 +109,8 @@ def _may_count(here: Evaluator, e: ir.Expr) -> bool:
     match e:
         case ir.Apply(op="len", args=(collection,)):
             return _is_plain_set(collection)
+        case ir.SentCount():
+            return True
         case ir.Apply(type=types.Int(), op="add" | "sub" | "mul" | "div"):
             return any(_may_count(here, operand) for operand in e.args)
         case ir.Fit():
@@ -128,13 +137,15 @@ def _size_term(here: Evaluator, env: Env, counted: list[CountedSet], e: ir.Expr)
         inner = here.evaluator_for(e)
         in_body = partial(_size_term, inner, inner.arguments(e, env), counted)
         return here.theory.arithmetic.term(here.theory.model.defs[e.name].body, in_body)
-    if isinstance(e, ir.Apply) and e.op == "len":
-        counted.append(CountedSet(here, e.args[0], env))
+    if isinstance(e, ir.SentCount) or (isinstance(e, ir.Apply) and e.op == "len"):
+        counted.append(CountedSet(here, e.args[0] if isinstance(e, ir.Apply) else e, env))
         return MEMBERS
     raise NotArithmetic
 
 
-def _by_elements(theory: Theory, members: Members, condition: Any) -> Formula | None:
+def _by_elements(
+    theory: Theory, at_least: Callable[[int], Formula], condition: Any
+) -> Formula | None:
     """Writes a condition on the size as "has at least n elements" for n up to `FEW`.
 
     Returns None if the condition distinguishes larger sizes, or depends on parameters.
@@ -150,7 +161,7 @@ def _by_elements(theory: Theory, members: Members, condition: Any) -> Formula | 
     result = values[FEW]
     for n in reversed(range(FEW)):
         if result is not values[n]:
-            result = choose(theory.at_least(members, n + 1), result, values[n])
+            result = choose(at_least(n + 1), result, values[n])
     return result
 
 

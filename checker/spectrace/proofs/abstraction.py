@@ -1,0 +1,76 @@
+"""Tells whether a proof for any size fails because of what its encoding leaves out.
+
+The encoding lets fifo channels deliver in any order, and faults happen any number of times. If the
+spec relies on the order or on a budget, every attempt ends in a counterexample to induction, but
+no lemma can help. A short search shows that: it finds a violation in a copy of the instance that
+has a bag network, or larger budgets.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+
+from spectrace.core.interface.errors import BindError
+from spectrace.core.interface.runtime import (
+    TimeLimitExceeded,
+    enforce_deadline,
+    perf_counter,
+    seconds_left,
+)
+from spectrace.core.interface.spec import Instance, InstanceDecl, Model, bind, ir, types
+from spectrace.proofs.proof import Settings
+from spectrace.proofs.reachability import search_counterexample
+from spectrace.proofs.smt.unbounded.channels import keeps_order
+
+SECONDS = 15.0
+SHARE = 1 / 3  # of the remaining time
+MAX_STATES = 100_000
+MORE_FAULTS = ir.Const(types.INT, 2)
+OF_ORDER = (
+    "if messages overtake each other, which this proof allows; the ghosts `channel_log` and "
+    "`channel_head` give it the order of reliable channels (`spectrace docs lemma-files`)"
+)
+OF_BUDGETS = (
+    "with more faults than the instance has, and this proof allows any number; omit --unbounded"
+)
+
+
+def find_artefact(instance: Instance, settings: Settings) -> str:
+    """Returns in words what the encoding allows that breaks the spec, or "" if it finds nothing."""
+    end = perf_counter() + min(SECONDS, SHARE * seconds_left(settings.end))
+    settings = replace(
+        settings, end=end, max_states=min(settings.max_states, MAX_STATES), deadlock=False
+    )
+
+    def find_failure(model: Model) -> str:
+        safety = replace(model, temporal=(), refinements=())
+        report = search_counterexample(bind(safety, instance.name, instance.sizes), settings)
+        if report is None or report.result.error_kind is ir.ErrorKind.NETWORK_FULL:
+            return ""
+        return report.result.property or "an action"
+
+    with suppress(TimeLimitExceeded, BindError), enforce_deadline(end):
+        for model, reason in _list_relaxations(instance):
+            if failure := find_failure(model):
+                return "" if find_failure(instance.model) else f"{failure} fails {reason}"
+    return ""
+
+
+def _list_relaxations(instance: Instance) -> Iterator[tuple[Model, str]]:
+    model = instance.model
+    decl = model.instances.get(instance.name, InstanceDecl(instance.name))
+    if model.network.kind == "fifo" and model.messages and not keeps_order(model, decl):
+        bag = replace(model.network, kind="bag", capacity=None)
+        instances = {decl.name: replace(decl, network=None)}
+        yield replace(model, network=bag, instances=instances), OF_ORDER
+    # The budget of Byzantine processes is part of the claim.
+    faults = tuple(
+        x
+        if x.kind == "byzantine"
+        else replace(x, budget=ir.Apply(types.INT, "add", (x.budget, MORE_FAULTS)))
+        for x in decl.faults
+    )
+    if faults != decl.faults:
+        yield replace(model, instances={decl.name: replace(decl, faults=faults)}), OF_BUDGETS
