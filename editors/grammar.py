@@ -13,7 +13,7 @@ from typing import Any
 from spectrace.core.spec.language.instances import COUNTS, FAULTS, VERDICTS
 from spectrace.core.spec.language.parsing.lalr import parser
 from spectrace.core.spec.language.resolve import BUILT_IN, NETWORKS
-from spectrace.core.spec.language.syntax import DECLARATIONS, MEMBERS, MODALS, RESERVED
+from spectrace.core.spec.language.syntax import DECLARATIONS, KEYWORDS, MEMBERS, MODALS
 from spectrace.core.spec.typed.operators import CALLS
 
 FILE = Path(__file__).parent / "vscode" / "syntaxes" / "spectrace.tmLanguage.json"
@@ -118,14 +118,15 @@ def declaration_rules() -> list[dict[str, Any]]:
 
 
 def expression_rules() -> list[dict[str, Any]]:
-    infix = parser_keywords() - RESERVED - DECLARATION_WORDS - (INSTANCE_WORDS - {"by"}) | {"on"}
-    control = RESERVED - CONSTANTS - TYPES - OPERATORS - {"self"}
+    infix = parser_keywords() - KEYWORDS - DECLARATION_WORDS - (INSTANCE_WORDS - {"by"}) | {"on"}
+    control = KEYWORDS - CONSTANTS - TYPES - OPERATORS - {"self"}
     return [
         match(rf"\b(?:{any_of(OPERATORS)})\b", "keyword.operator.word"),
         match(rf"\b(?:{any_of(CONSTANTS)})\b", "constant.language"),
         match(r"\bself\b", "variable.language"),
         match(rf"\b(?:{any_of(TYPES)})\b", "storage.type"),
         match(rf"\b(?:{any_of(control)})\b", "keyword.control"),
+        match(r"\blambda(?= +\w[\w, ]*:)", "keyword.control"),
         match(rf"{AFTER_OPERAND}({any_of(infix)})\b{BEFORE_OPERAND}", "keyword.other"),
         match(rf"(?<=: |\. |\()(?:{any_of(MODALS)})\b{BEFORE_OPERAND}", "keyword.other"),
         match(rf"\b(?:{any_of({*BUILT_IN, *CALLS})})(?=\()", "support.function"),

@@ -12,17 +12,17 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.core.authoring import export
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.source import Source
+from spectrace.core.engines.native.codegen.compile import generate_ir
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.lower.lowering import lower
 from spectrace.core.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
 from spectrace.core.spec.typed import types
 from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.core.spec.typed.depth import limit_call_depth
 from spectrace.core.spec.typed.values import Id
-from spectrace.proofs import trial_sizes as trial
 
 SPEC = """protocol t
 sort Node
@@ -158,7 +158,7 @@ def test_too_many_calls_are_refused() -> None:
         "invariant I: f(x) == 0\ninstance i:\n"
     )
     with pytest.raises(BindError, match="too often"):
-        bind(replace(load_model(Source("t.spec", text)), capacities={"depth of f": 30}))
+        bind(replace(load_model(Source("t.spec", text)), capacities={"depth of f": 3000}))
 
 
 def test_a_constant_map_as_an_argument() -> None:
@@ -238,13 +238,14 @@ def test_recursion_only_in_a_property(tmp_path) -> None:
     )
 
 
-def test_an_export_is_as_deep_as_the_states_need_on_a_slow_machine(monkeypatch) -> None:
-    instance = bind(
-        load_model(Source("t.spec", ONES + "invariant Few: total(q) < 10\ninstance i:\n"))
-    )
-    monkeypatch.setattr(trial, "SIZING_LIMITS", replace(trial.SIZING_LIMITS, time_limit=1e-9))
-    warnings = []
-    assert export.export_tla(instance, warnings)["t.tla"].count("SubSeq") >= 9 and not warnings
+def test_the_code_does_not_grow_with_the_capacity() -> None:
+    def count_lines(capacity: int) -> int:
+        text = ONES.replace("seq[0..1]", f"seq[0..1, {capacity}]")
+        text += "invariant Same: total(sorted(q)) == reduce(lambda n, x: n + x, q, 0)\n"
+        program = lower(bind(load_model(Source("t.spec", text))))
+        return sum(generate_ir(program, False)[0].lines)
+
+    assert count_lines(2000) < 1.2 * count_lines(200)
 
 
 def test_a_definition_reads_all_that_its_recursion_reads() -> None:

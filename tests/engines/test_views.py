@@ -189,17 +189,6 @@ def test_a_view_of_everything_changes_nothing(seeds: range) -> None:
         assert plain == same and results[1].viewed, seed
 
 
-def test_calls_are_exported_as_deep_as_the_view_needs() -> None:
-    from spectrace.core.authoring.export import _find_depths
-
-    text = COUNTED + (
-        "def f(n: int): int = 0 if n == 0 else 1 + f(n - 1)\n"
-        "instance i: view f(4 * x + laps % 1), q\n"
-    )
-    instance, enough = _find_depths(bind(load_model(Source("view.spec", text))))
-    assert enough and instance.depths["depth of f"] > 8
-
-
 def test_the_guard_of_a_dead_action_is_read_behind_the_view() -> None:
     text = "var x: 0..3 = 0\nvar y: 0..3 = 2\naction Go\n    x := (x + 1) % 4\n"
     text += "action Dead\n    require y == 2\n    require y == 1\n"

@@ -27,7 +27,7 @@ mapping member message modal name named network network_fault network_item numbe
 paren pass_ prime process property_ protocol quantified quorum range_type receives record refines
 reset restart run scenario send sent set_of setting slice_ sort source stages start step_await
 step_either step_if step_jump step_while steps stops target ternary tuple_type typedef update
-variable view who with_
+variable view who with_ COMMA_BEFORE_UPDATE
 "!=" "%" "&" "'" "(" ")" "*" "+" "+=" "," "-" "-=" "->" "." ".." "//" ":" ":=" "<" "<=" "=" "==" ">"
 ">=" "?" "Byzantine" "[" "]" "action" "and" "as" "asks" "assume" "await" "bag" "bound"
 "break" "capacity" "choose" "choosing" "continue" "crashes" "def" "discard" "duplicates" "durable"
@@ -42,7 +42,9 @@ variable view who with_
 DRAWN_SYNTAX = set(SYNTAX.split())
 ONLY_FOR_TEST = "only `spectrace test` reads it"
 ONLY_FOR_STRICT = "it changes no verdict, only the exit code with --strict"
+COMPOSED = "composed/rules.py draws it"
 UNDRAWN_SYNTAX = {
+    **dict.fromkeys(["local", "lambda_", "LAMBDA"], COMPOSED),
     "expectation": ONLY_FOR_TEST,
     "count": ONLY_FOR_TEST,
     '"by"': ONLY_FOR_TEST,
@@ -62,7 +64,7 @@ DRAWN_OPERATORS = set(OPERATORS.split())
 NOT_WRITTEN = "binding or lowering makes it; no spec can write it"
 UNDRAWN_OPERATORS = dict.fromkeys(
     ["in_set", "endless", "fits", "inject", "is", "project"], NOT_WRITTEN
-)
+) | {"reachable": COMPOSED}
 
 OUTPUT = "it changes the form of the report, and every trial makes its text and its data"
 OTHER_FLAGS = {  # those of `check` and `prove` that no mode stands for

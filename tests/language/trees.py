@@ -95,7 +95,7 @@ def _action(name, e):
 
 def _compound(e):  # type: ignore[no-untyped-def]
     binders = node(s.Binder, some(idents, 1, 2), types, st.none()) | node(
-        s.Binder, some(idents, 1, 2), st.none(), e
+        s.Binder, some(idents, 1, 2), st.none(), e, st.booleans()
     )
     generators = some(node(s.Generator, some(idents, 1, 2), e, maybe(e)), 1, 2)
     updates = node(s.Update, idents | e, e)
@@ -106,6 +106,8 @@ def _compound(e):  # type: ignore[no-untyped-def]
         node(s.Binary, binary, e, e),
         node(s.Ternary, e, e, e),
         node(s.Quantified, st.sampled_from(["forall", "exists"]), some(binders, 1, 2), e),
+        node(s.Local, idents, e, e),
+        node(s.Lambda, some(idents, 1, 2), e),
         node(s.With, e, some(updates, 1, 2)),
         node(s.Member, e, idents),
         node(s.Index, e, e),

@@ -324,6 +324,11 @@ ARGUMENTS: dict[str, Callable[[], Arguments]] = {
         [Set(domains.NODE), Set(domains.COLOUR), Set(domains.PAIR), Set(domains.NODE, 2)]
     ),
     **dict.fromkeys(("union_of", "intersection_of"), lambda: _each(SETS_OF_SETS)),
+    "reachable": lambda: (
+        ((Set(start), Set(Tuple((node, node)), capacity)), None)
+        for start, node in [(domains.NODE, domains.NODE), (Int(0, 1), Int(1, 3))]
+        for capacity in (None, 2)
+    ),
     "record": _record_literals,
     "field": lambda: _fields(False),
     "with_field": lambda: _fields(True),

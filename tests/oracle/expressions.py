@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from functools import reduce
+from itertools import pairwise
 from typing import NamedTuple
 
 from oracle import model as m
@@ -19,6 +21,7 @@ from oracle.values import (
     get_part,
     list_elements,
     matches,
+    rank,
     replace_part,
 )
 
@@ -131,6 +134,9 @@ class Environment(NamedTuple):
     def _conditional(self, condition: Node, then: Node, otherwise: Node):
         return self.evaluate(then if self.evaluate(condition) else otherwise)
 
+    def _local(self, name: str, value: Node, body: Node):
+        return self.bind({name: self.evaluate(value)}).evaluate(body)
+
     def _brackets(self, e: Node):
         return self.evaluate(e)
 
@@ -228,7 +234,37 @@ class Environment(NamedTuple):
                 return self._enabled(action, [])
             case _, ("name", "enabled"), [("call", ("name", action), pattern)]:
                 return self._enabled(action, pattern)
+            case _, ("name", "reduce"), [function, items, initial]:
+                elements = list_elements(self.evaluate(items))
+                return reduce(self._make_function(function), elements, self.evaluate(initial))
+            case _, ("name", name), [*items, ("keyword", "key", function)]:
+                collection = items[0] if len(items) == 1 else ("tuple", items)
+                return self._call_with_key(name, collection, self._make_function(function))
         return FUNCTIONS[callee[1]](*self._tuple(arguments))
+
+    def _make_function(self, e: Node) -> Callable:
+        if e[0] == "lambda":
+            return lambda *values: self.bind(zip(e[1], values)).evaluate(e[2])
+        return lambda *values: self._call(e, [("literal", value) for value in values])
+
+    def _call_with_key(self, name: str, items: Node, key: Callable):
+        collection = self.evaluate(items)
+        keyed = [(rank(key(x)), x) for x in list_elements(collection)]
+        keyed.sort(key=lambda pair: pair[0], reverse=name == "max")
+        if isinstance(collection, frozenset) and not self._is_range(items):
+            rivals = keyed if name == "sorted" else keyed[:2]
+            ensure(all(a[0] != b[0] for a, b in pairwise(rivals)))
+        ordered = tuple(x for _, x in keyed)
+        return ordered if name == "sorted" else get_part(ordered, 0)
+
+    def _is_range(self, e: Node) -> bool:
+        match e:
+            case ("brackets", inner):
+                return self._is_range(inner)
+            case ("operator", "..", _, _) | ("call", ("name", "range" | "indices"), _):
+                return True
+        is_type = isinstance(self.resolve(e), m.NamedType)
+        return is_type and all(type(x) is int for x in self.evaluate(e))
 
     def evaluate_arguments(self, fields: list[Field], arguments: list[Node]) -> list:
         """Their values in the order of the fields."""

@@ -66,12 +66,19 @@ def split_lines(text: str) -> list[Line]:
     """The lines that are not indented."""
     stack = [Line([], -1)]
     open_brackets = 0
+    lets: list[int] = []  # the indentation of each `let` line that still lacks its dot
     for raw in text.splitlines():
         tokens = [token for token in TOKEN.findall(raw) if token[0] != "#"]
         if not tokens:
             continue
         line = Line(tokens, len(raw) - len(raw.lstrip()))
         if open_brackets or _continues(line, stack[-1]):
+            if lets and line.indent <= lets[-1]:
+                stack[-1].tokens.append(".")
+                lets.pop()
+            binders = sum(map(tokens.count, ("let", "forall", "exists")))
+            if tokens[0] == "let" and tokens.count(".") < binders:
+                lets.append(line.indent)
             stack[-1].tokens += tokens
         else:
             while stack[-1].indent >= line.indent:

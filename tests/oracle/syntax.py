@@ -7,6 +7,7 @@ A node is a tuple that begins with its kind: `x + 1` is
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import accumulate
 from typing import NamedTuple
 
 from oracle.lines import Line
@@ -140,12 +141,31 @@ def _read_operand(line: Line) -> Node:
         generators = [each for group in line.read_list(_read_binder) for each in group]
         line.expect(".")
         return (word, generators, read_formula(line) if word == "forall" else read_expression(line))
+    if line.accept("let"):
+        name = line.next()
+        return ("local", name, line.after("=", read_expression), line.after(".", read_expression))
+    if line.peek(2) in (",", ":") and line.peek(1).isidentifier() and line.accept("lambda"):
+        return ("lambda", line.read_list(Line.next), line.after(":", read_expression))
     if line.tokens[0] == "liveness" and (word := line.accept("always", "eventually")):
         return (word, read_expression(line))
     if line.peek() == "enabled" and line.peek(1).isidentifier() and line.peek(1) not in INFIX:
         return (line.next(), line.next(), read_arguments(line))
     e = read_postfix(line)
-    return ("with", e, line.read_list(_read_update)) if line.accept("with") else e
+    return ("with", e, _read_updates(line)) if line.accept("with") else e
+
+
+def _read_updates(line: Line) -> list[tuple[Node, Node]]:
+    updates = [_read_update(line)]
+    while line.peek() == "," and _is_update(line.tokens[line.position + 1 :]):
+        updates.append(line.after(",", _read_update))
+    return updates
+
+
+def _is_update(tokens: list[str]) -> bool:
+    """Does `=` follow the first name, or the first pair of square brackets?"""
+    depths = accumulate((token == "[") - (token == "]") for token in tokens)
+    end = next((position for position, depth in enumerate(depths) if depth <= 0), 0)
+    return tokens[end + 1 : end + 2] == ["="]
 
 
 def _read_update(line: Line) -> tuple[Node, Node]:
@@ -157,9 +177,10 @@ def _read_update(line: Line) -> tuple[Node, Node]:
 
 
 def _read_binder(line: Line) -> list[Generator]:
-    names = line.read_list(Line.next)
+    unpacks = line.accept("(")
+    names = line.read_list(Line.next, ")" if unpacks else "")
     domain = ("type", read_type(line)) if line.next() == ":" else _read_binary(line)
-    return [Generator([name], domain) for name in names]
+    return [Generator(names, domain)] if unpacks else [Generator([name], domain) for name in names]
 
 
 def read_postfix(line: Line) -> Node:

@@ -1,7 +1,7 @@
 """Values, and the operators on them.
 
-Booleans, numbers and `none` are Python's. A set is a frozenset, and tuples and sequences are tuples.
-An optional value is the value itself, or None.
+Booleans, numbers and `none` are Python's. A set is a frozenset, and tuples and sequences are
+tuples. An optional value is the value itself, or None.
 """
 
 from __future__ import annotations
@@ -148,6 +148,19 @@ def _remove(bag: Bag, x) -> Bag:
     return make_bag(elements)
 
 
+def _as_nodes(value) -> frozenset:
+    return value if isinstance(value, frozenset) else frozenset([value]) - {None}
+
+
+def _reachable(start, relation) -> frozenset:
+    if isinstance(relation, Map):
+        relation = [(a, b) for a, targets in relation.items() for b in _as_nodes(targets)]
+    reached = _as_nodes(start)
+    while new := {b for a, b in relation if a in reached} - reached:
+        reached |= new
+    return reached
+
+
 OPERATORS = {
     "==": operator.eq,
     "!=": operator.ne,
@@ -175,6 +188,7 @@ FUNCTIONS = {
     "subsets": lambda items: frozenset(list_subsets(items)),
     "union": lambda sets: frozenset().union(*sets),
     "intersection": lambda sets: frozenset.intersection(*_nonempty(sets)),
+    "reachable": _reachable,
     "only": _only,
     "the": _the,
     "keys": frozenset,

@@ -16,6 +16,7 @@ from spectrace.core.spec.typed.build import elem_type
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.operators import TABLE
 from spectrace.core.spec.typed.subtyping import TypeMismatch, fits, is_subtype
+from spectrace.core.spec.typed.traversal import bound_type
 
 Env = dict[str, types.Type]
 
@@ -154,6 +155,13 @@ class Verifier:
                     self.fail(e, "a map of another type")
                 else:
                     self.expr(e.body, {**env, e.name: e.type.key})
+            case ir.Reduce() | ir.Recursion():
+                self.exprs((e.value, getattr(e, "domain", None)), env)
+                self.expr(e.body, {**env, e.name: bound_type(e)})
+                self.fits(e.body, e.type, e)
+            case ir.Recur():
+                self.exprs((e.function, e.value), env)
+                self.fits(e.value, e.function.type, e)
             case ir.Let():
                 self.expr(e.value, env)
                 self.expr(e.body, {**env, e.name: e.value.type})

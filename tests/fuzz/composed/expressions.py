@@ -18,6 +18,8 @@ RANGES = ["-4..9"] * 5 + ["-1..3", "0..3", "0..top + 2", "int", "int"]
 # For the type of a parameter n: the end of a recursion on it, its next value, and its first.
 RECURSIONS = {
     "0..2": ("{n} == 0", "{n} - 1", "`int` % 3"),
+    "0..6": ("{n} >= 3", "{n} + 1", "`int` % 7"),
+    "-1..6": ("{n} <= 0", "{n} - 1", "`int` % 7"),
     "int": ("{n} <= 0", "{n} - 1", "min(`int`, 2)"),
     "seq[Slot]": ("{n} == []", "{n}[1:]", "[`Slot`, `Slot`][`Slot`:]"),
     "seq[Slot, 2]": ("len({n}) < 1", "{n}[:len({n}) - 1]", "[`Slot`]"),
@@ -144,7 +146,7 @@ class Expressions:
             return self._draw_leaf(shape, scope)
         if self.chance(13):
             text = self._call(shape, scope, depth)
-        elif self.chance(1.5):
+        elif self.chance(2.5):
             text = self._call_recursive(shape, scope, depth)
         else:
             candidates = _select_rules(shape, False, scope.exact, self.partial)
@@ -253,7 +255,9 @@ class Expressions:
         carried = self.draw_parameters(1)
         for name, callee in zip(names, reversed(names)):
             n = self.spec.fresh("p")
-            inside = home.plus(*carried, *[Name(n, INT)] * (t in ("0..2", "int", "Slot")))
+            inside = home.plus(
+                *carried, *[Name(n, INT)] * (t in ("0..2", "0..6", "-1..6", "int", "Slot"))
+            )
             arguments = [smaller.format(n=n, other=self.draw(SLOT, inside, 0))]
             arguments += [self.draw(x.shape, inside, 0) for x in carried]
             call = Name(f"{callee}({', '.join(arguments)})", shape)

@@ -102,6 +102,15 @@ OPERATORS = parse_rules("""
     .3 T = only(`set T`) if len($1) == 1 else `T`
     .2 T = only(`T, x: U` for $x in [`U`])
     1 V = the(`!option V`) if $1 != none else `V`
+    1 T = let $x = `U`. `T, x: U`
+    .7 T = let $x = `!option V`. `T` if $x == none else `T, x: V`
+    1 T = reduce(lambda $x, $y: `T, x: T, y: U`, `seq U`, `!T`)
+    .3 T = reduce(lambda $x, $y: `T, x: T, y: int`, range(`int` % 4), `!T`)
+    .3 T = max(`seq T` + [`T`], key = lambda $x: `O, x: T`)
+    .3 T = min(`T`, `T`, key = lambda $x: `O, x: T`)
+    .3 O = min(`set O` | {`O`}, key = lambda $x: (`int, x: O`, $x))
+    .3 O = reduce(max, `seq O`, `O`)
+    2 option V = reduce(lambda $x, $y: $y if $x == none else `V, x: V`, `!seq V`, none)
     2 O = max(`O`, `O`)
     2 O = min(`O`, `O`)
     .5 O = max(`set O` | {`O`})
@@ -135,6 +144,10 @@ OPERATORS = parse_rules("""
     .5 bool = forall $x, $y: `@S`. `bool, x: S, y: S`
     .3 bool = exists $x, $y in `set T`. `bool, x: T, y: T`
     .3 bool = forall $x in subsets(`set S`). `bool, x: set S`
+    .5 bool = exists ($x, $y) in `set pair U V`. `bool, x: U, y: V`
+    .3 bool = forall ($x, $y) in `seq pair U V`. `bool, x: U, y: V`
+    .4 bool = forall $x in `!set option V`. $x != none implies `bool, x: V`
+    .4 bool = exists $x in `!seq option V`. not ($x == none or `bool, x: V`)
     .4 bool = `set Node` in Majority
     .3 bool = exists $x: Majority. `bool, x: set Node`
     .3 bool = exists $x: Majority. forall $y in $x. `bool, y: Node`
@@ -163,6 +176,7 @@ OPERATORS = parse_rules("""
     1 int = sum(`int, x: T` for $x in `set T` if `bool, x: T`)
     1 int = sum(`int, x: T` for $x in `seq T`)
     .3 int = sum(`int, x: S, y: T` for $x in `@S` for $y in `set T, x: S`)
+    1 int = reduce(lambda $x, $y: 3 * $x + `int, y: T`, `seq T`, `int`)
     .5 int = `!Item`.slot
     9 Slot = `int` % 2
     3 Slot = 1 - `Slot`
@@ -181,6 +195,10 @@ OPERATORS = parse_rules("""
     .5 set T = union(`set set T`)
     1 set T = union(`set T, x: U` for $x in `set U`)
     .5 set T = intersection(`set T, x: S` for $x in `@S`)
+    .5 set T = reduce(lambda $x, $y: $x | `set T, y: U`, `seq U`, {})
+    1 set T = reachable(`set T`, `set pair T T`)
+    1 set K = reachable(`K`, `map K set K`)
+    1 set K = reachable(`option K`, `map K option K`)
     1 set K = keys(`map K T`)
     9 set set S = subsets(`set S`)
     3 set set Node = Majority
@@ -203,12 +221,16 @@ OPERATORS = parse_rules("""
     .5 seq T = [`T, x: U, y: V` for $x, $y in zip(`seq U`, `seq V`)]
     2 seq O = sorted(`set O`)
     2 seq O = sorted(`seq O`)
+    2 seq T = sorted(`seq T`, key = lambda $x: `O, x: T`)
+    1 seq O = sorted(`set O`, key = lambda $x: (`int, x: O`, $x))
+    1 seq T = reduce(lambda $x, $y: `seq T, y: U` + $x, `seq U`, [])
     9 seq pair int T = enumerate(`seq T`)
     9 seq pair T U = zip(`seq T`, `seq U`)
 
     9 bag T = add(`!bag T`, `T`)
     4 bag T = remove(`!bag T`, `T`) if $2 in $1 else $1
     9 map K T = `map K T` with [`K`] = `T`
+    3 map K T = reduce(lambda $x, $y: $x with [$y] = `T, x: map K T`, `seq K`, `!map K T`)
     3 map Slot T = `map Slot T` with [0] = `T`, [1] = `T`
     3 pair T U = `pair T U` with [0] = `T`
     3 pair T U = `pair T U` with [1] = `U`
@@ -223,6 +245,8 @@ PARTIAL = parse_rules("""
     2 T = `seq T`[`int`]
     .5 T = `map Slot T`[`int`]
     .3 T = only(`set T`)
+    .5 T = max(`set T`, key = lambda $x: `O, x: T`)
+    1.5 seq T = sorted(`set T`, key = lambda $x: `O, x: T`)
     1 O = max(`set O`)
     .5 O = min(`set O`)
     1.5 O = max(`O, x: T` for $x in `set T` if `bool, x: T`)

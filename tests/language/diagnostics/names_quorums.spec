@@ -1,6 +1,6 @@
 protocol t
 sort Node, Other
-enum Status = idle, working
+type Status = set[Node]
 quorum Q of Nod  #!
 quorum R of Status  #!
 quorum S(q) of Node where len(q)  #!

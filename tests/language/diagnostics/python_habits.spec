@@ -6,6 +6,6 @@ invariant A: filter(lambda x: x > 0, q) == q  #!
 invariant B: q[::-1] == q  #!
 invariant C: len(set(q)) == len(q)  #!
 invariant D: sum(m.values()) < 3  #!
-invariant E: forall (a, b) in zip(q, q). a == b  #!
+invariant E: forall (a, b, c) in zip(q, q). a == b  #!
 invariant F: m[1:] == q  #!
 instance main:

@@ -2,7 +2,7 @@ protocol t
 sort A
 enum Kind = first, if, last  #!
 param for: int  #!
-record R(set: bool, value: Kind)  #!
+record R(sent: bool, value: Kind)  #!
 var x: Kind = first
 def pass(a: A) = true  #!
 action Go(in: A)  #!

@@ -12,6 +12,6 @@ action Go
     m := s[0].term  #!
     require n  #!
     n := m
-    m := the(m)  #!
-    m := the(n)
+    require n != none
+    m := n
     e := Entry(m, none)  #!

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Unpack
 
@@ -17,11 +17,11 @@ import msgspec
 from spectrace.core.base import arguments, hooks, spec_files
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import Exit, StopCause
+from spectrace.core.base.exits import Exit
 from spectrace.core.checking.api import check, explore
 from spectrace.core.checking.interface import make_report
 from spectrace.core.checking.loading import choose_loader
-from spectrace.core.engines.results import Limits, Result
+from spectrace.core.engines.results import Result
 from spectrace.core.models.graph import StateGraph
 from spectrace.core.models.loading.api import bind
 from spectrace.core.models.loading.tla_options import (
@@ -30,31 +30,11 @@ from spectrace.core.models.loading.tla_options import (
     find_tla_options,
 )
 from spectrace.core.report.document import InterruptedFiles, TextDocument, file_of
-from spectrace.core.sizing.exploring import explore_with
 from spectrace.core.spec.language.settings import Size
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import Model
 
 Files = dict[str, str]  # name: text
-
-# Limits the search for the recursion depth; a time limit would make the export depend on the
-# machine.
-DEPTH_SEARCH_LIMITS = Limits(max_states=1_000_000)
-
-
-def _find_depths(instance: Instance) -> tuple[Instance, bool]:
-    """Returns the instance with the recursion depths that it needs, as found by a limited search.
-
-    Also returns whether that search was complete. The exported module limits recursion to these
-    depths.
-    """
-    if not instance.view:
-        with explore_with(instance, DEPTH_SEARCH_LIMITS, False) as (exploration, result):
-            return exploration.instance, result.stopped_by in (None, StopCause.EVENT)
-    result = explore(replace(instance, scenarios=()), DEPTH_SEARCH_LIMITS, deadlock=False)
-    explored: Instance = result.reporter.instance  # type: ignore[union-attr]
-    complete = result.stopped_by in (None, StopCause.EVENT, StopCause.VIEW)
-    return replace(explored, scenarios=instance.scenarios), complete
 
 
 def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
@@ -66,13 +46,6 @@ def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
     from spectrace.core.report.export import Exporter
 
     warnings = [] if warnings is None else warnings
-    if instance.depths:
-        instance, complete = _find_depths(instance)
-        if not complete:
-            warnings += [
-                f"the {name} is limited to {n} calls; TLC reports a fault where more are needed"
-                for name, n in instance.depths.items()
-            ]
     exporter = Exporter(instance, symmetry=False, deadlock=True)
     module, config = exporter.text()
     warnings += exporter.numbers.warnings

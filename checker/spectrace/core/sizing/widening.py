@@ -345,7 +345,8 @@ def explore_with_widening(
     """
     end = None if limits.time_limit is None else perf_counter() + limits.time_limit
     # Capacities in the model come from an earlier search, or are unlimited, so they need no trial.
-    is_trial = small and bool(capacities_of(instance)) and not instance.model.capacities
+    has_guesses = capacities_of(instance) != instance.depths  # for what states hold
+    is_trial = small and has_guesses and not instance.model.capacities
     masks = dict(masks or {}) if is_trial else {}
     if masks:
         instance = _rebind_cached(instance, masks)

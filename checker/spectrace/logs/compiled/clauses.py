@@ -34,6 +34,7 @@ from itertools import product
 from typing import Any
 
 from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.interface.spec import BINDERS
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import Property
@@ -460,7 +461,7 @@ def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> It
         # The parts of any other binding form cannot be evaluated without its bound variable. So
         # each state variable in it is an input, whose change restarts the scan. So is each name
         # from outside, since a `let` may have bound it to a part of the state.
-        case ir.Quant() | ir.Fold() | ir.SetOf() | ir.Mapping() | ir.Let():
+        case _ if isinstance(e, BINDERS):
             yield from (ClauseInput("value", x) for x in _reads(e, free_names(e) - {i}))
         case _:
             for x in parts(e):
@@ -521,7 +522,7 @@ def _is_expensive(e: ir.Expr) -> bool:
     """Does an expression quantify over anything but a small type?"""
     if _small_domain(e) is not None:
         return any(map(_is_expensive, _quantified_parts(e)))
-    if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping):
+    if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping | ir.Reduce):
         return True
     return any(map(_is_expensive, parts(e)))
 

@@ -35,7 +35,7 @@ from spectrace.proofs.lemmas.patterns import (
 )
 
 MAX_SLOTS = 4
-BINDERS = (ir.Quant, ir.SetOf, ir.Fold, ir.Mapping, ir.Let)
+BINDERS = (ir.Quant, ir.SetOf, ir.Fold, ir.Mapping, ir.Let, ir.Reduce)
 STRICT_LIMIT = re.compile(r"^(len\(.*\)) *<(?!=) *")  # the `len(s) < ` of `len(s) < n`
 NAME = re.compile(r"(?<![.\w])[^\W\d]\w*")  # an identifier, unless it follows a dot as a field does
 

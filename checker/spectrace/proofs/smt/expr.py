@@ -17,18 +17,22 @@ Bit for each possible element.
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any
 
 from spectrace.core.interface.spec import TABLE, Value, free_names, ir, types
 from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, either, negation
 from spectrace.proofs.smt.terms import (
     FiniteMap,
+    FiniteSequence,
     Mask,
     OneHot,
+    Product,
     Sym,
     arbitrary,
     constant_value,
     count,
+    pick,
 )
 from spectrace.proofs.smt.values import SymbolicOperations
 
@@ -71,7 +75,40 @@ class FiniteExpressions(SymbolicOperations):
                 return self.value(e.body, {**env, e.name: self.value(e.value, env)})
             case ir.Fit():
                 return self.convert(self.value(e.value, env), e.type)
+            case ir.Reduce():
+                return self._reduce(e, env)
+            case ir.Recursion():
+                return self._unroll(e, env)
+            case ir.Recur():
+                call: Any = env[f"calls of {e.function.name}"]
+                return call(self.value(e.value, env))
         raise AssertionError(e)
+
+    def _reduce(self, e: ir.Reduce, env: Env) -> Any:
+        result = self.value(e.value, env)
+        domain = self.each(e.domain.type, self.value(e.domain, env))
+        for guard, index in sorted(domain, key=lambda pair: constant_value(pair[1])):
+            updated = self.value(e.body, {**env, e.name: Product(None, (result, index))})
+            result = self.choose(guard, updated, result)
+        return result
+
+    def _unroll(self, e: ir.Recursion, env: Env) -> Sym:
+        """Expands the calls of a function up to its depth. Deeper ones are false, or arbitrary."""
+        # A subclass may cache terms by their free names, which do not tell the depth.
+        plain = FiniteExpressions(self.state, self.after)
+        results: dict[Value, tuple[Sym, Product]] = {}  # the argument keeps its ids in use
+
+        def call(depth: int, argument: Product) -> Sym:
+            if depth == e.depth or any(map(_is_impossible, argument.parts)):
+                return arbitrary(e.type)
+            key = depth, *map(_identify, argument.parts)
+            if key not in results:
+                again: Any = partial(call, depth + 1)
+                inner = {**env, e.name: argument, f"calls of {e.name}": again}
+                results[key] = plain.value(e.body, inner), argument
+            return results[key][0]
+
+        return call(0, self.value(e.value, env))
 
     def _if(self, e: ir.If, env: Env) -> Any:
         c: Bit = self.value(e.cond, env)
@@ -112,6 +149,8 @@ class FiniteExpressions(SymbolicOperations):
         match e.kind:
             case "sum":
                 return self._sum(e, env)
+            case "sort":
+                return self._sort(e, env)
             case "union":
                 bodies = self._guarded_bodies(e, env)
                 return self.set_of(
@@ -133,6 +172,22 @@ class FiniteExpressions(SymbolicOperations):
                     joined = self.choose(guard, self.seq_concat(e.type, joined, s), joined)
                 return joined
         return self._extreme(e, env)
+
+    def _sort(self, e: ir.Fold, env: Env) -> FiniteSequence:
+        """Puts each item at the position that is the number of smaller keys."""
+        key_type, item_type = types.children(e.body.type)
+        pairs = [(guard, *pair.parts) for guard, pair in self._guarded_bodies(e, env)]
+        positions: list[list[tuple[Bit, Sym]]] = [[] for _ in pairs]
+        for i, (guard, key, item) in enumerate(pairs):
+            others = pairs[:i] + pairs[i + 1 :]
+            rank = count(both(kept, self.less(key_type, other, key)) for kept, other, _ in others)
+            for position, is_there in rank.cases.items():
+                positions[position].append((both(guard, is_there), item))
+        length = count(guard for guard, _, _ in pairs)
+        empty = FiniteSequence(length, (), item_type)
+        items = tuple(pick(candidates, empty) for candidates in positions)
+        result: FiniteSequence = self.convert(FiniteSequence(length, items, item_type), e.type)
+        return result
 
     def _sum(self, e: ir.Fold, env: Env) -> OneHot:
         match e.body:
@@ -207,6 +262,12 @@ class SharedQuantifiers(FiniteExpressions):
         if key not in self._terms:
             self._terms[key] = super()._binder(e, env), e, free
         return self._terms[key][0]
+
+
+def _is_impossible(v: Sym) -> bool:
+    """Has a value no case left, like `n - 1` where n must be 0? Then it is never computed."""
+    number = v.length if isinstance(v, FiniteSequence) else v
+    return isinstance(number, OneHot) and not number.cases
 
 
 def _identify(v: Sym) -> tuple[bool, Value]:

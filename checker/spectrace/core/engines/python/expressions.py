@@ -119,6 +119,13 @@ class ExpressionWriter(FunctionWriter):
                 return self._write_map(e)
             case ir.Fold():
                 return self._write_fold(e)
+            case ir.Reduce():
+                return self._write_reduce(e)
+            case ir.Recursion():
+                return self._write_function(e)
+            case ir.Recur():
+                stack = f"calls_{self.env[e.function.name]}"
+                return self.checked_temp(f"{stack}.call({self.expr(e.value)})")
             case ir.Let():
                 value = self.atom(self.expr(e.value))
                 loops = self._nest.find_dependencies(e.value)
@@ -160,6 +167,20 @@ class ExpressionWriter(FunctionWriter):
         return value
 
     # recursive definitions
+
+    def _write_function(self, e: ir.Recursion) -> str:
+        """Writes a recursive function as a local one, and its outermost call."""
+        argument = self.expr(e.value)
+        name = self.name(e.name)
+        loops = self._nest.loops
+        self._nest.loops = []  # nothing can be hoisted out of a function
+        lines, result = self.capture(
+            lambda: self._nest.bind(e.name, name, frozenset(), lambda: self.expr(e.body))
+        )
+        self._nest.loops = loops
+        self.add_block(f"def body_{name}({name}):", [*lines, f"return {result}"])
+        self.out.append(f"calls_{name} = CallStack({self.module.add_node(e)}, body_{name})")
+        return self.checked_temp(f"calls_{name}.run({argument})")
 
     def _write_recursive(self, function: LazyFunction) -> str:
         """Compiles a recursive definition (recursion.py), and returns its global name.
@@ -280,6 +301,8 @@ class ExpressionWriter(FunctionWriter):
             return total
         values = self.temp("[]")
         loop.write_loop(self, f"{values}.append({loop.value})")
+        if e.kind == "sort":
+            return self.checked_temp(f"sort_by_keys({self.module.add_node(e)}, {values})")
         general = f"find_extreme({self.module.add_node(e)}, {values})"
         # This is a minimum or maximum. Python's own will do for numbers, unless there are none.
         if not isinstance(e.type, types.Int):
@@ -287,6 +310,16 @@ class ExpressionWriter(FunctionWriter):
         self.checks += 1
         self.out.append(f"{values} = {e.kind}({values}) if {values} else {general}")
         return values
+
+    def _write_reduce(self, e: ir.Reduce) -> str:
+        result = self.temp(self.expr(e.value))
+        numbers, _ = self.domains.write_all(to_half_open(e.domain))
+        pair = self.name(e.name)
+        index = self.name("i")
+        lines, value = self._nest.capture_body(e.name, pair, lambda: self.expr(e.body))
+        body = [f"{pair} = {result}, {index}", *lines, f"{result} = {value}"]
+        self.add_block(f"for {index} in sorted({numbers}):", body)
+        return result
 
     def _write_flattening(self, e: ir.Fold, loop: _Comprehension) -> str:
         """A fold that unites sets or concatenates sequences."""

@@ -11,7 +11,14 @@ from collections.abc import Iterator
 from itertools import combinations
 from typing import Any
 
-from spectrace.core.spec.semantics.interpreter import EvaluationError, fit, render, sort_elements
+from spectrace.core.spec.semantics.interpreter import (
+    CallStack,
+    EvaluationError,
+    fit,
+    render,
+    sort_by_keys,
+    sort_elements,
+)
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.operators import TABLE, Undefined
 from spectrace.core.spec.typed.operators.logic import compare, sort_key
@@ -106,6 +113,7 @@ def elements(sequence: tuple[Any, ...]) -> frozenset[Any]:
 # The global names of a generated module.
 HELPERS: dict[str, Any] = {
     "Bag": Bag,
+    "CallStack": CallStack,
     "EvaluationError": EvaluationError,
     "Map": Map,
     "NEW": object(),  # the value of a hoisted expression that is not computed yet
@@ -123,6 +131,7 @@ HELPERS: dict[str, Any] = {
     "raise_misfit": raise_misfit,
     "raise_out_of_range": raise_out_of_range,
     "record_prefix": record_prefix,
+    "sort_by_keys": sort_by_keys,
     "sort_elements": sort_elements,
     "values": types.values,
 }

@@ -37,7 +37,9 @@ T = TypeVar("T")
 @memoized_in_tree
 def is_costly(e: ir.Expr) -> bool:
     """Does an expression take more than a few steps to compute?"""
-    if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping | ir.Sent):
+    if isinstance(
+        e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping | ir.Reduce | ir.Recursion | ir.Sent
+    ):
         return True
     if isinstance(e, ir.Apply) and e.op not in CHEAP_OPERATORS:
         return True
@@ -46,7 +48,7 @@ def is_costly(e: ir.Expr) -> bool:
 
 def _is_worth_a_table(e: ir.Expr) -> bool:
     """Does it pay to keep an expression's value for each element of an inner loop?"""
-    if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping):
+    if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping | ir.Reduce):
         return True
     if isinstance(e, ir.Apply) and e.op in ("elems", "places"):
         return True

@@ -326,7 +326,7 @@ def operands(node: Any) -> list[ir.Expr]:
             return [_strip_fit(e) for e in (*node.args, node.to, node.sender) if e is not None]
         case ir.Assign():
             return [key for key in node.path if isinstance(key, ir.Expr)]
-        case ir.Quant() | ir.SetOf() | ir.Fold():
+        case ir.Quant() | ir.SetOf() | ir.Fold() | ir.Reduce() | ir.Recursion():
             return list(_free_locals(node))
     return []
 

@@ -101,6 +101,8 @@ class ExpressionTranslator:
         # Maps the text of each constant set of sets, such as the quorums, to the name of a
         # definition for it. TLC evaluates a definition only once.
         self.constants: dict[str, str] = {}
+        # For each open recursive function, its operator and the set of the arguments in progress.
+        self.functions: dict[str, tuple[str, str]] = {}
         primed = {variable: f"{name}'" for variable, name in self.names.vars.items()}
         self.top_level = VariableNames(dict(self.names.vars), primed)
 
@@ -150,6 +152,13 @@ class ExpressionTranslator:
                 return f"{{{sub(e.body)} : {name} \\in {elements}}}"
             case ir.Fold():
                 return self._fold(e, local(e.name), self.domain(e.domain, scope), scope)
+            case ir.Reduce():
+                return self._reduce(e, scope)
+            case ir.Recursion():
+                return self._function(e, scope)
+            case ir.Recur():
+                operator, in_progress = self.functions[e.function.name]
+                return f"{operator}({sub(e.value)}, {in_progress})"
             case ir.Mapping():
                 assert isinstance(e.type, types.MapOf)
                 return f"[{local(e.name)} \\in {self.values.type(e.type.key)} |-> {sub(e.body)}]"
@@ -191,8 +200,8 @@ class ExpressionTranslator:
         """Translates a fold, which combines `body` over the elements of a domain that satisfy
         `where`.
 
-        Its kind is "sum", "concat", "union", "min", "max", or "only" for the value at the single
-        element. `name` and `domain` are translated already.
+        Its kind is "sum", "concat", "union", "min", "max", "sort", or "only" for the value at the
+        single element. `name` and `domain` are translated already.
         """
         selected = f"{{{name} \\in {domain} : {self.translate(e.where, scope)}}}"
         body = self.translate(e.body, scope)
@@ -206,9 +215,44 @@ class ExpressionTranslator:
         if e.kind == "only":
             return f"(CHOOSE {x} \\in {results} : TRUE)"
         y = self.names.fresh("y")
+        if e.kind == "sort":
+            pairs, i = map(self.names.fresh, ("pairs", "i"))
+            is_before = self.values.less(types.children(e.body.type)[0], f"{y}[1]", f"{x}[1]")
+            rank = f"Cardinality({{{y} \\in {pairs} : {is_before}}})"
+            item = f"(CHOOSE {x} \\in {pairs} : {rank} = {i} - 1)[2]"
+            return f"(LET {pairs} == {results} IN [{i} \\in 1..Cardinality({pairs}) |-> {item}])"
         smaller, larger = (y, x) if e.kind == "min" else (x, y)
         is_better = self.values.less(e.type, smaller, larger)
         return f"(CHOOSE {x} \\in {results} : \\A {y} \\in {results} : ~ {is_better})"
+
+    def _reduce(self, e: ir.Reduce, scope: VariableNames) -> str:
+        operator, result, rest = map(self.names.fresh, ("Reduce", "result", "rest"))
+        pair = self.names.local(e.name)
+        again = f"{operator}({self.translate(e.body, scope)}, {rest} \\ {{{pair}[2]}})"
+        step = f"LET {pair} == <<{result}, Min({rest})>> IN {again}"
+        definition = f"{operator}({result}, {rest}) == IF {rest} = {{}} THEN {result} ELSE {step}"
+        call = f"{operator}({self.translate(e.value, scope)}, {self.domain(e.domain, scope)})"
+        return f"(LET RECURSIVE {operator}(_, _) {definition} IN {call})"
+
+    def _function(self, e: ir.Recursion, scope: VariableNames) -> str:
+        """Translates a recursive function, to any depth.
+
+        A condition, such as the check of a function, is false for a call that would never end.
+        """
+        operator, seen = map(self.names.fresh, (identifier(ir.base_name(e.name)), "seen"))
+        outer = self.names.locals, self.functions
+        self.names.locals = {}  # a check has a copy of the function inside, and must not shadow it
+        parameter = self.names.local(e.name)
+        is_condition = isinstance(e.type, types.Bool)
+        in_progress = f"{seen} \\cup {{{parameter}}}" if is_condition else "{}"
+        self.functions = {**self.functions, e.name: (operator, in_progress)}
+        body = self.translate(e.body, scope)
+        self.names.locals, self.functions = outer
+        if is_condition:
+            body = f"IF {parameter} \\in {seen} THEN FALSE ELSE {body}"
+        definition = f"{operator}({parameter}, {seen}) == {body}"
+        call = f"{operator}({self.translate(e.value, scope)}, {{}})"
+        return f"(LET RECURSIVE {operator}(_, _) {definition} IN {call})"
 
     def _apply(self, e: ir.Apply, scope: VariableNames) -> str:
         """Translates an operator by its expansion, by its template, or by the types of its

@@ -185,7 +185,6 @@ class InstanceBuilder:
         # A step that the declaration excludes is made to leave `instance.bound`, the state
         # constraint, so that engines need only test states.
         instance = add_cuts(instance, binder, self.decl)
-        # Recursive definitions are unfolded up to a depth, which is a capacity too.
         depths = {depth.name: int(depth) for depth in binder.unfolding.depths.values()}
         return replace(instance, depths=depths)
 

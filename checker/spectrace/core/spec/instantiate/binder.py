@@ -35,6 +35,7 @@ from typing import Any
 
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.spec.instantiate.accumulators import least_type
 from spectrace.core.spec.instantiate.enabling import enabling_condition
 from spectrace.core.spec.instantiate.folding import fold_constant
 from spectrace.core.spec.instantiate.hiding import hidden_ghost_error
@@ -250,6 +251,8 @@ class Binder:
                 return self._set_of(e, env)
             case ir.Fold():
                 return self._fold_node(e, env)
+            case ir.Reduce():
+                return self._reduce(e, env)
             case ir.Mapping():
                 assert isinstance(e.type, types.MapOf)
                 key = self.type(e.type.key)
@@ -369,7 +372,7 @@ class Binder:
     def _fold_node(self, e: ir.Fold, env: dict[str, types.Type]) -> ir.Expr:
         """Binds a fold: the `sum`, `min`, `max`, `union` or `concat` of a body over a set."""
         domain = self.expr(e.domain, env)
-        if e.kind in ("union", "concat"):
+        if e.kind in ("union", "concat", "sort"):
             return self._collecting_fold(e, domain, env)
         if _is_untyped_empty(domain):
             if e.kind == "sum":
@@ -400,6 +403,9 @@ class Binder:
         inner = {**env, e.name: elem(domain)}
         where = self.expr(e.where, inner)
         body = self.expr(e.body, inner)
+        if e.kind == "sort":
+            _, item = types.children(body.type)
+            return replace(e, type=types.Seq(item, _max_size(domain)), domain=domain, body=body)
         if _is_untyped_empty(body):
             # The result is empty, but the condition and the body may still fail for an element.
             iteration = ir.If(types.BOOL, where, keep_errors(TRUE, body), TRUE)
@@ -411,6 +417,22 @@ class Binder:
             assert isinstance(body.type, types.Seq)
             t = types.Seq(elem(body), max_elements(domain.type) * body.type.cap)
         return replace(e, type=t, domain=domain, where=where, body=body)
+
+    def _reduce(self, e: ir.Reduce, env: dict[str, types.Type]) -> ir.Expr:
+        """Binds the body again and again, until the type of the result so far suffices."""
+        value = self.expr(e.value, env)
+        domain = self.expr(e.domain, env)
+        first = join(value.type, least_type(self.type(e.type)))
+        if _is_untyped_empty(domain):
+            return keep_errors(fit(value, first), domain)
+        result = self.unfolding.start_type(first, "result of reduce", _max_size(domain))
+        is_growing = True
+        while is_growing:
+            body = self.expr(e.body, {**env, e.name: types.Tuple((result.type, elem(domain)))})
+            is_growing = result.include(body.type)
+        t = result.type
+        body = fit(body, t, "the result of `reduce`", e.span)
+        return replace(e, type=t, value=fit(value, t), domain=domain, body=body)
 
     def _sent(self, e: ir.Sent, env: dict[str, types.Type]) -> ir.Expr:
         """Binds `sent M(…)`. Its `to` is dropped if the network stores no receiver for M."""

@@ -42,8 +42,8 @@ from spectrace.core.spec.semantics.bounds import BEYOND, OVERSIZED, UNFINISHED
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import build, elem, fit, keep_errors
 from spectrace.core.spec.typed.capacities import with_capacities_of
-from spectrace.core.spec.typed.instance import Instance, Transition, hidden_var
-from spectrace.core.spec.typed.model import InstanceDecl, Property, VarDecl
+from spectrace.core.spec.typed.instance import Instance, Transition, Var, hidden_var
+from spectrace.core.spec.typed.model import InstanceDecl, Property
 from spectrace.core.spec.typed.operators.table import (
     FALSE,
     TRUE,
@@ -312,7 +312,7 @@ class _Overflows:
         if is_subtype(value.type, declared):
             return assign
         old = ir.Read(self.binder.vars[assign.var], assign.var)
-        if not _is_variable_or_cell(self.instance.model.vars[assign.var], assign.path):
+        if not _is_variable_or_cell(self.instance.vars[assign.var], assign.path):
             return assign
         # Where a guard shows that the value fits, `occur` is set or not as in the releases.
         # Otherwise states would have another layout than in searches that were saved to be resumed.
@@ -475,10 +475,12 @@ def _changes(variable: str) -> ir.Expr:
     return apply("ne", ir.Read(types.BOOL, variable, True), ir.Read(types.BOOL, variable))
 
 
-def _is_variable_or_cell(variable: VarDecl, path: tuple[ir.Expr | str, ...]) -> bool:
+def _is_variable_or_cell(variable: Var, path: tuple[ir.Expr | str, ...]) -> bool:
     """Does the path, as the user has written it, name the whole variable or one cell of a map?"""
-    written = path if variable.type == variable.cell else path[1:]  # without the index `self`
-    return not written or (len(written) == 1 and isinstance(variable.cell, types.MapOf))
+    t = variable.type
+    if variable.keyed and isinstance(t, types.MapOf):
+        t, path = t.val, path[1:]  # without the index `self`
+    return not path or (len(path) == 1 and isinstance(t, types.MapOf))
 
 
 def _replace_at(old: ir.Expr, path: tuple[ir.Expr | str, ...], new: ir.Expr) -> ir.Expr:

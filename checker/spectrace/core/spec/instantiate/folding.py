@@ -52,14 +52,14 @@ def is_all(e: ir.Expr) -> bool:
 def estimate_work(e: ir.Expr) -> int:
     """The approximate number of steps to evaluate an expression without free names."""
     match e:
-        case ir.Quant() | ir.Fold() | ir.SetOf():
+        case ir.Quant() | ir.Fold() | ir.SetOf() | ir.Reduce():
             if is_all(e.domain):
                 n = types.card(elem(e.domain))
             elif isinstance(e.domain, ir.Const):
                 n = len(e.domain.value)
             else:
                 n = FOLD_LIMIT
-            return n * (1 + sum(estimate_work(p) for p in parts(e)[1:]))
+            return n * (1 + sum(estimate_work(p) for p in parts(e) if p is not e.domain))
         case ir.Mapping():
             return types.card(e.type.key) * (1 + estimate_work(e.body))  # type: ignore[attr-defined]
         case ir.Apply() if e.op == "all":

@@ -44,14 +44,28 @@ def count_quorums(binder: Any, e: ir.Expr) -> ir.Expr:
         case ir.Apply(op="member", args=(members, ir.Call(name=name))):
             family = _large_family(binder, name)
             if family is not None and isinstance(members.type, types.Set):
-                return ir.Let(types.BOOL, family.name, members, family.where, span=e.span)
+                test = _test_quorum(family, member_type(binder.model, name))
+                return ir.Let(types.BOOL, family.name, members, test, span=e.span)
         case ir.Quant(domain=ir.Call(name=name)):
             # The table needs k >= 1, so a family that contains the empty set is listed too.
             if size := least_quorum_size(binder, name):
-                sort = types.Sort(binder.model.quorums[name].sort)
+                sort = member_type(binder.model, name)
                 counter = _Counter(binder.model, e.name, sort, size)
                 return counter.rewrite(e.body, e.kind == "exists") or e
     return e
+
+
+def member_type(model: Model, family: str) -> types.Type:
+    """The sort, range or enum whose subsets the quorums of a family are."""
+    return model.types[model.quorums[family].sort]
+
+
+def _test_quorum(family: ir.SetOf, sort: types.Type) -> ir.Expr:
+    """The condition of a family for any set, which may have numbers outside its range."""
+    if not isinstance(sort, types.Int):
+        return family.where
+    has_members = ir.Apply(types.BOOL, "subset", (family.body, _everyone(sort)))
+    return ir.If(types.BOOL, has_members, family.where, FALSE)
 
 
 def narrow_quorum_choice(binder: Any, s: ir.Choose, rest: tuple[ir.Stmt, ...]) -> ir.Choose:
@@ -65,7 +79,7 @@ def narrow_quorum_choice(binder: Any, s: ir.Choose, rest: tuple[ir.Stmt, ...]) -
     family = _large_family(binder, s.domain.name)
     if family is None:
         return s
-    sort = types.Sort(binder.model.quorums[s.domain.name].sort)
+    sort = member_type(binder.model, s.domain.name)
     requires = takewhile(lambda statement: isinstance(statement, ir.Require), rest)
     conditions = [s.where, *(r.cond for r in requires if isinstance(r, ir.Require))]
     allowed = _allowed_members(s.name, sort, conditions)
@@ -74,7 +88,7 @@ def narrow_quorum_choice(binder: Any, s: ir.Choose, rest: tuple[ir.Stmt, ...]) -
     return replace(s, domain=domain, where=ir.If(types.BOOL, is_quorum, s.where, FALSE))
 
 
-def _allowed_members(quorum: str, sort: types.Sort, conditions: list[ir.Expr]) -> ir.Expr:
+def _allowed_members(quorum: str, sort: types.Type, conditions: list[ir.Expr]) -> ir.Expr:
     """A set that contains every quorum for which the conditions hold."""
     guards = []  # earlier conjuncts, without which the condition on members may be undefined
     for conjunct in chain.from_iterable(map(conjuncts, conditions)):
@@ -97,15 +111,16 @@ def least_quorum_size(binder: Any, name: str) -> int | None:
     family = _large_family(binder, name)
     if family is None:
         return None
-    sort = binder.type(types.Sort(binder.model.quorums[name].sort))
+    sort = binder.type(member_type(binder.model, name))
     condition = binder.expr(family.where, {family.name: types.Set(sort)})
     return least_size(condition, family.name, types.card(sort))
 
 
 def _large_family(binder: Any, name: str) -> ir.SetOf | None:
     """The definition `{q for q in subsets(Sort) if …}` of a quorum, if its sort is large."""
-    quorum = binder.model.quorums.get(name)
-    if quorum is None or types.card(binder.type(types.Sort(quorum.sort))) <= MAX_LISTED_IDENTITIES:
+    if name not in binder.model.quorums:
+        return None
+    if types.card(binder.type(member_type(binder.model, name))) <= MAX_LISTED_IDENTITIES:
         return None
     match binder.model.defs[name].body:
         case ir.SetOf(domain=ir.Apply(op="subsets"), body=ir.Local()) as family:
@@ -113,11 +128,11 @@ def _large_family(binder: Any, name: str) -> ir.SetOf | None:
     return None  # the command `weaken` has mutated the definition
 
 
-def _everyone(sort: types.Sort) -> ir.Expr:
+def _everyone(sort: types.Type) -> ir.Expr:
     return ir.Apply(types.Set(sort), "all", (), sort)
 
 
-def _member_test(e: ir.Expr, quorum: str, sort: types.Sort) -> ir.Quant | None:
+def _member_test(e: ir.Expr, quorum: str, sort: types.Type) -> ir.Quant | None:
     """`e` as a quantifier over the members of the quorum, if that is its only use of the quorum."""
     match e:
         case ir.Quant(domain=ir.Local(name=name)) if name == quorum:
@@ -139,7 +154,7 @@ class _Counter:
 
     model: Model
     quorum: str  # the bound name
-    sort: types.Sort
+    sort: types.Type
     size: int  # of the smallest quorums
 
     def rewrite(self, e: ir.Expr, exists: bool) -> ir.Expr | None:

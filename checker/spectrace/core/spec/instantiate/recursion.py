@@ -1,7 +1,7 @@
-"""Unfolds the calls of recursive definitions when a spec is instantiated with concrete sizes.
+"""Binds the calls of recursive definitions when a spec is instantiated with concrete sizes.
 
-An instance has no calls: the binder (binder.py) inlines every definition, and types the result with
-finite ranges. A recursive definition must therefore be inlined to some finite depth.
+The binder (binder.py) inlines every other definition, and types the result with finite ranges. A
+recursion that is sure to end after a few calls is inlined too, or *unfolded*.
 
 The state does not change during a call, so a nested call with the same arguments would never end.
 The depth is therefore at most the number of different arguments; a deeper call becomes the operator
@@ -9,9 +9,9 @@ The depth is therefore at most the number of different arguments; a deeper call 
 each level (`f(n - 1)` with n in 0..5 is a call with 0..4), and if a condition is constant, only one
 branch is unfolded. A call in the other, *dead* branch is replaced by a constant of its type.
 
-If that is too deep, as for `seq[T]` or `int`, the depth becomes a *capacity* (capacities.py): a
-guessed limit, which is raised when a search exceeds it. Code that does not pack states binds with
-UNLIMITED_CAPACITIES. Then such a definition is not unfolded, but becomes a `LazyFunction`
+Any other becomes an `ir.Recursion`, which engines compile as a function. Its depth is a *capacity*:
+a guessed limit, which is raised when a search exceeds it. Code that does not pack states binds with
+UNLIMITED_CAPACITIES. Such a definition then becomes a `LazyFunction`
 (../semantics/functions.py): a map whose lookups evaluate the body on demand.
 
 To *bind* an expression (`binder.expr`) or a type (`binder.type`) is to give it the concrete sizes
@@ -24,13 +24,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
-from functools import lru_cache
+from functools import lru_cache, reduce
 from typing import Any
 
 from spectrace.core.base.errors import BindError
-from spectrace.core.base.fast_dataclass import Same, replace
+from spectrace.core.base.fast_dataclass import Same, dataclass, replace
 from spectrace.core.base.graphs import reachable_from
 from spectrace.core.base.source import Span
+from spectrace.core.spec.instantiate.accumulators import GrowingType, count_elements, least_type
 from spectrace.core.spec.instantiate.sharing import share_calls
 from spectrace.core.spec.semantics.functions import LazyFunction
 from spectrace.core.spec.typed import ir, types
@@ -44,7 +45,8 @@ from spectrace.core.spec.typed.capacities import (
     get_capacity,
 )
 from spectrace.core.spec.typed.model import Def
-from spectrace.core.spec.typed.operators.table import apply, fresh_name, number
+from spectrace.core.spec.typed.operators.table import apply, fresh_name
+from spectrace.core.spec.typed.subtyping import join
 from spectrace.core.spec.typed.traversal import (
     binds,
     free_names,
@@ -57,8 +59,11 @@ from spectrace.core.spec.typed.traversal import (
 from spectrace.core.spec.typed.uses import walk_with_definitions
 from spectrace.core.spec.typed.values import Value
 
-MAX_CALLS = 1000  # the most calls that are unfolded for one outermost call
-MAX_DEPTH = 100  # the deepest nesting of unfolded calls
+# The most calls that are unfolded for one outermost call, if states are packed and if they are not.
+FEW_CALLS = 4
+MAX_CALLS = 1000
+MAX_DEPTH = 100  # the deepest nesting of unfolded calls, and the greatest first guess of a depth
+MAX_FUNCTION_DEPTH = 2000  # a function that needs a larger capacity is taken to be endless
 
 
 def find_calls(e: ir.Expr) -> Iterator[ir.Call]:
@@ -111,7 +116,16 @@ def inline_call(
 
 
 class TooManyCalls(Exception):
-    """More than MAX_CALLS calls would be unfolded."""
+    """Too many calls would be unfolded."""
+
+
+@dataclass
+class OpenFunction:
+    """A recursive function whose body is being bound."""
+
+    parameter: ir.Local  # the tuple of its arguments
+    result: types.Type
+    passed: list[types.Type]  # the types of the arguments in its recursive calls
 
 
 class Unfolding:
@@ -129,9 +143,10 @@ class Unfolding:
         self.active: dict[str, tuple[int, int | None]] = {}
         self.calls = 0  # how many were unfolded for the current outermost call
         self.in_dead_branch = False
-        # the depth limits of definitions that cannot be unfolded completely
-        self.depths: dict[str, Capacity] = {}
-        self.depth_limit: Capacity | None = None  # the depth limit of the current outermost call
+        self.depths: dict[str, Capacity] = {}  # see `Instance.depths`
+        self.is_unlimited = DEFAULT_KEY in binder.model.capacities
+        self.too_deep: set[str] = set()  # the definitions that could not be unfolded
+        self.functions: dict[str, OpenFunction] = {}
         # `LazyFunction.bodies` while one is being made, else None
         self.bodies: dict[str, Any] | None = None
 
@@ -146,43 +161,77 @@ class Unfolding:
     def call(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
         """Returns the expression that replaces a call, whose `args` are already bound.
 
-        A nested call continues what the outermost one has begun: a LazyFunction, or an unfolding.
-        An outermost call is unfolded completely if possible. Otherwise it becomes a LazyFunction if
-        capacities are unlimited, and else it is unfolded up to its depth capacity. Raises BindError
-        if that fails too.
+        A nested call continues what the outermost one has begun: a function, or an unfolding. An
+        outermost call is unfolded if possible. Raises BindError.
         """
         if self.bodies is not None:
             return self._look_up(d, args)
         if self.active:
             return self._unfold(e, d, args)
-        depth = get_capacity(self.binder.model.capacities, DEPTH + ir.base_name(d.name))
-        # An earlier attempt may have shown that the definition cannot be unfolded completely. A
-        # call with constant arguments may still end soon, so it is always tried.
-        has_limit = d.name in self.depths or depth.name in self.binder.model.capacities
-        if not (has_limit and any(map(free_names, args))):
-            unfolded = self._try_unfolding(e, d, args, None)
-            if unfolded is not None:
+        if self.functions:
+            return self._call_function(e, d, args)
+        # A call with constant arguments may end sooner than earlier ones, so it is always tried.
+        if d.name not in self.too_deep or not any(map(free_names, args)):
+            if unfolded := self._try_unfolding(e, d, args):
                 return unfolded
-        self.depths[d.name] = depth
-        if DEFAULT_KEY in self.binder.model.capacities:  # the capacities are unlimited
-            unfolded = self._make_lazy_function(d, args)
-        else:
-            unfolded = self._try_unfolding(e, d, args, depth)
-        if unfolded is None:
-            text = f"`{ir.base_name(d.name)}` calls itself too often here, perhaps without end"
-            hint = (
-                f"at most {MAX_CALLS:,} calls are unfolded, {MAX_DEPTH} deep; "
-                "a variable (a ghost) can keep the result instead"
-            )
-            raise BindError(text, e.span, hint)
-        return unfolded
+            self.too_deep.add(d.name)
+        if not self.is_unlimited:
+            return self._call_function(e, d, args)
+        if lookup := self._make_lazy_function(d, args):
+            return lookup
+        raise _too_deep_error(e, f"at most {MAX_CALLS:,} calls can read messages, {MAX_DEPTH} deep")
 
-    def _try_unfolding(
-        self, e: ir.Call, d: Def, args: list[ir.Expr], depth: Capacity | None
-    ) -> ir.Expr | None:
-        """An outermost call, unfolded to `depth` (None: completely); None if too large."""
+    def start_type(self, first: types.Type, name: str, rounds: int) -> GrowingType:
+        return GrowingType(first, name, rounds, self.binder.model.capacities, self.depths)
+
+    def _call_function(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
+        pairs = zip(args, d.params, strict=True)
+        argument = apply("tuple", *(fit(a, self.binder.type(t), n) for a, (n, t) in pairs))
+        function = self.functions.get(d.name)
+        if function is None:
+            return self._make_function(e, d, argument)
+        function.passed.append(argument.type)
+        argument = _fit_arguments(argument, function.parameter.type)
+        return ir.Recur(function.result, function.parameter, argument, span=e.span)
+
+    def _make_function(self, e: ir.Call, d: Def, argument: ir.Expr) -> ir.Expr:
+        """Binds the body again and again, until the types of its parameters and result suffice."""
+        depth = self._guess_depth(e, argument.type)
+        declared = self.binder.type(types.Tuple(tuple(t for _, t in d.params)))
+        first = join(least_type(declared), argument.type)
+        params = self.start_type(first, f"arguments of {d.name}", depth)
+        first = least_type(self.binder.type(d.body.type))
+        result = self.start_type(first, f"result of {d.name}", depth)
+        is_growing = True
+        while is_growing:
+            parameter = ir.Local(params.type, fresh_name(d.name))
+            function = OpenFunction(parameter, result.type, [params.type])
+            body = self._bind_function_body(d, function)
+            is_growing = params.include(reduce(join, function.passed)) | result.include(body.type)
+        argument = _fit_arguments(argument, params.type)
+        body = fit(body, result.type, f"the result of `{d.name}`")
+        return ir.Recursion(result.type, parameter.name, argument, body, depth, span=e.span)
+
+    def _bind_function_body(self, d: Def, function: OpenFunction) -> ir.Expr:
+        args = [apply("item", function.parameter, attr=i) for i in range(len(d.params))]
+        env = {name: a.type for a, (name, _) in zip(args, d.params, strict=True)}
+        self.functions[d.name] = function
+        try:
+            body = self.binder.expr(share_calls(d.body, self.names), env)
+        finally:
+            del self.functions[d.name]
+        return inline_call(d.params, args, body)
+
+    def _guess_depth(self, e: ir.Call, argument: types.Type) -> Capacity:
+        least = get_capacity(self.binder.model.capacities, DEPTH + ir.base_name(e.name))
+        if least > MAX_FUNCTION_DEPTH:
+            raise _too_deep_error(e, f"calls can be nested {MAX_FUNCTION_DEPTH // 2:,} deep")
+        self.depths[least.name] = least
+        return Capacity(max(least, min(1 + count_elements(argument), MAX_DEPTH)), least.name)
+
+    def _try_unfolding(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr | None:
+        """Returns an outermost call, unfolded completely; None if that is too large."""
         self.calls = 0
-        self.depth_limit = depth
         was_in_dead_branch = self.in_dead_branch
         with suppress(TooManyCalls, RecursionError):
             return self._unfold(e, d, args)
@@ -194,9 +243,8 @@ class Unfolding:
     def _unfold(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
         """Replaces one call by its body, or by a stand-in where the unfolding ends.
 
-        It ends at a call that is never evaluated, at one so deep that some arguments must have
-        repeated, and at the depth capacity. A stand-in still evaluates the arguments, which may
-        fail. Raises TooManyCalls.
+        It ends at a call that is never evaluated, and at one so deep that some arguments must have
+        repeated. A stand-in still evaluates the arguments, which may fail. Raises TooManyCalls.
         """
         args = [
             _narrow(a, self.binder.type(t), n) for a, (n, t) in zip(args, d.params, strict=True)
@@ -215,19 +263,9 @@ class Unfolding:
             body: ir.Expr = ir.Const(t, result)
         elif nesting == most:
             body = apply("endless", attr=t)
-        elif nesting == self.depth_limit:
-            # This conversion always overflows the capacity, so a search that gets here is repeated
-            # with a greater depth.
-            deeper = ir.Fit(
-                types.Int(0, self.depth_limit),
-                number(nesting + 1),
-                f"the calls of `{ir.base_name(d.name)}`",
-                span=e.span,
-            )
-            body = ir.Let(t, fresh_name("depth"), deeper, apply("endless", attr=t))
         else:
             self.calls += 1
-            if self.calls > MAX_CALLS or nesting > MAX_DEPTH:
+            if self.calls > (MAX_CALLS if self.is_unlimited else FEW_CALLS) or nesting > MAX_DEPTH:
                 raise TooManyCalls
             self.active[d.name] = nesting + 1, most
             body = self._bind_body(e, d, args)
@@ -315,6 +353,16 @@ class Unfolding:
         ]
         key = apply("tuple", *values)
         return ir.Apply(result, "index", (ir.Local(types.MapOf(key.type, result), d.name), key))
+
+
+def _too_deep_error(e: ir.Call, limit: str) -> BindError:
+    text = f"`{ir.base_name(e.name)}` calls itself too often here, perhaps without end"
+    return BindError(text, e.span, f"{limit}; a variable (a ghost) can keep the result instead")
+
+
+def _fit_arguments(arguments: ir.Expr, t: types.Type) -> ir.Expr:
+    """Converts each component of a tuple by itself, so that most need no check."""
+    return apply("tuple", *map(fit, parts(arguments), types.children(t)))
 
 
 def _with_unlimited_sizes(t: types.Type) -> types.Type:

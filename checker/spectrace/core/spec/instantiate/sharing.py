@@ -1,7 +1,6 @@
 """Common subexpression elimination for recursive calls, as in `x if x > top(rest) else top(rest)`.
 
-A spec cannot name a value within an expression, and without sharing the unfolded definition would
-double with each level.
+Without it, the work would double with each level.
 """
 
 from __future__ import annotations
@@ -30,6 +29,8 @@ def _unconditional_calls(e: ir.Expr) -> Iterator[ir.Call]:
             yield e
         case ir.If():
             yield from _unconditional_calls(e.cond)
+        case ir.Let():
+            yield from _unconditional_calls(e.value)
         case ir.Apply() | ir.Fit():
             for part in parts(e):
                 yield from _unconditional_calls(part)

@@ -15,7 +15,7 @@ from typing import Any
 from spectrace.core.base.errors import AssumptionFails, BindError
 from spectrace.core.base.source import Span
 from spectrace.core.spec.instantiate.binder import Binder
-from spectrace.core.spec.instantiate.quorums import least_quorum_size
+from spectrace.core.spec.instantiate.quorums import least_quorum_size, member_type
 from spectrace.core.spec.semantics.interpreter import render
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.capacities import has_capacities
@@ -166,7 +166,7 @@ def _smallest_quorums(binder: Binder, one: str, other: str) -> list[list[frozens
     second_size = least_quorum_size(binder, other)
     if first_size is None or second_size is None:
         return None
-    identities = list(types.values(binder.type(types.Sort(binder.model.quorums[one].sort))))
+    identities = list(types.values(binder.type(member_type(binder.model, one))))
     return [[frozenset(identities[:first_size])], [frozenset(identities[::-1][:second_size])]]
 
 

@@ -15,6 +15,7 @@ from spectrace.core.spec.language.rules import (
     arguments,
     calls,
     comprehensions,
+    functions,
     indexing,
     literals,
     lookup,
@@ -26,6 +27,7 @@ from spectrace.core.spec.language.rules import (
 )
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.operators import COMPARE, resolve_overload
+from spectrace.core.spec.language.rules.options import unwrap_if_present
 from spectrace.core.spec.language.scope import Scope
 from spectrace.core.spec.language.typenames import TypeReader
 from spectrace.core.spec.typed import ir
@@ -39,6 +41,8 @@ RULES: dict[type[s.Expr], Callable[[TypeChecker, Any], ir.Expr]] = {
     s.Binary: operators.check_binary,
     s.Ternary: operators.check_ternary,
     s.Quantified: quantifiers.check_quantifier,
+    s.Local: quantifiers.check_local,
+    s.Lambda: functions.reject_lambda,
     s.Modal: temporal.reject_temporal,
     s.LeadsTo: temporal.reject_temporal,
     s.With: indexing.check_with,
@@ -64,7 +68,7 @@ class Infer(TypeChecker):
     """Type-checks the expressions of one scope."""
 
     def expr(self, e: s.Expr) -> ir.Expr:
-        typed = RULES[type(e)](self, e)
+        typed = unwrap_if_present(RULES[type(e)](self, e), self.scope.present)
         self.names.uses.types[e.place] = typed.type
         return typed
 

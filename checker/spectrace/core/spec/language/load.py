@@ -48,18 +48,19 @@ from spectrace.core.spec.language.parsing.parse import (
 from spectrace.core.spec.language.refinement import Load, Refinements
 from spectrace.core.spec.language.resolve import Resolver, each
 from spectrace.core.spec.language.rules.definitions import check_definition
-from spectrace.core.spec.language.rules.quantifiers import check_binder_domain
+from spectrace.core.spec.language.rules.quantifiers import check_binder_domain, declare_element
 from spectrace.core.spec.language.rules.temporal import FormulaChecker
 from spectrace.core.spec.language.scenarios import IdentityNames, ScenarioReader
-from spectrace.core.spec.language.scope import LocalName, Scope, element
+from spectrace.core.spec.language.scope import LocalName, Scope
 from spectrace.core.spec.language.typenames import TypeReader
 from spectrace.core.spec.language.unused import warn_unused
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed import model as m
+from spectrace.core.spec.typed.capacities import OpenSize
 from spectrace.core.spec.typed.operators.table import TRUE
 from spectrace.core.spec.typed.subtyping import has_unknown
 from spectrace.core.spec.typed.temporal import join_conditions
-from spectrace.core.spec.typed.types import BOOL, INT, Set, Sort, Type
+from spectrace.core.spec.typed.types import BOOL, INT, Enum, Int, Set, Sort, Type
 from spectrace.core.spec.typed.uses import walk_with_definitions
 
 
@@ -315,13 +316,17 @@ class Loader:
         for name, d in self.names.quorums.items():
             sort = self.names.types.get(d.sort.name)
             self.names.use(d.sort.name, d.sort.span)
-            if not isinstance(sort, Sort):
+            is_range = isinstance(sort, Int) and not isinstance(sort.lo, OpenSize | None)
+            if sort is None or not (is_range or isinstance(sort, Sort | Enum)):
                 sorts = [n for n, t in self.names.types.items() if isinstance(t, Sort)]
                 if sort is None:
                     self.report.unknown("E214", "sort", d.sort, sorts, "a sort")
                 else:
                     self.report.error(
-                        "E214", f"`{d.sort.name}` is not a sort", d.sort.span, "a sort"
+                        "E214",
+                        f"`{d.sort.name}` has no identities",
+                        d.sort.span,
+                        "a sort, a range or an enum",
                     )
                 sort = Sort(d.sort.name)
             for other in d.meets:
@@ -338,10 +343,11 @@ class Loader:
             quorums[name], defs[name] = self._quorum(d, sort)
         return quorums, defs
 
-    def _quorum(self, d: s.QuorumDecl, sort: Sort) -> tuple[m.Quorum, m.Def]:
+    def _quorum(self, d: s.QuorumDecl, sort: Type) -> tuple[m.Quorum, m.Def]:
         """The declaration of a family of quorums, and a definition of the set of all of them."""
         infer = make_checker(self.types, "constant", self._owner(d), "a quorum")
         members = Set(sort)
+        name = sort.name if isinstance(sort, Sort) else d.sort.name
         binder = d.binder or s.Ident(d.name.span, "q")
         if (d.binder is None) != (d.predicate is None):
             self.report.error(
@@ -362,12 +368,15 @@ class Loader:
         else:
             # Without a predicate, the quorums are the majorities.
             doubled = ir.Apply(INT, "mul", (ir.Const(INT, 2), ir.Apply(INT, "len", (local,))))
-            where = ir.Apply(BOOL, "gt", (doubled, ir.Size(INT, sort.name)))
+            total: ir.Expr = ir.Size(INT, name)
+            if not isinstance(sort, Sort):
+                total = self.types.size(name, d.sort.span)
+            where = ir.Apply(BOOL, "gt", (doubled, total))
         everyone = ir.Apply(Set(members), "subsets", (ir.Apply(Set(sort), "all", (), sort),))
         body = ir.SetOf(Set(members), local.name, everyone, where, local, span=d.span)
         quorum = m.Quorum(
             d.name.name,
-            sort.name,
+            name,
             d.predicate is None,
             local.name,
             where if d.predicate else None,
@@ -434,9 +443,8 @@ class Loader:
         for b in d.binders:
             constants = make_checker(self.types, "constant", what="the set of an outer `forall`")
             domain = check_binder_domain(constants, b)
-            for name in b.names:
-                local = infer.declare(name, element(domain.type), "the bound name")
-                binders.append((local.name, domain))
+            for names in b.patterns:
+                binders.append((declare_element(infer, b, names, domain).name, domain))
         # A "nested" property is a whole temporal formula. The value of `joined` means nothing: it
         # only evaluates all conditions, to show what they read and where they fail.
         if d.kind == "nested":

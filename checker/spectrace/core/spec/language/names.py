@@ -12,7 +12,8 @@ LINES_PER_MODULE, so a span shows whether it is in the spec's own file.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
 from dataclasses import field
 from difflib import get_close_matches
 from functools import cached_property
@@ -43,6 +44,7 @@ class Report:
         self.unparsed_names = unparsed_names
         self.errors: list[Diagnostic] = []
         self.at: Span | None = None  # the declaration that is being checked
+        self._muted: list[Span] = []
         self._codes_at: dict[Span, set[str]] = {}  # error codes by location
         # The locations of expressions that could not be typed, and got a placeholder instead
         # (`TypeChecker.placeholder`). If no error explains them, load.py reports them itself.
@@ -63,6 +65,8 @@ class Report:
 
         E202, which is about the choice of a name, is left out if the span has any error.
         """
+        if any(_starts_in(span, part) for part in self._muted):
+            return
         codes = self._codes_at.setdefault(span, set())
         if code not in codes and not (codes and code == "E202"):
             codes.add(code)
@@ -116,11 +120,27 @@ class Report:
         hint = no_method(name.name.rpartition(".")[2])
         self.error("E103", "collections have no methods", name.span, None, hint)
 
+    @contextmanager
+    def muted(self, part: Span) -> Iterator[None]:
+        """Drops the errors in a part of the text, which is typed only on trial."""
+        outer = self._muted
+        placeholders = len(self.placeholders)
+        self._muted = [*outer, part]
+        yield
+        self._muted = outer
+        # A definition is typed only once, so what is found in it must stay.
+        added = self.placeholders[placeholders:]
+        self.placeholders[placeholders:] = [at for at in added if not _starts_in(at, part)]
+
     def warning(self, code: str, message: str, span: Span, hint: str | None = None) -> None:
         # no warnings in imported modules: other specs may use the rest
         is_repeated = any((w.span, w.message) == (span, message) for w in self.warnings)
         if span.line < LINES_PER_MODULE and not is_repeated:
             self.warnings.append(FixableDiagnostic(code, message, span, self.source, None, hint))
+
+
+def _starts_in(span: Span, part: Span) -> bool:
+    return (part.line, part.column) <= (span.line, span.column) < (part.end_line, part.end_column)
 
 
 # Words of other languages, with the word of this one that a hint suggests for them.

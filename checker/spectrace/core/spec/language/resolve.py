@@ -58,7 +58,7 @@ RESERVED = frozenset(
         "byzantine",
     ]
 )
-BUILT_IN = RESERVED | CALLS.keys()
+BUILT_IN = RESERVED | CALLS.keys() | {"reduce"}
 NETWORKS = ("set", "bag", "fifo")
 
 

@@ -42,6 +42,7 @@ class Scope:
     self_type: Type | None = None
     footprint: Footprint = field(default_factory=Footprint)
     what: str = ""  # names a constant expression in messages: "an initial value"
+    present: frozenset[ir.Expr] = frozenset()  # the options that are not `none` (rules/options.py)
 
     @property
     def sees_network(self) -> bool:

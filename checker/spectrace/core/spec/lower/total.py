@@ -20,8 +20,10 @@ operator in `TABLE` has its expansion (`expand`), the condition under which it h
 from __future__ import annotations
 
 from collections.abc import Callable
+from typing import Any
 
 from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.spec.lower import repetition
 from spectrace.core.spec.lower.check_elimination import KnownFacts
 from spectrace.core.spec.lower.layout import MASK_BITS, is_mask
 from spectrace.core.spec.typed import ir
@@ -138,7 +140,19 @@ class TotalExpressions:
                 return self._forall(
                     e.name, apply("all", attr=e.type.key), TRUE, self.checks(e.body)
                 )
+            case ir.Reduce() | ir.Recursion() | ir.Recur():
+                return self.checks(e.value) + self._repetition_checks(e)
         return []
+
+    def _repetition_checks(self, e: ir.Reduce | ir.Recursion | ir.Recur) -> list[ir.Check]:
+        total: Any = self.total(e)
+        if isinstance(e, ir.Recur):
+            return [repetition.check_call(total)]
+        inner = self.uncertain(e.body)
+        if isinstance(e, ir.Recursion):
+            is_safe = self.certain and repetition.never_fails(total, inner)
+            return [] if is_safe else [repetition.check_function(total, inner)]
+        return self.checks(e.domain) + ([repetition.check_rounds(total, inner)] if inner else [])
 
     def _holds_everywhere(self, cond: ir.Expr) -> bool:
         """Is a condition proved for all values of its locals?"""
@@ -217,6 +231,9 @@ class TotalExpressions:
         if isinstance(e, ir.Fold) and e.kind in ("min", "max"):
             is_nonempty = ir.Quant(BOOL, "exists", e.name, self.total(e.domain), where)
             out.append(ir.Check(is_nonempty, f"{e.kind} of nothing", span=e.span))
+        if isinstance(e, ir.Fold) and e.kind == "sort":
+            total = replace(e, domain=self.total(e.domain), body=self.total(e.body))
+            out += repetition.check_keys_differ(total)
         return out
 
     # messages in the network

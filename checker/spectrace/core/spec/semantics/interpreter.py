@@ -17,14 +17,15 @@ stopped at the same point on every machine.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from itertools import compress
 from typing import Any
 
 from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.meter import active_meter
+from spectrace.core.base.thread_stack import PASS_DEPTH, limit_call_depth
 from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.capacities import OVERFLOW_TEXT, exceeded_capacities
+from spectrace.core.spec.typed.capacities import OVERFLOW_TEXT, Capacity, exceeded_capacities
 from spectrace.core.spec.typed.instance import Instance, MessageType, Transition
 from spectrace.core.spec.typed.ir import Apply, Const, Fit, If, Let, Local, Quant, Read, Sent
 from spectrace.core.spec.typed.operators import TABLE, Undefined
@@ -34,6 +35,8 @@ from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
 
 State = dict[str, Value]
 Env = dict[str, Value]
+
+FRAMES_PER_CALL = 100  # the nested calls of Python that one call of a definition may take
 
 
 class EvaluationError(Exception):
@@ -110,7 +113,49 @@ def evaluate(e: ir.Expr, env: Env, scope: EvaluationScope = EMPTY_SCOPE) -> Valu
         return fit(e, evaluate(e.value, env, scope), e.type)
     if type(e) is Sent:
         return _is_sent(e, env, scope)
+    if type(e) is ir.Recursion:
+        return _evaluate_recursion(e, env, scope)
+    if type(e) is ir.Recur:
+        return env[f"calls of {e.function.name}"].call(evaluate(e.value, env, scope))
     return _evaluate_collection(e, env, scope)
+
+
+class CallStack:
+    """The calls of a recursive function that one outermost call makes."""
+
+    def __init__(self, node: ir.Recursion, body: Callable[[Value], Value]) -> None:
+        self.node = node
+        self.body = body
+        self.open: set[Value] = set()  # the arguments of the calls in progress
+        self.results: dict[tuple[int, Value], Value] = {}  # by depth and argument
+
+    def run(self, argument: Value) -> Value:
+        """Makes the outermost call. Raises EvaluationError."""
+        with limit_call_depth(PASS_DEPTH + FRAMES_PER_CALL * self.node.depth):
+            return self.call(argument)
+
+    def call(self, argument: Value) -> Value:
+        if argument in self.open:
+            raise EvaluationError(self.node, ir.ENDLESS)
+        limit = self.node.depth
+        assert isinstance(limit, Capacity)
+        if len(self.open) == limit:
+            text = f"{OVERFLOW_TEXT} the {limit.name}"
+            raise EvaluationError(self.node, text, {limit.name: limit + 1})
+        key = len(self.open), argument
+        if key not in self.results:
+            self.open.add(argument)
+            self.results[key] = self.body(argument)
+            self.open.remove(argument)
+        return self.results[key]
+
+
+def _evaluate_recursion(e: ir.Recursion, env: Env, scope: EvaluationScope) -> Value:
+    def evaluate_body(argument: Value) -> Value:
+        return evaluate(e.body, {**env, e.name: argument, f"calls of {e.name}": stack}, scope)
+
+    stack = CallStack(e, evaluate_body)
+    return stack.run(evaluate(e.value, env, scope))
 
 
 def _evaluate_all(args: tuple[ir.Expr, ...], env: Env, scope: EvaluationScope) -> list[Value]:
@@ -141,6 +186,11 @@ def _evaluate_collection(e: ir.Expr, env: Env, scope: EvaluationScope) -> Value:
         if e.kind == "concat":
             domain = sorted(domain)
         return _fold(e, _select(e, domain, env, scope))
+    if type(e) is ir.Reduce:
+        result = evaluate(e.value, env, scope)
+        for number in sorted(evaluate(e.domain, env, scope)):
+            result = evaluate(e.body, {**env, e.name: (result, number)}, scope)
+        return result
     if type(e) is ir.Mapping:
         assert isinstance(e.type, types.MapOf)
         # A map with too many keys to list stores only a default, if the body ignores the key.
@@ -166,12 +216,23 @@ def _fold(e: ir.Fold, values: list[Value]) -> Value:
         return frozenset().union(*values)
     if e.kind == "concat":
         return tuple(x for s in values for x in s)
+    if e.kind == "sort":
+        return sort_by_keys(e, values)
     if not values or (e.kind == "only" and len(values) > 1):
         raise EvaluationError(e, f"{e.kind} of {'several' if values else 'nothing'}")
     if e.kind == "only":
         return values[0]
     values.sort(key=sort_key(e.type))
     return values[0] if e.kind == "min" else values[-1]
+
+
+def sort_by_keys(e: ir.Fold, pairs: list[tuple[Value, Value]]) -> Value:
+    """Returns the items of (key, item) pairs in the order of their keys. Raises EvaluationError."""
+    items = dict(pairs)
+    if len(items) < len(pairs):
+        raise EvaluationError(e, ir.TIE)
+    key_type, _ = types.children(e.body.type)
+    return tuple(items[key] for key in sorted(items, key=sort_key(key_type)))
 
 
 def fit(node: ir.Node, value: Value, t: types.Type) -> Value:

@@ -68,8 +68,8 @@ def is_partial(e: ir.Node) -> bool:
         case ir.Fit():
             return e.type != e.value.type
         case ir.Fold():
-            return e.kind in ("min", "max", "only")
-    return isinstance(e, ir.Enabled)
+            return e.kind in ("min", "max", "only", "sort")
+    return isinstance(e, ir.Enabled | ir.Recursion | ir.Recur)
 
 
 def build(

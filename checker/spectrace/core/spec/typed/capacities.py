@@ -144,8 +144,8 @@ def enlarge_capacities(
 
 
 def _enlarge(name: str, need: int, times: float) -> int:
-    if name.startswith(DEPTH):  # slowly, as the number of calls may grow exponentially
-        return need + need // 3
+    if name.startswith(DEPTH):
+        return 2 * need
     magnitude = 1 << int(abs(need) * times).bit_length()  # ranges use whole bits
     if name.startswith(LOWER_PREFIX):
         return -magnitude if need < 0 else 0
@@ -203,7 +203,8 @@ def exceeded_capacities(v: Value, t: types.Type) -> dict[str, int]:
     needs: dict[str, int] = {}
     if not record_needs(v, t, needs):
         return {}
-    limits = {capacity.name: int(capacity) for capacity in capacities_in(t)}
+    # Those of a fold may differ under one name. The tightest comes last, and counts.
+    limits = {each.name: int(each) for each in sorted(capacities_in(t), key=abs, reverse=True)}
     return {name: n for name, n in needs.items() if _exceeds(name, n, limits[name])}
 
 

@@ -212,7 +212,7 @@ class Instance:
     refinements: tuple[BoundRefinement, ...] = ()
     scenarios: tuple[Scenario, ...] = ()
     depths: dict[str, int] = field(default_factory=dict)
-    """The capacities for the depth of recursive definitions."""
+    """The capacities of no variable: the depth of recursion, and what it and folds compute."""
     view: tuple[ir.Expr, ...] = ()
     """If not empty, `check` identifies states by these expressions (view.py)."""
     unhidden: Model | None = None

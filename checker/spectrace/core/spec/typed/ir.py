@@ -29,6 +29,8 @@ from spectrace.core.spec.typed.tree import Tree
 from spectrace.core.spec.typed.types import Type
 from spectrace.core.spec.typed.values import base_name as base_name
 
+TIE = "two elements have the same key, and a set has no order that could decide"
+ENDLESS = "this definition calls itself without end"
 NETWORK_CAPACITY = "the capacity of the network"  # the target of a `Fit` that limits the network
 
 
@@ -156,6 +158,8 @@ class Fold(Expr):
     - "union": of sets.
     - "concat": of sequences. The domain is a set of numbers, taken in ascending order.
     - "only": the value for the single element. Only the expansion of an operator makes it.
+    - "sort": the body is a pair (key, item), and the result is the sequence of the items, by
+      ascending keys. It fails if two keys are equal. `where` is true.
     """
 
     kind: str
@@ -193,6 +197,42 @@ class Let(Expr):
     name: str
     value: Expr
     body: Expr
+
+
+@dataclass(frozen=True)
+class Reduce(Expr):
+    """Starts with `value`, and replaces it by `body` for each number of `domain`, ascending.
+
+    `name` is bound to the pair of the result so far and the number.
+    """
+
+    name: str
+    value: Expr
+    domain: Expr
+    body: Expr
+
+
+@dataclass(frozen=True)
+class Recursion(Expr):
+    """Calls a recursive function, whose parameter is `name`, with the argument `value`.
+
+    The body uses no other local, except in a Recur of an enclosing function. Nesting more than
+    `depth` calls overflows that capacity. In a Program, the result is then false if it is a bool,
+    and otherwise arbitrary. Levels instance and program only.
+    """
+
+    name: str
+    value: Expr
+    body: Expr
+    depth: int
+
+
+@dataclass(frozen=True)
+class Recur(Expr):
+    """Calls the enclosing Recursion that binds the name `function` again, with another argument."""
+
+    function: Local
+    value: Expr
 
 
 @dataclass(frozen=True)

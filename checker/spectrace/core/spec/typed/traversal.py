@@ -16,11 +16,11 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.field_tables import read_fields
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.operators.table import FALSE, fresh_name
-from spectrace.core.spec.typed.types import Type, Unknown
+from spectrace.core.spec.typed.types import Tuple, Type, Unknown
 
 Env = dict[str, ir.Expr]
 Block = tuple[ir.Stmt, ...]
-BINDERS = ir.Quant, ir.Fold, ir.SetOf, ir.Mapping, ir.Let
+BINDERS = ir.Quant, ir.Fold, ir.SetOf, ir.Mapping, ir.Let, ir.Reduce, ir.Recursion
 NO_NAMES = frozenset[str]()
 # the most common nodes, tested first because `match` is slow
 LEAVES = frozenset((ir.Const, ir.Local, ir.Read))
@@ -97,7 +97,7 @@ def parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
             return e.domain, e.where, e.body
         case ir.Mapping():
             return (e.body,)
-        case ir.Let():
+        case ir.Let() | ir.Recursion():
             return e.value, e.body
         case ir.Fit():
             return (e.value,)
@@ -105,6 +105,10 @@ def parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
             return e.args
         case ir.Sent():
             return tuple(a for a in (*e.args, e.to, e.sender) if a is not None)
+        case ir.Reduce():
+            return e.value, e.domain, e.body
+        case ir.Recur():
+            return e.function, e.value
         case ir.Enabled():
             return tuple(a for a in e.args if a is not None)
     return ()
@@ -133,7 +137,9 @@ def _compute_free_names(e: ir.Expr) -> frozenset[str]:
             return inner | {""}
         case ir.Quant() | ir.Fold() | ir.SetOf():
             return free_names(e.domain) | (inner - {e.name})
-        case ir.Let():
+        case ir.Reduce():
+            return free_names(e.value) | free_names(e.domain) | (inner - {e.name})
+        case ir.Let() | ir.Recursion():
             return free_names(e.value) | (inner - {e.name})
         case ir.Mapping():
             return inner - {e.name}
@@ -173,7 +179,7 @@ def _substitute(env: Env, e: ir.Expr) -> ir.Expr:
     is_same = isinstance(e, ir.Let) and is_local(e.value, e.name) and e.name not in env
     if captured and not is_same and not free_names(e).isdisjoint(captured):
         name = fresh_name(ir.base_name(e.name))
-        rest[e.name] = ir.Local(_bound_type(e), name)
+        rest[e.name] = ir.Local(bound_type(e), name)
         e = replace(e, name=name)
     elif e.name not in env:
         return map_parts(e, change)
@@ -183,10 +189,12 @@ def _substitute(env: Env, e: ir.Expr) -> ir.Expr:
     return _map_fields(_map_fields(e, change, *outside), partial(_substitute, rest), *inside)
 
 
-def _bound_type(e: Any) -> Type:
+def bound_type(e: Any) -> Type:
     """Returns the type of the name that a binder binds."""
-    if isinstance(e, ir.Let):
+    if isinstance(e, ir.Let | ir.Recursion):
         return e.value.type
+    if isinstance(e, ir.Reduce):
+        return Tuple((e.type, getattr(e.domain.type, "elem", Unknown())))
     if isinstance(e, ir.Mapping):
         return getattr(e.type, "key", Unknown())
     return getattr(e.domain.type, "elem", Unknown())
@@ -251,10 +259,14 @@ def map_parts(e: ir.Expr, change: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
             return _map_fields(e, change, "domain", "where", "body")
         case ir.Mapping():
             return _map_fields(e, change, "body")
-        case ir.Let():
+        case ir.Let() | ir.Recursion():
             return _map_fields(e, change, "value", "body")
         case ir.Fit():
             return _map_fields(e, change, "value")
+        case ir.Reduce():
+            return _map_fields(e, change, "value", "domain", "body")
+        case ir.Recur():
+            return _map_fields(e, change, "function", "value")
         case ir.Call():
             return replace(e, args=tuple(map(change, e.args)))
         case ir.Sent():

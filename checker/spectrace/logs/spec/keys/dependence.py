@@ -171,6 +171,11 @@ class Classifier:
                 return self._quantifier(e, scope)
             case ir.SetOf() | ir.Fold():
                 return self._comprehension(e, scope)
+            case ir.Reduce():
+                inputs = _join(self.plain(e.value, scope), self.plain(e.domain, scope))
+                # A later round also gets what the body has read.
+                first = _join(inputs, self.plain(e.body, scope.bind(e.name, inputs)))
+                return _join(first, self.plain(e.body, scope.bind(e.name, first)))
             case ir.Mapping():
                 return self._mapping(e, scope)
             case ir.Let():

@@ -167,6 +167,15 @@ class Evaluator(UnboundedOperators):
                 return self._quantify(e, env, partial(self.formula, e.body), e.kind)
             case ir.SetOf():
                 return self._set_of(e, env)
+            case ir.Reduce():
+                hint = "use `sum`, `min` or `max`, or keep the result in a variable"
+                raise NotEncodable("`reduce` has no encoding for any size", hint, node=e)
+            case ir.Fold(kind="sort"):
+                hint = "take the next element: `choose x in S where forall y in S. f(x) <= f(y)`"
+                raise NotEncodable("sorting by a key has no encoding for any size", hint, node=e)
+            case ir.Apply(op="reachable"):
+                hint = "keep the paths in a ghost, or state that a rank falls along each edge"
+                raise NotEncodable("`reachable` has no encoding for any size", hint, node=e)
             case ir.Fold():
                 return self._fold(e, env)
             case ir.Mapping():

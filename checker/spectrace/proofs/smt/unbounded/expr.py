@@ -68,6 +68,8 @@ class UnboundedExpressions(Evaluator):
                 return both(self.defined(e.value, env), self.expression_fits(e.type, e.value, env))
             case ir.Quant():
                 return self._defined_for_all(e, env, partial(self.defined, e.body))
+            case ir.Reduce() | ir.Fold(kind="sort"):
+                return self.formula(e, env)  # which refuses them
             case ir.SetOf() | ir.Fold():
                 return self._defined_fold(e, env)
             case ir.Mapping():

@@ -76,6 +76,10 @@ class CostModel:
                 return unrolled if unrolled <= self.budget else 8 + body_cost
             case ir.Let():
                 return self(e.value) + self(e.body)
+            case ir.Reduce():
+                return 10 + self(e.value) + self(e.domain) + self(e.body)
+            case ir.Recursion() | ir.Recur():
+                return 20 + self(e.value)
             case ir.Fit():
                 return self(e.value) + (0 if isinstance(e.type, types.Int | types.Bool) else 4)
             case ir.Require() | ir.Check():

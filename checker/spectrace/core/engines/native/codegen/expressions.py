@@ -26,7 +26,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-from spectrace.core.engines.native.codegen import repeats
+from spectrace.core.engines.native.codegen import functions, repeats
 from spectrace.core.engines.native.codegen.costs import QUORUM_BUDGET, CostModel, is_simple
 from spectrace.core.engines.native.codegen.counting import count_subsets
 from spectrace.core.engines.native.codegen.domains import (
@@ -55,7 +55,12 @@ from spectrace.core.engines.native.codegen.loops import (
     unroll_mask,
 )
 from spectrace.core.engines.native.codegen.values.comparisons import is_less
-from spectrace.core.engines.native.codegen.values.compounds import make_array, set_element
+from spectrace.core.engines.native.codegen.values.compounds import (
+    get_part,
+    make_array,
+    make_product,
+    set_element,
+)
 from spectrace.core.engines.native.codegen.values.conversions import convert
 from spectrace.core.engines.native.codegen.values.elements import each_element
 from spectrace.core.engines.native.codegen.values.operands import (
@@ -70,18 +75,24 @@ from spectrace.core.engines.native.codegen.values.packed import (
     allocate,
     as_bit,
     as_number,
+    copy_to_stack,
     load_if_small,
     make_constant,
     snapshot,
     store_temporary,
 )
 from spectrace.core.engines.native.codegen.values.ranks import from_rank
-from spectrace.core.engines.native.codegen.values.updates import append_element, insert_element
+from spectrace.core.engines.native.codegen.values.updates import (
+    append_element,
+    insert_by_key,
+    insert_element,
+)
 from spectrace.core.spec.lower.layout import WORD, TooWide, is_mask, is_rankable
 from spectrace.core.spec.lower.packing import StateLayout
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.operators import TABLE
 from spectrace.core.spec.typed.operators.table import TRUE, apply, number
+from spectrace.core.spec.typed.traversal import bound_type
 
 Env = dict[str, Val]  # the values of the bound variables
 
@@ -118,6 +129,9 @@ class ExpressionEmitter(Emitter):
         self._operators = NativeOperators(Emitter(fn, module))
         self.tables: repeats.Tables = {}  # the tables of the open scopes, by id() of the expression
         self._in_scope = False  # an enclosing loop has opened a scope
+        self.callees: functions.Callees = {}  # empty outside of recursive functions
+        self.contexts: dict[str, str] = {}  # on the stack, for each recursive function called here
+        self.frames = 1  # how many calls of this function may be on the stack
 
     # repeated expressions (repeats.py)
 
@@ -203,8 +217,16 @@ class ExpressionEmitter(Emitter):
                 return load_if_small(self, result)
             case ir.Fold(kind="sum"):
                 return self._sum(e, env)
+            case ir.Fold(kind="sort"):
+                return self._sort(e, env)
             case ir.Fold():
                 return self._pick(e, env)
+            case ir.Reduce():
+                return self._reduce(e, env)
+            case ir.Recursion():
+                return functions.call_function(self, e, self.value(e.value, env))
+            case ir.Recur():
+                return functions.call_again(self, e, self.value(e.value, env))
         raise AssertionError(e)
 
     def value_as(self, e: ir.Expr, env: Env, t: types.Type) -> Val:
@@ -314,7 +336,7 @@ class ExpressionEmitter(Emitter):
         result = allocate(self, e.type)
         with self.fn.loop(types.card(key_type)) as (i, _, _):
             if self.module.iterations(e) > INTERRUPTIBLE:
-                self._poll_halt()
+                self.poll_halt()
             inner = {**env, e.name: from_rank(self, i, key_type)}
             set_element(self, result, i, self.value(e.body, inner))
         return load_if_small(self, result)
@@ -352,6 +374,32 @@ class ExpressionEmitter(Emitter):
 
         self._comprehend(e, env, 5, add)
         return Val(e.type, fn.load(total, bits=bits))
+
+    def _sort(self, e: ir.Fold, env: Env) -> Val:
+        pairs = allocate(self, types.Seq(e.body.type, max_length(e.type)))
+
+        def insert(element: Val, _: str) -> None:
+            insert_by_key(self, pairs, self.value(e.body, {**env, e.name: element}))
+
+        self._loop_without_unrolling(e, env, insert)
+        result = allocate(self, e.type)
+        with each_element(self, pairs) as (pair, _):
+            append_element(self, result, get_part(self, pair, 1))
+        return load_if_small(self, result)
+
+    def _reduce(self, e: ir.Reduce, env: Env) -> Val:
+        result = copy_to_stack(self, self.value_as(e.value, env, e.type))
+
+        def update(index: Val, _: str) -> None:
+            inner = {**env, e.name: make_product(self, bound_type(e), (result, index))}
+            store_temporary(self, result, self.value_as(e.body, inner, e.type))
+
+        self._loop_without_unrolling(e, env, update)
+        return load_if_small(self, result)
+
+    def _loop_without_unrolling(self, e: ir.Fold | ir.Reduce, env: Env, body: LoopBody) -> None:
+        iterations = self.module.iterations(e.body)
+        self.for_each(e.domain, env, body, cost=1, budget=0, iterations=iterations)
 
     def _pick(self, e: ir.Fold, env: Env) -> Val:
         """Emits the fold "min" or "max", or "only", which takes the one element that passes."""
@@ -595,12 +643,12 @@ class ExpressionEmitter(Emitter):
 
     def _with_halt_poll(self, body: LoopBody) -> LoopBody:
         def visit(element: Val, more: str) -> None:
-            self._poll_halt()
+            self.poll_halt()
             body(element, more)
 
         return visit
 
-    def _poll_halt(self) -> None:
+    def poll_halt(self) -> None:
         """Emits code that returns at once if the function should stop."""
         fn = self.fn
         self.module.polls_halt = True

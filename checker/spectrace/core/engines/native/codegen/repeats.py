@@ -30,7 +30,14 @@ from spectrace.core.engines.native.codegen.values.packed import (
 )
 from spectrace.core.spec.lower.layout import WORD, TooWide, layout
 from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.traversal import BINDERS, LEAVES, expressions_of, free_names, parts
+from spectrace.core.spec.typed.traversal import (
+    BINDERS,
+    LEAVES,
+    bound_type,
+    expressions_of,
+    free_names,
+    parts,
+)
 
 MIN_ITERATIONS = 16  # a scope whose loops have fewer iterations in all gets no tables
 MIN_WORK = 300  # the least nodes, counted in every iteration, that are worth a look-up
@@ -149,6 +156,9 @@ class _RepeatFinder:
                     self.repeated[id(e)] = e, keys
                     # With the table, its parts are evaluated only once for each entry.
                     evaluations = cases
+        if isinstance(e, ir.Recursion):  # its body is a function of its own
+            self.visit(e.value, bound, evaluations)
+            return
         if not isinstance(e, BINDERS):
             for part in parts(e):
                 self.visit(part, bound, evaluations)
@@ -173,6 +183,10 @@ class _RepeatFinder:
         match e:
             case ir.Let():
                 return 1, e.value.type, 1
+            case ir.Recursion():
+                return 1, e.value.type, e.depth
+            case ir.Reduce():
+                return 2, bound_type(e), self.iterations.bound_loop(e.domain, 0)
             case ir.Mapping(type=types.MapOf(key, _)):
                 return 0, key, types.card(key)
             case ir.Quant() | ir.SetOf() | ir.Fold():

@@ -179,6 +179,7 @@ class ActionReader:
             )
         useless = infer.boolean(first.cond, "the condition of `discard`")
         guard = ir.Require(ir.Apply(BOOL, "not", (useless,)), span=first.span)
+        infer.assume(guard.cond)
         return useless, (guard, *Statements(infer).block(h.body[1:]))
 
     def _declare_fields(self, h: s.Handler, infer: Infer) -> list[str]:

@@ -14,6 +14,8 @@ iterations in commute.py.
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.actions.procedures import inline_procedure
 from spectrace.core.spec.language.infer import Infer
@@ -25,11 +27,13 @@ from spectrace.core.spec.language.rules.lookup import (
     report_missing_field,
 )
 from spectrace.core.spec.language.rules.operators import report_bare_element, resolve_overload
+from spectrace.core.spec.language.rules.options import unwrap_if_present
 from spectrace.core.spec.language.rules.quantifiers import check_elements
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.language.wording import a_kind, describe_fields, kind_of, pluralize
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.operators.table import TRUE
+from spectrace.core.spec.typed.traversal import parts
 from spectrace.core.spec.typed.types import (
     Int,
     MapOf,
@@ -81,6 +85,7 @@ class Statements:
             case s.Require():
                 cond = self.infer.boolean(stmt.cond, "the condition of `require`")
                 out.append(ir.Require(cond, span=stmt.span))
+                self.infer.assume(cond)
             case s.Discard():
                 self.report.error(
                     "E419",
@@ -102,6 +107,7 @@ class Statements:
                 self._loop(stmt, out)
             case s.Send():
                 self._send(stmt, out)
+                self._forget(self._reads_network)
             case s.Run():
                 out += inline_procedure(self.infer, stmt.call, self.running, self.block)
 
@@ -114,6 +120,7 @@ class Statements:
             out.append(ir.Choose(local.name, local.type, domain, TRUE, span=stmt.span))
         if stmt.where:
             where = self.infer.boolean(stmt.where, "the condition")
+            self.infer.assume(where)
             last = out[-1]
             assert isinstance(last, ir.Choose)
             out[-1] = ir.Choose(last.name, last.type, last.domain, where, span=stmt.span)
@@ -122,18 +129,36 @@ class Statements:
         """Translates the arms of an `if` from the index `arm` on, as nested two-way branches."""
         cond, body = stmt.arms[arm]
         test = self.infer.boolean(cond, "the condition")
-        then = self.block(body)
+        with self.infer.nested_scope():
+            self.infer.assume(test)
+            then = self.block(body)
+            after_then = self.scope.present
+        self.infer.assume(test, False)
         if arm + 1 < len(stmt.arms):
             orelse: tuple[ir.Stmt, ...] = (self._branch(stmt, arm + 1),)
         else:
             orelse = self.block(stmt.orelse or [])
+        self.scope.present &= after_then
         return ir.IfStmt(test, then, orelse, span=cond.span)
 
     def _loop(self, stmt: s.For, out: list[ir.Stmt]) -> None:
         domain = self.infer.domain(stmt.domain)
+        # No iteration can read what another assigns (commute.py), so earlier tests hold in each.
+        before = self.scope.present
         with self.infer.bind(stmt.name, element(domain.type), "the name of the `for`") as local:
             body = self.block(stmt.body)
+        self.scope.present &= before
         out.append(ir.ForAll(local.name, domain, body, span=stmt.span))
+
+    def _forget(self, may_have_changed: Callable[[ir.Expr], bool]) -> None:
+        """Ends the effect of the tests that have shown options not to be `none`."""
+        self.scope.present = frozenset(x for x in self.scope.present if not may_have_changed(x))
+
+    def _reads_network(self, e: ir.Expr) -> bool:
+        called = self.names.defs_by_key.get(e.name) if isinstance(e, ir.Call) else None
+        if isinstance(e, ir.Sent | ir.InFlight) or (called and called.footprint.sent):
+            return True
+        return any(map(self._reads_network, parts(e)))
 
     # ── assignment ──
 
@@ -152,6 +177,7 @@ class Statements:
         value = self._value(stmt, v, path, t)
         self.scope.ghosts = before
         out.append(ir.Assign(v.key, tuple(path), value, span=stmt.span))
+        self._forget(lambda option: v.key in self.names.reads(option))
 
     def _value(self, stmt: s.Assign, v: Variable, path: list[ir.Expr | str], t: Type) -> ir.Expr:
         """Returns the expression that an assignment stores; `x += e` is `x := x + e`."""
@@ -159,7 +185,10 @@ class Statements:
         value = self.infer.expr(stmt.value)
         if stmt.op == ":=":
             return self.infer.fit(value, t, what, stmt.value.span)
-        if not isinstance(t, Int | Set | Seq | Unknown) or (isinstance(t, Seq) and stmt.op == "-="):
+        old = unwrap_if_present(self._old(v, path, stmt), self.scope.present)
+        kind = old.type if isinstance(t, Option) else t
+        can_append = isinstance(kind, Seq) and stmt.op == "+="
+        if not isinstance(kind, Int | Set | Unknown) and not can_append:
             self.report.error(
                 "E302",
                 f"`{stmt.op}` does not take {kind_of(t)}",
@@ -168,10 +197,9 @@ class Statements:
             )
             return value
         sign = stmt.op[0]
-        old = self._old(v, path, stmt)
         node = s.Binary(stmt.span, sign, stmt.target, stmt.value, stmt.span)
         placeholder = report_bare_element(self.infer, node, stmt.op, old, value)
-        op = resolve_overload(sign, t, value.type)
+        op = resolve_overload(sign, kind, value.type)
         combined = placeholder or self.infer.apply(
             op, [old, value], node, [stmt.target, stmt.value], label=f"`{stmt.op}`"
         )

@@ -37,7 +37,7 @@ from spectrace.core.spec.typed.types import BOOL, INT, Int, MapOf, Type
 # The least and the greatest value of a number; None where unknown.
 Bounds = tuple[int | None, int | None]
 ACCUMULATIONS = {"add": "add", "sub": "add", "union": "union", "diff": "diff"}
-ZERO = ir.Const(INT, 0)
+ZERO: ir.Expr = ir.Const(INT, 0)
 ONE = ir.Const(INT, 1)
 NETWORK = ""  # a pseudo-variable for the sent messages
 

@@ -109,10 +109,14 @@ class ExpressionRules(Children):
     def binder(self, c: list[Any]) -> s.Binder:
         """`x, y: T` or `x, y in S`. The node has either the type or the set, and None for the
         other."""
-        kind = isinstance(c[-1], s.TypeExpr)
-        return s.Binder(
-            span_over(c), self.idents(c[:-1]), c[-1] if kind else None, None if kind else c[-1]
-        )
+        t, domain = (c[-1], None) if isinstance(c[-1], s.TypeExpr) else (None, c[-1])
+        return s.Binder(span_over(c), self.idents(c[:-1]), t, domain, c[0] == "(")
+
+    def local(self, c: list[Any]) -> s.Expr:
+        return s.Local(span_over(c), self.ident(c[1]), c[3], c[5])
+
+    def lambda_(self, c: list[Any]) -> s.Expr:
+        return s.Lambda(span_over(c), self.idents(c), c[-1])
 
     def with_(self, c: list[Any]) -> s.Expr:
         return s.With(span_over(c), c[0], [x for x in c if isinstance(x, s.Update)])

@@ -145,10 +145,10 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
     ),
     (r"\b(ENABLED)\s+$", r"\w", "`ENABLED` is not an operator", write_instead("enabled")),
     (
-        r"\b(lambda)\s*$",
+        r"\b(lambda)\s*(?:\w+\s*,\s*)?(?:\([\w, ]*\))?$",
         r"[\w:]",
-        "functions are not values",
-        "`[f(x) for x in q if c]` maps and filters a sequence",
+        "the parameters of a `lambda` are plain names",
+        "`lambda p: p[0]`, `lambda total, x: total + x`",
     ),
     (
         r"\[[^\]]*:[^\]]*$",
@@ -157,9 +157,9 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         "`reversed(q)`, or `[q[i] for i in indices(q) if c]`",
     ),
     (
-        r"\b(?:forall|exists|choose)\s+$",
+        r"\b(?:choose|let|for)\s+$",
         r"\(",
-        "only a comprehension can unpack tuples",
+        "only a comprehension or a quantifier can unpack tuples",
         "of a tuple `p`: `p[0]`, `p[1]`",
     ),
     (

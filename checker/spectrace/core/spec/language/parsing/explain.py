@@ -47,6 +47,7 @@ from spectrace.core.spec.language.parsing.raw_lines import open_before
 from spectrace.core.spec.language.syntax import DECLARATIONS, MEMBERS, STATEMENTS
 
 OPERANDS = s.words("NAME NUMBER NOT LPAR FORALL EXISTS SELF SENT TRUE FALSE NONE")
+LET_HINT = "write `let x = 1. x + x`, or begin a line with the `let` and go on directly below it"
 CONTINUE_HINT = "to continue on the next line, use brackets or indent it further"
 
 
@@ -76,7 +77,8 @@ def explain(source: Source, error: UnexpectedInput | BadIndent) -> Diagnostic:
 def expected_terminals(e: UnexpectedInput) -> frozenset[str]:
     """Returns the terminals that the parser would have accepted at an error."""
     parser: Any = e.interactive_parser
-    return frozenset(parser.accepts()) - {"ALWAYS", "EVENTUALLY"}  # they are also names
+    # These are special cases of a name and of a comma.
+    return frozenset(parser.accepts()) - {"ALWAYS", "EVENTUALLY", "LAMBDA", "COMMA_BEFORE_UPDATE"}
 
 
 def _match_common_error(source: Source, line: int, column: int) -> Problem | None:
@@ -130,7 +132,7 @@ def _explain_token(source: Source, e: UnexpectedToken) -> Problem:
     if common := _match_common_error(source, line, start):
         return common
     before = (e.token_history or [None])[-1]
-    if before is not None and before.type == "NAME" and before in s.RESERVED and "PLUS" in accepts:
+    if before is not None and before.type == "NAME" and before in s.KEYWORDS and "PLUS" in accepts:
         # The parser notices only at the next token that a reserved word is used as a name.
         text = f"`{before}` is not allowed here"
         return Problem("E103", text, span_of(before), "an expression", reserved_word_hint(before))
@@ -190,6 +192,8 @@ def _explain_layout(
         text = f"this line is indented deeper than line {above}, so it continues it"
         expected = f"{indent} spaces before a new line of the block" if indent else top_level
         return Problem("E104", text, at, f"{expected}, or the rest of line {above}")
+    if "DOT" in accepts and above and re.search(r"\blet\b", _code(source, above)):
+        return Problem("E103", "the `let` above has not ended", at, None, LET_HINT)
     if token.type == "_INDENT" or (at.column > 1 and accepts & {"SORT", "PROTOCOL"}):
         text = "this line is indented, but no line above opens a block"
         return Problem("E104", text, at, top_level)
@@ -246,6 +250,8 @@ def _explain_early_end(source: Source, line: int, accepts: frozenset[str]) -> Pr
     hint = None
     if accepts == {"ELSE"}:
         hint = "`a if c else b` needs its `else`"
+    elif "DOT" in accepts and re.search(r"\blet\b", _code(source, line)):
+        hint = LET_HINT
     elif "FORALL" in accepts and "EQUAL" not in accepts:
         hint = CONTINUE_HINT
     # If `:=` may follow a word that is alone on its line, the word was read as the target of an
@@ -340,7 +346,8 @@ GROUPS: list[tuple[str, str, str]] = [
     (
         "an expression",
         "NAME FORALL",
-        "NAME NUMBER TRUE FALSE NONE SELF SENT LPAR LSQB LBRACE NOT MINUS FORALL EXISTS ENABLED",
+        "NAME NUMBER TRUE FALSE NONE SELF SENT LPAR LSQB LBRACE NOT MINUS FORALL EXISTS ENABLED "
+        "LET",
     ),
     ("a value", "NAME SELF", "NAME NUMBER TRUE FALSE NONE SELF SENT LPAR LSQB LBRACE"),
     ("a type", "MAP SEQ", "NAME NUMBER MAP SET SEQ BAG LPAR MINUS"),

@@ -9,6 +9,9 @@ continuation line. Line breaks inside brackets are ignored.
             and b           _NL follows
         x := 1              _NL _DEDENT follow, if the next line is not indented
 
+A `let` that begins a continuation line gets its dot from the next line that is not indented
+further.
+
 This pass also decides whether some words are keywords or names, by the line and block that they are
 in. Tokens are passed on without lookahead, because the lexer depends on the parser's state.
 """
@@ -50,6 +53,37 @@ class BadIndent(Exception):
         self.wanted = wanted
 
 
+class _OpenLets:
+    """Supplies the dots between the `let` lines of an expression."""
+
+    def __init__(self) -> None:
+        # For each `let` or quantifier without its dot yet: the number of brackets around it, and
+        # its indentation if it is a `let` that begins a line, or else -1.
+        self.open: list[tuple[int, int]] = []
+        self.begins_line = False
+
+    def advance(self, token: Token, depth: int, is_inside: bool) -> Iterator[Token]:
+        """Yields the dot that precedes a token, if any. `is_inside`: of a logical line."""
+        if not is_inside:
+            self.open.clear()
+        elif token.type in ("LET", "FORALL", "EXISTS"):
+            has_line = self.begins_line and token.type == "LET"
+            self.open.append((depth, token.column - 1 if has_line else -1))
+        elif token.type == "DOT":
+            del self.open[-1:]
+        elif token.type == "_NL" and self.open:
+            brackets, indent = self.open[-1]
+            if depth == brackets and _next_indent(token) <= indent:
+                self.open.pop()
+                yield make_token_at("DOT", ".", token)
+        self.begins_line = token.type == "_NL"
+
+
+def _next_indent(line_break: Token) -> int:
+    """The token of a line break includes the spaces that begin the next line."""
+    return len(line_break) - line_break.rindex("\n") - 1
+
+
 def apply_layout(stream: Iterator[Token]) -> Iterator[Token]:
     """Turns the line breaks of one text into _NL, _INDENT and _DEDENT. Raises BadIndent."""
     levels = [0]  # the indentation of each open block
@@ -58,7 +92,9 @@ def apply_layout(stream: Iterator[Token]) -> Iterator[Token]:
     first = ""  # the type of the first token of this logical line
     valued = False  # whether this line has had a `=`
     previous = ""  # the type of the preceding token
+    lets = _OpenLets()
     for token in stream:
+        yield from lets.advance(token, depth, is_inside=bool(first))
         if token.type != "_NL":
             if not first and token.type in DECLARATION_WORDS and heads[-1] in NAMING_HEADS:
                 token.type = "NAME"  # a variable may be called `step`
@@ -72,8 +108,7 @@ def apply_layout(stream: Iterator[Token]) -> Iterator[Token]:
             depth += BRACKETS.get(token, 0)
             yield token
         elif depth <= 0:
-            # The token of a line break includes the spaces that begin the next line.
-            indent = len(token) - token.rindex("\n") - 1
+            indent = _next_indent(token)
             opens = first in BLOCK_HEADS or (first == "DEF" and not valued)
             # Any other line break is dropped, as the next line continues this one.
             if indent <= levels[-1] or opens or not first:

@@ -55,7 +55,7 @@ def _needs_brackets(e: s.Expr, level: int, open_ended: int) -> bool:
             return level > TERNARY or open_ended == NOTHING
         case s.LeadsTo():
             return True
-        case s.Quantified() | s.Modal():
+        case s.Quantified() | s.Modal() | s.Local() | s.Lambda():
             return open_ended == NOTHING or level >= SENT
         case s.With():
             return open_ended < ANYTHING or level >= SENT
@@ -235,6 +235,22 @@ def _format_quantifier(e: s.Quantified, open_ended: int) -> list[Doc]:
     ]
 
 
+def _format_local(e: s.Local, open_ended: int) -> list[Doc]:
+    """Formats a `let`, which needs no dot if it has a line of its own."""
+    value = Nest([Break(), *format_expr(e.value)])
+    starts_below = e.value.span.line > e.name.span.line
+    head: list[Doc] = [word(f"let {e.name.name} =", e), Group([value], starts_below)]
+    body: list[Doc] = [Break(), *format_expr(e.body, TERNARY, open_ended)]
+    with_dot = [*head, word_after(".", e.value), *body]
+    return [Group(with_dot, is_split([e.value, e.body]), [*head, *body])]
+
+
+def _format_lambda(e: s.Lambda, open_ended: int) -> list[Doc]:
+    head = word(f"lambda {', '.join(name.name for name in e.params)}:", e)
+    body = Nest([Break(), *format_expr(e.body, TERNARY, open_ended)])
+    return [head, Group([body], is_split([e.params[-1], e.body]))]
+
+
 def _format_modal(e: s.Modal, open_ended: int) -> list[Doc]:
     head = word(f"{e.op} ", e)
     if isinstance(e.body, s.Binary) and (e.body.inside or s.is_temporal(e.body)):
@@ -262,6 +278,8 @@ def format_binders(kind: str, node: s.Node, binders: Sequence[s.Binder]) -> list
 
 def _format_binder(b: s.Binder) -> list[Doc]:
     names = ", ".join(n.name for n in b.names)
+    if b.unpacks:
+        names = f"({names})"
     if b.type is not None:
         return [word(f"{names}: {format_type(b.type)}", b)]
     assert b.domain is not None
@@ -294,9 +312,11 @@ def _format_call(e: s.Call, open_ended: int) -> list[Doc]:
 
 
 def format_arguments(args: list[s.Expr], node: s.Node) -> list[Doc]:
-    return bracket(
-        "(", [format_expr(a, TERNARY, NO_WITH) for a in args], ")", inner_span(node), args
-    )
+    # The body of a `lambda` is often a `with`, and only a named argument could continue that.
+    has_names = any(isinstance(a, s.Keyword) for a in args)
+    ends = [ANYTHING if isinstance(a, s.Lambda) and not has_names else NO_WITH for a in args]
+    items = [format_expr(a, TERNARY, end) for a, end in zip(args, ends, strict=True)]
+    return bracket("(", items, ")", inner_span(node), args)
 
 
 def _format_generators(generators: Sequence[s.Generator]) -> list[Doc]:
@@ -382,6 +402,8 @@ RULES: dict[type[s.Expr], Callable[[Any, int], list[Doc]]] = {
     s.Binary: _format_binary,
     s.Ternary: _format_ternary,
     s.Quantified: _format_quantifier,
+    s.Local: _format_local,
+    s.Lambda: _format_lambda,
     s.Modal: _format_modal,
     s.LeadsTo: format_leads_to,
     s.With: _format_with,

@@ -55,6 +55,7 @@ class Group:
 
     docs: Sequence[Doc]
     broken: bool = False  # always take them: the source had this on several lines
+    as_lines: Sequence[Doc] = ()  # replaces `docs` if the group begins a line, and is broken
 
 
 Doc: TypeAlias = "Text | Break | IfBroken | Nest | Group"
@@ -121,7 +122,9 @@ class _Layout:
                     self.write(d.docs, indent + INDENT, broken, rest)
                 case Group():
                     rest = self._measure_rest(docs[i + 1 :], broken, after)
-                    self.write(d.docs, indent, not self._fits(d, rest), rest)
+                    is_broken = not self._fits(d, rest)
+                    has_lines = d.as_lines and is_broken and not line.text and line.indent == indent
+                    self.write(d.as_lines if has_lines else d.docs, indent, is_broken, rest)
 
     def _measure_rest(self, docs: Sequence[Doc], broken: bool, after: int) -> int:
         """The width up to the next possible line break."""

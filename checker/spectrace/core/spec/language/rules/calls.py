@@ -24,6 +24,7 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.names import Variable
 from spectrace.core.spec.language.resolve import BUILT_IN, RESERVED
+from spectrace.core.spec.language.rules import functions
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.comprehensions import (
     as_set,
@@ -34,6 +35,7 @@ from spectrace.core.spec.language.rules.comprehensions import (
 )
 from spectrace.core.spec.language.rules.definitions import call_definition, check_arity
 from spectrace.core.spec.language.rules.lookup import report_message_as_value, report_missing_field
+from spectrace.core.spec.language.rules.options import as_written
 from spectrace.core.spec.language.rules.queries import check_byzantine, check_enabled
 from spectrace.core.spec.language.wording import a_kind, describe_fields
 from spectrace.core.spec.typed import ir, types
@@ -85,7 +87,7 @@ def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
     if name in checker.names.defs:
         checker.names.use(name, e.name.span)
         return call_definition(checker, checker.names.defs[name], e.args, e)
-    if name in RESERVED or (name in CALLS and not checker.names.declares(name)):
+    if name in RESERVED or (name in BUILT_IN and not checker.names.declares(name)):
         return _check_builtin(checker, e)
     if name == "enabled" and not checker.names.declares(name):
         if not check_arity(checker, e, name, ["A(x)"], e.args):
@@ -251,6 +253,10 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
     name = e.name.name
     if e.generators:
         return _check_fold(checker, e)
+    if name == "reduce":
+        return functions.check_reduce(checker, e)
+    if name in ("sorted", "min", "max") and any(isinstance(a, s.Keyword) for a in e.args):
+        return functions.check_with_key(checker, e)
     if name == "sum":
         if not check_arity(checker, e, name, ["numbers"], e.args):
             return checker.placeholder(e.span)
@@ -271,6 +277,19 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
     args = list(map(checker.expr, e.args))
     if name == "len" and type(args[0]) is ir.Sent:
         return replace(args[0].convert(ir.SentCount, types.INT), span=e.span)
+    if name == "the":
+        args = [as_written(args[0])]
+        # What is computed from a tested option is no option, and `the` then has nothing to do.
+        if not isinstance(args[0].type, types.Option | types.Unknown):
+            return args[0]
+    if name == "reachable":
+        args = functions.as_start_and_pairs(checker, *args)
+    if (
+        name in ("sorted", "min", "max")
+        and len(args) == 1
+        and functions.needs_key(checker, e, args[0])
+    ):
+        return checker.placeholder(e.span)
     if name == "sorted":
         count = "`len({{k for k in keys({m}) if {m}[k] >= x}})` to find the rank of x"
         warn_of_duplicates(checker.report, args[0], count)

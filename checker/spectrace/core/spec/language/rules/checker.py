@@ -23,6 +23,7 @@ from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.hints import unwrap_hint, with_fix
 from spectrace.core.spec.language.names import Names
 from spectrace.core.spec.language.rules.coercion import retype, retype_empty
+from spectrace.core.spec.language.rules.options import as_written, find_present
 from spectrace.core.spec.language.scope import LocalName, Scope
 from spectrace.core.spec.language.typenames import TypeReader
 from spectrace.core.spec.language.uses import NOWHERE, Bound
@@ -94,7 +95,7 @@ class TypeChecker(ABC):
     def fit(self, value: ir.Expr, t: Type, what: str, span: Span) -> ir.Expr:
         """The value converted to type t. Reports an error if the types are incompatible."""
         # A literal such as `none`, `{}` or `[]` takes its type from t.
-        value = retype(value, t)
+        value = retype(as_written(value) if isinstance(t, Option) else value, t)
         if not fits(value.type, t):
             return self.reject(
                 "E301",
@@ -149,6 +150,19 @@ class TypeChecker(ABC):
 
     def text(self, e: s.Expr) -> str:
         return self.report.source.snippet(e.span)
+
+    # ── options after a test ──
+
+    def assume(self, condition: ir.Expr, truth: bool = True) -> None:
+        """Notes the options that are not `none` from here on, as a condition has this value."""
+        self.scope.present |= find_present(condition, truth)
+
+    @contextmanager
+    def nested_scope(self) -> Iterator[None]:
+        """What is declared or assumed within a `with` block ends with it."""
+        outer = dict(self.scope.locals), self.scope.present
+        yield
+        self.scope.locals, self.scope.present = outer
 
     # ── bound names ──
 

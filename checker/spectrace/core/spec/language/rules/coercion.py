@@ -66,6 +66,9 @@ def _retype_parts(e: ir.Expr, t: Type) -> ir.Expr:
             orelse = retype_empty(e.orelse, t)
             if then is not e.then or orelse is not e.orelse:
                 return replace(e, type=join(then.type, orelse.type), then=then, orelse=orelse)
+        case ir.Let(), _:
+            body = retype_empty(e.body, t)
+            return e if body is e.body else replace(e, type=body.type, body=body)
         case ir.Mapping(type=MapOf(key, _)), MapOf(_, val):
             body = retype_empty(e.body, val)
             return e if body is e.body else replace(e, type=MapOf(key, body.type), body=body)

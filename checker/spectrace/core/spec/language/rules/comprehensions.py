@@ -119,17 +119,7 @@ def _collect_sequence(
     """`[body for …]`"""
     g, *rest = generators
     with _generator_scope(checker, g) as loop:
-        if not loop.ordered:
-            hint = "a set is `{… for …}`"
-            if is_ordered(element(loop.domain.type)):
-                hint = f"in ascending order it is `sorted({checker.text(g.domain)})`"
-            checker.report.error(
-                "E306",
-                "a set has no order",
-                g.domain.span,
-                "a sequence, or a range of numbers",
-                hint,
-            )
+        check_ordered(checker, loop, g.domain, "a set is `{… for …}`")
         where = _check_filter(checker, g)
         if rest:
             inner = _collect_sequence(checker, rest, body, at)
@@ -137,6 +127,15 @@ def _collect_sequence(
             item = checker.expr(body)
             inner = ir.Apply(types.Seq(item.type), "seq", (item,), span=body.span)
         return loop.fold(inner.type, "concat", where, inner, at)
+
+
+def check_ordered(checker: TypeChecker, loop: ComprehensionLoop, items: s.Expr, hint: str) -> None:
+    """Reports a loop over a set. `hint` is for elements that have no order."""
+    if not loop.ordered:
+        if is_ordered(element(loop.domain.type)):
+            hint = f"in ascending order it is `sorted({checker.text(items)})`"
+        expected = "a sequence, or a range of numbers"
+        checker.report.error("E306", "a set has no order", items.span, expected, hint)
 
 
 def fold_generators(
@@ -165,7 +164,7 @@ def fold_generators(
 
 def check_sum(checker: TypeChecker, items: s.Expr, at: Span) -> ir.Expr:
     """`sum(items)`"""
-    loop, x = _make_loop(checker, items, s.Ident(items.span, "x"))
+    loop, x = make_loop(checker, items, s.Ident(items.span, "x"))
     warn_of_duplicates(checker.report, loop.domain, "`sum({m}[k] for k in keys({m}))`")
     term = _check_operand(checker, "sum", x, items)
     return loop.fold(types.INT, "sum", TRUE, term, at)
@@ -182,20 +181,21 @@ def _check_operand(checker: TypeChecker, kind: str, operand: ir.Expr, body: s.Ex
 
 
 def _check_filter(checker: TypeChecker, g: s.Generator) -> ir.Expr:
-    return checker.boolean(g.where, "the condition") if g.where else TRUE
+    where = checker.boolean(g.where, "the condition") if g.where else TRUE
+    checker.assume(where)
+    return where
 
 
 @contextmanager
 def _generator_scope(checker: TypeChecker, g: s.Generator) -> Iterator[ComprehensionLoop]:
     """Binds the names of a `for` within the `with` block."""
-    loop, x = _make_loop(checker, g.domain, g.names[0])
-    outer = dict(checker.scope.locals)
-    _bind_names(checker, g, x)
-    yield loop
-    checker.scope.locals = outer
+    loop, x = make_loop(checker, g.domain, g.names[0])
+    with checker.nested_scope():
+        bind_names(checker, g.names, g.domain, x)
+        yield loop
 
 
-def _make_loop(
+def make_loop(
     checker: TypeChecker, items: s.Expr, first: s.Ident
 ) -> tuple[ComprehensionLoop, ir.Expr]:
     """Returns a loop over a set or sequence, and the expression for its current element.
@@ -226,13 +226,13 @@ def _make_loop(
     return ComprehensionLoop(x.name, domain, ordered), x
 
 
-def _bind_names(checker: TypeChecker, g: s.Generator, value: ir.Expr) -> None:
+def bind_names(checker: TypeChecker, names: list[s.Ident], domain: s.Node, value: ir.Expr) -> None:
     """Binds one name to the element, or several names to the components of a tuple."""
-    if len(g.names) == 1:
-        checker.stands_for(g.names[0], value, BOUND_NAME)
+    if len(names) == 1:
+        checker.stands_for(names[0], value, BOUND_NAME)
         return
     for i, (name, t) in enumerate(
-        zip(g.names, _component_types(checker, g, value.type), strict=True)
+        zip(names, _component_types(checker, names, domain, value.type), strict=True)
     ):
         if isinstance(t, types.Unknown):
             component = checker.placeholder(name.span)
@@ -241,18 +241,20 @@ def _bind_names(checker: TypeChecker, g: s.Generator, value: ir.Expr) -> None:
         checker.stands_for(name, component, BOUND_NAME)
 
 
-def _component_types(checker: TypeChecker, g: s.Generator, t: types.Type) -> tuple[types.Type, ...]:
+def _component_types(
+    checker: TypeChecker, pattern: list[s.Ident], source: s.Node, t: types.Type
+) -> tuple[types.Type, ...]:
     """The types of the names that unpack an element of type t."""
-    names = [n.name for n in g.names]
+    names = [n.name for n in pattern]
     if isinstance(t, types.Tuple) and len(t.elems) == len(names):
         return t.elems
     if not isinstance(t, types.Unknown):
-        domain = checker.text(g.domain)
+        domain = checker.report.source.snippet(source.span)
         checker.report.error(
             "E306",
             f"`{', '.join(names)}` unpacks tuples of {len(names)} components, "
             f"and an element of `{domain}` is {value_of_type(t)}",
-            g.names[0].span.to(g.names[-1].span),
+            pattern[0].span.to(pattern[-1].span),
             "one name for each component",
             f"for several elements write `{' '.join(f'for {n} in {domain}' for n in names)}`",
         )
@@ -278,7 +280,7 @@ def check_map_comprehension(checker: TypeChecker, e: s.Mapping) -> ir.Expr:
             _report_not_total(checker, g.where, "no `if`")
         total = total and whole
         t = element(domain.type)
-        parts += [t] if len(g.names) == 1 else _component_types(checker, g, t)
+        parts += [t] if len(g.names) == 1 else _component_types(checker, g.names, g.domain, t)
     total = total and not any(isinstance(t, types.Unknown) for t in parts)
     key = parts[0] if len(parts) == 1 else types.Tuple(tuple(parts))
     local = ir.Local(

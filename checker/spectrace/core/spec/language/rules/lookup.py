@@ -25,6 +25,7 @@ from collections.abc import Iterable
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.building.expressions import reserved_word_hint
 from spectrace.core.spec.language.names import Process, Variable, nearest
 from spectrace.core.spec.language.resolve import BUILT_IN
 from spectrace.core.spec.language.rules.access import may_read, report_not_local
@@ -161,6 +162,9 @@ def _check_out_of_scope(checker: TypeChecker, e: s.Name) -> ir.Expr:
         checker.report.error(
             "E210", f"`{e.name}` is built in and needs arguments", e.span, f"`{usage}`"
         )
+    elif hint_for_type := reserved_word_hint(e.name):
+        text = f"`{e.name}` is not allowed here"
+        checker.report.error("E103", text, e.span, "an expression", hint_for_type)
     elif e.name == "_":
         checker.report.error(
             "E203",

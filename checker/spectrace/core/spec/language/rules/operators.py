@@ -18,6 +18,7 @@ from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.hints import write_instead
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.coercion import retype_empty
+from spectrace.core.spec.language.rules.options import as_written
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.language.wording import describe, fits, value_of_type
 from spectrace.core.spec.typed import ir, types
@@ -58,12 +59,17 @@ def check_binary(checker: TypeChecker, e: s.Binary) -> ir.Expr:
         e = e.left
         chain.append(e)
     chain.reverse()
+    operands = [checker.expr(e.left)]
+    with checker.nested_scope():
+        for x in chain:
+            if x.op in s.CONNECTIVES:
+                checker.assume(operands[-1], x.op != "or")
+            operands.append(checker.expr(x.right))
     if len(chain) > MAX_CHAIN and e.op in ASSOCIATIVE and all(x.op == e.op for x in chain):
-        operands = [checker.expr(e.left), *(checker.expr(x.right) for x in chain)]
         return _build_balanced(checker, chain, operands, 0, len(operands))
-    result = checker.expr(e.left)
-    for x in chain:
-        result = _check_operation(checker, x, result, checker.expr(x.right))
+    result = operands[0]
+    for x, right in zip(chain, operands[1:], strict=True):
+        result = _check_operation(checker, x, result, right)
     return result
 
 
@@ -93,9 +99,9 @@ def _check_operation(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: ir
         then, orelse = {"and": (b, FALSE), "or": (TRUE, b), "implies": (b, TRUE)}[e.op]
         return ir.If(types.BOOL, a, then, orelse, span=e.span)
     if e.op in COMPARE:
-        return _check_comparison(checker, e, left, right)
+        return _check_comparison(checker, e, as_written(left), as_written(right))
     if e.op in ("in", "not in"):
-        return _check_membership(checker, e, left, right)
+        return _check_membership(checker, e, as_written(left), right)
     return _check_arithmetic(checker, e, left, right)
 
 
@@ -228,8 +234,14 @@ def report_bare_element(
 
 def check_ternary(checker: TypeChecker, e: s.Ternary) -> ir.Expr:
     cond = checker.boolean(e.cond, "the condition")
-    then = checker.expr(e.then)
-    orelse = checker.expr(e.orelse)
+    with checker.nested_scope():
+        checker.assume(cond)
+        then = checker.expr(e.then)
+    with checker.nested_scope():
+        checker.assume(cond, False)
+        orelse = checker.expr(e.orelse)
+    if isinstance(then.type, types.Option) or isinstance(orelse.type, types.Option):
+        then, orelse = as_written(then), as_written(orelse)
     then, orelse = retype_empty(then, orelse.type), retype_empty(orelse, then.type)
     t = _find_common_type(
         checker, then, orelse, e.span, "the two branches are of types", hint=_with_hint(checker, e)

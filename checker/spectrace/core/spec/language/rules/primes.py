@@ -13,8 +13,10 @@ from __future__ import annotations
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.rules.checker import TypeChecker
+from spectrace.core.spec.language.rules.lookup import is_variable
+from spectrace.core.spec.language.rules.options import as_written
 from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.traversal import map_parts
+from spectrace.core.spec.typed.traversal import map_parts, parts
 from spectrace.core.spec.typed.types import Unknown
 
 SELECTORS = ("index", "item", "field", "shape_field")
@@ -22,7 +24,9 @@ SELECTORS = ("index", "item", "field", "shape_field")
 
 def check_prime(checker: TypeChecker, e: s.Prime) -> ir.Expr:
     errors = len(checker.report.errors)
-    plain = checker.expr(e.base)
+    with checker.nested_scope():
+        checker.scope.present = _find_present_inside(checker, e)
+        plain = as_written(checker.expr(e.base))
     if checker.scope.where != "step":
         return checker.reject(
             "E408",
@@ -41,6 +45,24 @@ def check_prime(checker: TypeChecker, e: s.Prime) -> ir.Expr:
         message = f"`{checker.text(e.base)}` is not a variable"
         checker.report.error("E408", message, e.base.span, expected)
     return replace(primed, span=e.span)
+
+
+def _find_present_inside(checker: TypeChecker, e: s.Prime) -> frozenset[ir.Expr]:
+    """Returns the tested options that the prime does not apply to.
+
+    These are bound names, and in the shorthand `m[x]'`, the variables other than m.
+    """
+    root = e.base
+    while isinstance(root, s.Index | s.Member) and not is_variable(checker, root):
+        root = root.base
+    if e.bracketed or not is_variable(checker, root):
+        return frozenset(x for x in checker.scope.present if not _reads_state(x))
+    primed = checker.names.reads(checker.expr(root))
+    return frozenset(x for x in checker.scope.present if primed.isdisjoint(checker.names.reads(x)))
+
+
+def _reads_state(x: ir.Expr) -> bool:
+    return hasattr(x, "primed") or any(map(_reads_state, parts(x)))
 
 
 def _is_part_of_variable(x: ir.Expr) -> bool:

@@ -1,4 +1,4 @@
-"""Typing rules for `forall` and `exists`.
+"""Typing rules for `forall`, `exists` and `let`.
 
 A quantifier of the typed tree (IR) binds one name and ranges over a set. So `forall a, b: T. e`
 becomes two nested quantifiers, each over the set of all values of T.
@@ -8,26 +8,46 @@ from __future__ import annotations
 
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.rules.checker import TypeChecker
-from spectrace.core.spec.language.rules.comprehensions import as_set
+from spectrace.core.spec.language.rules.comprehensions import BOUND_NAME, as_set, bind_names
 from spectrace.core.spec.language.rules.lookup import check_global, is_variable
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.typed import ir, types
 
 
 def check_quantifier(checker: TypeChecker, e: s.Quantified) -> ir.Expr:
-    return _nest_quantifiers(checker, e, [(b, n) for b in e.binders for n in b.names])
+    return _nest_quantifiers(checker, e, [(b, n) for b in e.binders for n in b.patterns])
 
 
 def _nest_quantifiers(
-    checker: TypeChecker, e: s.Quantified, todo: list[tuple[s.Binder, s.Ident]]
+    checker: TypeChecker, e: s.Quantified, todo: list[tuple[s.Binder, list[s.Ident]]]
 ) -> ir.Expr:
     if not todo:
         return checker.boolean(e.body, f"the body of `{e.kind}`")
-    binder, name = todo[0]
+    binder, names = todo[0]
     domain = check_binder_domain(checker, binder)
-    with checker.bind(name, element(domain.type), "the bound name") as local:
+    with checker.nested_scope():
+        local = declare_element(checker, binder, names, domain)
         inner = _nest_quantifiers(checker, e, todo[1:])
     return ir.Quant(types.BOOL, e.kind, local.name, domain, inner, span=e.span)
+
+
+def declare_element(
+    checker: TypeChecker, binder: s.Binder, names: list[s.Ident], domain: ir.Expr
+) -> ir.Local:
+    """Declares the name of an element of the domain, or the names of its components."""
+    if len(names) == 1:
+        return checker.declare(names[0], element(domain.type), BOUND_NAME)
+    written = f"({', '.join(name.written for name in names)})"
+    local = ir.Local(element(domain.type), checker.names.fresh(written), span=binder.span)
+    bind_names(checker, names, binder.domain or binder.type or binder, local)
+    return local
+
+
+def check_local(checker: TypeChecker, e: s.Local) -> ir.Expr:
+    value = checker.expr(e.value)
+    with checker.bind(e.name, value.type, "the local name") as local:
+        body = checker.expr(e.body)
+    return ir.Let(body.type, local.name, value, body, span=e.span)
 
 
 def check_elements(checker: TypeChecker, e: s.Expr) -> ir.Expr:

@@ -13,8 +13,7 @@ from collections.abc import Callable
 
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.rules.checker import TypeChecker
-from spectrace.core.spec.language.rules.quantifiers import check_binder_domain
-from spectrace.core.spec.language.scope import element
+from spectrace.core.spec.language.rules.quantifiers import check_binder_domain, declare_element
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.temporal import TemporalExpr, TemporalOp, TemporalQuant
 
@@ -45,7 +44,7 @@ class FormulaChecker:
             return self.checker.boolean(e, what)
         match e:
             case s.Quantified():
-                return self._check_quantifier(e, [(b, n) for b in e.binders for n in b.names])
+                return self._check_quantifier(e, [(b, n) for b in e.binders for n in b.patterns])
             case s.Modal(op=op, body=body) | s.Unary(op=op, operand=body):
                 operand = self._check_part(body, f"the expression after `{op}`")
                 return TemporalOp(op, (operand,), span=e.span)
@@ -56,15 +55,16 @@ class FormulaChecker:
         return TemporalOp(op, (left, right), span=e.span)
 
     def _check_quantifier(
-        self, e: s.Quantified, todo: list[tuple[s.Binder, s.Ident]]
+        self, e: s.Quantified, todo: list[tuple[s.Binder, list[s.Ident]]]
     ) -> TemporalExpr:
         if not todo:
             return self._check_part(e.body, f"the body of `{e.kind}`")
-        binder, name = todo[0]
+        binder, names = todo[0]
         constants = self.for_constants()
         constants.scope.locals = dict(self.checker.scope.locals)
         domain = check_binder_domain(constants, binder)
-        with self.checker.bind(name, element(domain.type), "the bound name") as local:
+        with self.checker.nested_scope():
+            local = declare_element(self.checker, binder, names, domain)
             body = self._check_quantifier(e, todo[1:])
         return TemporalQuant(e.kind, local.name, domain, body, span=e.span)
 

@@ -14,4 +14,10 @@ from spectrace.core.spec.language.syntax.instances import *
 from spectrace.core.spec.language.syntax.scenarios import *
 from spectrace.core.spec.language.syntax.statements import *
 
-RESERVED = frozenset(WORDS + STATEMENTS)  # cannot be used as names
+KEYWORDS = frozenset(WORDS + STATEMENTS)
+RESERVED = KEYWORDS - {
+    "set",
+    "seq",
+    "bag",
+    "map",
+}  # no names; these four are keywords only in types

@@ -100,11 +100,34 @@ class Ternary(Expr):
 
 @dataclass(slots=True)
 class Binder(Node):
-    """`x, y: T` or `x, y in S`"""
+    """`x, y: T` or `x, y in S`; if it `unpacks` a tuple, `(x, y) in S`"""
 
     names: list[Ident]
     type: TypeExpr | None
     domain: Expr | None
+    unpacks: bool = False
+
+    @property
+    def patterns(self) -> list[list[Ident]]:
+        """The names for each element that it binds."""
+        return [self.names] if self.unpacks else [[name] for name in self.names]
+
+
+@dataclass(slots=True)
+class Local(Expr):
+    """`let name = value. body`"""
+
+    name: Ident
+    value: Expr
+    body: Expr
+
+
+@dataclass(slots=True)
+class Lambda(Expr):
+    """`lambda a, b: body`"""
+
+    params: list[Ident]
+    body: Expr
 
 
 @dataclass(slots=True)

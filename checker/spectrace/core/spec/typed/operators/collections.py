@@ -17,7 +17,7 @@ from collections.abc import Callable
 from typing import Any
 
 from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.ir import Apply, Const, Expr, Fold, Let, Local, Quant, SetOf
+from spectrace.core.spec.typed.ir import Apply, Const, Expr, Fold, Local, Quant, SetOf
 from spectrace.core.spec.typed.operators.logic import sort_key
 from spectrace.core.spec.typed.operators.sets import item_type, one_type
 from spectrace.core.spec.typed.operators.table import (
@@ -27,9 +27,7 @@ from spectrace.core.spec.typed.operators.table import (
     Undefined,
     apply,
     both,
-    either,
     fresh_element,
-    fresh_name,
     is_nonempty,
     number,
     require_kind,
@@ -204,55 +202,22 @@ def _sorted_type(args: Args, _: Any) -> types.Type:
 
 
 def _sorted_expand(n: Apply) -> Expr:
-    """Expands `sorted`. Expressions cannot swap items, so each position finds its item by rank."""
+    """Expands `sorted`. In a sequence, the index tells the keys of equal items apart."""
     c = n.args[0]
-    if isinstance(n.type.elem, types.Unknown):  # type: ignore[attr-defined]
+    if isinstance(_seq(n.type).elem, types.Unknown):
         return Const(n.type, ())
     if isinstance(c.type, types.Seq):
-        return _sorted_items(n, c)
+        domain = apply("indices", c)
+        i = fresh_element(domain, "i")
+        item = apply("index", c, i)
+        keyed = apply("tuple", apply("tuple", item, i), item)
+        return Fold(n.type, "sort", i.name, domain, TRUE, keyed)
     assert isinstance(c.type, types.Set)
-    of = c.type.elem
     # A "concat" fold takes a set of numbers in ascending order by itself.
-    if isinstance(of, types.Int) and c.type.cap is None:
+    if isinstance(c.type.elem, types.Int) and c.type.cap is None:
         return _build_sequence(n.type, c, lambda x: x)
-
-    def element_of_rank(r: Local) -> Expr:
-        """The element of rank r: exactly r elements are smaller."""
-        x = Local(of, fresh_name("x"))
-        y = Local(of, fresh_name("y"))
-        lesser = SetOf(c.type, y.name, c, apply("lt", y, x), y)
-        return Fold(of, "only", x.name, c, apply("eq", apply("len", lesser), r), x)
-
-    return _build_sequence(n.type, apply("range", number(0), apply("len", c)), element_of_rank)
-
-
-def _sorted_items(n: Apply, s: Expr) -> Expr:
-    """Sorts a sequence stably, by the rank of each item."""
-    domain = apply("indices", s)
-
-    def rank(i: Local) -> Expr:
-        """How many items come before item i."""
-        j = Local(i.type, fresh_name("j"))
-        a = apply("index", s, j)
-        b = apply("index", s, i)
-        before = either(apply("lt", a, b), both(apply("eq", a, b), apply("lt", j, i)))
-        return apply("len", SetOf(domain.type, j.name, domain, before, j))
-
-    number_of = apply("len", domain).type
-    ranks = Local(types.Seq(number_of, n.type.cap), fresh_name("ranks"))  # type: ignore[attr-defined]
-
-    def element_of_rank(r: Local) -> Expr:
-        i = Local(r.type, fresh_name("i"))
-        assert isinstance(n.type, types.Seq)
-        has_rank = apply("eq", apply("index", ranks, i), r)
-        return Fold(n.type.elem, "only", i.name, domain, has_rank, apply("index", s, i))
-
-    return Let(
-        n.type,
-        ranks.name,
-        _build_sequence(ranks.type, domain, rank),
-        _build_sequence(n.type, domain, element_of_rank),
-    )
+    x = fresh_element(c, "x")
+    return Fold(n.type, "sort", x.name, c, TRUE, apply("tuple", x, x))
 
 
 def _concat(args: Args, _: Any) -> types.Type:

@@ -16,7 +16,7 @@ from __future__ import annotations
 from typing import Any
 
 from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.ir import Apply, Const, Expr, Fit, If
+from spectrace.core.spec.typed.ir import ENDLESS, Apply, Const, Expr, Fit, If
 from spectrace.core.spec.typed.operators.table import (
     FALSE,
     TRUE,
@@ -94,7 +94,7 @@ def _is_not_none(n: Apply) -> Expr:
 
 
 def _diverge(_: Apply) -> Any:
-    raise Undefined("this definition calls itself without end")
+    raise Undefined(ENDLESS)
 
 
 def _any_value(n: Apply) -> Expr:
@@ -238,7 +238,7 @@ ROWS = [
         _diverge,
         expand=_any_value,
         defined=lambda _: FALSE,
-        fault="this definition calls itself without end",
+        fault=ENDLESS,
     ),
     OperatorRow(
         "fits",

@@ -18,9 +18,10 @@ from functools import lru_cache
 from itertools import combinations
 from typing import Any
 
+from spectrace.core.base.graphs import reachable_from
 from spectrace.core.base.meter import WorkLimitExceeded, active_meter
 from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.ir import Apply, Const, Expr, Fold, Local, Quant, SetOf
+from spectrace.core.spec.typed.ir import Apply, Const, Expr, Fit, Fold, Local, Quant, Reduce, SetOf
 from spectrace.core.spec.typed.operators.logic import sort_key
 from spectrace.core.spec.typed.operators.table import (
     TRUE,
@@ -265,9 +266,10 @@ def _range_meaning(_: Apply, a: int, b: int) -> frozenset[int]:
     return frozenset(range(a, b) if b - a <= 1024 else (x for x in range(a, b)))
 
 
-def _only_meaning(_: Apply, s: frozenset[Any]) -> Any:
+def _only_meaning(node: Apply, s: frozenset[Any]) -> Any:
+    """Returns the only element. The attribute, if there is one, words the error."""
     if len(s) != 1:
-        raise Undefined(f"the only element of a set of {len(s)}")
+        raise Undefined(node.attr or f"the only element of a set of {len(s)}")
     return next(iter(s))
 
 
@@ -296,6 +298,50 @@ def _range_expand(node: Apply) -> Expr:
     x = fresh_element(node, "x")
     inside = both(apply("ge", x, a), apply("lt", x, b))
     return SetOf(node.type, x.name, apply("all", attr=x.type), inside, x)
+
+
+def _node_type(args: Args) -> types.Type:
+    """The common type of the elements of a set, and of both sides of a set of pairs."""
+    pair = element(args[1], 1)
+    if isinstance(pair, types.Unknown):
+        return element(args[0])
+    is_pair = isinstance(pair, types.Tuple) and len(pair.elems) == 2
+    require_type(is_pair, "a set of pairs, or a map", args[1], 1)
+    return item_type((element(args[0]), *types.children(pair)))
+
+
+def _reachable(args: Args, _: Any) -> types.Type:
+    return result_set_type(_node_type(args), _sum([max_elements(a) for a in args]))
+
+
+def _same_nodes(args: Args) -> Args:
+    node = _node_type(args)
+    if isinstance(node, types.Unknown):
+        return args
+    return _reachable(args, None), result_set_type(types.Tuple((node, node)), max_elements(args[1]))
+
+
+def _reachable_meaning(_: Apply, start: frozenset[Any], pairs: frozenset[Any]) -> frozenset[Any]:
+    successors: dict[Any, list[Any]] = {}
+    for source, target in pairs:
+        successors.setdefault(source, []).append(target)
+    return frozenset(reachable_from(start, lambda node: successors.get(node, ())))
+
+
+def _reachable_expand(node: Apply) -> Expr:
+    """Adds the successors of all that is reached, as often as the pairs have different targets."""
+    start, pairs = node.args
+    if isinstance(element(node.type), types.Unknown):
+        return Const(node.type, frozenset())
+    pair = fresh_element(pairs, "pair")
+    targets = SetOf(node.type, pair.name, pairs, TRUE, apply("item", pair, attr=1))
+    rounds = apply("range", number(0), apply("len", targets))
+    state = Local(types.Tuple((node.type, element(rounds.type))), fresh_name("reached"))
+    reached = apply("item", state, attr=0)
+    leaves_reached = apply("in_set", apply("item", pair, attr=0), reached)
+    successors = SetOf(node.type, pair.name, pairs, leaves_reached, targets.body)
+    more = Fit(node.type, apply("union", reached, successors))
+    return Reduce(node.type, state.name, Fit(node.type, start), rounds, more)
 
 
 def _contains(node: Apply, x: Any, c: Any) -> bool:
@@ -430,6 +476,15 @@ ROWS = [
         defined=_has_one_element,
         fault="the only element of a set of none or several",
         call="only(S)",
+    ),
+    OperatorRow(
+        "reachable",
+        "`start`, and all that the relation leads to from there in any number of steps",
+        _reachable,
+        _reachable_meaning,
+        expand=_reachable_expand,
+        call="reachable(start, relation)",
+        share=_same_nodes,
     ),
     OperatorRow(
         "range", "{a, …, b - 1}", _range, _range_meaning, expand=_range_expand, call="range(a, b)"

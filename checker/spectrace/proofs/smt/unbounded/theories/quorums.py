@@ -45,7 +45,7 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
     negation,
     some,
 )
-from spectrace.proofs.smt.unbounded.terms.shapes import Members, Term, Value
+from spectrace.proofs.smt.unbounded.terms.shapes import Members, NotEncodable, Term, Value
 from spectrace.proofs.smt.unbounded.theories.byzantine import ByzantineSets
 from spectrace.proofs.smt.unbounded.theories.claims import MEMBERS, NotArithmetic, at_size
 from spectrace.proofs.smt.unbounded.theories.parameters import Parameters
@@ -90,6 +90,12 @@ class Quorums:
     def _declared(self, quorum: Quorum) -> Family:
         """Returns the family of a `quorum` declaration. Its `binder` is the name that its predicate
         has for the set, so `len(binder)` becomes `MEMBERS`."""
+        if quorum.sort not in self.theory.model.sorts:
+            raise NotEncodable(
+                f"the quorums {quorum.name} are not of a sort",
+                f"declare `sort {quorum.sort}`, or count: `2 * len(s) > len({quorum.sort})`",
+                node=quorum,
+            )
         total = z3.Int(names.size(quorum.sort))
 
         def size_of_binder(e: ir.Expr) -> Any:

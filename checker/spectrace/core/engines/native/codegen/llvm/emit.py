@@ -92,6 +92,7 @@ class FunctionBuilder:
         self._head = head.replace("  ", " ")
         self._allocas: list[str] = []
         self.body: list[str] = []
+        self.stack_words = 0
         self.table_words = 0  # stack words used by the memo tables of repeats.py, which caps them
         self._names = 0  # values and labels named so far
         self._in_block = True  # False after a terminator
@@ -174,6 +175,12 @@ class FunctionBuilder:
 
     def lshr(self, a: Num, b: Num, bits: int = 64) -> Num:
         return self.bin("lshr", a, b, bits)
+
+    def mix(self, word: Num) -> Num:
+        """A hash of a word, in the manner of SplitMix64."""
+        for factor in (0xBF58476D1CE4E5B9, 0x94D049BB133111EB):
+            word = self.mul(self.xor(word, self.lshr(word, 30)), factor)
+        return self.xor(word, self.lshr(word, 31))
 
     def bit_field(self, word: Num, shift: Num, bits: int) -> Num:
         """The `bits` bits of a word from bit `shift` on."""
@@ -273,6 +280,7 @@ class FunctionBuilder:
         """Words on the stack, allocated once per call of the function."""
         self._names += 1
         name = f"%a{self._names}"
+        self.stack_words += words
         self._allocas.append(f"  {name} = alloca [{max(1, words)} x i64], align 8")
         return name
 

@@ -10,7 +10,7 @@ most 5 elements, around another over at most 3, has the bound 5 * (1 + 3).
 from __future__ import annotations
 
 from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.traversal import parts
+from spectrace.core.spec.typed.traversal import BINDERS, parts
 
 INTERRUPTIBLE = 1 << 20  # a loop that may have more iterations than this polls the halt flag
 
@@ -36,7 +36,15 @@ class IterationBounds:
             case ir.Mapping():
                 assert isinstance(e.type, types.MapOf)
                 return types.card(e.type.key) * (1 + self(e.body))
+            case ir.Reduce():
+                return self(e.value) + self(e.domain) + self.bound_loop(e.domain, self(e.body))
+            case ir.Recursion():
+                return self(e.value) + self.bound_calls(e)
         return sum(map(self, parts(e)))
+
+    def bound_calls(self, e: ir.Recursion) -> int:
+        """The bound for all calls that one call of a recursive function leads to."""
+        return types.HUGE if is_branching(e) else e.depth * (1 + self(e.body))
 
     def bound_loop(self, domain: ir.Expr, inner: int) -> int:
         """The bound for a loop over a domain, if its body has `inner` iterations."""
@@ -67,3 +75,17 @@ class IterationBounds:
             else:
                 total += sum(self(x) for x in vars(s).values() if isinstance(x, ir.Expr))
         return min(types.HUGE, total)
+
+
+def is_branching(function: ir.Recursion) -> bool:
+    """May one evaluation of the body make several recursive calls?"""
+
+    def count_calls(e: ir.Expr) -> int:
+        counts = list(map(count_calls, parts(e)))
+        if isinstance(e, ir.If):
+            return counts[0] + max(counts[1:])
+        if isinstance(e, BINDERS) and not isinstance(e, ir.Let):  # it may repeat its parts
+            return 2 * sum(counts)
+        return sum(counts) + (isinstance(e, ir.Recur) and e.function.name == function.name)
+
+    return count_calls(function.body) > 1

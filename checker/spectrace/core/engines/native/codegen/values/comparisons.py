@@ -41,6 +41,8 @@ def is_less(gen: Emitter, a: Val, b: Val) -> Bit:
     match a.type:
         case types.Int():
             return compare_numbers(gen, "slt", a, b)
+        case types.Unknown():  # the value in `none`
+            return False
         case types.Enum():
             return fn.icmp("ult", as_word(gen, a), as_word(gen, b))
         case types.Option() if is_number(a.type):

@@ -15,12 +15,15 @@ each type. Where a word has several slots, insertion shifts them together. With 
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from spectrace.core.engines.native.codegen.llvm.emit import Bit, FunctionBuilder, Num, ones
 from spectrace.core.engines.native.codegen.llvm.module import Emitter, ModuleBuilder
-from spectrace.core.engines.native.codegen.values.comparisons import are_equal
+from spectrace.core.engines.native.codegen.values.comparisons import are_equal, is_less
 from spectrace.core.engines.native.codegen.values.compounds import (
     get_element,
     get_length,
+    get_part,
     set_element,
     set_length,
 )
@@ -139,18 +142,34 @@ def _insert_sorted(gen: Emitter, collection: Val, element: Val) -> None:
     if array and array.per > 1 and array.bits:
         _insert_by_words(gen, collection, encode(gen, element), array)
         return
-    head, put, end = fn.fresh_labels("head", "put", "end")
+    end = fn.fresh("end")
     if isinstance(collection.type, types.Set):
         fn.jump_if(fn.is_nonzero(count_occurrences(gen, collection, element)), end)
     length = get_length(gen, collection)
     fn.continue_if(fn.icmp("ult", length, max_length(collection.type)), end)
+    _insert_in_order(gen, collection, element, lambda other: _sorts_before(gen, element, other))
+    fn.label(end)
 
+
+def insert_by_key(gen: Emitter, pairs: Val, pair: Val) -> None:
+    """Inserts a pair into a sequence that is sorted by the first components, and has room."""
+    key = get_part(gen, pair, 0)
+    _insert_in_order(gen, pairs, pair, lambda other: is_less(gen, key, get_part(gen, other, 0)))
+
+
+def _insert_in_order(
+    gen: Emitter, collection: Val, element: Val, precedes: Callable[[Val], Bit]
+) -> None:
+    """Moves up the elements that the new one precedes, and puts it into the gap."""
+    fn = gen.fn
+    head, put = fn.fresh_labels("head", "put")
+    length = get_length(gen, collection)
     gap = fn.variable(length)
     fn.label(head)
     i = fn.load(gap)
     fn.continue_if(fn.is_nonzero(i), put)
     previous = get_element(gen, collection, fn.sub(i, 1))
-    fn.continue_if(_sorts_before(gen, element, previous), put)
+    fn.continue_if(precedes(previous), put)
     set_element(gen, collection, i, previous)
     fn.store(fn.sub(i, 1), gap)
     fn.jump(head)
@@ -158,7 +177,6 @@ def _insert_sorted(gen: Emitter, collection: Val, element: Val) -> None:
     fn.label(put)
     set_element(gen, collection, fn.load(gap), element)
     set_length(gen, collection, fn.add(length, 1))
-    fn.label(end)
 
 
 def _sorts_before(gen: Emitter, a: Val, b: Val) -> Bit:

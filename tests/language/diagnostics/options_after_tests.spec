@@ -1,0 +1,46 @@
+protocol t
+type Key = 0..2
+var x: Key? = none
+var m: map Key -> Key? = {k: none for k in Key}
+message Ping
+def pinged: Key? = none if sent Ping else 0
+def first = m[0]
+def clear
+    x := none
+action Assigned
+    require x != none and x < 2
+    x += 1
+    require x + 1 > 0  #!
+action InOneBranch(b: bool)
+    require x != none
+    if b
+        clear()
+    else
+        require x + 1 > 0
+    require x + 1 > 0  #!
+action InBothBranches
+    if x == none
+        require m[0] != none
+    elif m[x] != none
+        require none != m[0] and m[x] + 1 > 0
+    else
+        require not (m[0] == none or m[1] == none)
+    require m[0] + 1 > 0
+    require m[1] + 1 > 0  #!
+action ThroughDefinitions
+    require first != none and pinged != none
+    require first + pinged > 0
+    for k in Key
+        m[k] := none
+    require first + 1 > 0  #!
+    send Ping
+    require pinged + 1 > 0  #!
+action Chosen
+    choose k in Key where m[k] != none
+    require sum(m[j] for j in Key if m[j] != none) > m[k] + the(m[k])
+invariant WrongSide: x != none or x + 1 > 0  #!
+invariant Either: (x != none or m[0] != none) implies x + 1 > 0  #!
+invariant Ended: (x != none and x + 1 > 0) == (x + 1 > 0)  #!
+step Index: x != none and x' != none implies m[x]' == m'[x']
+step Before: x != none implies x' + 1 > 0  #!
+step Inside: x != none implies (m[x])' == none  #!
