@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import spectrace
-from fuzz import laws, pairs
+from fuzz import pairs
 from fuzz.checking import CheckTrial
 from fuzz.focus import Focus, draw_focus
 from fuzz.generator import generate
@@ -83,10 +83,8 @@ def _verify(run: Run) -> bool:
         verify_proof(run)
     elif survey is None:
         raise Skipped
-    elif command == "weaken":
-        verify_weakening(run)
     else:
-        laws.VERIFIERS[command](run, survey)
+        verify_weakening(run)
     return survey is not None
 
 
@@ -103,14 +101,11 @@ def _survey(run: Run) -> Survey | None:
 
 
 def _weigh_commands(text: Rendered) -> dict[str, float]:
-    """A command is drawn more often where it can show more, and never where it cannot apply."""
+    """A command is drawn more often where it can show more."""
     features = pairs.language_features(text)
     weights: dict[str, float] = dict(COMMANDS)
     if features & {"enabled", "fairness"}:
         weights["weaken"] *= 2
-    weights["law of bounds"] *= 3 * ("bound" in features)
-    weights["law of fewer properties"] *= 3 if "bound" in features else 0.5
-    weights["law of capacity"] *= 2 * bool(features & {"set network", "bag network"})
     return weights
 
 

@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 import re
-from contextlib import nullcontext
+from contextlib import nullcontext, suppress
 from pathlib import Path
+
+from oracle import graph, verdicts
+from oracle.values import Unspecified
 
 import spectrace
 from fuzz import scenarios
+from fuzz.comparing import compare_check
 from fuzz.product import Finding, Outcome, has_audit, outcome_of
 from fuzz.survey import Survey
 from fuzz.thresholds import memory_full_after
@@ -61,7 +65,10 @@ class CheckTrial:
             self._add_scenario(unchanged, expected)
         if "view" in self.modes:
             self._add_view(unchanged)
-        self._compare(expected, self._check(options, expected))
+        actual = self._check(options, expected)
+        self._compare(expected, actual)
+        if "oracle" in self.modes and actual.result:
+            self._compare_oracle(actual, options["deadlock"])
         if "swarm" in self.modes:
             self._compare_swarm(expected, options["deadlock"])
         if self.survey and "fairness in instance" in self.run.switches | self.run.base_switches:
@@ -223,6 +230,14 @@ class CheckTrial:
             self._compare_witnesses(expected, actual)
         if not self.merges_states:
             self._compare_counts(expected, actual)
+
+    def _compare_oracle(self, actual: Outcome, deadlock: bool) -> None:
+        """The oracle reads the very text that was checked, with the flags as items."""
+        items = [f"fault {fault}" for fault in self.text.faults]
+        items += [f"{name} = {size}" for name, size in self.text.sizes.items()]
+        path = self.workspace.write(self.text.with_item(", ".join(items)))
+        with suppress(graph.TooLarge, Unspecified):
+            compare_check(verdicts.check(verdicts.load(path), deadlock=deadlock), actual)
 
     def _compare_swarm(self, expected: Outcome, deadlock: bool) -> None:
         """Swarm walks find a failure if and only if the search does, and none that is shorter."""

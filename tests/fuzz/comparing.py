@@ -28,10 +28,8 @@ def compare_check(expected: Expected, actual: Outcome) -> None:
         raise _differ("the length of the counterexample", expected.length, actual)
     if actual.verdict == "holds" and not graph.witnesses.items() <= actual.witnesses.items():
         raise _differ("the witnesses", graph.witnesses, actual)
-    # A refinement, or an error in a temporal formula, may end the search or be found after it.
-    is_temporal = graph.spec.abstract or graph.spec.list_properties("liveness", "recoverable")
-    is_refinement = any(actual.property == each.top.path.stem for each in graph.spec.abstract)
-    if is_refinement or (is_temporal and actual.verdict == "spec_fault"):
+    # A refinement may end the search, or be checked after it.
+    if graph.spec.abstract and actual.verdict != "holds":
         return
     counts = expected.counts
     if actual.result.symmetry:

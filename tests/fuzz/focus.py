@@ -51,7 +51,7 @@ FOCUSES = (
         "control flow",
         2,
         ("steps + faults", "steps + faults", "loops + enabled"),
-        ("check", "law of enabled"),
+        modes=("oracle",),
     ),
     Focus("reduction", 4, ("several sends", "identity parameter"), modes=("reduce",)),
     Focus("scenarios", 1, ("choices",), modes=("scenario",)),
@@ -64,7 +64,7 @@ FOCUSES = (
     Focus("refinement", 2, ("identity parameter", "named types"), excluded_modes=SAFETY_MODES),
     Focus("proof", 2, ("identity parameter", "loops"), ("bmc", "k-induction")),
     Focus("spec faults", 2, FEATURES, ("induction", "induction"), ("unbounded",)),
-    Focus("weakening", 1, ("enabled",), ("weaken", "law of enabled")),
+    Focus("weakening", 1, ("enabled",), ("weaken", "check"), ("oracle",)),
 )
 
 

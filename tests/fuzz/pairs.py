@@ -8,7 +8,7 @@ from functools import cache
 from itertools import combinations
 
 from fuzz.tree import REWRITES, Rendered
-from fuzz.trials import COMMANDS, LAWS, MODES, PROOFS
+from fuzz.trials import COMMANDS, MODES, PROOFS
 
 Pair = tuple[str, str]
 
@@ -86,20 +86,15 @@ INCOMPATIBLE: list[tuple[Iterable[str], Iterable[str], str]] = [
     (["scenario"], ["sizes by flag"], "with other sizes a scenario is not checked"),
     (["hide"], ["watch"], "the watched expression might read the hidden ghost"),
     (["hide"], ["step as bound"], "a hidden ghost ends a step property, but cannot end a bound"),
-    (["law of capacity"], ["network in instance"], "the network of an instance has no capacity"),
     (["weaken"], ["faults by flag"], "`weaken` has no --faults"),
     (["weaken"], ["procedure inlined"], "its changes are made in the inlined text"),
     (
-        ["weaken", "scenario", *LAWS],
+        ["weaken", "scenario"],
         ["abstract types reordered"],
         "such a spec may be refused, which leaves nothing to compare",
     ),
-    (["weaken", *LAWS], ["step as bound"], "only a verdict shows whether the step property holds"),
-    (
-        ["law of capacity"],
-        ["global action", "initial choice", "fifo network", "discard", "byzantine", "duplication"],
-        "the states do not tell which capacity is needed",
-    ),
+    (["weaken"], ["step as bound"], "only a verdict shows whether the step property holds"),
+    (["oracle"], ["reduce", "state limit"], "the oracle counts all states"),
 ]
 
 

@@ -11,14 +11,12 @@ from fuzz.product import Finding, Outcome, Workspace
 from fuzz.tree import Rendered, Spec, Switches
 
 PROOFS = ("induction", "k-induction", "bmc")
-LAWS = ("law of enabled", "law of capacity", "law of bounds", "law of fewer properties")
 COMMANDS = {
     "check": 35,
     "induction": 9,
     "k-induction": 3,
     "bmc": 5,
     "weaken": 4,
-    **dict.fromkeys(LAWS, 3),
 }
 
 
@@ -30,9 +28,10 @@ class Mode:
 
 
 MODES = {
-    "symmetry": Mode(50, ("check", *LAWS[1:]), ("--no-symmetry",)),
+    "symmetry": Mode(50, flags=("--no-symmetry",)),
     "no deadlock": Mode(35, ("check", *PROOFS, "weaken"), ("--no-deadlock",)),
     "reduce": Mode(40, flags=("--reduce",)),
+    "oracle": Mode(70),
     "view": Mode(10),
     "hide": Mode(35),
     "scenario": Mode(25),

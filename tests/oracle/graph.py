@@ -9,7 +9,7 @@ from typing import NamedTuple
 from oracle.expressions import Environment, State, evaluate_global
 from oracle.model import Spec, Variable
 from oracle.statements import Outcome
-from oracle.syntax import Node
+from oracle.syntax import Node, contains
 from oracle.transitions import Event, list_initial_states, list_steps
 from oracle.values import Fault, Invalid, Map
 
@@ -96,6 +96,8 @@ class Graph:
         for p in self.spec.list_properties("reachable", "terminal"):
             if self._test(p.condition, depth, state) and p.kind == "reachable":
                 self.witnesses.setdefault(p.name, depth)
+        for p in [] if self.view else self.spec.list_properties("liveness", "recoverable"):
+            self._test(_gather_conditions(p.condition), depth, state)
 
     def _expand(self, state: State, depth: int) -> list[Edge]:
         steps = list_steps(self.spec, state)
@@ -138,6 +140,15 @@ class Graph:
 
     def list_targets(self, number: int) -> list[int]:
         return [edge.target for edge in self.edges[number] if edge.target is not None]
+
+
+def _gather_conditions(formula: Node) -> Node:
+    """An expression that evaluates every condition of a temporal formula."""
+    if not contains(formula, "always", "eventually"):
+        return formula
+    if formula[0] in ("forall", "exists"):
+        return ("sequence", [_gather_conditions(formula[2])], formula[1])
+    return ("tuple", [_gather_conditions(operand) for operand in formula[1:]])
 
 
 def find_reachable(starts: Iterable, successors: Callable[..., Iterable]) -> set:

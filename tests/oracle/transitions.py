@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from oracle import network
 from oracle.control import find_next, is_next
-from oracle.datatypes import fit, list_values
+from oracle.datatypes import fit, fits, list_values, unfold
 from oracle.expressions import (
     Environment,
     State,
@@ -18,11 +18,21 @@ from oracle.expressions import (
     list_actors,
     list_envelopes,
 )
-from oracle.model import Action, Actor, Process, ProgramCounter, Spec, Variable
+from oracle.model import Action, Actor, Process, ProgramCounter, Quorum, Spec, Variable
 from oracle.network import Envelope
 from oracle.statements import Outcome, run, run_each
-from oracle.syntax import Node
-from oracle.values import ANY, Fault, Invalid, Map, ensure, list_elements, list_subsets, matches
+from oracle.syntax import Node, contains
+from oracle.values import (
+    ANY,
+    Fault,
+    Invalid,
+    Map,
+    Unspecified,
+    ensure,
+    list_elements,
+    list_subsets,
+    matches,
+)
 
 
 class Event(NamedTuple):
@@ -161,13 +171,30 @@ def is_enabled(spec: Spec, state: State, name: str, pattern: Sequence) -> bool:
     for action in spec.actions:
         if name not in (action.header.name, action.label):
             continue
+        _check_pattern(action, pattern)
+        block = _keep_conditions(action)
         for event, env in _list_events(action, state):
             is_named = event.actor and not event.actor.process.single
             arguments = (event.actor.identity, *event.arguments) if is_named else event.arguments
             if event.kind != "receive forged" and matches(pattern, arguments):
-                outcomes += run(_keep_conditions(action), env, Outcome(state, env.state))
-    ensure(not any(outcome.failed for outcome in outcomes))
+                outcomes += run(block, env, Outcome(state, env.state))
+        if any(outcome.failed or outcome.overflowed for outcome in outcomes):
+            ensure(contains(block, "assign", "send", "run", "for", "if"))
+            raise Unspecified("`enabled` may skip an effect that no condition needs")
     return bool(outcomes)
+
+
+def _check_pattern(action: Action, pattern: Sequence) -> None:
+    """The arguments of `enabled` must fit the parameters, but need not be quorums."""
+    scope = action.scope
+    header = scope.spec.messages[action.header.name] if action.header.is_handler else action.header
+    fields = [*(action.counter.fields if action.counter else ()), *header.fields]
+    types = [field.type for field in fields]
+    if scope.process and not scope.process.single:
+        types.insert(0, scope.parent.names[scope.process.name])
+    for value, written in zip(pattern, types):
+        t, env = unfold(written, Environment(scope))
+        ensure(value is ANY or isinstance(t, Quorum) or fits(value, t, env))
 
 
 def _keep_conditions(action: Action) -> list[Node]:

@@ -24,6 +24,10 @@ class Invalid(Exception):
     """The spec or its instance must be refused."""
 
 
+class Unspecified(Exception):
+    """The manual allows several results."""
+
+
 class Identity(NamedTuple):
     sort: str
     number: int

@@ -9,7 +9,7 @@ from random import Random
 
 from oracle import verdicts
 from oracle.graph import FAULT, TooLarge
-from oracle.values import Invalid
+from oracle.values import Invalid, Unspecified
 
 import spectrace
 from fuzz import thresholds
@@ -45,8 +45,9 @@ LOW_THRESHOLDS = {
 # The reasons for which a well-typed spec may be refused. Such a spec does not count as compared.
 REFUSALS = [
     r"\[E410\]",  # the test that the iterations of a loop commute is conservative
-    r"is a part of `none`, `\{\}` or `\[\]`",
     r"\[E30[123]\](?=.*bag).*(\{\}|set)",  # `{}` is a bag only where a bag is plainly expected
+    r"is a part of `none`|\[E30\d\].*`\?`",  # such as `[][0][1]`, which has no type
+    r"\[E303\](?=.*Req).*Ack",  # two different records are compared
     "cannot determine whether",  # `enabled`, with a condition after a loop or a `send`
 ]
 # A sample makes the slow comparisons for one in so many seeds.
@@ -65,7 +66,7 @@ class ComposedCase:
         rng = Random(f"composed {seed}")
         while True:
             self.spec = Composer(rng).compose()
-            with suppress(Invalid, TooLarge):
+            with suppress(Invalid, TooLarge, Unspecified):
                 self._explore(frozenset())
                 if self._is_worthwhile(rng):
                     break

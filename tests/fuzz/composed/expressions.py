@@ -82,7 +82,7 @@ def _select_rules(shape: Shape, is_leaf: bool, exact: bool, partial: bool) -> li
 
 
 def _bracket(text: str) -> str:
-    return text if re.fullmatch(r"[\w.]+|\{\}|\[\]", text) else f"({text})"
+    return text if re.fullmatch(r"\w+(\.\w+)?|\{\}|\[\]", text) else f"({text})"
 
 
 class Expressions:
