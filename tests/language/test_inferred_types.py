@@ -106,3 +106,24 @@ process Bin
     def tell(k: 0..1): bool = full if k == 0 else forall b: Bin. ask(b, 0)"""
     with pytest.raises(SpecErrors, match="sees only its own"):
         spectrace.load(write(text))
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "type Side = 0..1\ninvariant Same: {i: 1 for i in Side} == fill",
+        "var loose: bag[Bin] = {}\ninvariant Apart: (loose, {})[1] subset open",
+        "def spare(n: 0..1): bag[Bin] = {} if n == 0 else spare(0)\n"
+        "invariant Empty: len(spare(fill[0])) == 0",
+        "invariant Unused: top == none or max((1, 2) for x in {}) == (1, 2)",
+        "def odd(n: 0..2): bool = true if n == 1 else only({})\ninvariant Odd: odd(fill[0])",
+    ],
+)
+def test_a_literal_without_a_type_is_no_obstacle(write, text):
+    assert spectrace.check(write(text), engine="python").verdict == "holds"
+
+
+@pytest.mark.slow
+def test_the_prover_takes_a_condition_that_never_has_a_value(write):
+    text = "def odd(): bool = false if 1 < 0 else only({})\ninvariant Odd: not odd()"
+    assert spectrace.prove(write(text), method="bmc", depth=1).verdict == "spec_fault"

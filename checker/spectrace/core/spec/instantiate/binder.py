@@ -184,6 +184,9 @@ class Binder:
     def expr(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         """Returns an expression typed for this instance. `env` has the types of the local names."""
         out = self._expr(count_quorums(self, e) if self.model.quorums else e, env)
+        if type(out.type) is types.Unknown and not has_unknown(e.type):
+            # It never has a value, as in `last([])`, but what uses it relies on its type.
+            out = fit(out, number(0).type if isinstance(e.type, types.Int) else self.type(e.type))
         if getattr(e, "primed", False):  # prime the reads of the inlined expression, too
             out = rewrite(
                 out, lambda x: replace(x, primed=True) if isinstance(x, ir.Read | ir.Sent) else x
@@ -377,15 +380,11 @@ class Binder:
         if _is_untyped_empty(domain):
             if e.kind == "sum":
                 return keep_errors(number(0), domain)
-            # The `min` or `max` of nothing is an evaluation error, so build a fold that has it.
-            zero = number(0)
-            nothing = ir.Const(types.Set(zero.type), frozenset())
-            failure = replace(e, type=zero.type, domain=nothing, where=TRUE, body=zero)
-            return keep_errors(failure, domain)
+            return build(f"{e.kind}set", (domain,), span=e.span)  # an evaluation error
         inner = {**env, e.name: elem(domain)}
         where = self.expr(e.where, inner)
         body = self.expr(e.body, inner)
-        if isinstance(body.type, types.Unknown):
+        if isinstance(body.type, types.Unknown) and e.kind == "sum":
             body = keep_errors(number(0), body)
         domain = sized_subsets(domain, e.name, where)
         t = body.type

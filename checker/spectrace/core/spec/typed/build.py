@@ -171,6 +171,8 @@ def fit(e: ir.Expr, t: types.Type, what: str = "", span: Span | None = None) -> 
     t = with_sizes_from(e.type, t)
     if e.type == t:
         return e
+    if isinstance(e.type, types.Unknown) and not has_unknown(t):  # `last([])` always fails
+        return keep_errors(ir.Const(t, types.default_value(t), span=e.span), e)
     check_keys(e.type, t, span or e.span)
     if isinstance(e, ir.Const) and _constant_fits(e.value, t):
         v = Bag() if isinstance(t, types.BagOf) and not isinstance(e.value, Bag) else e.value

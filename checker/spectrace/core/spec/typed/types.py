@@ -349,6 +349,8 @@ def default_value(t: Type) -> Value:
             return frozenset()
         case Seq():
             return ()
+        case BagOf():
+            return Bag()
         case MapOf(k, v):
             return Map((x, default_value(v)) for x in values(k))
     return next(values(t))

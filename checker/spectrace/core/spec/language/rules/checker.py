@@ -84,7 +84,7 @@ class TypeChecker(ABC):
                 "E305", f"{what} is {value_of_type(value.type)}", e.span, "a bool", hint
             )
         # A type can be unknown without an error, as that of `last([])`. `Fit` makes it a bool.
-        if isinstance(value.type, Unknown) and isinstance(value, ir.Apply):
+        if isinstance(value.type, Unknown) and not is_placeholder(value):
             return ir.Fit(BOOL, value, span=value.span)
         return value
 
@@ -261,7 +261,7 @@ class TypeChecker(ABC):
         label: the operator as the message names it.
         """
         # A literal such as `{}` takes its type from the other operand (coercion.py).
-        if len(args) == 2:
+        if len(args) == 2 and op not in ("tuple", "zip"):
             left, right = args
             right_type = left.type
             if op in BAG_OPERATORS and isinstance(left.type, BagOf):
