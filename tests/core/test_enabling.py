@@ -2,29 +2,23 @@
 
 from __future__ import annotations
 
-import random
 from itertools import islice
 from pathlib import Path
 
 import pytest
-from models import Dice, Impossible, write
 
 import spectrace
-from spectrace.core.base.errors import BindError
 from spectrace.core.base.source import Source
-from spectrace.core.spec.instantiate.bind import bind, bind_expression
+from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.semantics.initial import initial_states
 from spectrace.core.spec.semantics.interpreter import (
-    EvaluationError,
     EvaluationScope,
     State,
     evaluate,
     successors,
 )
-from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.types import BOOL
 
 QUORUM = """
 sort Item
@@ -71,68 +65,6 @@ def some_states(instance: Instance) -> list[State]:
         ]
         states += [s for s in after[:: max(1, len(after) // 3)] if s not in states]
     return states[:MAX_STATES]
-
-
-def compare_enabled(instance: Instance) -> int:
-    """Compares `enabled` with the outcomes of each action and handler in some states.
-
-    Returns the number of comparisons.
-    """
-    compared = 0
-    kinds = {
-        (a.process, a.receive.message if a.receive else a.name) for a in instance.model.actions
-    }
-    states = some_states(instance)
-    for process, name in sorted(kinds, key=str):
-        own = [
-            a
-            for a in instance.model.actions
-            if a.process == process and name == (a.receive.message if a.receive else a.name)
-        ]
-        fields = instance.model.messages[name].payload.fields if own[0].receive else own[0].params
-        keyed = process is not None and instance.model.processes[process].ident is not None
-        try:
-            e = bind_expression(
-                instance, ir.Enabled(BOOL, name, process, (None,) * (len(fields) + keyed)), {}
-            )
-        except BindError as why:
-            assert "cannot determine whether" in why.text
-            continue
-        taken = [
-            t for t in instance.actions if t.process == process and t.name in {a.name for a in own}
-        ]
-        for state in states:
-            outcomes = [
-                outcome
-                for t in taken
-                for outcome in islice(successors(instance, t, state), MAX_OUTCOMES)
-            ]
-            if any(outcome.fault for outcome in outcomes):
-                continue
-            try:
-                assert evaluate(e, {}, EvaluationScope(instance, state)) == bool(outcomes), (
-                    f"{name} in {state}"
-                )
-            except EvaluationError:
-                # `enabled` may evaluate a condition that the action never reaches
-                continue
-            compared += 1
-    return compared
-
-
-@pytest.mark.mostly_slow(every=3)
-@pytest.mark.parametrize("chunk", range(3))
-def test_enabled_agrees_with_the_outcomes(chunk: int) -> None:
-    compared = 0
-    for seed in range(chunk * 8, chunk * 8 + 8):
-        try:
-            text = write(Dice(random.Random(seed).randint))
-            compared += compare_enabled(bind(load_model(Source("random", text))))
-        except (Impossible, BindError):
-            continue
-        except AssertionError as wrong:
-            raise AssertionError(f"{wrong}\n\n{text}") from None
-    assert compared > 30
 
 
 def test_enabled_can_be_used_as_a_name() -> None:

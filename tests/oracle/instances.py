@@ -42,9 +42,10 @@ def _read_item(row: Line) -> Node:
             return (keyword, row.read_list(read_expression))
         case "network" | "asks":
             return (keyword, row.next())
-    while row.peek() not in (",", ""):
-        row.next()
-    return ("expectation",)
+    words = []
+    while row.peek() not in (",", "", "expect"):
+        words.append(row.next())
+    return ("expectation", keyword, words)
 
 
 def apply_instance(spec: Spec, name: str | None) -> None:

@@ -1,0 +1,47 @@
+"""The oracle finds what the shipped instances declare, as tests/protocols/ asks of the product."""
+
+from contextlib import suppress
+
+import pytest
+from oracle import verdicts
+from oracle.declarations import SHIPPED, read_spec
+from oracle.graph import TooLarge
+from tiers import long
+
+from fuzz.comparing import count_orbits
+
+MAX_STATES = 2000
+QUICK = ["die_hard", "mutex", "peterson", "two_phase_commit"]
+FILES = {path.stem: path for path in sorted(SHIPPED.rglob("*.spec"))}
+WORDS = {"violates": "violated", "fault": "spec_fault"}
+
+
+def compare_instance(path, instance, max_states) -> None:
+    """Raises TooLarge."""
+    spec = verdicts.load(path, instance)
+    declared = {item[1]: item[2] for item in spec.instances[instance] if item[0] == "expectation"}
+    numbers = {name: int(x[0]) for name, x in declared.items() if x and x[0].isdigit()}
+    if "slow" in declared or max(numbers.get(x, 0) for x in ("states", "orbits")) > max_states:
+        raise TooLarge
+    expected = verdicts.check(spec, max_states)
+    word, name, *_ = [*declared.get("expect", ["holds"]), None]
+    verdict = (WORDS.get(word, word), name)
+    assert verdict in expected.verdicts, (instance, expected.verdicts)
+    found = expected.counts
+    if verdict == expected.safety:
+        found["length"] = expected.length
+    if "orbits" in numbers:
+        found["orbits"] = count_orbits(expected.graph)
+    for count in () if spec.view else numbers.keys() & found:
+        assert found[count] == numbers[count], (instance, found, numbers)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [x if x in QUICK else long(x) for x in FILES])
+def test_the_oracle_agrees_on_small_instances(name):
+    finished = 0
+    for instance in read_spec(FILES[name]).instances:
+        with suppress(TooLarge):
+            compare_instance(FILES[name], instance, 300 if name in QUICK else MAX_STATES)
+            finished += 1
+    assert finished or name not in QUICK
