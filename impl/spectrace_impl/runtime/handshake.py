@@ -34,6 +34,7 @@ STRANGER = "it does not belong to this cluster"
 # Between machines a connection can die silently. TCP alone would notice that after many minutes.
 DEAD_AFTER = {
     "TCP_KEEPIDLE": 5,  # seconds
+    "TCP_KEEPALIVE": 5,  # its name on macOS
     "TCP_KEEPINTVL": 1,
     "TCP_KEEPCNT": 5,
     "TCP_USER_TIMEOUT": 10_000,  # milliseconds

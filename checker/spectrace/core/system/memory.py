@@ -73,10 +73,12 @@ def _machine_memory() -> int:
     return 4 << 30
 
 
-_GROUP_FILES = (  # limit, usage, reclaimable part of the usage: cgroup v2, then v1
-    ("memory.max", "memory.current", "inactive_file"),
-    ("memory.limit_in_bytes", "memory.usage_in_bytes", "total_inactive_file"),
+_GROUP_FILES = (  # limit, usage, prefix of the keys in memory.stat: cgroup v2, then v1
+    ("memory.max", "memory.current", ""),
+    ("memory.high", "memory.current", ""),  # above it, the group is throttled
+    ("memory.limit_in_bytes", "memory.usage_in_bytes", "total_"),
 )
+_RECLAIMABLE = ("inactive_file", "active_file")  # the page cache, which counts as usage
 
 
 def _group_memory() -> list[int]:
@@ -85,13 +87,13 @@ def _group_memory() -> list[int]:
     return [free for group, names in groups if (free := _free_in_group(group, *names)) is not None]
 
 
-def _free_in_group(group: Path, limit: str, usage: str, reclaimable: str) -> int | None:
+def _free_in_group(group: Path, limit: str, usage: str, prefix: str) -> int | None:
     try:
         if (max_bytes := int((group / limit).read_text())) >= UNLIMITED:
             return None
         used = int((group / usage).read_text())
         stat = dict(line.split() for line in (group / "memory.stat").read_text().splitlines())
-        return max_bytes - used + int(stat.get(reclaimable, 0))
+        return max_bytes - used + sum(int(stat.get(prefix + key, 0)) for key in _RECLAIMABLE)
     except (OSError, ValueError):  # no such group, or its limit is "max"
         return None
 
