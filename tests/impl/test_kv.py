@@ -6,14 +6,17 @@ from collections import Counter
 from collections.abc import Callable
 from dataclasses import replace
 from functools import cache
+from itertools import product
 from typing import Any
 
+import msgspec
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from shipped import load
 from tiers import long
 
+from spectrace.core.interface.spec import Id
 from spectrace_impl.records.clients import Clients, began
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.simulation.bugs import simulator_class
@@ -43,6 +46,26 @@ def test_a_command_becomes_a_value_and_back() -> None:
     assert decode_commands(encode_commands([c], "Value")) == [c]
     with pytest.raises(ValueError, match="at most"):
         encode_commands([Command("s1", 8, "put", ("k", "v" * 20_000))], "Value")
+
+
+def test_true_is_not_1_except_in_the_log_of_an_earlier_release() -> None:
+    leaves = [0, 1, 2, False, True]
+    values = [*leaves, *({"a": [x]} for x in leaves)]
+    for stored, expected, op, is_old in product(values, values, ("cas", "txn"), (False, True)):
+        args = ("k", expected, "new") if op == "cas" else ([["k", expected]], [["put", "k", "new"]])
+        commands = [Command("s", 1, "put", ("k", stored)), Command("s", 2, op, args)]
+        logs = [[encode_commands(commands, "V")], [encode_commands([c], "V") for c in commands]]
+        if is_old:
+            data = b"\x02" + msgspec.msgpack.encode([c.to_list() for c in commands])
+            logs = [[Id("V", int.from_bytes(data))]]
+        for log in logs:
+            machine = StateMachine()
+            for command in (c for value in log for c in decode_commands(value)):
+                machine.apply(command)
+            check = Clients({"process": "P", "param": "v", "log": "l", "until": None, "part": None})
+            check.advance("P", {"l": log})
+            writes = stored == expected if is_old else repr(stored) == repr(expected)
+            assert machine.pairs == check.pairs == {"k": "new" if writes else stored}
 
 
 def test_a_request_is_executed_once() -> None:

@@ -16,6 +16,10 @@ entries in `log[:commitIndex]`. A spec can instead define `decided()`, the execu
 To the spec, a command is an opaque value (an `Id`). The bytes of its index are 1, then
 [client, number, operation, …arguments] in msgpack. Those of a batch are 2, then a list of commands.
 
+Earlier releases took `true` for 1 in a condition, and their logs must keep that meaning. So a value
+in which this can matter is marked: its outer list has msgpack's longest header, which they never
+wrote. Unlike a new first byte, that does not make a node of such a release skip the commands.
+
 A *session* is the name under which a client numbers its commands, so that a repeated one is
 executed once. A store may remember only a limited number of `sessions` (given in the first line),
 and must not execute a command of a session that it may have evicted. The session NAME@N began when
@@ -35,10 +39,11 @@ import msgspec
 
 from spectrace.core.interface.runtime import dataclass
 from spectrace.core.interface.spec import Action, Def, Id, Instance, Model, Value, ir, types
-from spectrace.histories.objects.transactions import execute
+from spectrace.histories.objects.transactions import execute, from_store_operation
 from spectrace_impl.expressions import Expression, compile_definition
 
 DECODER = msgspec.msgpack.Decoder()
+LONG_HEADER = b"\xdd"  # of a list in msgpack; four bytes with its length follow
 DECIDED = "decided"
 SESSIONS = 10_000  # client sessions that a replica remembers
 MAX_REQUESTS = 1000  # requests of a client that are remembered
@@ -133,6 +138,25 @@ def commands_in(v: Value) -> list[list[Any]]:
         for client, number, op, _ in commands
     )
     return commands if is_valid else []
+
+
+def is_typed(v: Value) -> bool:
+    """Do the conditions in this value of the log tell booleans from numbers?"""
+    return isinstance(v, Id) and v.to_bytes()[1:2] == LONG_HEADER
+
+
+def find_bits(value: Any) -> dict[tuple[Any, ...], bool]:
+    """Maps the path of each 0, 1, false and true in a JSON value to whether it is a boolean."""
+    bits = {}
+    todo: list[tuple[tuple[Any, ...], Any]] = [((), value)]  # a client may nest values deeply
+    while todo:
+        path, part = todo.pop()
+        if isinstance(part, dict | list | tuple):
+            items = part.items() if isinstance(part, dict) else enumerate(part)
+            todo += [((*path, key), item) for key, item in items]
+        elif part in (0, 1):
+            bits[path] = isinstance(part, bool)
+    return bits
 
 
 @dataclass
@@ -327,10 +351,12 @@ class Clients:
             return
         for v in self.entries(state, self.executed):
             self.executed += 1
-            for decoded in commands_in(v):
-                self._execute(*decoded)
+            for client, number, op, args in commands_in(v):
+                self._execute(client, number, op, args, is_typed(v))
 
-    def _execute(self, client: Any, number: int, op: Any, args: list[Any]) -> None:
+    def _execute(
+        self, client: Any, number: int, op: Any, args: list[Any], typed: bool = True
+    ) -> None:
         """Executes a command on the single store, unless it repeats or its session is evicted."""
         self.commands += 1
         last = self.sessions.get(client)
@@ -346,7 +372,9 @@ class Clients:
         if self.max_sessions is not None and len(self.sessions) > self.max_sessions:
             _, self.floor = self.sessions.pop(next(iter(self.sessions)))
         answers = self.answers.setdefault(client, {})
-        answers[number] = execute(op, args, self.pairs)
+        txn = from_store_operation(op, args) if typed else None
+        differs = txn and any(find_bits(self.pairs.get(k)) != find_bits(x) for k, x in txn.expects)
+        answers[number] = not differs and execute(op, args, self.pairs)
         if len(answers) > MAX_REQUESTS:
             del answers[next(iter(answers))]
 

@@ -26,12 +26,19 @@ nodes that *accept* commands are not those that *execute* them.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import field, replace
 from typing import Any
 
 from spectrace.core.interface.runtime import dataclass
 from spectrace.core.interface.spec import Id, Value, types
-from spectrace_impl.records.clients import SESSIONS, began, commands_in
+from spectrace_impl.records.clients import (
+    LONG_HEADER,
+    SESSIONS,
+    began,
+    commands_in,
+    find_bits,
+    is_typed,
+)
 from spectrace_impl.runtime.compiled import CompiledProcess
 from spectrace_impl.runtime.core import Core, Ready
 from spectrace_impl.runtime.protocol import COMMAND_BYTES, Service
@@ -55,6 +62,17 @@ class Command:
     number: int
     op: str
     args: tuple[Any, ...]
+    # Do its conditions tell `true` from 1? Those in the logs of earlier releases do not.
+    is_typed: bool = field(default=True, compare=False)
+
+    def matches(self, stored: Any, expected: Any) -> bool:
+        return stored == expected and (
+            not self.is_typed or find_bits(stored) == find_bits(expected)
+        )
+
+    def needs_types(self) -> bool:
+        """Does a condition have a 0, a 1 or a boolean?"""
+        return bool(find_bits({"cas": self.args[:2], "txn": self.args[:1]}.get(self.op)))
 
     def to_list(self) -> list[Any]:
         return [self.session, self.number, self.op, *self.args]
@@ -62,7 +80,7 @@ class Command:
 
 Request = tuple[Command, Callable[[Any], None]]  # a command, and what to call with its answer
 EARLIER_COMMAND_BYTES = 1000  # the longest command in a folder of an earlier release
-BATCH_HEADER = 4  # the most bytes before the first command of a batch
+BATCH_HEADER = 6  # the most bytes before the first command of a batch
 
 
 @dataclass(frozen=True)
@@ -105,12 +123,14 @@ def _is_valid_operation(x: Any) -> bool:
 
 def encode_commands(commands: Sequence[Command], sort: str, limit: int = COMMAND_BYTES) -> Id:
     """Commands as one identity of a sort. Raises ValueError if they are too long."""
-    if len(commands) == 1:
-        # The first byte tells one command from a batch. It is not 0, so the number loses no leading
-        # bytes.
-        data = b"\x01" + ENCODER.encode(commands[0].to_list())
+    # The first byte tells one command from a batch. It is not 0, so the number loses no leading
+    # bytes.
+    lists = [c.to_list() for c in commands]
+    data, items = (b"\x01", lists[0]) if len(lists) == 1 else (b"\x02", lists)
+    if any(c.needs_types() for c in commands):
+        data += LONG_HEADER + len(items).to_bytes(4) + b"".join(map(ENCODER.encode, items))
     else:
-        data = b"\x02" + ENCODER.encode([c.to_list() for c in commands])
+        data += ENCODER.encode(items)
     if len(data) > limit:
         raise ValueError(f"a command of {len(data)} bytes; at most {limit} fit")
     return Id(sort, int.from_bytes(data, "big"))
@@ -118,7 +138,8 @@ def encode_commands(commands: Sequence[Command], sort: str, limit: int = COMMAND
 
 def decode_commands(v: Value) -> list[Command]:
     """The commands that a value stands for."""
-    return [Command(session, n, op, tuple(args)) for session, n, op, args in commands_in(v)]
+    typed = is_typed(v)
+    return [Command(session, n, op, tuple(args), typed) for session, n, op, args in commands_in(v)]
 
 
 class StateMachine:
@@ -175,9 +196,9 @@ class StateMachine:
             case "put", (key, value):
                 return self._put(key, value)
             case "cas", (key, old, new):
-                return self.pairs.get(key) == old and self._put(key, new)
+                return c.matches(self.pairs.get(key), old) and self._put(key, new)
             case "txn", (conditions, operations):
-                return all(self.pairs.get(k) == v for k, v in conditions) and [
+                return all(c.matches(self.pairs.get(k), v) for k, v in conditions) and [
                     self._operation(*x) for x in operations
                 ]
         return None
