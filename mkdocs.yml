@@ -99,6 +99,7 @@ nav:
       - reference/library.md
       - reference/functions.md
       - reference/drivers.md
+      - reference/races.md
       - reference/drive-protocol.md
       - reference/logs.md
       - reference/bindings.md

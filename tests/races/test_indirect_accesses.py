@@ -247,7 +247,7 @@ def test_a_schedule_that_reads_a_new_value_is_recorded(monkeypatch):
             job["count"] = 1
 
     monkeypatch.setattr(tracer, "RECORDED_ACCESSES", 0)
-    assert_race(lambda: {"state": "idle", "count": 0}, work, complain)
+    assert_race(lambda: {"state": "idle", "count": 0}, work, complain, strict=False)
 
 
 class Statistics:
@@ -280,9 +280,10 @@ def test_progress_within_a_schedule_is_no_output_of_the_code(monkeypatch, capfd)
 
 def test_a_bound_with_unrecorded_schedules_is_listed(monkeypatch):
     monkeypatch.setattr(tracer, "RECORDED_ACCESSES", 0)
-    result = race(make_prices, lambda x: x.get("a"), dict.clear)
+    result = race(make_prices, lambda x: x.get("a"), dict.clear, strict=False)
     assert [entry.subject for entry in result.not_checked] == ["conflicts"]
     assert not result.exhaustive and "preemption at the known conflicts" in str(result)
+    assert race(make_prices, lambda x: x.get("a"), dict.clear, strict=True).exit == 0
 
 
 def test_a_failed_import_does_not_block_the_other_thread():

@@ -145,7 +145,7 @@ def test_the_scheduler_does_not_use_up_the_recording(monkeypatch, tmp_path):
         await asyncio.to_thread(file.write_text, "text")
 
     monkeypatch.setattr(tracer, "RECORDED_ACCESSES", 1_000)
-    assert not race(lambda: tmp_path / "log", write, write, schedules=3).unrecorded
+    assert not race(lambda: tmp_path / "log", write, write, schedules=3, strict=False).unrecorded
 
 
 def test_a_lock_is_not_named_as_the_cause():

@@ -168,6 +168,6 @@ def test_a_write_conflicts_with_the_earlier_read_of_another_thread():
     recording, counter = Recording(), Counter()
     read, write = Mock(), Mock()
     for site in (read, write):
-        task = Mock(scheduler=Mock(held={}))
+        task = Mock(scheduler=Mock(held={}, schedule=Mock(options=[])))
         recording.add(task, site, [(counter, "count", site is write)], Counter)
     assert (recording.conflicting, recording.writers) == ({read, write}, {write})

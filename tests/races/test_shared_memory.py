@@ -178,7 +178,7 @@ def test_a_conflict_that_only_an_overlap_reveals_is_added(is_large, monkeypatch)
         if is_busy(box):
             box.count = 1
 
-    assert race(Box, work, complain).failure_switches == 3
+    assert race(Box, work, complain, strict=False).failure_switches == 3
 
 
 @pytest.mark.slow

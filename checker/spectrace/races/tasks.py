@@ -301,7 +301,7 @@ class Task:
         event = make_event(self.number or FIRST_BACKGROUND, kind, text, place, is_wait)
         self.scheduler.schedule.events.append(event)
         if self.scheduler.recording and kind is Kind.STATEMENT and not is_wait:
-            self.scheduler.recording.add_statement(event)
+            self.scheduler.recording.add_statement(event, len(self.scheduler.schedule.options))
 
     def wait(
         self,

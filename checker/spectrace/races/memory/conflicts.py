@@ -72,6 +72,8 @@ class Touch(NamedTuple):
     kind: type | None = None
     """The class of the object."""
     site: Site | None = None
+    choices: int = 0
+    """How many choices the schedule had made before it."""
 
 
 # For each key of an object: the last segment in which a site, a thread and its locks have used it.
@@ -112,6 +114,7 @@ class Recording:
         if segment is None or segment.task is not task or segment.call is not call:
             locks = frozenset(x for x, holder in task.scheduler.held.items() if holder is task)
             segment = self._segment = Segment(task, call, locks, self._clocks[task].copy())
+        choices = len(task.scheduler.schedule.options)
         user = (site, task, segment.locks)
         for owner, key, writes in accesses:
             if id(owner) not in self._uses:
@@ -124,7 +127,7 @@ class Recording:
             users[user] = segment
             lane = call.thread if call else task.number
             kind = subject or type(owner)
-            self.touches.append(Touch(lane, number, key, writes, site.place, kind, site))
+            self.touches.append(Touch(lane, number, key, writes, site.place, kind, site, choices))
             if written:
                 writers = _list_rivals(written, key, segment)
                 readers = _list_rivals(read, key, segment) if writes else []
@@ -132,12 +135,15 @@ class Recording:
                     self.conflicting.update(writers, readers, [site])
                     self.writers.update(writers, [site] if writes else [])
 
-    def add_statement(self, event: Event) -> None:
+    def add_statement(self, event: Event, choices: int) -> None:
         """Notes the table, key or file that a statement names. Only the report uses that."""
         if event.origin and (match := TABLE.search(event.text) or TARGET.match(event.text)):
             file, line, _ = event.origin[-1]
             writes = not READING.match(event.text)
-            self.touches.append(Touch(event.thread, match[1], WHOLE, writes, Place(file, line)))
+            place = Place(file, line)
+            self.touches.append(
+                Touch(event.thread, match[1], WHOLE, writes, place, choices=choices)
+            )
 
     def release_garbage_if_due(self) -> None:
         """Calls `release_garbage` so seldom that its cost per access stays constant."""

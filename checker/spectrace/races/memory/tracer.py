@@ -107,6 +107,7 @@ class AccessTracer(Tracer):
         # The samples of that thread's local variables. Any progress, such as a write, clears them.
         self._states: set[object] = set()
         self._is_spinning = False
+        self._mock_steps: dict[Task, FrameType | None] = {}  # the one at each thread's last switch
 
     @contextmanager
     def watching(self, forced: Iterable[Point]) -> Iterator[Recording | None]:
@@ -131,6 +132,7 @@ class AccessTracer(Tracer):
         try:
             yield recording
         finally:
+            self._mock_steps.clear()
             # The threads that the code has started are interchangeable, so they share one number.
             paths = {(min(x, FIRST_BACKGROUND), frozenset(path)) for x, path in self._path.items()}
             if recording:
@@ -152,12 +154,13 @@ class AccessTracer(Tracer):
             forget_classes()
 
     @contextmanager
-    def recording_all(self) -> Iterator[None]:
-        self.must_record = True
+    def recording_all(self, is_wanted: bool = True) -> Iterator[None]:
+        before = self.must_record
+        self.must_record |= is_wanted
         try:
             yield
         finally:
-            self.must_record = False
+            self.must_record = before
 
     def measure_knowledge(self) -> object:
         """Returns a value that changes whenever there are new switches."""
@@ -309,7 +312,7 @@ class AccessTracer(Tracer):
         # is sampled here.
         if self._accesses % LONG_STRETCH >= LONG_STRETCH - STRETCH_WINDOW and not is_switch:
             self._look_for_spin(site, frame)
-        if is_switch:
+        if is_switch and not self._continues_mock_step(task, frame):
             text = RETURN if site.rule is sites.leave else "store" if site.writes else ""
             task.switch_at_site(site.number, text, site.place)
             accesses = site.list_accesses(frame, operands)  # a key may have come or gone meanwhile
@@ -321,6 +324,12 @@ class AccessTracer(Tracer):
             subject = type(operands[0]) if site.rule is sites.use_attribute else None
             recording.add(task, site, accesses, subject)
         return True
+
+    def _continues_mock_step(self, task: Task, frame: FrameType) -> bool:
+        """Has this use of a mock had its switch? All its bookkeeping is one step."""
+        previous = self._mock_steps.get(task)
+        step = self._mock_steps[task] = _find_mock_step(frame)
+        return step is not None and step is previous
 
     def _look_for_spin(self, site: Site, frame: FrameType) -> None:
         """Makes a switch of a site at once, if the schedule might otherwise never end.
@@ -393,6 +402,21 @@ class AccessTracer(Tracer):
                 for value in read_slots(frame, range(frame.f_code.co_nlocals)):
                     yield value if type(value) in SCALARS else id(value)
             frame = frame.f_back
+
+
+def _find_mock_step(frame: FrameType | None) -> FrameType | None:
+    """Returns the outermost frame of the mock that is at work; None in its `side_effect`."""
+    step = None
+    is_called = False  # is there a frame further in that may be a `side_effect`?
+    while frame and is_standard(frame.f_code.co_filename):
+        name = frame.f_code.co_qualname
+        is_mock = frame.f_globals.get("__name__") == "unittest.mock"
+        if is_mock and (name.startswith("_patch") or (is_called and "_execute_mock_call" in name)):
+            break
+        step = frame if is_mock else step
+        is_called = not is_mock
+        frame = frame.f_back
+    return step
 
 
 def _is_machinery(frame: FrameType) -> bool:

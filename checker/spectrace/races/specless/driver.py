@@ -22,6 +22,14 @@ import traceback
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from types import (
+    AsyncGeneratorType,
+    BuiltinFunctionType,
+    CoroutineType,
+    GeneratorType,
+    MethodType,
+    MethodWrapperType,
+)
 from typing import Any, ClassVar
 
 from spectrace.core.interface.errors import Error
@@ -34,6 +42,8 @@ from spectrace.races.specless.values import Raised, freeze, name_function
 from spectrace.races.tasks import uncontrolled
 from spectrace.races.tracing import invoke
 
+# Values are told by `type`, since `isinstance` reads `__class__`, which initialises a lazy proxy.
+ROUTINES = (MethodType, BuiltinFunctionType, MethodWrapperType)
 NO_LOOP = ("no running event loop", "There is no current event loop")
 
 
@@ -115,7 +125,7 @@ class CallsDriver(Driver):
                 raise NeedsLoop("it needs an event loop") from error
             raise
         _refuse_uncalled(function, value)
-        if inspect.iscoroutine(value) and isinstance(self, AsyncCallsDriver):
+        if type(value) is CoroutineType and isinstance(self, AsyncCallsDriver):
             return _continue(value, then)
         return then(_refuse_awaitable(value))
 
@@ -123,7 +133,7 @@ class CallsDriver(Driver):
         return str(error).startswith(NO_LOOP) and not isinstance(self, AsyncCallsDriver)
 
     def _keep(self, made: Any) -> None:
-        if inspect.isgenerator(made) or inspect.isasyncgen(made):
+        if type(made) in (GeneratorType, AsyncGeneratorType):
             raise DriverError("`setup` has a `yield`", "return instead, and pass `teardown`")
         self._made = (made,)
 
@@ -188,7 +198,7 @@ class AsyncCallsDriver(CallsDriver):
 
 async def _continue(coroutine: Any, then: Callable[[Any], Any]) -> Any:
     value = then(await coroutine)
-    return await value if inspect.iscoroutine(value) else value
+    return await value if type(value) is CoroutineType else value
 
 
 def _identity(value: Any) -> Any:
@@ -196,7 +206,7 @@ def _identity(value: Any) -> Any:
 
 
 def _refuse_awaitable(value: Any) -> Any:
-    if inspect.iscoroutine(value):
+    if type(value) is CoroutineType:
         value.close()
         raise NeedsLoop(f"`{value.__name__}` is async, but the first calls were not")
     return value
@@ -204,7 +214,8 @@ def _refuse_awaitable(value: Any) -> Any:
 
 def _refuse_uncalled(function: Any, value: Any) -> None:
     """Raises DriverError for `lambda shop: shop.buy`, which would pass without doing anything."""
-    name = name_function(function) if inspect.isroutine(value) else None
+    is_routine = issubclass(type(value), ROUTINES) or hasattr(type(value), "__get__")
+    name = name_function(function) if is_routine else None
     # In Python 3.14 and later, a `partial` counts as a routine, though it has no name.
     if name and name.endswith(f".{getattr(value, '__name__', '')}"):
         raise DriverError(f"`{name}` is not called", f"write `{name}()`")

@@ -34,7 +34,7 @@ from __future__ import annotations
 import math
 import random
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import combinations, islice
 from typing import Any
 
@@ -48,7 +48,7 @@ from spectrace.races.judge import Stall, join_choices
 from spectrace.races.memory.tracer import AccessTracer
 from spectrace.races.playing import Run
 from spectrace.races.scenarios import Orders, Scenario, Scenarios
-from spectrace.races.schedules import LONG_STREAK, Kind, Schedule
+from spectrace.races.schedules import LONG_STREAK, Kind, Point, Schedule
 from spectrace.races.searching import Searcher
 from spectrace.races.specless.driver import Outcome, Subject
 from spectrace.races.specless.values import Raised, WithFields
@@ -192,13 +192,13 @@ class OrderSearcher(Searcher):
         # `run.order` is the spec's explanation of the calls, and not an `Order`. A run without it
         # and without an error was excused, since the scheduler may have made it fail.
         if run.order and not run.error and self.tracer.has_new_path:
-            again = self.repeat_recorded(run)
+            again = self.repeat_recorded(run.scenario, run.schedule.taken)
             return again if again.error else run
         return run
 
-    def repeat_recorded(self, run: Run) -> Run:
+    def repeat_recorded(self, scenario: Scenario, forced: Mapping[Point, int]) -> Run:
         with self.tracer.recording_all():
-            return super().play(run.scenario, Schedule(run.schedule.taken))
+            return super().play(scenario, Schedule(forced))
 
     def _play(
         self, scenario: Scenario, schedule: Schedule, grace: float = 0.0, is_ahead: bool = False

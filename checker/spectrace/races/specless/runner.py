@@ -18,18 +18,22 @@ The base class in ../runner.py replays saved failures, shrinks and reports.
 from __future__ import annotations
 
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import replace
 
-from spectrace.core.interface.reports import Unchecked
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.errors import DriverError
 from spectrace.drivers.result import shorten_path
+from spectrace.drivers.runner import stopping_at_interrupt
 from spectrace.races.async_calls import IN_THREADS
 from spectrace.races.harness import has_drawn
 from spectrace.races.memory.causes import find_cause
 from spectrace.races.playing import Run
 from spectrace.races.runner import ConcurrentRunner
+from spectrace.races.scenarios import Scenario
+from spectrace.races.schedules import Point
 from spectrace.races.specless.orders import OrderSearcher
 from spectrace.races.specless.rehearsal import rehearse
 from spectrace.races.specless.result import RaceResult
@@ -61,6 +65,7 @@ class RaceRunner(ConcurrentRunner):
     result: RaceResult
     result_class = RaceResult
     progress: Callable[[str], object]
+    is_strict = False  # a strict pass needs all schedules with one preemption, and their conflicts
     _is_repeatable = True
     _unrecorded_level = 0  # the lowest level with a schedule that was not recorded; 0 if none
 
@@ -87,7 +92,9 @@ class RaceRunner(ConcurrentRunner):
         while remaining and (level := search.next_level):
             if level > SYSTEMATIC_LEVELS and search.pending > remaining:
                 break
-            run = search.play_next()
+            tracer = self.searcher.tracer
+            with tracer.recording_all(self.is_strict and level == 1 and tracer.is_needed):
+                run = search.play_next()
             remaining -= 1
             uses_random = uses_random or has_drawn(run.scenario.seed)
             result.levels = search.levels
@@ -139,17 +146,28 @@ class RaceRunner(ConcurrentRunner):
         super()._report(run)
         if run.is_hanging or not run.schedule.switches:
             return
-        if not run.recording:
-            run = self.searcher.repeat_recorded(run)
-        if run.error and run.recording:
-            self.result.cause = find_cause(run.recording.touches)
+        # The failure stands, whatever becomes of the schedules that only look for its cause.
+        with suppress(DriverError, TimeoutError), stopping_at_interrupt(self.result):
+            self.result.cause = find_cause(run, self._replay)
+
+    def _replay(self, scenario: Scenario, forced: Mapping[Point, int]) -> Run:
+        """Raises TimeoutError if the run hangs, or has no verdict for another reason."""
+        run = self.searcher.repeat_recorded(scenario, forced)
+        if run.is_hanging or not (run.error or run.order):
+            raise TimeoutError
+        return run
 
     def _judge_extent(self) -> None:
         """Adds to the judgement of a pass the gaps in the search of schedules."""
         super()._judge_extent()
         if not self.result.has_all_conflicts:
             reason = "not all schedules were recorded, so the bound covers only the known conflicts"
-            self._omit(Unchecked.SWITCH, "conflicts", reason, "make the calls shorter")
+            remedy = "pass `strict=True`, which records all with one preemption"
+            # `strict` would also pass if the later levels had not been tried at all.
+            entry = NotChecked(
+                Unchecked.SWITCH, "conflicts", reason, remedy, intended=self._unrecorded_level > 1
+            )
+            self.result.add_not_checked(entry, warns=not entry.intended)
         if place := self.searcher.tracer.large_value:
             reason = f"native code at {shorten_path(place.file)}:{place.line} gets a value "
             reason += "with too many parts to find all its conflicts"
