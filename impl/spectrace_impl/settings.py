@@ -20,7 +20,7 @@ KINDS = {bool: "true or false", int: "a number", str: "a string", dict: "a table
 KEYS_OF_REQUESTS = ("requests", "data", "object", "workload", "timeout")
 KEYS = (
     *("sizes", "timers", "other_timers", "reliable", "lossy_alone", "cumulative"),
-    *("detector", "peers", "leads", "instead"),
+    *("detector", "peers", "leads", "instead", "may_block"),
     *KEYS_OF_REQUESTS,
     *("accepts", "store"),
     *("client_count", "operations", "begins", "replaces_leader", "one_machine", "fails"),

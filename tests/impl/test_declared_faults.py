@@ -1,5 +1,7 @@
 """The faults that an instance declares reach the protocol, within their budgets, or are listed."""
 
+import json
+
 import pytest
 
 import spectrace
@@ -38,7 +40,7 @@ def write_spec(folder, fault, claim="true", network="fifo"):
 @pytest.mark.parametrize(
     ("fault", "claim"),
     [
-        ("loss <= 1", "got + in_flight >= paid"),
+        ("loss(Coin) <= 1", "got + in_flight >= paid"),
         ("loss <= 1", "got + in_flight + 1 >= paid"),
         ("loss(Note) <= 3", "got + in_flight >= paid"),
         ("duplication(Coin) <= 2", "got <= paid + 1"),
@@ -51,6 +53,16 @@ def test_a_run_and_its_record_agree_with_check(tmp_path, network, fault, claim):
     run = spectrace.run(spec, faults=FLAGS, duration=10, record=tmp_path / "run.ndjson")
     assert run.verdict == ("violated" if is_violated else "nothing_found")
     assert spectrace.validate(spec, run.recorded).verdict == ("reject" if is_violated else "accept")
+
+
+def test_a_budget_is_spread_over_the_run(tmp_path):
+    spec, record = write_spec(tmp_path, "loss(Coin) <= 1"), tmp_path / "run.ndjson"
+    lost = []
+    for seed in range(20):
+        spectrace.run(spec, faults=FLAGS, duration=1, seed=seed, record=record)
+        lines = map(json.loads, record.read_text().splitlines())
+        lost += [line["id"] for line in lines if line.get("event") == "lost"]
+    assert (len(lost), len(set(lost))) == (20, 4)
 
 
 @pytest.mark.parametrize("kind", ["loss", "duplication"])

@@ -184,6 +184,8 @@ class Protocol:
     interface: Interface | None = None
     # The name of its failure detector.
     detector: str | None = None
+    # Why it need not recover from faults, if it blocks by design.
+    may_block: str | None = None
 
     def timer(self, action: str) -> Timer:
         return self.timers.get(action, self.default)

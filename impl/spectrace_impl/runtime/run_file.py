@@ -108,6 +108,7 @@ class RunFile:
             "cumulative": settings.names("cumulative", model.messages, "message"),
             "together": settings.names("peers", model.processes, "process"),
             "instead": settings.get("instead", str),
+            "may_block": settings.get("may_block", str),
             "clients": settings.name("client_count", [*model.sorts, *model.params], "size"),
             "replaces_leader": settings.names("replaces_leader", self.actions, "action"),
             "one_machine": settings.names("one_machine", model.processes, "process"),

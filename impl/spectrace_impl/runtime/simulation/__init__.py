@@ -1,5 +1,5 @@
 """A whole cluster in one thread: nodes, network, disks, clocks, faults and clients.
 
-A seed determines the run. `simulator` runs it, `shadow` checks it against the spec, and `bugs`
-breaks it on purpose.
+A seed determines the run. `simulator` runs it, `shadow` checks it against the spec, `recovery`
+ends its faults, `progress` reports a stall, and `bugs` breaks it on purpose.
 """

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import replace
+from functools import partial
 from io import BytesIO
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -100,9 +101,9 @@ def run(
     from spectrace_impl.runtime.records.record import Recorder
     from spectrace_impl.runtime.records.states import convert_to_itf
     from spectrace_impl.runtime.simulation.bugs import needs_store, simulator_class
-    from spectrace_impl.runtime.simulation.callers import list_standstill
     from spectrace_impl.runtime.simulation.clients import WORKLOADS
     from spectrace_impl.runtime.simulation.faults import make_fault_rates
+    from spectrace_impl.runtime.simulation.progress import check_progress
     from spectrace_impl.runtime.simulation.result import result_of
     from spectrace_impl.runtime.simulation.shadow import Shadow
     from spectrace_impl.runtime.timers import with_timers
@@ -119,7 +120,8 @@ def run(
     )
     check_used(detector, [plan.protocol])
     if plan.protocol.lossy_alone and not clients:
-        plan = replace(plan, protocol=replace(plan.protocol, reliable=False))
+        may_block = "`lossy_alone` lets messages be lost that the protocol never repeats"
+        plan = replace(plan, protocol=replace(plan.protocol, reliable=False, may_block=may_block))
     if plan.clients:
         clients = 0  # the clients are nodes of the cluster
     elif plan.protocol.interface:
@@ -142,21 +144,17 @@ def run(
             "--record FILE.json writes the states of the whole spec, "
             "which --no-check does not compute"
         )
+    seed = arguments.choose_seed(seed)
+    make_cluster = partial(
+        simulator, plan, seed, injected, clients=clients, workload=WORKLOADS[workload]
+    )
     try:
         with open_replacement(path) if path else nullcontext() as file:
             recorder = Recorder(plan, (lines or file).write, whole_state) if file else None
-            cluster = simulator(
-                plan,
-                arguments.choose_seed(seed),
-                injected,
-                recorder,
-                shadow,
-                clients,
-                WORKLOADS[workload],
-            )
-            cluster.budgets = budgets
+            cluster = make_cluster(recorder, shadow)
+            if budgets:
+                cluster.spread_faults(budgets, make_cluster(), seconds)
             outcome = cluster.run(seconds)
-            outcome.omissions += list_standstill(cluster.callers, seconds)
             if file and lines:
                 lines.seek(0)
                 file.write(convert_to_itf(plan.nodes.instance, lines, "a simulated run"))
@@ -164,6 +162,7 @@ def run(
         raise
     except OSError as why:
         raise UsageError(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
+    progress = None if outcome.finding or outcome.fault else check_progress(cluster)
     is_led = plan.protocol.leads or plan.protocol.service
     may_duplicate = not plan.reliable or any(fault.kind == "duplication" for fault in budgets)
     # Each entry is a flag, whether it has had no effect, and what it needs to have one.
@@ -181,4 +180,4 @@ def run(
     outcome.omissions += list_idle(idle)
     rates["crash"] = injected.crash or injected.leader
     outcome.omissions += list_missing_faults(plan, outcome.counts, outcome.injected, rates)
-    return result_of(plan, outcome, shadow, bug, str(path) if path else None, not_checked)
+    return result_of(plan, outcome, shadow, bug, str(path) if path else None, not_checked, progress)

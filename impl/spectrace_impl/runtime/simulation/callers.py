@@ -13,13 +13,12 @@ clients.py has the clients of the built-in key-value store.
 from __future__ import annotations
 
 import random
-from collections.abc import Callable, Generator, Iterator, Sequence
+from collections.abc import Callable, Generator
 from functools import partial
 from itertools import islice
 from typing import Any, Protocol
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.spec import Bag, Id, Map, Rec, Value, types
 from spectrace_impl.requests.interface import Interface, Request, Status
 from spectrace_impl.requests.pending import Outcome
@@ -47,17 +46,30 @@ class Environment(Protocol):
 
 
 class Caller:
-    """One client. `latencies`: the seconds that each answered request took."""
+    """One client. `latencies`: the seconds that each answered request took.
+
+    home: the node that it tests during the recovery. It then makes every request of a round there,
+    so it also releases a lock that a client got after its time-out. `answered` and `refused` have
+    the names of the requests that have ended so.
+    """
 
     def __init__(
-        self, name: str, simulation: Environment, interface: Interface, rng: random.Random
+        self,
+        name: str,
+        simulation: Environment,
+        interface: Interface,
+        rng: random.Random,
+        home: str | None = None,
     ) -> None:
         self.name = name
         self.simulation = simulation
         self.interface = interface
         self.rng = rng
         self.number = 0  # of its latest call
-        self.replied_at = 0.0  # when it last got a reply
+        self.home = home
+        self.pause = PAUSE
+        self.answered: set[str] = set()
+        self.refused: set[str] = set()
         self.written = 0  # new data values so far, which makes each one unique
         self.key_types = [request.arguments.get("key") for request in interface.requests.values()]
         self.seen: dict[str, Value] = {}  # data sort → the value that it last sent or got
@@ -87,7 +99,7 @@ class Caller:
             if self.rng.random() < MOVE:
                 self.node = None
             yield from self.play_round()
-            yield self.rng.expovariate(1 / PAUSE)
+            yield self.rng.expovariate(1 / self.pause)
 
     def play_round(self) -> Round:
         """Makes one round of requests. Returns the last one's name, or None unless all succeed.
@@ -108,10 +120,11 @@ class Caller:
                 elif argument not in drawn:
                     drawn[argument] = self._draw(argument[1])
             arguments = {name: drawn[name, t] for name, t in request.arguments.items()}
-            status, _, typed = yield from self._call(request, arguments, stays=n > 0)
+            stays = n > 0 and (is_answered or not self.home)
+            status, _, typed = yield from self._call(request, arguments, stays)
             result = typed or result
             is_answered &= status is Status.OK
-            if status is Status.REFUSED and n == 0:
+            if status is Status.REFUSED and n == 0 and not self.home:
                 break
         if not is_answered:
             self.node = None
@@ -129,6 +142,8 @@ class Caller:
         addresses = simulation.plan.addresses.values()
         nodes = [address.name for address in addresses if address.process == request.process]
         begun = simulation.now
+        if self.home in nodes:
+            self.node = self.home
         stays = stays and self.node in nodes
         if self.node not in nodes:
             self.node = self.rng.choice(nodes)
@@ -141,12 +156,16 @@ class Caller:
                 # so that a later compare-and-set can succeed.
                 if outcome.typed and isinstance(outcome.typed[1], Id):
                     self.seen[outcome.typed[1].sort] = outcome.typed[1]
-                self.replied_at = simulation.now
+                self.answered.add(request.name)
                 return outcome
             if outcome.status is Status.UNKNOWN:
                 status = Status.UNKNOWN
                 if not request.idempotent:
                     break
+            else:
+                self.refused.add(request.name)
+            if not stays and self.node == self.home:
+                break
             if not stays:
                 self.node = self.rng.choice([n for n in nodes if n != self.node] or nodes)
             yield RETRY_DELAY
@@ -190,18 +209,6 @@ class Caller:
             case types.MapOf(key, cell):
                 return Map((k, self._draw(cell)) for k in types.values(key))
         return rng.choice(list(islice(types.values(t), MAX_RANGE)))
-
-
-def list_standstill(callers: Sequence[Caller], seconds: float) -> Iterator[NotChecked]:
-    """Yields a `NotChecked` entry if no client got a reply in the second half of a run.
-
-    There is none if the silence was shorter than a client's timeout, or there was never a reply.
-    """
-    last = max((caller.replied_at for caller in callers), default=0.0)
-    if last and seconds - last > max(last, callers[0].interface.timeout):
-        reason = f"no client got a reply after {last:.3g} s"
-        remedy = "lift the spec's bounds in `[sizes]`, or see why the protocol is stuck"
-        yield NotChecked(Unchecked.CONFIGURATION, "--duration", reason, remedy)
 
 
 def _fits(result: tuple[types.Type, Value], wanted: types.Type) -> bool:

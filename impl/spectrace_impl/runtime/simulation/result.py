@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import builtins
-from collections.abc import Sequence
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict, dataclass, field
 from typing import Any
 
 from spectrace.core.interface.diagrams import JsonEncoder
@@ -25,10 +25,12 @@ from spectrace.core.interface.spec import Instance
 from spectrace_impl.records.account import list_unchecked_properties
 from spectrace_impl.runtime.account import list_untried_actions
 from spectrace_impl.runtime.plan import ClusterPlan
+from spectrace_impl.runtime.simulation.progress import STALL, Progress
 from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import RunOutcome
 
 MAX_LINE = 400  # characters of a line that shows a step
+MAX_STALLS = 5  # that are shown without --verbose
 VERDICTS = {  # kind of a finding → verdict
     "invariant": "violated",
     "step": "violated",
@@ -70,6 +72,8 @@ class Run(CommandResult):
     plan: ClusterPlan = field(repr=False)
     outcome: RunOutcome = field(repr=False)
     omissions: list[NotChecked] = field(default_factory=list, repr=False)
+    # The nodes that have not recovered after the run, or when it went idle.
+    progress: Progress = field(default_factory=Progress)
 
     is_prose = True
 
@@ -95,6 +99,7 @@ class Run(CommandResult):
             report.make_title(instance.model.name, instance.name, "")
             + f": {', '.join(self.plan.addresses)}",
             self._format_verdict(),
+            *self._format_progress(verbose),
             f"  {', '.join(counts)}; seed {outcome.seed}{bug}",
         ]
         if self.verdict == "nothing_found":
@@ -111,9 +116,33 @@ class Run(CommandResult):
             [*lines, *format_last_steps(instance, self.trace, taken), *self._format_footer()]
         )
 
+    def _is_stalled(self) -> bool:
+        """Is there a stall that the user has not declared as intended?"""
+        return bool(self.progress.stalls) and any(
+            x.subject == STALL and not x.intended for x in self.omissions
+        )
+
+    def _format_progress(self, verbose: bool) -> Iterator[str]:
+        progress = self.progress
+        stalls = progress.stalls if verbose or self._is_stalled() else []
+        for stall in stalls[: None if verbose else MAX_STALLS]:
+            last = "none" if stall.last_progress is None else f"at {stall.last_progress:.3g} s"
+            yield f"  {stall.node} {stall.problem}; last progress: {last}"
+            yield from (f"    blocked: {guard}" for guard in stall.guards)
+        if len(stalls) > MAX_STALLS and not verbose:
+            yield f"  and {len(stalls) - MAX_STALLS:,} more (see -v)"
+        if progress.idle_since is not None:
+            yield f"  idle after {progress.idle_since:.3g} s"
+        for name, value in progress.bounds.items():
+            yield f"  stopped by the bound {name} = {value}"
+        yield from (f"    blocked: {guard}" for guard in progress.limits)
+
     def _format_verdict(self) -> Text:
         seconds = f"{round(self.outcome.seconds, 6):g} simulated seconds"
         match self.verdict:
+            case "nothing_found" if self._is_stalled():
+                verdict = "stalled:"
+                detail = f" the cluster does not recover without faults, after {seconds}"
             case "nothing_found":
                 scope = f" in {seconds}, which proves nothing"
                 return Text.assemble(("nothing wrong seen", report.DOUBT), scope)
@@ -179,6 +208,7 @@ class Run(CommandResult):
                 for a, n in sorted(outcome.counts.items())
                 if a not in (*EVENTS, "heal", "failure")
             },
+            **asdict(self.progress),
             "witnesses": outcome.witnesses,
             "unchecked": self.unchecked,
             "not_checked": self.not_checked_data(),
@@ -194,6 +224,7 @@ def result_of(
     bug: str | None,
     recorded: str | None,
     intended: Sequence[str] = (),
+    progress: Progress | None = None,
 ) -> Run:
     """Builds the result from the simulator's outcome, with the list of what was not checked.
 
@@ -242,6 +273,7 @@ def result_of(
         plan=plan,
         outcome=outcome,
         omissions=[] if finding or fault else omissions,
+        progress=progress or Progress(),
     )
 
 

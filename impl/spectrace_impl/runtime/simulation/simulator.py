@@ -87,6 +87,9 @@ class SimulatedNode:
     burst: tuple[float, int] = (0.0, 0)
     # an action, with its arguments if it has a timer for each → the number of its current timer
     timers: dict[str | TimerKey, int] = field(default_factory=dict)
+    initial: dict[str, Any] = field(default_factory=dict)  # its variables at the first start
+    executed: int = 0  # the most entries of the store's log that it has ever executed
+    served_at: float | None = None  # when it last executed a new entry, or completed a request
 
 
 @dataclass
@@ -156,7 +159,10 @@ class Simulator:
         self.sides: dict[str, int] = {}
         # (source, target) → the messages that are under way in a reliable network
         self.channels: dict[tuple[str, str], deque[Envelope]] = {}
-        self.budgets: Budgets = {}  # set from outside, to inject the instance's faults of messages
+        self.budgets: Budgets = {}  # of the instance's faults of messages; see `spread_faults`
+        # how many messages each of them could have struck so far, and which ones it is to strike
+        self.chances = Counter[FaultDecl]()
+        self.targets: dict[FaultDecl, deque[int]] = {}
         self.lagging: list[Envelope] = []  # the messages of the last step that get LAG_FACTOR
         timed = {
             p.name: [(n, plan.protocol.timer(n)) for n in p.spontaneous]
@@ -185,9 +191,31 @@ class Simulator:
         # the leaders at the last leader crash; cleared when another node leads
         self.former_leaders: set[str] = set()
         self.leader_crashed_at = 0.0  # time of that crash
+        self.changed_at = 0.0  # when a step other than a restart last changed a variable
+        # (node, one of the spec's own requests) → how the last one that it took has ended
+        self.statuses: dict[tuple[str, str], Status] = {}
+        # (node, one of the settings' `operations`) → when the unfinished one began
+        self.open_operations: dict[tuple[str, str], float] = {}
 
-    def run(self, duration: float) -> RunOutcome:
-        """Runs for some simulated seconds, or until a property is violated."""
+    def spread_faults(self, budgets: Budgets, trial: Simulator, duration: float) -> None:
+        """Draws the messages that the instance's faults strike, evenly from the whole run.
+
+        A protocol may send all its messages in the first second, so times would not do. `trial` has
+        the same seed and counts the messages; this run equals it up to the first of these faults.
+        """
+        self.budgets = trial.budgets = budgets
+        trial._play(duration)
+        for fault, count in trial.chances.items():
+            drawn = trial.rng.sample(range(count), min(count, budgets[fault]))
+            self.targets[fault] = deque(sorted(drawn))
+
+    def advance(self) -> None:
+        """Handles the events up to the time `end`, or until a property is violated."""
+        while self.queue and self.queue[0][0] <= self.end and not self.outcome.finding:
+            self.now, _, callback, args = heapq.heappop(self.queue)
+            callback(*args)
+
+    def _play(self, duration: float) -> None:
         self.end = duration
         if self.recorder:
             version = FORMAT if self.plan.protocol.service else 1
@@ -200,12 +228,7 @@ class Simulator:
                 self.after(0.0, client.begin)
             for caller in self.callers:
                 self.after(0.0, caller.begin)
-            while self.queue and not self.outcome.finding:
-                at, _, callback, args = heapq.heappop(self.queue)
-                if at > self.end:
-                    break
-                self.now = at
-                callback(*args)
+            self.advance()
         except SpecFault as fault:
             self.outcome.fault = fault
         except EvaluationError as fault:  # in `decided` or `leads`
@@ -219,6 +242,10 @@ class Simulator:
                 self.note("failure", None, reason=str(self.outcome.fault))
             if self.recorder:
                 self.recorder.flush()
+
+    def run(self, duration: float) -> RunOutcome:
+        """Runs for some simulated seconds, or until a property is violated."""
+        self._play(duration)
         self._check_whole_run()
         ended_early = self.outcome.finding or self.outcome.fault
         self.outcome.seconds = min(self.end, self.now) if ended_early else self.end
@@ -283,6 +310,7 @@ class Simulator:
             hooks = partial(self._note_call, node), partial(self._wake_after, node)
             node.server = RequestServer(interface, node.core, *hooks)
         ready = node.core.boot(self._stored(node), node.boots, node.clock)
+        node.initial = node.initial or ready.state
         for envelope in node.undelivered:
             node.core.deliver(envelope)
         node.undelivered = []
@@ -377,6 +405,21 @@ class Simulator:
             node.replica.advance(ready.state)
         if node.server and node.core:
             node.server.follow(ready)
+        self._note_progress(node, ready)
+
+    def _note_progress(self, node: SimulatedNode, ready: Ready) -> None:
+        if ready.changed and ready.action.action.kind != "restart":
+            self.changed_at = self.now
+        if node.replica and node.replica.applied > node.executed:
+            node.executed = node.replica.applied
+            node.served_at = self.now
+        for name, operation in self.plan.protocol.operations.items():
+            key = node.address.name, name
+            if ready.name in operation.begins and node.address.process == operation.process:
+                self.open_operations.setdefault(key, self.now)
+            if key in self.open_operations and operation.result(ready.state) is not None:
+                del self.open_operations[key]
+                node.served_at = self.now
 
     def request(
         self, name: str, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]
@@ -433,6 +476,9 @@ class Simulator:
         event, fields = describe_event(self.history.interface, call, outcome)
         self.note(event, name, **fields)
         self.number += 1
+        self.statuses[name, call.request.name] = outcome.status if outcome else Status.UNKNOWN
+        if outcome and outcome.status is Status.OK:
+            node.served_at = self.now
         if outcome is None:
             self.history.begin(name, call.key, call.request, call.arguments, self.number)
         else:
@@ -515,12 +561,24 @@ class Simulator:
         fault = find_fault(self.budgets, event, envelope.message)
         if fault is None or self.outcome.finding or self.rng.random() >= probability:
             return False
+        if not self._is_target(fault.kind, envelope.message):
+            return False
         self.budgets[fault] -= 1
         self.outcome.injected.add(fault)
         self.note(event, envelope.target, id=envelope.id)
         if self.shadow:
             self.outcome.finding = self.shadow.follow_fault(event, envelope)
         return True
+
+    def _is_target(self, kind: str, message: str) -> bool:
+        """Counts a chance for the faults of a kind. Has `spread_faults` drawn it for one?"""
+        faults = [x for x in self.budgets if x.kind == kind and x.target in (None, message)]
+        self.chances.update(faults)
+        for fault in faults:
+            if (targets := self.targets.get(fault)) and targets[0] < self.chances[fault]:
+                targets.popleft()
+                return True
+        return False
 
     def send(self, envelope: Envelope) -> None:
         """Sends a message. It may be lost or duplicated."""
@@ -600,6 +658,20 @@ class Simulator:
             self.after(self.rng.expovariate(1 / self.faults.partition), self._partition)
         if self.faults.leader:
             self.after(self.rng.expovariate(1 / self.faults.leader), self._crash_leader)
+
+    def end_faults(self) -> None:
+        """Heals the network and starts all nodes. Later steps are neither checked nor counted."""
+        self.now = self.end
+        self.outcome = RunOutcome(self.outcome.seed)
+        self.recorder = self.shadow = self.store = None
+        self.monitor.report = lambda name, text: None
+        self.faults = FaultRates(delay=min(self.faults.delay, FaultRates().delay))
+        self.sides = {}
+        faults = (self._crash, self._crash_leader, self._partition, self._heal)
+        self.queue = sorted(event for event in self.queue if event[2] not in faults)
+        for node in self.nodes.values():
+            node.clock_rate = 1.0
+            self._restart(node)
 
     def _crash(self) -> None:
         self.after(self.rng.expovariate(1 / self.faults.crash), self._crash)

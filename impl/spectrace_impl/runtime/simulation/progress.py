@@ -1,0 +1,112 @@
+"""Says whether a simulated run has stalled or gone idle, and why.
+
+A *stall* is a failed recovery (recovery.py). A run is *idle* if it has done nothing for its second
+half, or a bound stops its requests. That is no fault of the protocol, but the run has then tested
+less than its duration suggests.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from dataclasses import dataclass, field
+
+from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.spec import EvaluationError
+from spectrace_impl.runtime.core import SpecFault
+from spectrace_impl.runtime.simulation.guards import describe_guards, find_bounds, has_number
+from spectrace_impl.runtime.simulation.recovery import Recovery, TooLong
+from spectrace_impl.runtime.simulation.simulator import Simulator
+
+STALL = "stall"  # the subject of its entry in `not_checked`
+
+
+@dataclass(frozen=True)
+class Stall:
+    """A node that has not recovered. `last_progress`: when it last served or executed a request."""
+
+    node: str
+    problem: str
+    last_progress: float | None
+    guards: list[str]
+
+
+@dataclass
+class Progress:
+    """`bounds` are the parameters that stop actions at the end, with their values.
+
+    `limits` are the guards on numbers that block the actions of an idle run.
+    """
+
+    stalls: list[Stall] = field(default_factory=list)
+    idle_since: float | None = None
+    bounds: dict[str, int] = field(default_factory=dict)
+    limits: list[str] = field(default_factory=list)
+
+
+def check_progress(cluster: Simulator) -> Progress:
+    """Lets a cluster recover after its run, and adds what is amiss to that run's `omissions`."""
+    outcome = cluster.outcome
+    recovery = Recovery(cluster)
+    try:
+        missed = recovery.run()
+    except (SpecFault, EvaluationError, TooLong) as why:
+        reason = f"the recovery after the run was cut short: {why}"
+        outcome.omissions.append(NotChecked(Unchecked.DEADLOCK, STALL, reason, "run for longer"))
+        return Progress()
+    for name in recovery.backups:
+        reason = "only one node has ever executed commands, so the others need not catch up"
+        remedy = "let them learn what is decided"
+        outcome.omissions.append(NotChecked(Unchecked.RESULT, name, reason, remedy, intended=True))
+    progress = Progress()
+    for name, problem in missed:
+        node = cluster.nodes[name]
+        assert node.core
+        progress.stalls.append(
+            Stall(name, problem, node.served_at, [*describe_guards(node.core).values()])
+        )
+
+    served = max(node.served_at or 0.0 for node in cluster.nodes.values())
+    has_clients = bool(cluster.clients or cluster.callers) and served > 0
+    last = served if has_clients else cluster.changed_at  # the recovery counts too
+    is_idle = outcome.seconds - last > max(last, recovery.longest_wait)
+    is_used_up = False
+    if missed or is_idle:
+        progress.bounds, is_used_up = _find_bounds(cluster, outcome.counts)
+    if missed and not is_used_up:
+        outcome.omissions.append(_describe_stall(cluster.plan.protocol.may_block))
+    elif missed or is_idle:
+        progress = Progress([], last, progress.bounds, _list_limits(cluster, outcome.counts))
+        if has_clients or progress.bounds:
+            reason = f"the run was idle after {last:.3g} s"
+            remedy = "lift the spec's bounds with -D or in `[sizes]`"
+            outcome.omissions.append(
+                NotChecked(Unchecked.CONFIGURATION, "--duration", reason, remedy)
+            )
+    return progress
+
+
+def _list_limits(cluster: Simulator, counts: Counter[str]) -> list[str]:
+    cores = [node.core for node in cluster.nodes.values() if node.core]
+    guards = {key: text for core in cores for key, text in describe_guards(core).items()}
+    return [text for (name, guard), text in guards.items() if counts[name] and has_number(guard)]
+
+
+def _find_bounds(cluster: Simulator, counts: Counter[str]) -> tuple[dict[str, int], bool]:
+    """Returns the bounds that stop actions, and whether the requests have used one of them up.
+
+    One that has let far more requests pass is a window, which is full because of a stall.
+    """
+    sizes = cluster.plan.nodes.instance.sizes
+    cores = [node.core for node in cluster.nodes.values() if node.core]
+    bounds = find_bounds(cores, counts)
+    is_used_up = any(
+        cluster.plan.protocol.needs_client(action) and counts[action] <= sizes[name] * len(cores)
+        for action, name in bounds.items()
+    )
+    return {name: sizes[name] for name in bounds.values()}, is_used_up
+
+
+def _describe_stall(may_block: str | None) -> NotChecked:
+    reason = may_block or "the cluster has not recovered"
+    remedy = 'if it blocks by design, write may_block = "REASON" in NAME.run.toml'
+    return NotChecked(Unchecked.DEADLOCK, STALL, reason, remedy, intended=bool(may_block))

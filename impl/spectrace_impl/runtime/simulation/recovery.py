@@ -1,0 +1,178 @@
+"""Ends the faults of a simulated cluster after its duration, and waits until it has recovered.
+
+While faults go on, they excuse any silence. So, as in TigerBeetle's simulator, the network heals
+and all nodes run. The cluster then has *goals*, which depend on its clients:
+
+    the store       each client gets the answer to a new request; then each replica catches up
+    own requests    each kind is answered again, by each node that has taken it before
+    `[operations]`  each one that a node has begun ends
+
+This phase ends with the last goal, which usually takes a fraction of a simulated second. It is a
+*stall* if none comes nearer for a time that is long compared with the protocol's timers.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+
+from spectrace.core.interface.spec import ir, reads
+from spectrace_impl.requests.interface import Request, Status
+from spectrace_impl.runtime.run_file import NEVER
+from spectrace_impl.runtime.simulation.callers import Caller
+from spectrace_impl.runtime.simulation.guards import find_guard, list_steps
+from spectrace_impl.runtime.simulation.simulator import LAG_FACTOR, Simulator
+
+POLL_INTERVAL = 0.02  # simulated seconds between two looks at the goals
+PATIENCE = 10  # times the longest timer, time-out or delay, and at least so many seconds
+MAX_EVENTS = 500_000  # beyond as many as the run itself has had
+SLOW_PAUSE = 0.3  # seconds between the rounds of a client that only keeps the cluster busy
+Goal = tuple[str, str]  # a node, and what is wrong with it until the goal is reached
+
+
+class TooLong(Exception):
+    """The recovery has used up its events before its time."""
+
+
+class Recovery:
+    """The phase after a run. `backups` are the replicas that did not have to catch up."""
+
+    def __init__(self, cluster: Simulator) -> None:
+        self.cluster = cluster
+        self.start = cluster.end
+        self.protocol = protocol = cluster.plan.protocol
+        timers = [protocol.default, *protocol.timers.values()]
+        waits = [timer.high * (1 + timer.backoff) for timer in timers if timer.high < NEVER]
+        timeout = protocol.interface.timeout if protocol.interface else 0
+        self.longest_wait = max(timeout, LAG_FACTOR * cluster.faults.delay, *waits)
+        self.last_event = 2 * cluster.number + MAX_EVENTS
+        self.backups: list[str] = []
+
+    def run(self) -> list[Goal]:
+        """Returns the goals that were missed. Raises TooLong, SpecFault and EvaluationError."""
+        self.cluster.end_faults()
+        if self.cluster.clients:
+            return self._wait_for_answers() or self._wait_for_replicas()
+        if self.cluster.callers:
+            return self._wait_for_requests()
+        return self._wait(self._list_operations)
+
+    def _wait(
+        self, list_goals: Callable[[], Iterator[Goal]], measure: Callable[[], object] = tuple
+    ) -> list[Goal]:
+        """Runs until no goal is left, or neither they nor `measure` change. Returns those left."""
+        cluster = self.cluster
+        seen = set()
+        deadline = 0.0
+        while goals := list(list_goals()):
+            if (progress := (*goals, measure())) not in seen:
+                seen.add(progress)
+                deadline = cluster.now + PATIENCE * max(1, self.longest_wait)
+            if cluster.now > deadline or not cluster.queue:
+                break
+            if cluster.number > self.last_event:
+                raise TooLong(f"it takes more than {MAX_EVENTS:,} events")
+            cluster.end = cluster.queue[0][0] + POLL_INTERVAL
+            cluster.advance()
+        return goals
+
+    def _list_operations(self) -> Iterator[Goal]:
+        for (name, operation), begun in self.cluster.open_operations.items():
+            # If the spec itself reports failures, a node that has crashed counts as gone.
+            is_gone = self.protocol.fails and self.cluster.nodes[name].boots > 1
+            if begun <= self.start and not is_gone:
+                yield name, f"does not finish `{operation}`, which it began at {begun:.3g} s"
+
+    # the store
+
+    def _count_executed(self) -> dict[str, int]:
+        replicas = {name: node.replica for name, node in self.cluster.nodes.items()}
+        return {name: x.applied for name, x in replicas.items() if x and x.executes}
+
+    def _wait_for_answers(self) -> list[Goal]:
+        cluster = self.cluster
+        waiting = {client: client.number for client in cluster.clients}
+
+        def list_goals() -> Iterator[Goal]:
+            for client, earlier in list(waiting.items()):
+                if client.number > earlier and client.history[earlier].returned:
+                    del waiting[client]
+                    # The last one goes on: a replica may learn of a commit with the next command.
+                    if waiting:
+                        client.script.close()
+            for name, node in cluster.nodes.items():
+                if waiting and node.replica and (node.replica.accepts or node.replica.executes):
+                    yield name, "serves no client of the store"
+
+        return self._wait(list_goals, lambda: (len(waiting), *self._count_executed().values()))
+
+    def _wait_for_replicas(self) -> list[Goal]:
+        executed = self._count_executed()
+        target = max(executed.values())
+
+        def list_goals() -> Iterator[Goal]:
+            for name, count in self._count_executed().items():
+                if count < target:
+                    yield (
+                        name,
+                        f"does not catch up: it has executed {count:,} of {target:,} entries",
+                    )
+
+        # In some protocols only a fixed primary executes, and the others just keep copies.
+        silent = [name for name in executed if self.cluster.nodes[name].served_at is None]
+        if len(silent) == len(executed) - 1:
+            self.backups = silent
+            return []
+        return self._wait(list_goals)
+
+    # a spec's own requests
+
+    def _wait_for_requests(self) -> list[Goal]:
+        """Gives each node a client of its own, since the others move on from one that refuses."""
+        cluster = self.cluster
+        interface = cluster.callers[0].interface
+        taken = [(name, interface.requests[kind]) for name, kind in sorted(cluster.statuses)]
+        symmetric = {x.name for x in interface.requests.values() if self._is_symmetric(x)}
+        callers = {
+            x: Caller(f"client of {x}", cluster, interface, cluster.rng, x) for x, _ in taken
+        }
+        for caller in callers.values():
+            caller.begin()
+        for caller in cluster.callers:
+            caller.pause = SLOW_PAUSE
+
+        def list_goals() -> Iterator[Goal]:
+            answered = {kind for caller in callers.values() for kind in caller.answered}
+            for name, request in list(taken):
+                # A follower may send its clients on, provided that another node answers them.
+                is_refused = request.name in callers[name].refused - symmetric
+                is_refused |= cluster.statuses[name, request.name] is Status.REFUSED
+                may_refuse = is_refused and request.name in answered
+                if request.name in callers[name].answered or may_refuse:
+                    taken.remove((name, request))
+                else:
+                    yield name, f"does not answer `{request.name}`"
+            for name in callers.keys() - {name for name, _ in taken}:
+                callers[name].pause = SLOW_PAUSE
+
+        goals = self._wait(list_goals)
+        return [goal for goal, each in zip(goals, taken) if not self._depends_on_clients(*each)]
+
+    def _is_symmetric(self, request: Request) -> bool:
+        """Is there no sign of a leader, so that every node has to take this request?"""
+        return not self.protocol.leads and not any(
+            find_guard(node.core, node.core.process.spontaneous[request.action], node.initial)
+            for node in self.cluster.nodes.values()
+            if node.core and request.action and node.address.process == request.process
+        )
+
+    def _depends_on_clients(self, name: str, request: Request) -> bool:
+        """Does a node owe no reply, and only lack other requests, like a shop that is sold out?"""
+        core = self.cluster.nodes[name].core
+        if not (core and request.action and self.cluster.statuses[name, request.name] is Status.OK):
+            return False
+        guard = find_guard(core, core.process.spontaneous[request.action], core.state)
+        if not isinstance(guard, ir.Require):
+            return guard is None  # it is enabled for other arguments than those that were drawn
+        own = [x for x in list_steps(core) if not self.protocol.needs_client(x.action.name)]
+        variables = reads(guard.cond)
+        return bool(variables) and all(x.writes.isdisjoint(variables) for x in own)
