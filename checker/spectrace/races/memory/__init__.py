@@ -9,7 +9,6 @@ and one is a write.
     accesses.py    says what the instruction reads and writes of them
     conflicts.py   compares the accesses of different threads
     tracer.py      does all that while the calls run, and switches where it has seen a conflict
-    causes.py      finds the conflict that explains a failure
 
 Steps that do not conflict give the same result in either order. So a switch anywhere else can be
 moved forward to the next conflicting access, lock or I/O, and no outcome is lost. That relies on

@@ -13,8 +13,8 @@ from dataclasses import asdict, dataclass, field
 
 from spectrace.core.interface.reports import format_count
 from spectrace.drivers.result import DriveResult, Failure
-from spectrace.races.memory.causes import Cause
 from spectrace.races.result import ConcurrentResult, cut_middle, fit_lanes
+from spectrace.races.specless.causes import Cause
 from spectrace.races.systematic import Level
 
 FAILURE_LINES = 46  # with the heading and the warnings, a report then fits into 60

@@ -29,11 +29,11 @@ from spectrace.drivers.result import shorten_path
 from spectrace.drivers.runner import stopping_at_interrupt
 from spectrace.races.async_calls import IN_THREADS
 from spectrace.races.harness import has_drawn
-from spectrace.races.memory.causes import find_cause
 from spectrace.races.playing import Run
 from spectrace.races.runner import ConcurrentRunner
 from spectrace.races.scenarios import Scenario
 from spectrace.races.schedules import Point
+from spectrace.races.specless.causes import find_cause
 from spectrace.races.specless.orders import OrderSearcher
 from spectrace.races.specless.rehearsal import rehearse
 from spectrace.races.specless.result import RaceResult

@@ -10,7 +10,7 @@ changed their order, so if they all concern one thing, that is a cause. Otherwis
 A switch at an `await` or a wait cannot be moved by a step. It is moved out of the call, by making
 the calls one after another, which crosses more.
 
-An access is a `Touch` (conflicts.py), with its thread (`lane`), the object (`owner`), and the
+An access is a `Touch`, with its thread (`lane`), the object (`owner`), and the
 attribute or item (`key`, or `WHOLE` for all).
 """
 
