@@ -2,7 +2,7 @@
 
 With `SYMMETRY`, the search identifies a state by this canonical form (`write_keys` in steps.py). A
 state is a list of 32-bit ids, one for each variable. A permutation is an ordinary function of model
-values in the heap, and to *rename* a value is to apply one throughout it.
+values or strings in the heap, and to *rename* a value is to apply one throughout it.
 
 Renaming the whole state with every permutation would be slow. So the variables are minimised one by
 one, and only the permutations that are still *tied*, because they gave the least image of all
@@ -92,10 +92,10 @@ def recall_image(context, value, permutation):
     So `recall_image(...) or rename_object(...)` gives the image of any value.
     """
     if not is_object(value):
-        # Only model values move. The low byte of an atom's id is its class (Boolean, string and so
-        # on), and those of model values are the highest. `scan` gives the length or more if the
-        # value is not in the permutation's domain.
-        if is_small(value) or value & fields.CLASS_MASK < fields.MODEL_VALUE:
+        # Only strings and model values move. The low byte of an atom's id is its class, and that of
+        # Booleans is the lowest. `scan` gives the length or more if the value is not in the
+        # permutation's domain.
+        if is_small(value) or value & fields.CLASS_MASK < fields.STRING:
             return value
         moved = domain_of(context, permutation)
         position = scan(items_of(context, moved), length_of(context, moved), value)

@@ -1,4 +1,4 @@
-; made from a5d7e6e4ee49049f3d86ab01cc4ddedf388ac598c45120f49ff47a19bd3dd6bd
+; made from 58ffed3bacf156cf842bbcc0fb4313c504a376875c1b341d388e42fba2101f46
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
 @1 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
@@ -2738,7 +2738,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %189 = and i32 %160, 1
   %190 = icmp ne i32 %189, 0
   %191 = and i64 %161, 254
-  %192 = icmp samesign ult i64 %191, 14
+  %192 = icmp samesign ult i64 %191, 6
   %193 = select i1 %190, i1 true, i1 %192
   br i1 %193, label %1190, label %194
 194:
@@ -3300,7 +3300,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %653 = and i32 %65, 1
   %654 = icmp ne i32 %653, 0
   %655 = and i64 %66, 254
-  %656 = icmp samesign ult i64 %655, 14
+  %656 = icmp samesign ult i64 %655, 6
   %657 = select i1 %654, i1 true, i1 %656
   %658 = insertelement <8 x i32> poison, i32 %65, i64 0
   %659 = shufflevector <8 x i32> %658, <8 x i32> poison, <8 x i32> zeroinitializer
@@ -4459,7 +4459,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %1605 = and i32 %1576, 1
   %1606 = icmp ne i32 %1605, 0
   %1607 = and i64 %1577, 254
-  %1608 = icmp samesign ult i64 %1607, 14
+  %1608 = icmp samesign ult i64 %1607, 6
   %1609 = select i1 %1606, i1 true, i1 %1608
   %1610 = insertelement <8 x i32> poison, i32 %1576, i64 0
   %1611 = shufflevector <8 x i32> %1610, <8 x i32> poison, <8 x i32> zeroinitializer
@@ -5085,7 +5085,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %2113 = and i64 %2, 1
   %2114 = icmp ne i64 %2113, 0
   %2115 = and i64 %2, 254
-  %2116 = icmp samesign ult i64 %2115, 14
+  %2116 = icmp samesign ult i64 %2115, 6
   %2117 = select i1 %2114, i1 true, i1 %2116
   %2118 = trunc nuw i64 %2 to i32
   %2119 = insertelement <8 x i32> poison, i32 %2118, i64 0
@@ -5659,7 +5659,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %2580 = and i64 %2, 1
   %2581 = icmp ne i64 %2580, 0
   %2582 = and i64 %2, 254
-  %2583 = icmp samesign ult i64 %2582, 14
+  %2583 = icmp samesign ult i64 %2582, 6
   %2584 = select i1 %2581, i1 true, i1 %2583
   br i1 %2584, label %2654, label %2585
 2585:
@@ -6296,7 +6296,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %43 = and i32 %317, 1
   %44 = icmp ne i32 %43, 0
   %45 = and i64 %318, 254
-  %46 = icmp samesign ult i64 %45, 14
+  %46 = icmp samesign ult i64 %45, 6
   %47 = select i1 %44, i1 true, i1 %46
   br i1 %47, label %110, label %48
 48:
@@ -6502,7 +6502,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %206 = and i32 %201, 1
   %207 = icmp ne i32 %206, 0
   %208 = and i64 %202, 254
-  %209 = icmp samesign ult i64 %208, 14
+  %209 = icmp samesign ult i64 %208, 6
   %210 = select i1 %207, i1 true, i1 %209
   br i1 %210, label %272, label %211
 211:
@@ -6647,7 +6647,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %325 = and i32 %143, 1
   %326 = icmp ne i32 %325, 0
   %327 = and i64 %144, 254
-  %328 = icmp samesign ult i64 %327, 14
+  %328 = icmp samesign ult i64 %327, 6
   %329 = select i1 %326, i1 true, i1 %328
   br i1 %329, label %396, label %330
 330:
@@ -6759,7 +6759,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %423 = and i32 %418, 1
   %424 = icmp ne i32 %423, 0
   %425 = and i64 %419, 254
-  %426 = icmp samesign ult i64 %425, 14
+  %426 = icmp samesign ult i64 %425, 6
   %427 = select i1 %424, i1 true, i1 %426
   br i1 %427, label %489, label %428
 428:

@@ -1,4 +1,4 @@
-; made from 8a57539527e6adf74ed5039d43f2309a4ed4ae5654ea55b836f686989205ffee
+; made from 5ca2826b9fdba13bcddb91fb0edf2ed0d25456d1dcf753cd64595b0528bec613
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
