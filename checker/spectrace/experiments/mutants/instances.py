@@ -46,7 +46,7 @@ class _Survivor:
 
         The verdict only rises, from "same" over "unnoticed" to "undecided". `instance` names the
         best example: the first with an effect, unless a later one is undecided or is the first to
-        reach new states (`more`).
+        have new steps.
         """
         outcome = self.outcome
         # A postponed outcome has no verdict yet, but may already show that the steps differ.
@@ -54,11 +54,12 @@ class _Survivor:
         if has_effect and outcome.verdict == "same":
             outcome.verdict = "unnoticed"
             outcome.instance = found.instance
-        if found.verdict == "undecided" or (found.more and not outcome.more):
+        if found.verdict == "undecided" or (found.has_new_steps and not outcome.has_new_steps):
             outcome.instance = found.instance
         if found.verdict == "undecided":
             outcome.verdict = "undecided"
         outcome.more |= found.more
+        outcome.joins_old_states |= found.joins_old_states
         outcome.less |= found.less
 
 

@@ -35,7 +35,7 @@ from spectrace.core.engines.native.codegen.llvm.emit import FunctionBuilder, Num
 from spectrace.core.engines.native.codegen.llvm.module import ModuleBuilder
 from spectrace.core.engines.native.jit.machine import Effort
 from spectrace.core.engines.native.jit.objects import build_module
-from spectrace.core.engines.native.searching.calls import wrap_function
+from spectrace.core.engines.native.searching.calls import Expander, wrap_function
 from spectrace.core.engines.native.searching.search import MemorySearch, SearchEvent
 from spectrace.core.engines.native.searching.worker import Rows, first_cap
 from spectrace.core.engines.results import Limits
@@ -43,7 +43,7 @@ from spectrace.core.interface.errors import StopCause
 from spectrace.core.spec.lower.packing import StateLayout
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import ErrorKind
-from spectrace.experiments.mutants.variants import Variants
+from spectrace.experiments.mutants.variants import Variants, find_moves
 
 OVERFLOW = "overflow"  # not a failure of the spec: a capacity that was guessed is too small
 FIRST_BATCH = 256  # states that are compared first; each later batch is four times as large
@@ -262,6 +262,17 @@ class Schema:
                 if (new[:, SELF_LOOPS] < old[:, SELF_LOOPS]).any():
                     effect |= Effect.FEWER_SELF_LOOPS
         return effect
+
+    def has_new_steps(self, variant: int, rows: Rows) -> bool:
+        """Does a variant have a step from one of the states `rows` that the original lacks?"""
+        actions = len(self._exploration.program.actions)
+        expand = Expander(self._code.addresses["expand"], self._code.layout.words, actions)
+
+        def list_moves(selected: int, row: bytes) -> set[bytes]:
+            self._select(selected)
+            return find_moves(expand, row)
+
+        return any(list_moves(variant, row) - list_moves(0, row) for row in map(bytes, rows))
 
     def _summarise(self, variant: int, action: int, rows: Rows) -> NDArray[np.uint64]:
         """Returns the summary of an action for each row. Retries if the buffer was too small."""

@@ -8,8 +8,8 @@ the result. The outcome of each, a *trial*, has one of four verdicts:
     same        the change has no effect
     undecided   its search hit a limit
 
-The report lists the unnoticed changes, first those that reach new states (`more`), as these may
-hide bugs, and then those that only lose states (`less`) or alter steps. It ends with the number of
+The report lists the unnoticed changes, first those that allow new steps, as these may
+hide bugs, and then a few of those that only remove steps. It ends with the number of
 changes that each property notices. One that notices none is *idle*, and may be a tautology.
 """
 
@@ -40,6 +40,9 @@ VERDICTS = ("noticed", "unnoticed", "same", "undecided")
 COUNTS = ("states", "orbits", "transitions", "depth", "length")
 SURVIVOR_HEADINGS = {"same": "without any effect in any instance:", "undecided": "undecided:"}
 MAX_LISTED = 15  # changes listed in each section of the text
+ADDING = "unnoticed, and the protocol can do more:"
+REMOVING = "unnoticed, and no new step was found:"
+MAX_REMOVING = 3  # changes listed in that section
 EXAMPLE_STEPS = 3  # only this many last steps of an example are shown
 
 
@@ -59,7 +62,7 @@ class Weakening(CommandResult):
     """The changes of a spec, and the result of each.
 
     verdict: "done", or "unknown" if a limit or Ctrl-C came before the last change (`stopped_by`).
-    unnoticed: the changes that no property notices, first those that reach new states.
+    unnoticed: the changes that no property notices, first those that allow new steps.
     instances: with `all_instances`, the names of those that were used; `instance` is then the
         spec's first, and `skipped` has the slow and the too large ones.
     """
@@ -142,8 +145,9 @@ class Weakening(CommandResult):
     @property
     def unnoticed(self) -> list[MutantOutcome]:
         trials = [trial for trial in self.trials if trial.verdict == "unnoticed"]
-        # False sorts first: changes with new states, then those that only lose some, then the rest.
-        return sorted(trials, key=lambda trial: (not trial.more, not (trial.more or trial.less)))
+        # False sorts first. A change that only adds behaviour is the likeliest bug. Of those that
+        # add none, one that loses states matters more than one that loses only steps.
+        return sorted(trials, key=lambda x: (not x.has_new_steps, x.less == x.has_new_steps))
 
     @property
     def survivors(self) -> list[MutantOutcome]:
@@ -204,8 +208,8 @@ class Weakening(CommandResult):
 
     def _format(self, verbose: bool) -> list[str]:
         sections = {
-            "unnoticed, and the protocol can do more:": [t for t in self.unnoticed if t.more],
-            "unnoticed, and it reaches no new state:": [t for t in self.unnoticed if not t.more],
+            ADDING: [trial for trial in self.unnoticed if trial.has_new_steps],
+            REMOVING: [trial for trial in self.unnoticed if not trial.has_new_steps],
         }
         title = "how many changes each property notices:"
         if self.instances:
@@ -218,7 +222,8 @@ class Weakening(CommandResult):
         lines = [self._format_title(verbose), *self._format_summary()]
         lines += [f"  {line}" for line in format_not_checked(self.not_checked, verbose=verbose)]
         for heading, trials in sections.items():
-            lines += self._format_section(heading, trials, None if verbose else MAX_LISTED)
+            most = MAX_REMOVING if trials is sections[REMOVING] else MAX_LISTED
+            lines += self._format_section(heading, trials, None if verbose else most)
         if counts := list(self._format_properties()):
             lines += ["", title, *counts]
         return to_lines([*lines, *self.format_strict_failure()])
@@ -307,6 +312,8 @@ def _format_trial(trial: MutantOutcome) -> list[str]:
             last_steps = f"…; {last_steps}"
         length = report.format_count(len(trial.steps), "step")
         lines.append(f"      new after {length}: {last_steps}")
+    elif trial.joins_old_states and not trial.more:
+        lines.append("      new steps between the same states")
     return lines
 
 
@@ -323,6 +330,7 @@ def _to_json(trial: MutantOutcome) -> dict[str, Any]:
         "by": trial.by,
         "instance": trial.instance,
         "more": trial.more,
+        "new_steps": trial.has_new_steps,
         "less": trial.less,
         "steps": trial.steps,
     }

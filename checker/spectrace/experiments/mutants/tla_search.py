@@ -12,7 +12,7 @@ VIEW.
 
 There are two hooks, one for each engine: `GraphSearch._record` for the Python search, and
 `_GraphExploration.run` for the compiled one. Neither engine hands over its edges, so they are
-recomputed from the states, lazily: they are needed only if both models have the same states.
+recomputed from the states, lazily: they are needed only if the mutant has no new state.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ class Graph:
         self.numbers: dict[Hashable, int] = original.numbers if original else {}
         self.states: set[int] = set()
         self.edges: set[Edge] = set()
-        """The steps other than stuttering. Empty unless the states are those of the original."""
+        """The steps other than stuttering. Empty if there are states that the original lacks."""
         self.path_to_new: list[State] = []
         """A shortest behaviour that ends in a state which the original lacks."""
 
@@ -67,7 +67,7 @@ class Graph:
         self.states = set(states)
         if -1 in self.states:
             self.path_to_new = find_path(states.index(-1))
-        elif self.original is None or self.states == self.original.states:
+        else:
             self.edges = {(source, target) for source, target in edges if source != target}
 
 

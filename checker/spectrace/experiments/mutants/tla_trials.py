@@ -151,7 +151,9 @@ class TlaMutantRunner:
         more = bool(graph.path_to_new)
         less = not graph.states >= original.states
         steps = _label_steps(model.opened, graph.path_to_new)
-        return MutantOutcome(mutant, "unnoticed", more=more, less=less, steps=steps)
+        outcome = MutantOutcome(mutant, "unnoticed", more=more, less=less, steps=steps)
+        outcome.joins_old_states = not graph.edges <= original.edges
+        return outcome
 
     def _list_failures(
         self, mutant: TlaMutant, model: TlaModel, found: TlaConclusion, limits: Limits

@@ -59,6 +59,12 @@ class MutantOutcome:
     """If all instances are used: the one that noticed it, or one in which it has an effect."""
     has_other_steps: bool = False
     """If all instances are used: do its steps differ, apart from stuttering steps?"""
+    joins_old_states: bool = False
+    """If it reaches no new state: does it have a new step between the old ones?"""
+
+    @property
+    def has_new_steps(self) -> bool:
+        return self.more or self.joins_old_states
 
 
 class MutantRunner:
@@ -172,10 +178,15 @@ class MutantRunner:
             return MutantOutcome(change, "undecided")
         new = self.variants.first_new(variant)
         less = self.variants.misses(variant)
-        if new is None and not less and self.variants.same_steps(variant):
-            return MutantOutcome(change, "same")
-        steps = [] if new is None else _labels(variant, new)
-        return MutantOutcome(change, "unnoticed", more=new is not None, less=less, steps=steps)
+        if new is not None:
+            steps = _labels(variant, new)
+            return MutantOutcome(change, "unnoticed", more=True, less=less, steps=steps)
+        differs = less
+        for old_moves, new_moves in self.variants.compare_steps(variant):
+            if new_moves - old_moves:
+                return MutantOutcome(change, "unnoticed", less=less, joins_old_states=True)
+            differs = True
+        return MutantOutcome(change, "unnoticed" if differs else "same", less=less)
 
     def _explore_from_scratch(self, change: SpecMutant, instance: Instance) -> MutantOutcome:
         """Explores a change that alters the state layout, as when a message is no longer sent.

@@ -47,6 +47,8 @@ ACTION = re.compile(r"call i64 @act(\d+)\(")
 # functions that all variants have in common
 SHARED = ("initial", "check", "touched", "refine", "permute", "key")
 
+Moves = tuple[set[bytes], set[bytes]]  # the successors of a row in the original and in a variant
+
 
 @dataclass
 class VariantFindings:
@@ -263,8 +265,8 @@ class Variants:
         """Does the original reach a state that the variant does not?"""
         return not self.original.rows.keys() <= variant.rows.keys()
 
-    def same_steps(self, variant: Variant) -> bool:
-        """Does the variant have the same steps from all states of the original?
+    def compare_steps(self, variant: Variant) -> Iterator[Moves]:
+        """Yields the old and the new successors of each state of the variant in which they differ.
 
         Stuttering steps do not count.
         """
@@ -272,15 +274,13 @@ class Variants:
         # the same step, so those states are compared again with all actions.
         actions = [f"act{i}" for i in variant.changed]
         differing = {
-            row
-            for name in actions
-            for row in self._find_differing(name, variant, self.original.rows)
+            row for name in actions for row, _ in self._find_differing(name, variant, variant.rows)
         }
-        return not any(self._find_differing("expand", variant, differing))
+        return (moves for _, moves in self._find_differing("expand", variant, differing))
 
     def _find_differing(
         self, name: str, variant: Variant, rows: Iterable[bytes]
-    ) -> Iterator[bytes]:
+    ) -> Iterator[tuple[bytes, Moves]]:
         """The rows for which the function `name` gives other successors in the variant."""
         # `expand` counts the steps of each action, and so needs their number. The function of one
         # action counts nothing.
@@ -288,13 +288,16 @@ class Variants:
         words = self.compiled.layout.words
         old = Expander(self.compiled.addresses[name], words, actions)
         new = Expander(variant.compiled.addresses[name], words, actions)
-        return (row for row in rows if _find_moves(old, row) != _find_moves(new, row))
+        for row in rows:
+            old_moves, new_moves = find_moves(old, row), find_moves(new, row)
+            if old_moves != new_moves:
+                yield row, (old_moves, new_moves)
 
     def close(self) -> None:
         self.original.close()
 
 
-def _find_moves(expand: Expander, row: bytes) -> set[bytes]:
+def find_moves(expand: Expander, row: bytes) -> set[bytes]:
     """The successors of a row, other than itself."""
     data = expand(np.frombuffer(row, np.uint64)).tobytes()
     return {data[i : i + len(row)] for i in range(0, len(data), len(row))} - {row}

@@ -330,6 +330,7 @@ class InstanceJudge:
         may_differ = "transitions" in self.counts or ("states" in self.counts and has_other_states)
         if may_differ and (name := self._compare_plain_counts(schema, n, changed)):
             return self._outcome(mutant, "noticed", name)
+        outcome.joins_old_states = not outcome.more and schema.has_new_steps(n, changed.rows)
         return outcome
 
     def _compare_plain_counts(self, schema: Schema, n: int, changed: Observation) -> str:
