@@ -13,7 +13,6 @@ model and the settings; the mode "bfs" is a search, as opposed to a simulation.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from contextlib import suppress
 from enum import IntEnum
@@ -28,6 +27,7 @@ from spectrace.core.base.errors import (
 )
 from spectrace.core.base.exits import Exit
 from spectrace.core.tla.language import errors
+from spectrace.core.tla.language.errors import Mistake, TlaDiagnostic
 from spectrace.core.tla.replay import Behaviour, Failure, Inspector
 from spectrace.core.tla.semantics.errors import AssertionFailed, EvaluationError, IncompleteState
 from spectrace.core.tla.semantics.evaluator import Step
@@ -54,25 +54,22 @@ expressions at the following positions:
 """
 ASSERT_FAILED = "The first argument of Assert evaluated to FALSE; the second argument was:\n"
 # These errors are located in a module, but TLC finds them after its parser, SANY, has passed it.
-# They are recognised by their code, or by the start of our message.
 CONFIGURATION_CODES = (errors.CONFIGURATION, errors.NO_VALUE, errors.UNSUPPORTED)
-CONFIGURATION_STARTS = ("this conjunct of `", "the property `")
 
 FLAGS_IN_HINTS = {"--config": "-config", "--library": "-DTLA-Library", "--max-memory": "-Xmx"}
-# For the common mistakes in a configuration (the .cfg file), this maps a pattern for our message to
-# TLC's code and wording.
+# TLC's code and wording for the common mistakes in a configuration (the .cfg file).
 CONFIGURATION_ERRORS = {
-    r"the constant `(.*)` has no value": (
+    Mistake.NO_VALUE: (
         Code.CONSTANT_WITHOUT_VALUE,
-        r"The constant parameter \1 is not assigned a value by the configuration file.",
+        "The constant parameter {} is not assigned a value by the configuration file.",
     ),
-    r"the module \w+ does not define `(.*)`": (
+    Mistake.NOT_DEFINED: (
         Code.NOT_DEFINED,
-        r"The name \1 specified in the configuration file\nis not defined in the specification.",
+        "The name {} specified in the configuration file\nis not defined in the specification.",
     ),
-    r"the INVARIANT `(.*)` is .*": (
+    Mistake.INVARIANT_LEVEL: (
         Code.INVARIANT_LEVEL,
-        r"The invariant \1 is not a state predicate (one with no primes or temporal operators).",
+        "The invariant {} is not a state predicate (one with no primes or temporal operators).",
     ),
 }
 
@@ -300,11 +297,13 @@ def _describe_incomplete(
 # ── what prevents a check ──
 
 
+def _get_mistake(diagnostic: Diagnostic) -> Mistake | None:
+    return diagnostic.mistake if isinstance(diagnostic, TlaDiagnostic) else None
+
+
 def is_in_module(diagnostic: Diagnostic) -> bool:
     """Would SANY report this error?"""
-    if diagnostic.code in CONFIGURATION_CODES or diagnostic.message.startswith(
-        CONFIGURATION_STARTS
-    ):
+    if diagnostic.code in CONFIGURATION_CODES or _get_mistake(diagnostic):
         return False
     name = diagnostic.source.name
     return name.endswith(".tla") or name.startswith("<")  # a source without a file
@@ -315,14 +314,13 @@ def describe_configuration(diagnostic: Diagnostic) -> Outcome:
     span = diagnostic.span
     place = f"{diagnostic.source.name}, line {span.line}, column {span.column}"
     text = _join_hint(f"{place}: {diagnostic.message}", diagnostic.hint)
-    for pattern, (code, wording) in CONFIGURATION_ERRORS.items():
-        if match := re.fullmatch(pattern, diagnostic.message):
-            is_level = code == Code.INVARIANT_LEVEL
-            message = make_error(code, f"{match.expand(wording)}\n{text}")
-            return Outcome(Status.INVARIANT_ERROR if is_level else Status.CONFIGURATION, [message])
+    if isinstance(diagnostic, TlaDiagnostic) and diagnostic.mistake in CONFIGURATION_ERRORS:
+        code, wording = CONFIGURATION_ERRORS[diagnostic.mistake]
+        is_level = code == Code.INVARIANT_LEVEL
+        message = make_error(code, f"{wording.format(diagnostic.name)}\n{text}")
+        return Outcome(Status.INVARIANT_ERROR if is_level else Status.CONFIGURATION, [message])
     status = Status.CONFIGURATION
-    # These are the messages of our parser of configurations. TLC gives syntax errors another code.
-    if diagnostic.message.startswith("expected ") or diagnostic.message.endswith("given twice"):
+    if _get_mistake(diagnostic) is Mistake.CONFIGURATION_SYNTAX:
         status = Status.ERROR
         text = f"TLC found an error in the configuration file at line {span.line}\n{text}"
     return Outcome(status, [make_error(Code.GENERAL, text)])

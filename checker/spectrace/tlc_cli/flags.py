@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import os
 import re
+import shlex
 from collections import deque
 from collections.abc import Callable, Sequence
 from pathlib import Path
@@ -22,6 +23,9 @@ from spectrace.core.models.loading.tla_options import PlusCalChoice
 
 MAIN_CLASS = "tlc2.TLC"
 TLC_PACKAGES = ("tlc2.", "tla2sany.", "util.")  # an unknown property of these is refused
+# Java reads these variables, except for JAVA_OPTS, which the scripts that start TLC pass on.
+JAVA_VARIABLES = ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "JAVA_OPTS", "_JAVA_OPTIONS")
+EXTENDED_STATISTICS = "-Dtlc2.tool.Simulator.extendedStatistics"
 QUEUES = ("StateDeque", "MemStateQueue", "DiskStateQueue", "DiskByteArrayQueue")
 SIMULATION_OPTION = re.compile(r"(num|file|stats|sched)=.*")
 INVARIANT_ON_LEVEL = (
@@ -312,6 +316,7 @@ FLAGS = {
     "-Dtlc2.value.Values.width": stores("width", Words.take_number),
     "-Dtlc2.tool.queue.IStateQueue": stores("depth_first", _is_stack),
     "-Dtlc2.tool.impl.Tool.cdot": TUNING,
+    f"{EXTENDED_STATISTICS}*": TUNING,
     "-Dtlc2.TLC.ide": TUNING,
     "-Dtlc2.tool.fp.*": TUNING,
     "-Dtlc2.tool.ModelChecker.BAQueue": TUNING,
@@ -322,10 +327,26 @@ FLAGS = {
 ANY_CASE = ("-noTE", "-noTEBin", "-loadTrace", "-dumpTrace", "-postCondition")
 
 
+def split_options(options: str, origin: str) -> list[str]:
+    try:
+        return shlex.split(options, comments=True)
+    except ValueError as error:
+        raise UsageError(f"cannot read the options in {origin}: {str(error).lower()}") from None
+
+
+def split_variable(name: str) -> list[str]:
+    return split_options(os.environ.get(name, ""), name)
+
+
+def read_java_options(*prefixes: str) -> list[str]:
+    """Returns Java's options in the environment that begin with a prefix. Raises UsageError."""
+    return [x for name in JAVA_VARIABLES for x in split_variable(name) if x.startswith(prefixes)]
+
+
 def parse_arguments(arguments: Sequence[str]) -> Settings:
     """Reads TLC's command line into settings. Raises UsageError."""
     settings = Settings()
-    words = Words(arguments)
+    words = Words([*read_java_options("-D", "-Xmx"), *arguments])
     modules = []
     while words.rest:
         word = words.take()

@@ -29,6 +29,7 @@ from spectrace.core.report.output import write_stdout
 from spectrace.core.system.processes import replace_process
 from spectrace.tlc_cli.api import tlc
 from spectrace.tlc_cli.class_path import list_module_folders, read_manifest
+from spectrace.tlc_cli.flags import split_options, split_variable
 
 TLC = "tlc2.TLC"
 SANY = "tla2sany.SANY"
@@ -123,13 +124,13 @@ def run_as_java(words: Sequence[str], echo: Callable[[str], None]) -> int:
 
 def _read_command(words: Sequence[str]) -> _Command:
     command = _Command(os.environ.get("CLASSPATH", os.curdir))
-    pending = [*_split_variable("JAVA_TOOL_OPTIONS"), *_split_variable("JDK_JAVA_OPTIONS"), *words]
+    pending = [*split_variable("JAVA_TOOL_OPTIONS"), *split_variable("JDK_JAVA_OPTIONS"), *words]
     while pending and not command.main:
         word = pending.pop(0)
         if word.startswith("@"):
             content = os.fsdecode(load_bytes(Path(word[1:])))
             # As in Java, one such file cannot name another.
-            pending[:0] = [re.sub("^@", "./@", part) for part in _split(content, word[1:])]
+            pending[:0] = [re.sub("^@", "./@", part) for part in split_options(content, word[1:])]
         elif word in CLASS_PATH_OPTIONS and pending:
             command.class_path = pending.pop(0)
         elif word.startswith("--class-path="):
@@ -144,20 +145,9 @@ def _read_command(words: Sequence[str]) -> _Command:
             command.options.append(word)
         else:
             command.main = word.replace("/", ".")
-    command.options += _split_variable("_JAVA_OPTIONS")
+    command.options += split_variable("_JAVA_OPTIONS")
     command.arguments = pending
     return command
-
-
-def _split_variable(name: str) -> list[str]:
-    return _split(os.environ.get(name, ""), name)
-
-
-def _split(options: str, origin: str) -> list[str]:
-    try:
-        return shlex.split(options, comments=True)
-    except ValueError as error:
-        raise UsageError(f"cannot read the options in {origin}: {str(error).lower()}") from None
 
 
 def _hand_over(words: Sequence[str], command: _Command) -> NoReturn:

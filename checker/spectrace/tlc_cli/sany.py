@@ -25,6 +25,7 @@ from spectrace.core.models.loading.tla_options import LIBRARY_VARIABLE
 from spectrace.core.tla.language import errors, text
 from spectrace.core.tla.language.modules import ModuleLoader
 from spectrace.tlc_cli.diagnose import is_syntax_error
+from spectrace.tlc_cli.flags import read_java_options
 from spectrace.tlc_cli.traces import format_span, name_module
 
 FAILURE = 255
@@ -84,7 +85,7 @@ def run_parser(arguments: Sequence[str], emit: Callable[[str], None]) -> tuple[i
 
 def _read_options(arguments: Sequence[str]) -> _Options:
     options = _Options()
-    words = iter(arguments)
+    words = iter([*read_java_options("-DTLA-Library="), *arguments])
     for word in words:
         match word.lower():
             case "-s":

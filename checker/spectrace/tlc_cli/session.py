@@ -51,7 +51,7 @@ from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Model
 from spectrace.tlc_cli import failures
 from spectrace.tlc_cli.failures import Outcome, Status
-from spectrace.tlc_cli.flags import Settings
+from spectrace.tlc_cli.flags import EXTENDED_STATISTICS, Settings
 from spectrace.tlc_cli.layout import wrap_values
 from spectrace.tlc_cli.messages import Code, MessageWriter, format_now
 from spectrace.tlc_cli.sany import render_parsing
@@ -139,6 +139,8 @@ class Session(TlaLoader):
         opened.evaluator.context.registers.update(self.settings.properties)
         opened.evaluator.statistics.configuration = self.configuration
         self._write_warnings(opened.model)
+        if self.settings.properties.get(EXTENDED_STATISTICS, "").lower() == "true":
+            writer.write_warning(f"{EXTENDED_STATISTICS}: these statistics are not collected")
         if self.settings.mode != "bfs" and opened.model.initial_properties:
             # Smoke tests rely on this: they begin in random states, and check a refinement.
             reason = "a simulation does not check what it says of the first state"
@@ -154,12 +156,7 @@ class Session(TlaLoader):
 
         Even -nowarning does not hide that the verdict may not be on the PlusCal algorithm.
         """
-        # A "stale" translation does not match its algorithm. `urgent` has the beginnings of the
-        # warnings that are written even with -nowarning.
-        algorithms = (each for each in model.algorithms if each.translation == "stale")
-        urgent = tuple(f"{algorithm.location.place}: " for algorithm in algorithms)
         for algorithm in model.algorithms:
-            urgent += algorithm.warnings
             if algorithm.added_fairness and model.temporal_properties:
                 text = (
                     f"{algorithm.location.place}: the translation has fairness that the PlusCal "
@@ -171,7 +168,7 @@ class Session(TlaLoader):
         intended = {entry.warning for entry in entries if entry.intended}
         for warning in (each for each in model.warnings if each not in intended):
             text = warning.replace(CHOICES, f"{CHOICES}, or use `spectrace tlc --translate`")
-            self.writer.write_warning(text, is_urgent=warning.startswith(urgent))
+            self.writer.write_warning(text, is_urgent=warning in model.urgent_warnings)
 
     def describe_exception(self, error: Exception) -> Outcome:
         """Returns TLC's exit code and messages for an exception, such as an error in loading."""

@@ -378,7 +378,7 @@ def complete_search(
     result.viewed = model.view is not None
     draws = _list_draws(model)
     result.exhaustive = is_whole and not (result.cut or result.excluded or result.viewed or draws)
-    if any(entry.subject == "SYMMETRY" for entry in result.omissions):
+    if model.skips_choices or any(entry.subject == "SYMMETRY" for entry in result.omissions):
         result.exhaustive = False
     if conclusion.failure is None:
         result.omit(*draws)

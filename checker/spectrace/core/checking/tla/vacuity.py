@@ -9,6 +9,8 @@ because P is never true. The result lists such a *part* as not checked. There ar
     Spellings    a property's comparisons with a string that `Init` and `Next` do not mention
     Subscripts   the v of each `[][A]_v` in a property, which may never change
 
+An invariant is also listed if no step changes any of its variables.
+
 The *route* to a part is a formula that is true when the part is used. It is turned into a state
 predicate, and a stored state that satisfies this is a *witness*. A *sweep* looks for the witnesses
 of several predicates, in a sample of the states or in all.
@@ -38,7 +40,16 @@ from spectrace.core.tla.replay import rehearse
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Formula
-from spectrace.core.tla.semantics.terms import FALSE, TRUE, Kind, Level, Term, make, walk
+from spectrace.core.tla.semantics.terms import (
+    FALSE,
+    TRUE,
+    Kind,
+    Level,
+    Term,
+    make,
+    sort_terms,
+    walk,
+)
 from spectrace.core.tla.semantics.values import State
 from spectrace.core.tla.vacuity.conditions import Conditions
 from spectrace.core.tla.vacuity.parts import (
@@ -50,6 +61,7 @@ from spectrace.core.tla.vacuity.parts import (
     Subscripts,
     is_placeholder,
     list_actions,
+    list_assignments,
 )
 
 if TYPE_CHECKING:
@@ -164,9 +176,18 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
             for name, own in properties.items()
         }
         examined = [branches, *premises.values(), *spellings.values(), *subscripts.values()]
-        is_used = _examine(examined, _Predicates(evaluator, conclusion.result.fired), sweep)
+        predicates = _Predicates(evaluator, conclusion.result.fired)
+        is_used = _examine(examined, predicates, sweep)
         report = VacuityReport(evaluator, conclusion.result, branches, is_used[branches])
         conclusion.untaken = report.list_untaken()
+
+        def is_static(claim: Term) -> bool:
+            # A model with only initial states is a way to test a formula on many values.
+            if claim.has_effects or not (claim.free and conclusion.result.depth):
+                return False
+            is_monitor = report.may_record_violation(claim.free)
+            return not (is_monitor or predicates.may_change(claim.free, sweep))
+
         for name, parts in premises.items():
             # A property is reported for its most telling defect: an unused premise, else that it
             # claims nothing, else an unchanging subscript. Misspelt strings are added if there is
@@ -178,6 +199,9 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
             entries = entries or list(report.list_unchanging(name, is_used[subscripts[name]]))
             if all(entry.intended for entry in entries):
                 entries += report.list_misspelt(name, spellings[name], is_used[spellings[name]])
+            is_invariant = all(formula in model.invariants for formula in properties[name])
+            if is_invariant and not entries and is_static(parts.root):
+                entries = [report.describe_static(properties[name][0], parts.root.free)]
             conclusion.result.omit(*entries)
 
 
@@ -253,6 +277,16 @@ class _Predicates:
             # A route of a property that is an action must be true of a step of `Next`.
             route = make(Kind.AND, self._model.next, route)
         return self._conditions.make_predicate(route)
+
+    def may_change(self, variables: frozenset[Term], sweep: Sweep) -> bool:
+        """Does a step from some stored state change one of the variables?"""
+        assert self._model.next
+        if not any(list_assignments([self._model.next], variables)):
+            return False
+        kept = [make(Kind.EQUAL, make(Kind.NEXT, data=x.data), x) for x in sort_terms(variables)]
+        route = make(Kind.AND, self._model.next, make(Kind.NOT, make(Kind.AND, *kept)))
+        predicate = self._conditions.make_predicate(route)
+        return not (sweep([predicate], True) and sweep([predicate], False))
 
     def _may_hold_initially(self, route: Term) -> bool:
         """Is the route true in an initial state? If that takes too long to tell, it counts as true.

@@ -49,7 +49,7 @@ from spectrace.core.tla.replay import Failure
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Formula, Model
-from spectrace.core.tla.semantics.terms import Term
+from spectrace.core.tla.semantics.terms import Term, walk
 from spectrace.core.tla.semantics.values import LazySet, Value
 
 if TYPE_CHECKING:
@@ -401,6 +401,10 @@ class TlaReport(SearchReport):
 
     def _name_origin(self, error: EvaluationError) -> str:
         """The property, the action, or else the outermost definition in which an error occurs."""
+        if self.failure and self.failure.formula in self.model.temporal_properties:
+            for condition in self.model.fairness:
+                if error.terms and error.terms[-1] in walk([condition.term]):
+                    return f"the fairness of {condition.name}"
         if self.failure and self.failure.formula:
             return self.failure.formula.name
         if self.failure and (behaviour := self.failure.behaviour):

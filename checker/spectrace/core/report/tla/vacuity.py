@@ -55,6 +55,7 @@ from spectrace.core.tla.vacuity.parts import (
     does_nothing,
     is_unchanged,
     list_actions,
+    list_assignments,
     locate_operands,
 )
 
@@ -90,6 +91,7 @@ class VacuityReport:
         # If states were cut off or merged, or values were drawn at random, an entry must not claim
         # that the search was exhaustive.
         is_partial = result.cut or result.excluded or viewed or draws or model.constant_draws
+        is_partial = is_partial or model.skips_choices
         self._result = result.with_(viewed=viewed, exhaustive=not is_partial)
         self._branches = branches
         uses = [term for part in is_taken if is_taken[part] for term in part.uses]
@@ -137,11 +139,12 @@ class VacuityReport:
         for part in self._untaken:
             entry, name = self._describe(part)
             key = entry.subject, entry.reason
+            is_quoted = any(text in declared for text in entry.declare_as or ())
             if part in switches:
                 entry = describe_switched_off(entry.subject, f"`{switches[part]}`")
             # The user's `not_checked` is matched against the definition's name, as line numbers
             # change. So declaring `Send` covers the entry "Send at line 12".
-            elif any(map(replace(entry, subject=name).matches, declared)):
+            elif is_quoted or any(map(replace(entry, subject=name).matches, declared)):
                 entry = replace(entry, intended=True)
             elif self._raises_flag(part):
                 entry = replace(entry, reason="it only records a violation", intended=True)
@@ -150,6 +153,9 @@ class VacuityReport:
             # Of the branches with the same entry, one that is not intended must prevail.
             if key not in entries or entries[key].intended:
                 entries[key] = replace(entry, warning=warning)
+            elif entry.declare_as and not entry.intended:
+                names = (*(entries[key].declare_as or ()), *entry.declare_as)
+                entries[key] = replace(entries[key], declare_as=names)
         return list(entries.values())
 
     def _find_switches(self) -> dict[Part, str]:
@@ -210,6 +216,9 @@ class VacuityReport:
         entry = describe_untaken(subject, f"{location.source.name}:{line}", self._result, False)
         if action:
             return entry, name
+        # Unlike the line, the text survives edits elsewhere. A comma would end the declaration.
+        text = _quote(location).replace(",", "").replace("…", "...")
+        entry = replace(entry, declare_as=(f"action {name} at `{text}`",))
         branch = f"the branch `{_quote(location)}`"
         if label:
             branch = "this branch"
@@ -299,6 +308,31 @@ class VacuityReport:
             remedy = "correct the subscript or the refinement mapping"
             place = part.location.place
             yield NotChecked(Unchecked.PROPERTY, name, reason, remedy, place, intended=bool(switch))
+
+    def may_record_violation(self, variables: frozenset[Term]) -> bool:
+        r"""Might some variables keep their values only because the protocol is correct?
+
+        That is so if a branch that is never taken writes one, or if its next value depends on
+        anything else, as in `lost' = (lost \/ buffered > 0)`.
+        """
+        untaken = [term for part in self._untaken for term in part.uses]
+        if any(list_assignments(untaken, variables)):
+            return True
+        for assignment in list_assignments([self._branches.root], variables):
+            value = assignment.operands[-1]
+            while value.kind is Kind.EXCEPT and value.operands[0].free <= variables:
+                value = value.operands[2]
+            if value.has_effects or not value.free <= variables:
+                return True
+        return False
+
+    def describe_static(self, invariant: Formula, variables: frozenset[Term]) -> NotChecked:
+        """Returns the entry for an invariant whose variables never change."""
+        names = ", ".join(sorted(variable.data.name for variable in variables))
+        reason = f"holds vacuously: no step changes {names} {describe_scope(self._result)}".strip()
+        remedy = "correct the invariant, or the action that should change what it reads"
+        place = invariant.location.place
+        return NotChecked(Unchecked.PROPERTY, invariant.name, reason, remedy, place)
 
     def list_misspelt(
         self, name: str, spellings: Spellings, is_used: Mapping[Part, bool]

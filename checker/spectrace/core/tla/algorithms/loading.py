@@ -83,11 +83,15 @@ class AlgorithmReader:
             describe_algorithm(each) for each in self.algorithms if each.problem and each.text
         ]
         omissions = list(self._list_omissions(loaded.model, is_chosen))
+        stale = {each.location.place for each in self.algorithms if each.translation == "stale"}
+        urgent = [*warnings, *(entry.warning for entry in omissions if entry.place in stale)]
+        urgent += [text for each in self.algorithms for text in each.warnings]
         warnings += [entry.warning for entry in omissions if entry.warning]
         loaded.model = replace(
             loaded.model,
             algorithms=tuple(self.algorithms),
             warnings=(*warnings, *loaded.model.warnings),
+            urgent_warnings=tuple(urgent),
             omissions=(*omissions, *loaded.model.omissions),
         )
         return loaded

@@ -181,7 +181,11 @@ class _Parser:
         word = self.words[-1]
         found = f"`{word.text}`" if word.text else "the end"
         message = f"expected {what}, but found {found}"
-        return errors.error(errors.CONFIGURATION, message, word.location, hint)
+        return self.reject(word, message, hint)
+
+    def reject(self, word: Word, message: str, hint: str | None) -> SpecErrors:
+        mistake = errors.Mistake.CONFIGURATION_SYNTAX
+        return errors.error(errors.CONFIGURATION, message, word.location, hint, mistake)
 
     def in_section(self) -> bool:
         return bool(self.peek()) and self.peek() not in _KEYWORDS
@@ -198,8 +202,7 @@ class _Parser:
                 raise errors.error(errors.UNSUPPORTED, message, word.location, "remove it")
             if keyword in _SINGLE:
                 if keyword in self.config.sections:
-                    message = f"{keyword} is given twice"
-                    raise errors.error(errors.CONFIGURATION, message, word.location, "remove one")
+                    raise self.reject(word, f"{keyword} is given twice", "remove one")
                 if keyword == "CHECK_DEADLOCK" and self.peek() not in ("TRUE", "FALSE"):
                     raise self.expected("TRUE or FALSE")
                 self.config.sections[keyword] = [self.parse_name()]

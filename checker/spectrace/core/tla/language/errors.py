@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+from enum import Enum, auto
+
 from spectrace.core.base.errors import Diagnostic, SpecErrors
+from spectrace.core.base.fast_dataclass import strict_dataclass
 from spectrace.core.tla.semantics.terms import Location
 
 SYNTAX = "E103"
@@ -19,8 +22,33 @@ CONFIGURATION = "E805"
 UNSUPPORTED = "E806"
 
 
-def error(code: str, message: str, location: Location, hint: str | None = None) -> SpecErrors:
-    return SpecErrors([Diagnostic(code, message, location.span, location.source, hint=hint)])
+class Mistake(Enum):
+    """The errors that TLC reports in a way of their own, though others here have the same code."""
+
+    CONFIGURATION_SYNTAX = auto()
+    NO_VALUE = auto()
+    NOT_DEFINED = auto()
+    INVARIANT_LEVEL = auto()
+    ACTION_AS_FORMULA = auto()
+
+
+@strict_dataclass(frozen=True)
+class TlaDiagnostic(Diagnostic):
+    mistake: Mistake | None = None
+    name: str = ""
+    """The name in the spec that the mistake is about."""
+
+
+def error(
+    code: str,
+    message: str,
+    location: Location,
+    hint: str | None = None,
+    mistake: Mistake | None = None,
+    name: str = "",
+) -> SpecErrors:
+    place = location.span, location.source
+    return SpecErrors([TlaDiagnostic(code, message, *place, hint=hint, mistake=mistake, name=name)])
 
 
 def too_deep(location: Location, message: str = "this is nested too deeply") -> SpecErrors:

@@ -28,6 +28,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Sequence
+from pathlib import Path
 
 from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.tla.language import errors, syntax
@@ -52,6 +53,7 @@ from spectrace.core.tla.semantics.terms import (
 MAX_REENTRIES = 40
 _JUNCTIONS = {"/\\": Kind.AND, "\\/": Kind.OR}
 _UNBOUNDED = {Kind.FORALL: "\\A", Kind.EXISTS: "\\E", Kind.CHOOSE: "CHOOSE"}
+_CHOICES = {"Gen": "Apalache", "Guess": "Apalache", "OptionGuess": "Option"}  # with their modules
 
 Table = dict[tuple[Term, ...], Term]
 """An operator that the configuration gives by its values: `F(1) = 2` is `{(1,): 2}`, in terms.
@@ -101,6 +103,8 @@ class Expander:
         self.replaced: set[Symbol] = set()
         """The symbols whose entry in `by_name` a term has needed. Both sets are for omissions.py,
         which reports the entries and assumptions that nothing has used."""
+        self.choices: dict[str, Location] = {}
+        """The first use of each nondeterministic operator of Apalache, by its name."""
         self.root = Context()
         self.root.values.update(variables)
         self._by_name: dict[Symbol, Level] = {}
@@ -431,6 +435,8 @@ class Expander:
         If the definition turns out to need itself, through a replacement in the configuration, this
         sets its `is_recursive` and starts the expansion anew.
         """
+        if _is_choice(definition, location):
+            self.choices.setdefault(definition.name, location)
         key = (definition, home, arguments)
         if key in self._calls:
             return self._calls[key]
@@ -574,6 +580,16 @@ class _Factor:
     def text(self) -> str:
         listed = ", ".join(name.name for name in self.names)
         return f"<<{listed}>>" if self.is_tuple else listed
+
+
+def _is_choice(definition: Definition, use: Location) -> bool:
+    """Does the user's text apply an operator that has one value here, and several in Apalache?"""
+    if definition.name not in _CHOICES:
+        return False
+    # The module may be built in, as "<Apalache>", or be the user's copy.
+    places = definition.body.location, use
+    home, caller = (Path(each.source.name).stem.strip("<>") for each in places)
+    return home == _CHOICES[definition.name] and caller not in _CHOICES.values()
 
 
 def _pair(parameters: Sequence[Symbol], arguments: Sequence[Value]) -> dict[Symbol, Value]:

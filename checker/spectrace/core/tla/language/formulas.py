@@ -36,6 +36,7 @@ from functools import cache
 
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.tla.language import errors
+from spectrace.core.tla.language.errors import Mistake
 from spectrace.core.tla.semantics.model import Action, Definition, Formula
 from spectrace.core.tla.semantics.terms import (
     TRUE,
@@ -109,7 +110,7 @@ def split_specification(specification: Formula) -> Specification:
         elif term.level is Level.ACTION:
             message = f"this conjunct of `{name}` is an action"
             hint = "a specification has the form `Init /\\ [][Next]_vars /\\ Fairness`"
-            raise errors.error(errors.LEVEL, message, location, hint)
+            raise errors.error(errors.LEVEL, message, location, hint, Mistake.ACTION_AS_FORMULA)
         elif step := _boxed_step(term):
             if spec.next:
                 message = f"`{name}` has a second conjunct of the form `[][A]_v`"
@@ -143,7 +144,7 @@ def split_property(formula: Formula, properties: Properties) -> None:
             elif term.level is Level.ACTION:
                 message = f"the property `{formula.name}` is an action"
                 hint = "for every step, write `[][A]_vars`; for some step, `<><<A>>_vars`"
-                raise errors.error(errors.LEVEL, message, location, hint)
+                raise errors.error(errors.LEVEL, message, location, hint, Mistake.ACTION_AS_FORMULA)
             elif term.kind is Kind.FORALL and term.operands[0].level is Level.CONSTANT:
                 split(term.operands[1], location, [*outer, term])
             elif step := _boxed_step(term):

@@ -54,6 +54,7 @@ from spectrace.core.tla.language.levels import DESCRIPTIONS
 from spectrace.core.tla.language.modules import ModuleLoader, ModuleReader, read_module
 from spectrace.core.tla.language.omissions import (
     decide_assumptions,
+    list_choices,
     list_skipped_assumptions,
     list_unused_entries,
 )
@@ -372,6 +373,7 @@ class LoadedSpec:
         # These entries were unused when the model was built, and are not unused any more.
         read = set(self._unused).difference(list_unused_entries(self._expander))
         entries = [entry for entry in self.model.omissions if entry not in read]
+        entries += [entry for entry in list_choices(self._expander) if entry not in entries]
         if not evaluates_assumptions:
             return tuple(entries)
         return tuple(decide_assumptions(entries, self._root, self._decide_assumption))
@@ -498,7 +500,8 @@ class LoadedSpec:
             if level > highest:
                 message = f"the {keyword} `{word.text}` is {DESCRIPTIONS[level]}"
                 hint = _LEVEL_HINTS.get((keyword, level), f"it must be {DESCRIPTIONS[highest]}")
-                raise errors.error(errors.LEVEL, message, word.location, hint)
+                mistake = errors.Mistake.INVARIANT_LEVEL if keyword == "INVARIANT" else None
+                raise errors.error(errors.LEVEL, message, word.location, hint, mistake, word.text)
         return formula
 
     def _expand_section(self, keyword: str, highest: Level) -> list[Formula]:
@@ -722,7 +725,9 @@ class LoadedSpec:
             constant_draws=self._constant_draws,
         )
         self._unused = list(list_unused_entries(self._expander))
-        return replace(model, omissions=(*self._loader.omissions, *self._unused, *skipped))
+        choices = list(list_choices(self._expander))
+        omissions = (*self._loader.omissions, *self._unused, *skipped, *choices)
+        return replace(model, omissions=omissions, skips_choices=bool(choices))
 
 
 _LEVEL_HINTS = {

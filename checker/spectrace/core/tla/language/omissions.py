@@ -5,6 +5,7 @@ A user who writes them expects them to count, so the report lists each as a `Not
 - An AXIOM, or an ASSUME in a module that is only instantiated. TLC evaluates neither. Where such an
   ASSUME is quick to evaluate and true, `decide_assumptions` takes it off the list again.
 - An entry of CONSTANT that another one overrules, or whose value no checked formula reads.
+- The values of Apalache's `Gen` and `Guess`, other than the one that TLC takes.
 
 What was used is known from the `Expander` (expand.py), which notes every symbol that it inlines. A
 *view* is an assumption as it is seen through one INSTANCE, with that instance's substitutions.
@@ -90,6 +91,14 @@ def _changes_constants(instance: syntax.Instance, module: syntax.Module) -> bool
         for declaration, value in instance.substitutions.items()
         if declaration in module.declarations and not declaration.is_variable
     )
+
+
+def list_choices(expander: Expander) -> Iterator[NotChecked]:
+    for name, location in expander.choices.items():
+        value = "the empty set" if name == "Gen" else "the least element"
+        reason = f"Apalache may choose any value, but it is evaluated to {value}, as in TLC"
+        remedy = "choose with `\\E` or `\\in` to check them all"
+        yield NotChecked(Unchecked.STATES, name, reason, remedy, location.place)
 
 
 def describe_entry(name: Word, reason: str, remedy: str, warning: str = "") -> NotChecked:

@@ -40,7 +40,8 @@ def find_symbol(module: Module, word: Word) -> Symbol:
     if first not in module.symbols:
         message = f"the module {module.name} does not define `{first}`"
         hint = suggest_name(first, module.symbols) or "define it there, or remove it here"
-        raise errors.error(errors.CONFIGURATION, message, word.location, hint)
+        mistake = errors.Mistake.NOT_DEFINED
+        raise errors.error(errors.CONFIGURATION, message, word.location, hint, mistake, first)
     selectors = tuple(syntax.Selector(word.location, name, []) for name in rest)
     symbol = select(module.symbols[first], selectors)
     if isinstance(syntax.original_of(symbol), syntax.Instance):
@@ -165,4 +166,5 @@ def _check_constants(root: Module, overrides: Overrides, config: Config) -> None
             entry = f"{name} <- Operator" if declaration.arities else f"{name} = ..."
             message = f"the constant `{name}` has no value"
             hint = f"add `CONSTANT {entry}` to {config.source.name}"
-            raise errors.error(errors.NO_VALUE, message, declaration.location, hint)
+            mistake = errors.Mistake.NO_VALUE
+            raise errors.error(errors.NO_VALUE, message, declaration.location, hint, mistake, name)

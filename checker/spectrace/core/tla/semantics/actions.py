@@ -37,10 +37,18 @@ from spectrace.core.tla.semantics.closures import (
     locate,
 )
 from spectrace.core.tla.semantics.comparison import equal
-from spectrace.core.tla.semantics.errors import IncompleteState
+from spectrace.core.tla.semantics.errors import EvaluationError, IncompleteState, MissingValue
 from spectrace.core.tla.semantics.expressions import Expressions
 from spectrace.core.tla.semantics.operands import expand
-from spectrace.core.tla.semantics.terms import Kind, Term, conjuncts, make, new_bound, substitute
+from spectrace.core.tla.semantics.terms import (
+    Kind,
+    Term,
+    conjuncts,
+    make,
+    new_bound,
+    substitute,
+    walk,
+)
 from spectrace.core.tla.semantics.values import Function, Value
 
 Solver = Callable[[Environment], Iterable[Environment]]
@@ -386,9 +394,27 @@ class Actions:
             try:
                 return next(iter(solver(inner)), None) is not None
             except FAILURES as error:
-                raise locate(error, action) from None
+                raise _blame_subscript(locate(error, action), action) from None
 
         return is_enabled
+
+
+def _blame_subscript(error: Exception, action: Term) -> Exception:
+    """Rewords the error of `ENABLED <<A>>_v` if A gives no value to a variable of v."""
+    if not isinstance(error, MissingValue) or error.name.kind is not Kind.NEXT:
+        return error
+    # `<<A>>_v` has become the conjunction of A and `~(v' = v)`, which has the same location.
+    change = action.operands[-1] if action.kind is Kind.AND else None
+    is_step = change and change.kind is Kind.NOT and change.location is action.location
+    if not (change and is_step and set(error.terms[:1]).issubset(walk([change]))):
+        return error
+    name = error.name.data.name
+    reworded = EvaluationError(
+        f"the action gives no next value to {name}, which its subscript names",
+        f"add `UNCHANGED {name}` to the action, or take {name} out of the subscript",
+    )
+    reworded.add_term(action)
+    return reworded
 
 
 def incomplete_state(names: Sequence[Term], env: Environment) -> IncompleteState:

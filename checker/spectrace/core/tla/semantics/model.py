@@ -140,6 +140,8 @@ class Model:
     check_deadlock: bool = True
     warnings: tuple[str, ...] = ()
     """What the user should know about the files, each with its location."""
+    urgent_warnings: tuple[str, ...] = ()
+    """Those of `warnings` that say that a PlusCal algorithm and its translation differ."""
     omissions: tuple[NotChecked, ...] = ()
     """What the files supply, and no check of this model uses."""
     intended: tuple[str, ...] = ()
@@ -151,6 +153,8 @@ class Model:
     """The hashes of the files and environment variables read so far. Copies share the dict."""
     constant_draws: list[Term] = field(default_factory=list, compare=False)
     """The random definitions that were replaced by one value while it was loaded."""
+    skips_choices: bool = False
+    """Does it take only one value of Apalache's `Gen` or `Guess`?"""
     mark_definitions: Callable[[], Term] = lambda: FALSE
     """Gives `next` with an ACTION term for every `Definition`. In place of each leaf of `next`, it
     has an ACTION term whose data is that leaf."""

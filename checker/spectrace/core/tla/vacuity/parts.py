@@ -401,6 +401,15 @@ def is_unchanged(term: Term) -> bool:
     return is_equation and term.operands[0].data is term.operands[1].data
 
 
+def list_assignments(actions: Sequence[Term], variables: frozenset[Term]) -> Iterator[Term]:
+    """Yields the formulas that may give one of the variables a new value."""
+    primed = {make(Kind.NEXT, data=variable.data) for variable in variables}
+    for term in walk(actions):
+        may_assign = term.kind in (Kind.EQUAL, Kind.IN, Kind.SUBSETEQ, Kind.CALL)
+        if may_assign and not (primed.isdisjoint(term.operands) or is_unchanged(term)):
+            yield term
+
+
 def is_denial(claim: Term) -> bool:
     """Does a conclusion only say that its premise is never true?
 

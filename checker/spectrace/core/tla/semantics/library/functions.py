@@ -216,7 +216,11 @@ def count_matches(context: Context, collection: Value, test: Operator) -> int:
 
 @define("FiniteSetsExt!kSubset")
 def subsets_of_size(size: Value, collection: Value) -> Value:
-    if as_number(size) < 0 or size > len(as_finite_set(collection)):
+    if as_number(size) <= 0 and sets.is_infinite(collection):
+        collection = frozenset()  # no element is needed
+    if not sets.is_finite(collection):
+        return sets.Filter(sets.PowerSet(collection), lambda x: sets.cardinality(x) == size)
+    if size < 0 or size > len(as_finite_set(collection)):
         return frozenset()
     return LazySet.collect(map(frozenset, itertools.combinations(as_finite_set(collection), size)))
 
@@ -224,7 +228,7 @@ def subsets_of_size(size: Value, collection: Value) -> Value:
 @define(SUBSETS_IN_ORDER)
 def list_subsets_of_size(context: Context, size: Value, collection: Value) -> Value:
     """Lists a `kSubset` as TLC does, by greatest elements: {1, 2}, {1, 3}, {2, 3}, {1, 4}."""
-    subsets = subsets_of_size(size, collection)
+    subsets = as_finite_set(subsets_of_size(size, collection))
     # Item 2 of a set's sort key has the keys of its elements, least first.
     return tuple(sorted(subsets, key=lambda subset: context.order.key(subset)[2][::-1]))
 
