@@ -191,3 +191,17 @@ def test_only_what_is_in_the_text_is_changed(tmp_path: Path) -> None:
         "instance main:\n"
     )
     assert [t.change.edit.text for t in spectrace.weaken(spec).trials] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("all_instances", [False, True])
+def test_a_new_step_between_old_states_comes_first(all_instances: bool, tmp_path: Path) -> None:
+    (tmp_path / "dial.spec").write_text(
+        "protocol dial\nvar x: 0..2 = 0\n"
+        "action Turn(n: 0..2)\n    require n >= x\n    x := n\n"
+        "invariant Small: x <= 2\ninstance only\n"
+    )
+    result = spectrace.weaken(tmp_path / "dial.spec", all_instances=all_instances)
+    first, *others = result.data()["unnoticed_changes"]
+    assert (first["kind"], first["new_steps"], first["more"]) == ("require", True, False)
+    assert others and not any(change["new_steps"] for change in others)

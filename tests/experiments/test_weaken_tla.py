@@ -231,3 +231,4 @@ def test_outcomes_agree_with_changed_texts(seed: int, monkeypatch: pytest.Monkey
             assert trial.verdict == ("same" if is_same else "unnoticed"), changed
             assert trial.more == bool(new_states - states) == bool(trial.steps), changed
             assert trial.less == bool(states - new_states), changed
+            assert trial.has_new_steps == bool(new_edges - edges), changed

@@ -26,7 +26,7 @@ CONSTANTS Dock, Flag, Home, Pairs
 VARIABLES load, raised, bell
 Busy == {{d \in Dock : load[d] > 0}}
 Late == SumFunction(load) >= {late}
-RECURSIVE Total(_)
+RECURSIVE Total(_), Keep(_, _) Keep(x, n) == IF n = 0 THEN x ELSE Keep(x, n - 1)
 Total(S) == IF S = {{}} THEN 0 ELSE LET d == CHOOSE d \in S : TRUE IN load[d] + Total(S \ {{d}})
 Test == Late => ({test})
 Other == Late => ({other})
@@ -54,6 +54,10 @@ PLACES = ["guard", "ring", "invariant", "step", "bound", "allowed"]
 # The search fills the first dock first. So each of these is true in the states that it would store
 # with the symmetry of Dock, and false or undefined in some of their permutations.
 FULLEST = "load[{}] = Max(Range(load))".format
+RECURSION = (
+    r"(LET RECURSIVE Go(_, _) Go(S, n) == IF S = {{}} THEN {} "
+    r"ELSE LET d == CHOOSE d \in S : TRUE IN {} IN Go(Dock, 0))"
+).format
 SPECIAL = [
     FULLEST("Home"),
     FULLEST(r"CHOOSE d \in Dock : TRUE"),
@@ -84,6 +88,12 @@ ORDERED = [
     r"LET RECURSIVE Top(_) Top(n) == IF n = 0 THEN CHOOSE d \in Busy : TRUE ELSE Top(n - 1) IN "
     + FULLEST("Top(bell + 1)"),
     r"ENABLED (raised' \in {Busy} /\ " + FULLEST(r"CHOOSE d \in raised' : TRUE") + ")",
+    RECURSION(0, r"load[d] + 0 * Go(S \ {d}, n)") + " > 0",
+    RECURSION(0, r"load[d] + Go(S \ Dock, n)") + " > 0",
+    RECURSION(0, r"load[d] * (Cardinality(S) \div 3) + Go(S \ {d}, n)") + " > 0",
+    RECURSION(0, r"(IF n = 0 THEN load[d] ELSE 0) + Go(S \ {d}, n + 1)") + " > 0",
+    RECURSION(0, r"IF load[d] = 0 THEN 0 ELSE 1 + Go(S \ {d}, n)") + " > 0",
+    RECURSION("n", r"Go(S \ {d}, load[d])") + " = Min(Range(load))",
     r"\E d \in Busy : TLCFP(d) = 1756872259",  # that of `a`
     r'\E d \in Busy : ToString(d) = "a"',
     r'\E d \in Busy : ToJson(<<d>>) = ToJson(<<"a">>)',
@@ -102,6 +112,11 @@ HARMLESS = [
     "FoldSet(LAMBDA d, n : n + load[d], 0, Busy) = FoldFunction(+, 0, load)",
     'ToString(bell) # "2" /\\ Assert(bell < 2, "at " \\o ToString(Busy))',
     r"load \in [Dock -> Nat] /\ Len(SetToSeq(raised)) < 2",
+    "Total(Busy) = SumFunction(load)",
+    RECURSION("n", "Go(S \\ {d}, n + load[d])") + " = Total(Dock)",
+    RECURSION(0, r"IF load[d] = 1 THEN 1 + Go(S \ {d}, n) ELSE Go(S \ {d}, n)") + " < 4",
+    r"LET Sum[S \in SUBSET Dock] == IF S # {} THEN LET d == CHOOSE d \in S : TRUE "
+    r"IN Sum[S \ {d}] + load[d] ELSE 0 IN Sum[Busy] < 7",
 ]
 FAILING = [  # in all permutations of some state
     r"\E d \in Dock : load[d] = 0",
@@ -109,6 +124,80 @@ FAILING = [  # in all permutations of some state
     r"\E d \in Busy : load[d] > 0 \/ 1 \div bell = 1",
     r"load[CHOOSE d \in Dock : load[d] = 0] = 0",
 ]
+
+UNPROVED = "Len(SetToSeq(Busy)) < 4"  # it is symmetric, but its guard fails
+
+NAMINGS = {
+    "model values": list(map(ModelValue, "abcfg")),
+    "strings": ["a", "bb", "ccc", "f", "g"],
+    "numbers": [1, 2, 3, 0, 1],
+}
+# Each of these is true only of the first dock, for which `@` stands.
+TELLING = {
+    "model values": ["@ = Home"],
+    "strings": [
+        '@ = "a"',
+        "Len(@) = 1",
+        'Tail(@) = ""',
+        'SubSeq(@, 2, Len(@)) = ""',
+        r'@ \o "!" = "a!"',
+        'IsPrefix(@, "ax")',
+        "Cardinality(Prefixes(@)) = 2",
+        '@ = SubSeq("aa", bell + 1, bell + 1)',
+        "@ = ToString(IF bell < 2 THEN TLCModelValue(Home) ELSE 0)",
+        r"@ \in DOMAIN [a |-> bell]",
+        r"\E r \in [a : {bell}] : @ \in DOMAIN r",
+    ],
+    "numbers": [
+        "@ = 1",
+        "@ < 2",
+        "@ + 1 = 2",
+        "@ = Cardinality({bell})",
+        "@ = 1 + 0 * bell",
+        r"@ \in 0..(1 + 0 * bell)",
+        r"@ \in DOMAIN <<bell>>",
+        r"@ \in DOMAIN Append(<<>>, bell)",
+        "<<bell, 5, 5>>[@] = bell",
+        "[<<bell>> EXCEPT ![@] = 5] = <<5>>",
+        "(@ :> bell) = <<bell>>",
+        r"(@ :> bell) \in Seq(Nat)",
+        "[(@ :> bell) EXCEPT ![1] = 5] # (@ :> bell)",
+        "~IsInjective(<<@, 1 + 0 * bell>>)",
+        'ToString(<<@>>) = "<<1>>"',
+        r"@ \in Range(SetToBag({bell}))",
+    ],
+}
+DETOURS = [  # each has the value of `@`
+    "<<bell, @>>[2]",
+    "[at |-> @].at",
+    "<<@, @>>[bell + 1]",
+    "[[at |-> Flag] EXCEPT !.at = @].at",
+    "Head(Append(<<>>, @))",
+    r"Last(Tail(<<@>> \o <<@>>))",
+    "SetToSeq(UNION SUBSET {@})[1]",
+    "SetToSeq(DOMAIN (@ :> bell))[1]",
+    "SetToSeq(Range([at |-> @]))[1]",
+    r"SetToSeq({@} \X {bell})[1][1]",
+    "SetToSeq([{bell} -> {@}])[1][bell]",
+    "SetToSeq(BagToSet(BagAdd(EmptyBag, @)))[1]",
+    "FoldLeft(Append, <<>>, <<@>>)[1]",
+    "Cons(@, <<>>)[1]",
+    "Keep(@, bell + 1)",
+]
+
+
+def name_elements(naming):
+    """Values for the constants, whose elements are model values, strings or numbers."""
+    a, b, c, f, g = (repr(name).replace("'", '"') for name in NAMINGS[naming])
+    pairs = f"{{{{{a}, {b}}}, {{{b}, {c}}}, {{{a}, {c}}}}}"
+    return {"Dock": f"{{{a}, {b}, {c}}}", "Flag": f"{{{f}, {g}}}", "Home": a, "Pairs": pairs}
+
+
+def draw_telling(random, telling):
+    """A test that the first dock is busy, whose name takes detours before it is recognised."""
+    for detour in random.sample(DETOURS, random.randint(0, 2)):
+        telling = telling.replace("@", detour)
+    return r"\E d \in Busy : " + telling.replace("@", "d")
 
 
 def write_model(folder, test="TRUE", settings="", **parts):
@@ -173,20 +262,26 @@ def test_each_asymmetry_is_found_and_located(test, tmp_path):
 @pytest.mark.slow
 @pytest.mark.mostly_long(every=3)
 @pytest.mark.parametrize("test", ORDERED + UNATTRIBUTED + HARMLESS)
-def test_machine_code_evaluates_the_guards(test, tmp_path):
+def test_machine_code_evaluates_the_guards(test, tmp_path, monkeypatch):
+    monkeypatch.setattr("spectrace.core.checking.tla.reduction.SAMPLE_UNITS", 0)
     result = compare(write_model(tmp_path, test, ring="Test"), "compiled")
     assert ("Dock" in list_sets(result)) == (test in HARMLESS)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(20))
-def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path):
+def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path, monkeypatch):
     random = Random(chunk)
     kinds = [SPECIAL, ORDERED, ORDERED, UNATTRIBUTED, HARMLESS, HARMLESS, FAILING]
     for trial in range(30):
+        # Without the sample, each guard fails only when the search gets there.
+        monkeypatch.setattr("spectrace.core.checking.tla.reduction.SAMPLE_UNITS", trial % 2 * 4_000)
         test, other = (random.choice(random.choice(kinds)) for _ in range(2))
+        naming = random.choice(list(NAMINGS))
+        if random.random() < 0.4:
+            test = draw_telling(random, random.choice(TELLING[naming]))
         places = dict(zip(random.sample(PLACES, 2), ["Test", "Other"]))
-        settings = random.choice(["", "", "", "", "SYMMETRY Swaps", "VIEW Loads"])
+        settings = random.choice(["", "", "", "", "VIEW Loads"])
         file = write_model(
             tmp_path, test, settings, other=other, late=random.randint(1, 5), **places
         )
@@ -194,10 +289,75 @@ def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path):
         # The engines end the trace of an error in a constraint differently, so the clock must not
         # choose between them.
         engine = "python" if places.keys() & {"bound", "allowed"} else "native"
-        result = compare(file, engine if trial else "compiled", **switches)
-        if result.verdict == "holds" and not settings:
+        result = compare(
+            file, engine if trial else "compiled", sizes=name_elements(naming), **switches
+        )
+        if result.verdict == "holds" and not settings and naming == "model values":
             file.with_suffix(".cfg").write_text(CONFIG + "CHECK_DEADLOCK FALSE")
             assert result.distinct_states == count_orbits(file, list_sets(result))
+        if naming == "model values" and not settings:
+            file.with_suffix(".cfg").write_text(CONFIG + "SYMMETRY Swaps")
+            declared = spectrace.check(file, reduce=True, engine="python", **switches)
+            is_doubted = any(
+                x.subject == "SYMMETRY" and not x.intended for x in declared.not_checked
+            )
+            assert is_doubted or (declared.verdict == "holds") == (result.verdict == "holds")
+
+
+@pytest.mark.mostly_slow(every=9)
+@pytest.mark.parametrize(("naming", "telling"), [(x, y) for x in TELLING for y in TELLING[x]])
+def test_each_way_to_tell_names_apart(naming, telling, tmp_path):
+    file = write_model(tmp_path, r"\E d \in Busy : " + telling.replace("@", "d"))
+    assert compare(file, sizes=name_elements(naming)).verdict != "holds"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("detour", DETOURS)
+def test_names_are_followed_through_other_values(detour, tmp_path):
+    for naming, telling in ("strings", "Len({}) = 1"), ("numbers", "{} = 1 + 0 * bell"):
+        file = write_model(tmp_path, r"\E d \in Busy : " + telling.format(detour.replace("@", "d")))
+        result = compare(file, sizes=name_elements(naming))
+        assert result.verdict == "violated" and "Dock" not in list_sets(result)
+
+
+@ENGINES
+@pytest.mark.parametrize("naming", ["strings", "numbers"])
+def test_strings_and_numbers_are_permuted(naming, engine, tmp_path):
+    test = rf"({HARMLESS[0]}) /\ Len(SetToSeq(raised)) < 2 /\ Total(Busy) < "
+    options = {"sizes": name_elements(naming), "audit": True}
+    result = compare(write_model(tmp_path, test + "7"), engine, **options)
+    assert result.distinct_states == 20 and sorted(list_sets(result)) == ["Dock", "Flag"]
+    result = compare(write_model(tmp_path, test + "5"), **options)
+    assert result.verdict == "violated" and result.reduced
+
+
+def test_numbers_that_are_computed_with_get_a_remedy(tmp_path):
+    file = write_model(tmp_path, r"Busy \subseteq Nat")
+    (obstacle,) = compare(file, sizes=name_elements("numbers")).obstacles
+    assert "`Nat` at" in obstacle and "`Dock = {dock1, dock2, dock3}`" in obstacle
+
+
+@pytest.mark.parametrize(
+    ("domain", "body", "obstacle"),
+    [
+        (r"Dock \X Dock \X Dock", r"\A p \in R : p[1] \in Dock /\ bell < 2", ""),
+        (r"Dock \X Dock \X Dock", r"\A p \in R : load[p[1]] < 3", "too many cases"),
+        (r"Dock \X Dock", r"\A p \in R : load[p[1]] < 3", "cost more than it saves"),
+    ],
+)
+def test_a_costly_guard_is_left_out_or_costs_its_set(domain, body, obstacle, tmp_path):
+    result = compare(write_model(tmp_path, rf"\E R \in SUBSET ({domain}) : {body}"))
+    assert list_sets(result) == (["Flag"] if obstacle else ["Dock", "Flag"])
+    assert obstacle in "".join(result.obstacles)
+
+
+@pytest.mark.parametrize("settings", ["", "VIEW Loads"])
+@pytest.mark.parametrize("units", [0, 4_000])
+def test_a_declared_symmetry_is_guarded(settings, units, tmp_path, monkeypatch):
+    monkeypatch.setattr("spectrace.core.checking.tla.reduction.SAMPLE_UNITS", units)
+    file = write_model(tmp_path, ORDERED[0], f"SYMMETRY Swaps {settings}")
+    result = spectrace.check(file, reduce=True, engine="python", audit=False, sizes={"Flag": "{f}"})
+    assert result.verdict == "violated" and "the SYMMETRY is left out" in result.obstacles[-1]
 
 
 @ENGINES
@@ -284,8 +444,10 @@ def test_a_possibility_may_tell_elements_apart(test, engine, tmp_path):
 
 def test_only_a_proved_symmetry_is_extended(tmp_path):
     assert list_sets(compare(write_model(tmp_path, settings="SYMMETRY Swaps"))) == ["Dock", "Flag"]
-    file = write_model(tmp_path, "Total(Busy) < 7", "SYMMETRY Swaps")
-    result = compare(file)
+    file = write_model(tmp_path, UNPROVED, "SYMMETRY Swaps")
+    result = spectrace.check(file, reduce=True, engine="python")
+    (entry,) = (entry for entry in result.not_checked if entry.subject == "SYMMETRY")
+    assert "SetToSeq(Busy)" in entry.reason and not (entry.intended or result.exhaustive)
     assert not result.reduced and "Flag: the SYMMETRY at" in str(result)
     assert list_sets(compare(file, symmetry=False)) == ["Flag"]
 
@@ -337,7 +499,7 @@ def test_a_long_search_gets_the_hint_once(engine, tmp_path, monkeypatch):
     assert [each.note for each in seen if each.note] == [f"hint: {result.advice}"]
 
 
-@pytest.mark.parametrize(("test", "is_offered"), [("Total(Busy) < 7", True), (ORDERED[0], False)])
+@pytest.mark.parametrize(("test", "is_offered"), [(UNPROVED, True), (ORDERED[0], False)])
 def test_the_hint_offers_what_only_looks_symmetric(test, is_offered, tmp_path):
     file = write_model(tmp_path, test, guard="Test")
     hint = suggest_symmetry(OpenModel(TlaOptions(file)).model, None)

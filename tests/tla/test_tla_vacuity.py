@@ -443,3 +443,33 @@ def test_random_models_against_brute_force(check, tmp_path, monkeypatch, mode, c
                 options["resume"] = tmp_path / str(seed)
                 check(*arguments, save=options["resume"], max_depth=8)
             assert set(list_entries(check(*arguments, **options))) == expected, arguments
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+@pytest.mark.parametrize(
+    ("update", "listed"),
+    [
+        ("y' = y", ["Low"]),
+        ("y' = 2 * y", ["Low"]),
+        ("y' = 1 - y", []),
+        ("y' = IF x > 5 THEN 9 ELSE y", []),  # it would record a violation
+    ],
+)
+def test_an_invariant_whose_variables_never_change(check, update, listed, engine):
+    body = DIAL + f"Next == Turn \\/ (x' = 0 /\\ {update})\nLow == y < 5"
+    assert list_entries(check(body, CONSTANTS + STEPS + "INVARIANT Low", engine)) == listed
+
+
+def test_the_declaration_of_a_branch_survives_a_new_line(check):
+    body = DIAL + "Next == \\/ Turn\n        \\/ x = 7 /\\ UNCHANGED <<x, y>>\n"
+    config = CONSTANTS + STEPS + "\n" + check(body, CONSTANTS + STEPS, strict=True).lines()[-1]
+    assert check("\\* a comment\n" + body, config, strict=True).exit == 0
+    other = body + "        \\/ x = 8 /\\ UNCHANGED vars"
+    assert list_entries(check(other, config)) == ["(Next at line 11)", "Next at line 12"]
+
+
+def test_a_fair_action_that_leaves_out_a_variable_of_its_subscript(check):
+    body = DIAL + "Spec == Init /\\ [][Turn]_vars /\\ WF_<<y, x>>(x' = 1)\nLive == <>(x = 2)"
+    result = check(body, CONSTANTS + "SPECIFICATION Spec PROPERTY Live")
+    assert "no next value to y, which its subscript names" in result.message
+    assert "the fairness of Spec causes" in str(result)

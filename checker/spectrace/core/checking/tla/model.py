@@ -77,7 +77,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
                 from spectrace.core.checking.tla.reduction import ReducedSearch
 
                 return ReducedSearch(self.opened, options, end).run()
-            if options.suggests_flags and options.symmetry and self.opened.model.model_values:
+            if options.suggests_flags and options.symmetry:
                 return self._search_with_hint(options, end)
             return ModelSearch(self.opened, options, end).run()
 

@@ -9,6 +9,10 @@ An error may therefore be a guard's or the user's. It is the user's if the model
 it at the same point. Otherwise the sets that are to blame are given up, and the search starts again
 with fewer, and in the end with none.
 
+A declared SYMMETRY gets the same guards. If one fails, and a state is seen to behave unlike its
+permutation, the search goes on without that SYMMETRY. If no such state is found, the SYMMETRY may
+well be right, and dropping it could cost hours. It is then used, and listed as not checked.
+
 The search stores the first state that it finds of each orbit, and not a canonical form. So its
 counterexamples are behaviours of the model as it is written.
 """
@@ -21,18 +25,25 @@ from copy import copy
 from spectrace.core.base.deadline import enforce_limits, memory_limit
 from spectrace.core.base.errors import Disagreement, UsageError
 from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.base.meter import Meter
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.tla.audit_symmetry import SymmetryAudit
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.checking.tla.search import ModelSearch
+from spectrace.core.checking.tla.symmetry_sample import SymmetrySample
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.tla.reduction.sets import SymmetricSets
 from spectrace.core.tla.replay import Failure, Inspector, ReplayError, rehearse
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.model import Model
+from spectrace.core.tla.semantics.values import State
 
-NO_SETS = "no set of model values is left to permute"
+NO_SETS = "no set of model values, strings or numbers is left to permute"
+SAMPLE_UNITS = 4_000  # of work, for each use of the sample before the search
+SUSPECT_TURNS = 6
+REFUTING_UNITS = 20_000  # for looking for a state that refutes a declared SYMMETRY
 
 
 class ReducedSearch:
@@ -43,6 +54,8 @@ class ReducedSearch:
         self._options = options
         self._end = end
         self._inspector = Inspector(opened.model, opened.evaluator)
+        # States of the user's model with their levels, first those in which a guard has failed.
+        self._suspects: list[tuple[State, int]] = []
 
     def run(self) -> TlaConclusion:
         """Searches the model with `--reduce`. Raises UsageError or AuditError."""
@@ -64,13 +77,44 @@ class ReducedSearch:
         try:
             with enforce_limits(self._end, memory_limit(self._options.limits.setup_memory)):
                 sets = SymmetricSets(self._opened.evaluator.copy(quiet=True))
+                if sets.choose() or (sets.doubt and self._may_refute()):
+                    sample = SymmetrySample(sets, SAMPLE_UNITS)
+                    sample.screen()
+                    self._suspects = [(sets.restore(x), level) for x, level in sample.states]
         except EvaluationError:  # in the SYMMETRY, which the search reports
             return plain.run()
         conclusion = None
-        while conclusion is None:
-            conclusion = self._try_sets(sets) if sets.choose() else plain.run()
+        while conclusion is None and sets.choose():
+            conclusion = self._try_sets(sets)
+        if sets.doubt and self._may_refute() and (refuted := self._refute_declared()):
+            return self._search_without_declared(refuted[0])
+        conclusion = conclusion or plain.run()
         result = conclusion.result
         result.obstacles = sets.list_obstacles() or ([] if result.reduced else [NO_SETS])
+        model = self._opened.model
+        is_listed = model.temporal_properties or any(
+            x.subject == "SYMMETRY" for x in result.omissions
+        )
+        if model.symmetry and sets.doubt and conclusion.holds and not is_listed:
+            reason = f"it is used, but not proved: {sets.doubt}"
+            remedy = "add --no-symmetry"
+            place = model.symmetry.location.place
+            result.omit(NotChecked(Unchecked.STATES, "SYMMETRY", reason, remedy, place))
+        return conclusion
+
+    def _may_refute(self) -> bool:
+        return self._inspector.is_repeatable() and not self._opened.model.temporal_properties
+
+    def _refute_declared(self) -> list[NotChecked]:
+        return SymmetryAudit(self._inspector, Meter(REFUTING_UNITS)).run(self._suspects, self._end)
+
+    def _search_without_declared(self, finding: NotChecked) -> TlaConclusion:
+        """Removes the SYMMETRY from the opened model, so that the report does not claim it."""
+        opened = self._opened
+        opened.model = opened.evaluator.model = replace(opened.model, symmetry=None)
+        conclusion = ReducedSearch(opened, self._options, self._end).run()
+        obstacle = f"the SYMMETRY is left out, as {finding.reason} ({finding.place})"
+        conclusion.result.obstacles.append(obstacle)
         return conclusion
 
     def _try_sets(self, sets: SymmetricSets) -> TlaConclusion | None:
@@ -81,26 +125,31 @@ class ReducedSearch:
         guarded.evaluator = self._opened.evaluator.copy(model=guarded.model)
         conclusion = ModelSearch(guarded, self._options, self._end).run()
 
-        if findings := _list_asymmetries(conclusion.result):
+        if sets.adds_permutations(chosen) and (findings := _list_asymmetries(conclusion.result)):
             sets.give_up_all(findings[0])
             return None
         failure = conclusion.failure
+        path = failure.behaviour.states if failure and failure.behaviour else []
+        states = list(map(sets.restore, path))
         if failure and failure.error:
-            conclusion.failure = self._reproduce_error(failure, failure.error)
+            conclusion.failure = self._reproduce_error(states, failure.error)
             if conclusion.failure is None:
+                # One permutation may not show the difference, so the last state has several turns.
+                self._suspects[:0] = [(x, len(states)) for x in states[-1:] * SUSPECT_TURNS]
                 sets.give_up(failure.error)
                 return None
         elif failure:
-            conclusion.failure = self._restore_terms(failure, guarded.model)
+            conclusion.failure = self._restore_terms(failure, states, guarded.model)
         # The postconditions are still to come.
         self._opened.evaluator.context.registers = guarded.evaluator.context.registers
-        conclusion.result.reduced = True
-        conclusion.symmetric_sets = tuple(map(sets.describe, chosen))
+        conclusion.deepest = [(sets.restore(x), level) for x, level in conclusion.deepest]
+        if sets.adds_permutations(chosen):
+            conclusion.result.reduced = True
+            conclusion.symmetric_sets = tuple(map(sets.describe, chosen))
         return conclusion
 
-    def _reproduce_error(self, failure: Failure, error: EvaluationError) -> Failure | None:
+    def _reproduce_error(self, states: list[State], error: EvaluationError) -> Failure | None:
         """Returns the same error at the same point of the model without guards, or else None."""
-        states = failure.behaviour.states if failure.behaviour else []
         for prefix in (states, states[:-1]):  # it is in the last state, or in the step to it
             with suppress(ReplayError), rehearse(self._opened.evaluator):
                 found = self._inspector.find_failure(prefix)
@@ -109,12 +158,11 @@ class ReducedSearch:
                     return found
         return None
 
-    def _restore_terms(self, failure: Failure, guarded: Model) -> Failure:
+    def _restore_terms(self, failure: Failure, states: list[State], guarded: Model) -> Failure:
         """Returns a violation or deadlock with the user's unguarded formula and actions."""
-        assert failure.behaviour
         try:
             with rehearse(self._opened.evaluator):
-                behaviour = self._inspector.replay(failure.behaviour.states)
+                behaviour = self._inspector.replay(states)
         except (ReplayError, EvaluationError) as error:
             raise Disagreement(f"--reduce has found a counterexample, but {error}") from None
         originals = dict(zip(guarded.properties, self._opened.model.properties, strict=True))

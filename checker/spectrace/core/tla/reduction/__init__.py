@@ -1,6 +1,9 @@
-"""Finds the sets of model values in which a TLA+ model is symmetric, for `check --reduce`.
+"""Finds the sets of names in which a TLA+ model is symmetric, for `check --reduce`.
 
-A term is symmetric if permuting the values of its names permutes its own value. If the steps, the
+A *name* is a model value or a string. Numbers that are only compared become model values first
+(numbers.py).
+
+A term is symmetric if permuting the names in its inputs permutes its own value. If the steps, the
 constraints and the properties are symmetric, all permutations of a state have the same future, and
 the search needs only the first that it finds. By induction, a term is symmetric if
 

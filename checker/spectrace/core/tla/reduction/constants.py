@@ -15,31 +15,31 @@ list as symmetric. A single one prevents the reduction.
 
 from __future__ import annotations
 
+from functools import cache
 from typing import NamedTuple
 
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.tla.effects import list_effects, list_terms
 from spectrace.core.tla.reduction.operators import (
-    SPELLING,
-    find_ordered_set,
+    FIELDS,
     get_operator,
     is_known,
 )
-from spectrace.core.tla.replay import is_level
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.terms import Kind, Location, Term
-from spectrace.core.tla.semantics.values import ModelValue, Value, collect_model_values
+from spectrace.core.tla.semantics.values import ModelValue, Value, collect_names
 
 CONSTANT_UNITS = 20_000  # of work, for one value
 
-ModelValues = frozenset[ModelValue]
+Names = frozenset[ModelValue | str]
+"""The values that can be permuted: model values and strings."""
 
 
 class Constant(NamedTuple):
     value: Value
-    model_values: ModelValues
-    """The model values that occur anywhere in the value."""
+    names: Names
+    """Those that occur anywhere in the value."""
     location: Location | None
     """Where it is written, or else used."""
 
@@ -50,7 +50,10 @@ class Constants:
     def __init__(self, evaluator: Evaluator) -> None:
         self._evaluator = evaluator
         self._seen: set[Term] = set()
-        self._definitions: dict[str, Constant] = {}  # by the name of the definition they lie in
+        self.evaluate = cache(self._evaluate)
+        self._definitions: dict[str, Term] = {}  # by the name of the definition they lie in
+        self.fields: list[Constant] = []
+        """The tuples of the field names that other terms use, which are strings too."""
         self.by_term: dict[Term, Constant] = {}
         """The largest constant subterms that could be evaluated."""
         model = evaluator.model
@@ -59,28 +62,27 @@ class Constants:
         self.unknown = [effect for effect in effects if not is_known(effect)]
         for root in model.list_searched_terms():
             self._visit(root, None, is_within_constant=False)
-            if root is model.init and any(map(_needs_guard, self._seen - self.by_term.keys())):
-                # An initial predicate with a CHOOSE or the like may be asymmetric. Then
-                # permutations of one state may lie at different depths, so `TLCGet("level")` is not
-                # symmetric either.
-                self.unknown += filter(is_level, list_effects(model.list_searched_terms()))
 
-    def name_sets(self) -> dict[str, ModelValues]:
-        """Returns the sets of model values that have names, for use in messages.
+    def is_outside(self, term: Term) -> bool:
+        """Does a term occur outside the constants that have a value?"""
+        return term in self._seen and term not in self.by_term
 
-        These are the declared constants, and the definitions that share no element with those or
-        with a smaller one.
+    def name_sets(self) -> dict[str, Term]:
+        """Returns the sets of names or of numbers that have a name, for use in messages.
+
+        These are the declared constants, and the definitions that share no name with those or with
+        a smaller one.
         """
-        sets: dict[str, ModelValues] = {}
-        for formula in self._evaluator.model.constants:
-            constant = self._evaluate(formula.term, None)
-            if constant and _is_set_of_model_values(constant):
-                sets[formula.name] = constant.model_values
-        by_size = sorted(self._definitions.items(), key=lambda item: len(item[1].model_values))
-        for name, constant in by_size:
-            is_new = all(map(constant.model_values.isdisjoint, sets.values()))
-            if is_new and _is_set_of_model_values(constant):
-                sets[name] = constant.model_values
+        declared = {formula.name: formula.term for formula in self._evaluator.model.constants}
+        defined = sorted(self._definitions.items(), key=lambda x: len(self.by_term[x[1]].names))
+        sets: dict[str, Term] = {}
+        taken: Names = frozenset()
+        for name, term in [*declared.items(), *defined]:
+            constant = self.evaluate(term)
+            is_new = constant and (name in declared or taken.isdisjoint(constant.names))
+            if constant and is_new and _is_set_of_scalars(constant.value):
+                sets[name] = term
+                taken |= constant.names
         return sets
 
     def _visit(self, term: Term, location: Location | None, is_within_constant: bool) -> None:
@@ -96,33 +98,32 @@ class Constants:
         # A source whose name is like "<Apalache>" is built in, so the place of the use is kept.
         if term.location and not term.location.source.name.startswith("<"):
             location = term.location
-        if constant := self._evaluate(term, location):
-            self.by_term[term] = constant
+        if constant := self.evaluate(term):
+            self.by_term[term] = constant._replace(location=location)
             name = term.location.definition if term.location else ""
             if name in self._evaluator.model.constant_names and not is_within_constant:
-                self._definitions[name] = constant
+                self._definitions[name] = term
             return
         if not is_known(term):
             self.unknown.append(term)
+        fields = FIELDS.get(str(get_operator(term)).partition("!")[0], "").split()
+        if fields := term.data if term.kind in (Kind.RECORD, Kind.RECORD_SET) else fields:
+            self.fields.append(Constant(tuple(fields), frozenset(fields), location))
         body = [term.data.body] if term.kind is Kind.CALL else []
         for part in (*term.operands, *body):
             self._visit(part, location, is_within_constant or not term.free)
 
-    def _evaluate(self, term: Term, location: Location | None) -> Constant | None:
+    def _evaluate(self, term: Term) -> Constant | None:
         if term.free or term.has_effects or term.kind is Kind.LAMBDA:
             return None
         try:
             with Meter(CONSTANT_UNITS).running():
                 value = self._evaluator.evaluate(term)
-            return Constant(value, collect_model_values(value), location)
+            return Constant(value, collect_names(value), term.location)
         except (EvaluationError, WorkLimitExceeded):
             return None
 
 
-def _needs_guard(term: Term) -> bool:
-    """May the operator of a term depend on the order or the names of model values?"""
-    return get_operator(term) in SPELLING or find_ordered_set(term) is not None
-
-
-def _is_set_of_model_values(constant: Constant) -> bool:
-    return len(constant.model_values) > 1 and constant.value == constant.model_values
+def _is_set_of_scalars(value: Value) -> bool:
+    is_set = isinstance(value, frozenset) and len(value) > 1
+    return is_set and all(isinstance(element, ModelValue | str | int) for element in value)

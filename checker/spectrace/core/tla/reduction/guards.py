@@ -1,15 +1,16 @@
 r"""Adds run-time checks to a TLA+ model, which make the symmetry reduction of `--reduce` sound.
 
-`check --reduce` explores only one of the states that differ by permuting some model values, the
-*moved* ones. That is wrong if an operator tells them apart, as CHOOSE does when it takes the least
-of two nodes. Whether that happens depends on the state. So each such operator gets a *guard*, a
-term that raises an error wherever the order of moved values could matter. The search then starts
-again with less symmetry (core/checking/tla/reduction.py).
+`check --reduce` explores only one of the states that differ by permuting some model values or
+strings, the *moved* ones. That is wrong if an operator tells them apart, as CHOOSE does when it
+takes the least of two nodes. Whether that happens depends on the state. So each such operator gets
+a *guard*, a term that raises an error wherever the order of moved values could matter. The search
+then starts again with less symmetry (core/checking/tla/reduction.py).
 
     CHOOSE x \in S : P        requires one candidate, or no moved value in any candidate
     (CHOOSE x \in S : P).f    also passes if the candidates agree on the field
     SetToSeq(S), folds        require the same of the elements of S
-    ToString(v)               requires that v has no moved value
+    ToString(v)               requires that v and the result have no moved value
+    Len(s), s \o t            require the same, if an operand may be a string
     \E x \in S : P            evaluates P for all elements, and so does \A
     ENABLED A                 evaluates all ways to satisfy A, and so does \cdot
 
@@ -18,6 +19,9 @@ an element for which P is undefined may come before that. Usually the quantifier
 count of its witnesses. That does not work in an action, where P may assign variables, and where
 even the disjuncts after a true one are evaluated. There the quantifier Q stays, behind a search
 that rejects every witness and so visits them all: `(\E x \in S : P /\ FALSE) \/ Q`.
+
+A guard is left out if the types show that it cannot fail (flow.py), or in a recursive sum
+(sums.py). One that would visit very many subsets or functions fails instead.
 
 Invariant: a guarded term has the value of the original, or it raises an EvaluationError. Constant
 subterms need no guards, since the permutations are chosen to preserve their values (sets.py).
@@ -28,13 +32,15 @@ from __future__ import annotations
 from functools import cache
 
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.tla.reduction.constants import Constants, ModelValues
+from spectrace.core.tla.reduction.constants import Constants, Names
+from spectrace.core.tla.reduction.flow import Flow
 from spectrace.core.tla.reduction.operators import (
     MESSAGES,
     SPELLING,
     find_ordered_set,
     get_operator,
 )
+from spectrace.core.tla.reduction.sums import list_harmless_choices
 from spectrace.core.tla.semantics.builtins import REQUIRE_UNMOVED
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.terms import (
@@ -47,10 +53,13 @@ from spectrace.core.tla.semantics.terms import (
     make,
     new_bound,
     number,
+    string,
     walk,
     with_operands,
 )
 
+MAX_VISITED = 1 << 10  # subsets or functions, by one guard
+_ORDER_MATTERS = "depends on the order or the names of its elements"
 _STEP_SEARCHES = (Kind.ENABLED, Kind.COMPOSE)
 # The operators that only put a message together. `SPELLING` has those like `ToString`.
 _MESSAGE_FORMS = (Kind.TUPLE, Kind.RECORD, r"Sequences!\o", *SPELLING)
@@ -69,13 +78,19 @@ class Guards:
     variable, and `term.free` has the variables and bound names that occur free in a term.
     """
 
-    def __init__(self, model: Model, constants: Constants, moved: ModelValues) -> None:
+    def __init__(self, model: Model, constants: Constants, flow: Flow, moved: Names) -> None:
         self._model = model
         self._constants = constants.by_term
         self._moved = moved
-        names = sorted(value.name for value in moved)
+        self._flow = flow
+        self._moves_strings = any(isinstance(name, str) for name in moved)
+        names = [
+            string(name) if isinstance(name, str) else make(Kind.MODEL_VALUE, data=name.name)
+            for name in sorted(moved, key=repr)
+        ]
         # It is a tuple, since a set cannot hold model values of two types.
-        self._moved_term = make(Kind.TUPLE, *[make(Kind.MODEL_VALUE, data=name) for name in names])
+        self._moved_term = make(Kind.TUPLE, *names)
+        self._harmless: set[Term] = set()  # the choices of the recursive sums seen so far
         searches = [x for x in walk(model.list_searched_terms()) if x.kind in _STEP_SEARCHES]
         # The terms that may be solved for next states, and not only tested.
         self._in_actions = set(walk([*searches, *(action.term for action in model.actions)]))
@@ -170,10 +185,14 @@ class Guards:
             return _exhaust_before(with_operands(term, [action]), term)
         if term.kind is Kind.COMPOSE:
             return _exhaust_before(self._guard_operands(term), term)
-        if get_operator(term) in SPELLING:
-            term = self._guard_operands(term)
-            return _precede(self._require_unmoved(make(Kind.SET, *term.operands)), term)
-        return self._guard_order(term)
+        guarded = self._guard_order(term)
+        reads_text = self._moves_strings and self._flow.may_read_text(term)
+        if reads_text or get_operator(term) in SPELLING:
+            values = [self._guard(part) for part in term.operands if part.kind is not Kind.LAMBDA]
+            values += [guarded] if self._moves_strings else []
+            guard = self._require_unmoved(make(Kind.SET, make(Kind.TUPLE, *values)))
+            return _precede(guard, guarded)
+        return guarded
 
     def _guard_operands(self, term: Term) -> Term:
         operands = list(map(self._guard, term.operands))
@@ -197,6 +216,7 @@ class Guards:
         if old not in self._functions:
             new = Function(old.name, old.parameters, old.free, old.level, old.has_effects)
             self._functions[old] = new
+            self._harmless |= list_harmless_choices(old)
             new.body = self._guard(old.body)
         return self._functions[old]
 
@@ -207,60 +227,89 @@ class Guards:
         element that is used.
         """
         term = self._guard_operands(original)
-        candidates = find_ordered_set(term)
-        if candidates is None or self._is_unmoved(candidates):
+        ordered = find_ordered_set(original)
+        if ordered is None or original in self._harmless or self._is_unmoved(ordered):
             return term
+        candidates = find_ordered_set(term)
+        assert candidates
         outcomes = candidates
         if field:
             name = new_bound("candidate")
             outcomes = make(Kind.MAP, candidates, make(Kind.APPLY, name, field), data=name)
         # The guard is `Cardinality(outcomes) <= 1 \/ no candidate has a moved value`, where the
         # second disjunct raises the error instead of being false.
-        has_no_choice = _call("Naturals!<=", _call("FiniteSets!Cardinality", outcomes), number(1))
-        return _precede(make(Kind.OR, has_no_choice, self._require_unmoved(candidates)), term)
+        has_no_choice = _is_at_most(_call("FiniteSets!Cardinality", outcomes), 1)
+        guarded = _precede(make(Kind.OR, has_no_choice, self._require_unmoved(candidates)), term)
+        return self._limit_size(term, guarded) if term.kind is Kind.CHOOSE else guarded
 
     def _guard_quantifier(self, original: Term) -> Term:
         r"""Rewrites a `\E` or `\A` so that it evaluates its body for every element."""
         term = self._guard_operands(original)
         domain, body = term.operands
-        if self._is_unmoved(domain):
+        if self._is_unmoved(original.operands[0]) or self._flow.cannot_fail(original.operands[1]):
             return term
         kinds = (part.kind for part in walk([original]))
         # Without a disjunction or a primed variable, solving the body is the same as testing it.
         if original in self._in_actions and not {Kind.OR, Kind.NEXT}.isdisjoint(kinds):
             search = make(Kind.EXISTS, domain, body, data=term.data, location=term.location)
-            return _exhaust_before(search, original)
+            return self._limit_size(term, _exhaust_before(search, original))
         # `Quantify(S, P)` counts the elements that satisfy P. So `\E` becomes `Quantify(S, P) # 0`,
         # and `\A` becomes `Quantify(S, ~P) = 0`.
         is_universal = term.kind is Kind.FORALL
         test = make(Kind.LAMBDA, make(Kind.NOT, body) if is_universal else body, data=(term.data,))
         count = _call("FiniteSetsExt!Quantify", domain, test)
         has_none = make(Kind.EQUAL, count, number(0), location=term.location)
-        return has_none if is_universal else make(Kind.NOT, has_none)
+        return self._limit_size(term, has_none if is_universal else make(Kind.NOT, has_none))
+
+    def _limit_size(self, binder: Term, guarded: Term) -> Term:
+        """Lets the guard of a binder fail if it has too many subsets or functions to visit."""
+        domain = binder.operands[0]
+        while domain.kind in (Kind.FILTER, Kind.DIFFERENCE):
+            domain = domain.operands[0]
+        if domain.kind not in (Kind.POWERSET, Kind.FUNCTION_SET):
+            return guarded
+        exponent, *targets = (_call("FiniteSets!Cardinality", part) for part in domain.operands)
+        # The power itself could overflow, so each exponent is paired with its greatest base.
+        base = targets[0] if targets else number(2)
+        cases = [_is_at_most(exponent, 1), _is_at_most(base, 1)] + [
+            make(
+                Kind.AND, _is_at_most(exponent, n), _is_at_most(base, round(MAX_VISITED ** (1 / n)))
+            )
+            for n in range(2, MAX_VISITED.bit_length())
+        ]
+        parts = make(Kind.SET, make(Kind.TUPLE, *domain.operands))
+        refusal = self._require_unmoved(parts, "has too many cases to try in every order")
+        guard = make(Kind.OR, *cases, refusal)
+        return _precede(make(Kind.EQUAL, guard, TRUE, location=binder.location), guarded)
 
     def _is_unmoved(self, collection: Term) -> bool:
-        """Does the form of a set show that no permuted value occurs in it?"""
+        """Does the form or the type of a set show that no permuted value occurs in it?"""
         if collection in self._constants:
-            return self._moved.isdisjoint(self._constants[collection].model_values)
+            return self._moved.isdisjoint(self._constants[collection].names)
         if collection.kind in (Kind.FILTER, Kind.DIFFERENCE, Kind.CAP, Kind.POWERSET):
             return self._is_unmoved(collection.operands[0])
         if collection.kind in (Kind.CUP, Kind.PRODUCT, Kind.FUNCTION_SET, Kind.RECORD_SET):
             return all(map(self._is_unmoved, collection.operands))
-        return get_operator(collection) == "Naturals!.."
+        is_interval = get_operator(collection) == "Naturals!.."
+        return is_interval or not self._flow.may_contain(collection, self._moved)
 
-    def _require_unmoved(self, collection: Term) -> Term:
+    def _require_unmoved(self, collection: Term, reason: str = _ORDER_MATTERS) -> Term:
         """Returns a formula that raises `OrderMatters` if an element of a set has a moved value.
 
         It tests element by element, because a compiled search asks the Python evaluator for this
         operator, and remembers the answer for each element.
         """
         name = new_bound("element")
-        test = _call(REQUIRE_UNMOVED, name, self._moved_term)
+        test = _call(REQUIRE_UNMOVED, name, self._moved_term, string(reason))
         return make(Kind.FORALL, collection, test, data=name)
 
 
 def _call(operator: str, *operands: Term) -> Term:
     return make(Kind.BUILTIN, *operands, data=operator)
+
+
+def _is_at_most(term: Term, limit: int) -> Term:
+    return _call("Naturals!<=", term, number(limit))
 
 
 def _precede(guard: Term, term: Term) -> Term:

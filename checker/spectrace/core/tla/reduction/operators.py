@@ -54,6 +54,74 @@ SPELLING = frozenset({"TLC!ToString", "TLCExt!TLCFP", "Json!ToJson"})
 """The operators whose results depend on the names of the model values in their argument."""
 MESSAGES = {"TLC!Print": 0, "TLC!PrintT": 0, "TLC!Assert": 1}
 """For each operator that shows a message, the position of that argument."""
+PRINTING = frozenset({"TLC!Print", "TLC!PrintT"})
+TEXT_MODULES = ("SequencesExt", "DyadicRationals")
+"""An operator of these modules that has no signature may read or make strings."""
+FIELDS = {"Graphs": "node edge", "UndirectedGraphs": "node edge", "DyadicRationals": "num den"}
+"""The names of the fields that the operators of a module use."""
+
+# The types of the operands and then of the result, for flow.py. A letter is any type, `#` a number
+# that is computed with, `?` a Boolean and `$` a computed string. `{a}` is a set, `<a>` a sequence,
+# `[a,b]` a function, and `(a,b)` an operator. Capitals name the kinds of terms.
+_OPERATORS_BY_SIGNATURE = {
+    "a ?": "NOT ENABLED PrintT IsFiniteSet",
+    "[a,b] ?": "IsInjective",
+    "a b ?": "IMPLIES EQUIVALENT COMPOSE FORALL EXISTS Assert _Track",
+    "a a ?": "EQUAL SUBSETEQ",
+    "a {a} ?": "IN",
+    "a b b b": "IF",
+    "{a} b a": "CHOOSE",
+    "{a} b {a}": "FILTER",
+    "a b {b}": "MAP",
+    "{a} b [a,b]": "FUNCTION",
+    "{a} {a} {a}": "CUP CAP DIFFERENCE SymDiff",
+    "{a} {{a}}": "POWERSET",
+    "{{a}} {a}": "UNION FlattenSet",
+    "{a} {b} {[a,b]}": "FUNCTION_SET",
+    "{$}": "STRING_SET",
+    "[a,b] {a}": "BagToSet",
+    "[a,b] {b}": "Range ToSet",
+    "{#}": "Nat Int",
+    "# # #": r"+ - * ^ % \div",
+    "# # ?": "< > <= >=",
+    "# # {#}": "..",
+    "# #": "-.",
+    "a #": "Cardinality TLCGet TLCFP",
+    "{#} #": "Max Min SumSet",
+    "a $": "ToString ToJson",
+    "a a": "TLCEval",
+    "a b b": "Print",
+    "a b [a,b]": ":>",
+    "a a a": "@@",
+    "{a} {<a>}": "Seq SetToSeqs",
+    "{a} # {<a>}": "SeqOf BoundedSeq TupleOf",
+    "{a} <a>": "SetToSeq",
+    "<a> #": "Len",
+    "<a> a": "Head Last",
+    "<a> <a>": "Tail Front Reverse",
+    "<a> a <a>": "Append Remove RemoveFirst",
+    "<a> a ?": "Contains",
+    "<a> <a> <a>": r"\o",
+    "<a> <a> ?": "IsPrefix IsStrictPrefix IsSuffix",
+    "<a> # <a>": "RemoveAt",
+    "<a> # # <a>": "SubSeq",
+    "<a> # a <a>": "InsertAt ReplaceAt",
+    "<a> (a,b) <a>": "SelectSeq",
+    "<a> (a,b) #": "SelectInSeq SelectLastInSeq",
+    "{a} (a,b) #": "Quantify",
+    "# {a} {{a}}": "kSubset",
+    "(a,b,b) b {a} b": "FoldSet",
+    "(a,b,b) b [c,a] b": "FoldFunction FoldSeq",
+    "(b,a,b) b <a> b": "FoldLeft",
+    "[a,#]": "EmptyBag",
+    "{a} [a,#]": "SetToBag",
+    "[a,#] #": "BagCardinality SumFunction",
+    "[a,#] [a,#] [a,#]": "(+) (-)",
+    "[a,#] a [a,#]": "BagAdd BagRemove",
+    "a [a,#] ?": "BagIn",
+    "a [a,#] #": "CopiesIn",
+}
+SIGNATURES = {name: x for x, names in _OPERATORS_BY_SIGNATURE.items() for name in names.split()}
 
 # The position of the set, or of the function, whose elements or keys an operator takes in order.
 _ORDERED_SETS = {
@@ -67,7 +135,7 @@ _ORDERED_SETS = {
 }
 _ORDERED_DOMAINS = {"Functions!FoldFunction": 2, "SequencesExt!FoldSeq": 2, "BagsExt!FoldBag": 2}
 _KNOWN = SYMMETRIC.union(SPELLING, _ORDERED_SETS, _ORDERED_DOMAINS)
-_COMMUTATIVE = (Kind.CUP, Kind.CAP, "Naturals!+", "Naturals!*")  # and associative
+COMMUTATIVE = (Kind.CUP, Kind.CAP, "Naturals!+", "Naturals!*")  # and associative
 
 
 def get_operator(term: Term) -> Kind | str:
@@ -109,4 +177,4 @@ def _is_commutative_fold(term: Term) -> bool:
     (body,) = combine.operands
     # The total must be exactly one operand, and occur in no other.
     readers = [operand for operand in body.operands if total in operand.free]
-    return get_operator(body) in _COMMUTATIVE and readers == [total]
+    return get_operator(body) in COMMUTATIVE and readers == [total]

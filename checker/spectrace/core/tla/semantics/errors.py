@@ -70,8 +70,8 @@ class OrderMatters(EvaluationError):
     The checks that core/tla/reduction/guards.py adds to a model raise it.
     """
 
-    def __init__(self, values: frozenset[object]) -> None:
-        super().__init__("the result depends on the order or the names of model values")
+    def __init__(self, values: frozenset[object], reason: str) -> None:
+        super().__init__(reason)
         self.values = values
 
 

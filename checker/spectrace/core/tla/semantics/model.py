@@ -161,7 +161,7 @@ class Model:
     find_definition: Callable[[str, tuple[int, ...]], Term | None] = lambda _key, _arities: None
     """Gives a LAMBDA for a built-in operator, if that has a definition to compile. Its body applies
     a parameter that is an operator to the tuple of the arguments."""
-    swaps: tuple[tuple[ModelValue, ModelValue], ...] = ()
+    swaps: tuple[tuple[ModelValue | str, ModelValue | str], ...] = ()
     """With `--reduce`, these generate the permutations, in place of the term of `symmetry`."""
     unguarded: Model | None = None
     """If `--reduce` has added guards to the terms: the same model without them."""

@@ -14,10 +14,17 @@ from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.operands import expand
 from spectrace.core.tla.semantics.printing import describe
-from spectrace.core.tla.semantics.values import Function, ModelValue, State, Value, is_set
+from spectrace.core.tla.semantics.values import (
+    Function,
+    ModelValue,
+    State,
+    Value,
+    is_set,
+    make_function,
+)
 
-Permutation = dict[ModelValue, ModelValue]
-"""A permutation has entries only for the model values that it moves."""
+Permutation = dict[Value, Value]
+"""A permutation has entries only for the model values or strings that it moves."""
 
 _CACHE_SIZE = 500_000
 
@@ -63,7 +70,7 @@ def permute(value: Value, permutation: Permutation, renamed: dict[Value, Value])
     """A value with its model values renamed. `renamed` holds earlier results."""
     value = expand(value)
     kind = type(value)
-    if kind is ModelValue:
+    if kind is ModelValue or kind is str:
         return permutation.get(value, value)
     if kind is not tuple and kind is not frozenset and kind is not Function:
         return value
@@ -71,6 +78,8 @@ def permute(value: Value, permutation: Permutation, renamed: dict[Value, Value])
     if image is None:
         parts = value.items() if kind is Function else value
         image = renamed[value] = kind([permute(part, permutation, renamed) for part in parts])
+        if kind is Function and 1 in image:  # its keys may have been renamed to 1..n
+            image = renamed[value] = make_function(image)
     return image
 
 
@@ -124,4 +133,4 @@ def _close_group(generators: list[Permutation]) -> list[Permutation]:
 
 def _compose(first: Permutation, second: Permutation) -> Permutation:
     images = second | {old: second.get(new, new) for old, new in first.items()}
-    return {old: new for old, new in images.items() if old is not new}
+    return {old: new for old, new in images.items() if old != new}

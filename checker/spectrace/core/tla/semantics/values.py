@@ -261,13 +261,13 @@ def is_record(value: Value) -> bool:
     return type(value) is Function and all(type(key) is str for key in value)
 
 
-def collect_model_values(value: Value) -> frozenset[ModelValue]:
-    """The model values anywhere in a value. Raises NotComputable if a part of it is lazy."""
+def collect_names(value: Value) -> frozenset[ModelValue | str]:
+    """The model values and strings in a value. Raises NotComputable if a part of it is lazy."""
     found = set()
     pending = [value]
     while pending:
         part = pending.pop()
-        if isinstance(part, ModelValue):
+        if isinstance(part, ModelValue | str):
             found.add(part)
         elif isinstance(part, Function):
             pending += part.items()

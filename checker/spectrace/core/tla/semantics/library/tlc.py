@@ -53,7 +53,7 @@ from spectrace.core.tla.semantics.values import (
     State,
     Value,
     boolean,
-    collect_model_values,
+    collect_names,
     make_function,
 )
 
@@ -108,10 +108,10 @@ def permutations(collection: Value) -> Value:
 
 
 @define(REQUIRE_UNMOVED, stored=(0,))
-def require_unmoved(value: Value, moved: Value) -> Value:
-    """Fails if a value contains one of the model values that `--reduce` permutes."""
-    if found := collect_model_values(value).intersection(moved):
-        raise OrderMatters(found)
+def require_unmoved(value: Value, moved: Value, reason: str) -> Value:
+    """Fails if a value contains one of the names that `--reduce` permutes."""
+    if found := collect_names(value).intersection(moved):
+        raise OrderMatters(found, reason)
     return TRUE
 
 
