@@ -199,7 +199,7 @@ def test_a_new_step_between_old_states_comes_first(all_instances: bool, tmp_path
     (tmp_path / "dial.spec").write_text(
         "protocol dial\nvar x: 0..2 = 0\n"
         "action Turn(n: 0..2)\n    require n >= x\n    x := n\n"
-        "invariant Small: x <= 2\ninstance only\n"
+        "invariant Small: x <= 2\ninstance only: expect holds\n"
     )
     result = spectrace.weaken(tmp_path / "dial.spec", all_instances=all_instances)
     first, *others = result.data()["unnoticed_changes"]

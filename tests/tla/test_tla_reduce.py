@@ -186,6 +186,11 @@ DETOURS = [  # each has the value of `@`
 ]
 
 
+@pytest.fixture(autouse=True)
+def untimed_samples(monkeypatch):
+    monkeypatch.setattr("spectrace.core.checking.tla.symmetry_sample.MAX_SECONDS_PER_UNIT", 1)
+
+
 def name_elements(naming):
     """Values for the constants, whose elements are model values, strings or numbers."""
     a, b, c, f, g = (repr(name).replace("'", '"') for name in NAMINGS[naming])

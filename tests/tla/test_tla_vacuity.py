@@ -157,7 +157,7 @@ CLAIMS = {
     r'[](Off \/ ToString(x) # "one")': 'the string "one"',
     r"[](\A m \in {x} : m = 7 => m < 0)": "vacuously: the premise `m = 7` is never true",
     r"[](\A m \in {x} : \A n \in 5..m : n < 0)": r"`\A n \in 5..m` is always empty",
-    r"[](y = 0 /\ \A m \in 1..2 : m = 7 => m < 0)": None,
+    r"[](x < 9 /\ \A m \in 1..2 : m = 7 => m < 0)": None,
     r'[](ToString(x) \in {"0", "1", "2", "three"})': None,
     r'[](~Off \/ ToString(x) # "one")': None,
     r'[](\A m \in {[at |-> x]} : IF "to" \in DOMAIN m THEN m.to = 1 ELSE m.at < 3)': None,

@@ -3,7 +3,7 @@
 Before anything is compiled, that shows which sets are not worth a search: those with a guard that
 fails or costs more than the set saves, and stray strings or numbers that no state has. The sample
 only ever gives sets up, so no verdict rests on it. Work is counted in units of evaluation
-(core/base/meter.py), so the outcome is the same on every machine.
+(core/base/meter.py).
 """
 
 from __future__ import annotations
@@ -13,8 +13,10 @@ from contextlib import suppress
 from itertools import islice
 from random import Random
 
+from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.system.clocks import perf_counter
 from spectrace.core.tla.reduction.constants import Names
 from spectrace.core.tla.reduction.sets import SymmetricSets
 from spectrace.core.tla.replay import Behaviour, Inspector
@@ -25,6 +27,7 @@ from spectrace.core.tla.semantics.values import State
 
 UNITS_PER_STEP = 5  # for building and checking a successor, which the evaluator hardly counts
 INITIAL_STATES = 200  # among which a walk chooses
+MAX_SECONDS_PER_UNIT = 0.0002  # of the walks, since building one large set counts as no work
 WALKS = 4
 WALK_LENGTH = 40
 FREE_UNITS = 50  # that guards may take in each state: about what storing its successors costs
@@ -40,7 +43,11 @@ class SymmetrySample:
         levels: dict[State, int] = {}
         inspector = self.make_inspector(sets.model)
         # The search will report an error.
-        with suppress(WorkLimitExceeded, EvaluationError), Meter(units).running():
+        with (
+            suppress(WorkLimitExceeded, TimeLimitExceeded, EvaluationError),
+            enforce_deadline(perf_counter() + units * MAX_SECONDS_PER_UNIT),
+            Meter(units).running(),
+        ):
             _walk(inspector, levels)
         self.states = Random(0).sample(list(levels.items()), len(levels))
         """Each with its level. They are shuffled, since a test may run out of work."""

@@ -50,6 +50,8 @@ class Constants:
     def __init__(self, evaluator: Evaluator) -> None:
         self._evaluator = evaluator
         self._seen: set[Term] = set()
+        # The operands of a UNION that is too large. By themselves, they would list all their sets.
+        self._families: set[Term] = set()
         self.evaluate = cache(self._evaluate)
         self._definitions: dict[str, Term] = {}  # by the name of the definition they lie in
         self.fields: list[Constant] = []
@@ -114,13 +116,15 @@ class Constants:
             self._visit(part, location, is_within_constant or not term.free)
 
     def _evaluate(self, term: Term) -> Constant | None:
-        if term.free or term.has_effects or term.kind is Kind.LAMBDA:
+        if term.free or term.has_effects or term.kind is Kind.LAMBDA or term in self._families:
             return None
         try:
             with Meter(CONSTANT_UNITS).running():
                 value = self._evaluator.evaluate(term)
             return Constant(value, collect_names(value), term.location)
         except (EvaluationError, WorkLimitExceeded):
+            if term.kind is Kind.UNION:
+                self._families.add(term.operands[0])
             return None
 
 

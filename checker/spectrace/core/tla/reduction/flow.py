@@ -43,7 +43,8 @@ from spectrace.core.tla.semantics.terms import (
 from spectrace.core.tla.semantics.values import Boolean, ModelValue, Value
 
 _SCALARS = (int, str, Boolean, ModelValue)
-_COMPUTED_STRING = {str, tuple}  # the kinds of a string that is also treated as a sequence
+_COMPUTED_STRING: set[type] = {str, tuple}  # the kinds of a string that is used as a sequence
+_KINDS_BY_SIGN: dict[str, set[type]] = {"?": {Boolean}, "$": _COMPUTED_STRING}
 # These operators cannot fail if their operands are comparable and, from a position on, have a kind.
 _TOTAL: dict[Kind | str, tuple[int, type]] = {
     **dict.fromkeys([Kind.NOT, Kind.AND, Kind.OR, Kind.IMPLIES, Kind.EQUIVALENT], (0, Boolean)),
@@ -295,6 +296,6 @@ def _parse_type(text: str, known: dict[str, Type], term: Term) -> Type:
         for role, word in zip(("key", "value"), ["#", *inner.split(",")][-2:]):
             own.add_part(role, _parse_type(word, known, term))
     else:
-        own = Type(*{"?": {Boolean}, "$": _COMPUTED_STRING}.get(text, ()))
+        own = Type(*_KINDS_BY_SIGN.get(text, ()))
     known[text] = own
     return own
