@@ -5,7 +5,7 @@ predecessors and copies only a small overlay of recent changes. When the overlay
 square root of the base's size, the two are merged. It equals the plain map with the same pairs.
 
 A state is hashed and compared with its predecessor after each step, so neither may visit all keys.
-The hash is a sum over the pairs, which an update adjusts. And each map remembers its last few
+The hash is an XOR of the pairs, which an update adjusts. And each map remembers its last few
 predecessors, with the keys that were set since.
 """
 
@@ -15,10 +15,10 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 from weakref import ref
 
+from spectrace.core.base.hashing import MIN_LAYERED_KEYS, hash_items
 from spectrace.core.spec.semantics.interpreter import State
 from spectrace.core.spec.typed.values import Map, Sparse, Value
 
-MIN_LAYERED_KEYS = 256  # maps with at least this many keys are layered
 MAX_PREDECESSORS = 7  # how many a map remembers, besides the direct one
 
 
@@ -28,11 +28,11 @@ class LayeredMap(Map):
     The dict that it inherits from stays empty, so every lookup goes to `__missing__`. `_made` has
     pairs of a weak reference to a predecessor and the key that was set in it, the latest first.
 
-    Invariant: the keys of `_overlay` are also in `_base`; `_sum` is the sum of the hashes of all
-    pairs, or None until it is needed.
+    Invariant: the keys of `_overlay` are also in `_base`; `_hash` is that of the plain
+    map, or None until it is needed.
     """
 
-    __slots__ = ("_base", "_overlay", "_sum")
+    __slots__ = ("_base", "_overlay")
 
     def __init__(
         self,
@@ -42,7 +42,7 @@ class LayeredMap(Map):
     ) -> None:
         self._base = base
         self._overlay = overlay or {}
-        self._sum = total
+        self._hash = total
 
     def __missing__(self, key: Value) -> Value:
         return self._overlay[key] if key in self._overlay else self._base[key]
@@ -90,9 +90,9 @@ class LayeredMap(Map):
         return not self == other
 
     def __hash__(self) -> int:  # type: ignore[override]
-        if self._sum is None:
-            self._sum = sum(map(hash, self.items()))
-        return hash(self._sum)
+        if self._hash is None:
+            self._hash = hash_items(self.items())
+        return self._hash
 
     def __repr__(self) -> str:
         return f"Map({self.whole()!r})"
@@ -130,7 +130,7 @@ class LayeredMap(Map):
         old = self[key]
         if old is value:
             return self
-        total = None if self._sum is None else self._sum - hash((key, old)) + hash((key, value))
+        total = None if self._hash is None else self._hash ^ hash((key, old)) ^ hash((key, value))
         overlay = {**self._overlay, key: value}
         if len(overlay) ** 2 > len(self._base):
             recent = LayeredMap({**self._base, **overlay}, None, total)

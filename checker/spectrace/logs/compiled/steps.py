@@ -27,6 +27,7 @@ from functools import cached_property, lru_cache
 from math import prod
 
 from spectrace.core.base.fast_dataclass import Same
+from spectrace.core.base.hashing import MIN_LAYERED_KEYS
 from spectrace.core.base.source import line_name
 from spectrace.core.engines.python.branches import number_branches
 from spectrace.core.engines.python.compiled import CompiledAction, CompiledInstance
@@ -45,7 +46,7 @@ from spectrace.core.spec.typed.instance import Instance, MessageType, Transition
 from spectrace.core.spec.typed.ir import Require, base_name
 from spectrace.core.spec.typed.types import MapOf, Type, card, values
 from spectrace.core.spec.typed.values import Rec, Value
-from spectrace.logs.compiled.layered import MIN_LAYERED_KEYS, layer_large_maps
+from spectrace.logs.compiled.layered import layer_large_maps
 from spectrace.logs.compiled.properties import PropertyChecker
 from spectrace.logs.compiled.valuations import Valuations, is_overflow, refusing_large_domains
 
@@ -161,6 +162,10 @@ class CompiledMachine(SpecMachine):
         error = self.convert_error(breach.fault) if breach.fault else None
         return Violation(self._make_property(breach.property), error, breach.env)
 
+    def list_unchecked(self) -> list[str]:
+        """The properties that `find_violation` leaves out, or could not always evaluate."""
+        return [*self._skip, *self.checker.overflowed]
+
     def convert_error(self, error: EvaluationError) -> ModelError:
         converted = super().convert_error(error)
         converted.is_limit = is_overflow(error)
@@ -220,9 +225,10 @@ class CompiledMachine(SpecMachine):
         )
 
     def with_message(self, state: State, message: Rec) -> State:
-        """The state with one more message in the network."""
-        if self.network_outside:
-            return state
+        """The state with one more message in the network, unless that is outside the states."""
+        return state if self.network_outside else self.add_message(state, message)
+
+    def add_message(self, state: State, message: Rec) -> State:
         var = self.instance.messages[message.name].var
         content = state[var]
         if self.instance.network == "set":

@@ -23,6 +23,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 from weakref import ref
 
+from spectrace.core.base.hashing import hash_items
+
 Value = Any
 # a map with at least this many keys remembers the maps that it was derived from
 MIN_TRACKED_KEYS = 16
@@ -90,7 +92,7 @@ class Map(dict[Value, Value]):
         except AttributeError:
             value = None
         if value is None:
-            value = self._hash = hash(frozenset(self.items()))
+            value = self._hash = hash_items(self.items())
         return value
 
     def __repr__(self) -> str:
