@@ -22,6 +22,7 @@ LATIN = "spectrace-latin"
 # by the first bytes of a file
 DECOMPRESSORS = {b"\x1f\x8b": gzip.open, b"BZh": bz2.open, b"\xfd7zXZ\x00": lzma.open}
 ZSTD = b"\x28\xb5\x2f\xfd"
+MAX_LINE_BYTES = 1 << 28
 DAMAGED = (OSError, EOFError, lzma.LZMAError)  # raised while a damaged file is read
 
 
@@ -34,8 +35,44 @@ def is_compressed(path: Path) -> bool:
     return _first_bytes(path).startswith((ZSTD, *DECOMPRESSORS))
 
 
-def open_decompressed(path: Path) -> BinaryIO:
+def check_line_length(length: int, name: str, number: int) -> None:
+    if length > MAX_LINE_BYTES:
+        what = f"{name}:{number}: this line is longer than {MAX_LINE_BYTES >> 20} MiB"
+        raise UsageError(what, "a log has one event in each line")
+
+
+class _LimitedLines(io.RawIOBase):
+    """Passes a file on, but raises UsageError at a line that might fill the memory."""
+
+    def __init__(self, file: Any, name: str) -> None:
+        self._file = file
+        self._name = name
+        self._number = 1
+        self._length = 0  # of the line so far
+
+    def readable(self) -> bool:
+        return True
+
+    def readinto(self, buffer: Any) -> int:
+        data = self._file.read1(len(buffer))
+        self._number += data.count(b"\n")
+        end = max(data.rfind(b"\n"), data.rfind(b"\r"))
+        self._length = self._length + len(data) if end < 0 else len(data) - end - 1
+        check_line_length(self._length, self._name, self._number)
+        buffer[: len(data)] = data
+        return len(data)
+
+    def close(self) -> None:
+        self._file.close()
+        super().close()
+
+
+def open_decompressed(path: Path, name: str = "") -> BinaryIO:
     """Opens a file for reading, and decompresses it if it is compressed. Raises UsageError."""
+    return io.BufferedReader(_LimitedLines(_open(path), name or str(path)))
+
+
+def _open(path: Path) -> BinaryIO:
     first = _first_bytes(path)
     if first.startswith(ZSTD):
         return io.BufferedReader(_zstd(path))

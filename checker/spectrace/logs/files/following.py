@@ -24,7 +24,7 @@ from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import exists
 from spectrace.core.interface.runtime import is_seekable, open_named_temporary
 from spectrace.logs.files import otlp
-from spectrace.logs.files.encodings import DECOMPRESSORS, ZSTD, encoding_of
+from spectrace.logs.files.encodings import DECOMPRESSORS, ZSTD, check_line_length, encoding_of
 from spectrace.logs.files.layouts import FRAME
 from spectrace.logs.files.lines import (
     START_BYTES,
@@ -193,6 +193,7 @@ class FollowedLog(Log):
         # A writer that does not append leaves zeros where a truncated file had its content.
         rows += [line.lstrip(b"\0") + b"\n" for line in lines]
         self._partial = self._partial.lstrip(b"\0")
+        check_line_length(len(self._partial), self.name, self.at + 1)
         if self.source.has_ended and self._partial:
             rows.append(self._partial)
             self._partial = b""

@@ -128,6 +128,8 @@ def _lines(request: Fields, signal: str, items: str, gaps: Counter[str]) -> Iter
             for item in _get(scope, items) or ():
                 if int(_get(item, "droppedAttributesCount") or 0):
                     gaps["attributes that a limit has dropped, and that are not compared"] += 1
+                if int(_get(item, "droppedEventsCount") or 0):
+                    gaps["span events that a limit has dropped"] += 1
                 if signal == "Spans" and not all(int(_get(item, t) or 0) for t in (START, END)):
                     gaps["no start or no end, so the order is a guess"] += 1
                 yield _line(item, resource, signal == "Spans")
@@ -147,8 +149,27 @@ def _line(item: Fields, resource: Fields, is_span: bool) -> Fields:
         own |= {"timeUnixNano": time, START: time, END: time, "body": _value(item.get("body"))}
     body = own.get("body")
     fields = _nest({**body, **attributes} if isinstance(body, dict) else attributes)
+    if events := item.get("events"):
+        fields["_events" if "events" in fields else "events"] = list(map(_flatten_event, events))
     # `own` is given twice: its fields come first, and no attribute overrides them.
     return {**own, **fields, **own, "attributes": attributes, "resource": _nest(resource)}
+
+
+def _flatten_event(event: Fields) -> Fields:
+    own = {"name": event.get("name"), "timeUnixNano": _integer(_get(event, "timeUnixNano") or 0)}
+    return {**own, **_nest(_attributes(event.get("attributes"))), **own}
+
+
+def is_bookkeeping(path: str) -> bool:
+    """Is a field a random id, or the copy of an attribute that is a field too?"""
+    outer, _, inner = path.partition(".")
+    is_copy = outer == "attributes" and inner not in (
+        *TEXT_FIELDS,
+        "statusCode",
+        "body",
+        "resource",
+    )
+    return is_copy or path in ("traceId", "spanId", "parentSpanId", REFERENCE, "resource")
 
 
 def _integer(given: Any) -> int:
