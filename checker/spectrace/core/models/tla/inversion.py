@@ -35,7 +35,7 @@ from spectrace.core.tla.semantics.closures import Environment
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.operands import as_mapping
 from spectrace.core.tla.semantics.terms import Kind, Term
-from spectrace.core.tla.semantics.values import Function, Value
+from spectrace.core.tla.semantics.values import Function, Value, find_layers
 
 Patterns = list[Any] | None
 """Patterns of which every possible value matches one; None if nothing is known."""
@@ -142,6 +142,7 @@ class Inverter:
             term, key, new = term.operands
             updates.setdefault(self._evaluate(key, name, env), new)  # the last for a key wins
         old = self._evaluate(term, name, env)
+        old = old.expand() if find_layers(old) else old
         if type(old) not in (tuple, Function) or None in updates:
             return None
         # `keys` maps each key of `f` to its old value, and `entries` to its part of the pattern.

@@ -49,7 +49,7 @@ from spectrace.core.tla.semantics.terms import (
     substitute,
     walk,
 )
-from spectrace.core.tla.semantics.values import Function, Value
+from spectrace.core.tla.semantics.values import Function, Value, find_layers
 
 Solver = Callable[[Environment], Iterable[Environment]]
 """Gives one environment for each way. A solver may change the environment that it gets, and its
@@ -153,7 +153,8 @@ class Actions:
                 value = code(env)
                 if name in env:
                     return equal(env[name], value)
-                env[name] = value if type(value) in _PLAIN_TYPES else expand(value)
+                is_stored = type(value) in _PLAIN_TYPES or find_layers(value)
+                env[name] = value if is_stored else expand(value)
             except FAILURES as error:
                 raise locate(error, term) from None
             return True

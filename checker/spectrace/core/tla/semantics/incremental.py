@@ -14,11 +14,13 @@ Both need a constant set. Any other formula, and one with side effects, is evalu
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from spectrace.core.tla.semantics import sets
 from spectrace.core.tla.semantics.closures import FAILURES, Environment, Test, conjoin
 from spectrace.core.tla.semantics.expressions import Expressions
 from spectrace.core.tla.semantics.terms import Kind, Term, conjuncts, make
-from spectrace.core.tla.semantics.values import Function, Value
+from spectrace.core.tla.semantics.values import Function, Value, list_changed_keys
 
 MAX_INSTANCES = 10_000  # of one condition, whose values are kept
 
@@ -33,8 +35,28 @@ def make_incremental(expressions: Expressions, term: Term) -> Test:
         return expressions.test(term)
     collection = expressions.value(term.operands[0])
     body = conjoin([_skip_unchanged(expressions, part) for part in conjuncts(term.operands[1])])
-    elements = expressions.context.elements
-    return lambda env: all(body(env | {term.data: x}) for x in elements(collection(env)))
+    # The variables that the body reads only at the bound name, as in `status[o]`.
+    reads = _list_reads(term.operands[1])
+    others = {x for read in reads if read.operands[1:] != (term.data,) for x in read.free}
+    pointwise = {name for name in term.free - others if name.kind is Kind.VARIABLE}
+    last: Environment = {}  # the values of the free names when it was last true
+
+    def list_affected(env: Environment) -> Iterable[Value]:
+        """The elements for which the body may have become false."""
+        elements = collection(env)
+        changed = [name for name in term.free if env[name] is not last.get(name)]
+        keys = [list_changed_keys(env[x], last.get(x)) if x in pointwise else None for x in changed]
+        if not last or None in keys:
+            return expressions.context.elements(elements)
+        return [key for some in keys for key in some or () if sets.member(key, elements)]
+
+    def test(env: Environment) -> bool:
+        if not all(body(env | {term.data: x}) for x in list_affected(env)):
+            return False
+        last.update({name: env[name] for name in term.free})
+        return True
+
+    return test
 
 
 def _test_new_parts(expressions: Expressions, term: Term) -> Test:
@@ -69,6 +91,8 @@ def _is_member(value: Value, collection: Value, member: Value) -> bool:
         changed = [(new, old) for key, new in value.items() if new is not (old := member[key])]
     elif forms == (sets.FunctionSet, tuple, tuple) and len(value) == len(member):
         changed = [(new, old) for new, old in zip(value, member) if new is not old]
+    elif forms[0] is sets.FunctionSet and (keys := list_changed_keys(value, member)) is not None:
+        changed = [(value.at(key), member.at(key)) for key in keys]
     else:
         return sets.member(value, collection)
     return all(_is_member(new, collection.target, old) for new, old in changed)

@@ -12,7 +12,13 @@ from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.operands import as_number, wrong_operand
 from spectrace.core.tla.semantics.printing import describe, show_briefly
 from spectrace.core.tla.semantics.sets import interval, member
-from spectrace.core.tla.semantics.values import Function, LazyFunction, Value, is_record
+from spectrace.core.tla.semantics.values import (
+    Function,
+    LazyFunction,
+    Value,
+    find_layers,
+    is_record,
+)
 
 
 def apply(function: Value, key: Value) -> Value:
@@ -64,6 +70,8 @@ def replace(function: Value, key: Value, value: Value) -> Value:
     if type(function) is tuple:
         return (*function[: key - 1], value, *function[key:])
     if type(function) is LazyFunction:
+        if layers := find_layers(function):
+            return LazyFunction(function.domain, layers.replace(key, value))
         return LazyFunction(function.domain, lambda at: value if at == key else function.at(at))
     changed = Function(function)
     changed[key] = value

@@ -20,6 +20,7 @@ from collections.abc import Callable, Iterable, Mapping
 from itertools import islice
 from typing import Any, ClassVar, Final, TypeAlias
 
+from spectrace.core.base.hashing import MIN_LAYERED_KEYS, hash_items
 from spectrace.core.tla.semantics.errors import NotComputable, SetTooLarge
 
 Value: TypeAlias = Any
@@ -96,7 +97,7 @@ class Function(dict[Value, Value]):
         try:
             return self._hash
         except AttributeError:
-            self._hash = hash(frozenset(self.items()))
+            self._hash = hash_items(self.items())
             return self._hash
 
     def __reduce__(self) -> tuple[Any, ...]:
@@ -211,6 +212,27 @@ class LazySet:
         return self.describe(_outline)
 
 
+class Layers:
+    """The points of a large function: a shared base, and the few that have changed since.
+
+    A log with thousands of ids changes one point in each step, and must not copy the others. The
+    two are merged when the changes are about the square root of the base in number.
+    """
+
+    def __init__(self, base: dict[Value, Value], changes: dict[Value, Value], hashed: int) -> None:
+        is_merged = len(changes) ** 2 > len(base)
+        self.base = base | changes if is_merged else base
+        self.changes = {} if is_merged else changes
+        self.hashed = hashed  # `hash_items` of the points
+
+    def __call__(self, key: Value) -> Value:
+        return self.changes[key] if key in self.changes else self.base[key]
+
+    def replace(self, key: Value, value: Value) -> Layers:
+        hashed = self.hashed ^ hash((key, self(key))) ^ hash((key, value))
+        return Layers(self.base, self.changes | {key: value}, hashed)
+
+
 class LazyFunction:
     """A function whose points are computed on demand, each once.
 
@@ -237,16 +259,47 @@ class LazyFunction:
         return not isinstance(self.domain, LazySet) or self.domain.is_finite()
 
     def expand(self) -> Value:
+        if layers := find_layers(self):  # a copy that was kept would undo the sharing
+            return make_function(layers.base | layers.changes)
         if self._expanded is None:
             keys = self.domain.expand() if isinstance(self.domain, LazySet) else self.domain
             self._expanded = make_function({key: self.at(key) for key in keys})
         return self._expanded
 
     def __hash__(self) -> int:
+        if (layers := find_layers(self)) and 1 not in layers.base:  # it is no tuple
+            return layers.hashed
         return hash(self.expand()) if self.is_finite() else 0
 
     def __eq__(self, other: object) -> bool:
+        if (keys := list_changed_keys(self, other)) is not None:
+            return not keys
         return self is other or (is_function(other) and self.expand() == other)
+
+
+def make_layered(value: Value) -> Value:
+    """An equal value that EXCEPT need not copy, if this is a large function."""
+    if type(value) not in (tuple, Function) or len(value) < MIN_LAYERED_KEYS:
+        return value
+    base = dict(enumerate(value, 1) if type(value) is tuple else value)
+    return LazyFunction(frozenset(base), Layers(base, {}, hash_items(base.items())))
+
+
+def find_layers(value: Value) -> Layers | None:
+    return value._body if type(value) is LazyFunction and type(value._body) is Layers else None
+
+
+def list_changed_keys(one: Value, other: Value) -> list[Value] | None:
+    """The keys at which two versions of a layered function differ; None for other values."""
+    new = find_layers(one)
+    old = find_layers(other)
+    if not (new and old and one.domain is other.domain):
+        return None
+    # The items of two dicts are compared in C, which is fast enough for one in each merge.
+    pairs = new.changes.items() ^ old.changes.items()
+    if new.base is not old.base:
+        pairs |= new.base.items() ^ old.base.items()
+    return [key for key in dict(pairs) if new(key) != old(key)]
 
 
 def is_set(value: Value) -> bool:
