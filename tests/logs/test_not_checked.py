@@ -81,7 +81,9 @@ def test_strict_needs_a_declaration(declared):
 
 def test_the_configuration_is_accounted_for():
     Path("Lamp.cfg").write_text(CONFIG + "CONSTRAINT Few PROPERTY Ends\n")
-    assert listed(validate([ON])) == ["property:Ends", "configuration:Few"]
+    result = validate([ON])
+    assert [x.title for x in result.not_checked] == ["property Ends", "configuration Few"]
+    assert result.exit == 0
     assert listed(validate([ON], 'skip = ["Ends"]\nnot_checked = ["Few"]')) == []
     Path("Lamp.cfg").write_text(CONFIG + "CONSTRAINT Few\n\\* not_checked: Few\n")
     assert validate([ON]).exit == 0
@@ -114,7 +116,7 @@ def test_only_a_value_that_matters_is_read(comparison, value, unread):
 def test_an_argument_of_a_step_that_is_never_taken_is_not_read():
     binding = 'event = [{ do = "On(r = room) | Off(r = other)" }]'
     result = validate([{"room": "den", "other": "attic"}], binding)
-    assert listed(result) == ["field:other", "rule:Off of On/Off"]
+    assert [x.title for x in result.not_checked] == ["field other", "rule Off of On/Off"]
 
 
 def test_the_values_of_a_large_map_are_judged_alike():
@@ -153,7 +155,7 @@ process Node
         sending = {"ev": ev, "node": node, "sent": [{"type": "Ping", "id": 1}]}
         return validate([sending, {"node": "b", "id": 1, "src": source}], binding, "m.spec")
 
-    assert listed(relay("call", "Hub", "Hub")) == ["rule:Echo"]
+    assert listed(relay("call", "Hub", "Hub")) == []
     assert relay("echo", "a", "a").verdict == "accept"
     assert "the log says by a single process" in str(relay("echo", "a", "Hub"))
     assert "comparison:src" in listed(relay("call", "Hub", "a"))

@@ -192,7 +192,9 @@ def test_an_optional_step_has_to_be_taken_once(spec, step):
 )
 def test_an_alternative_that_explains_no_line_is_listed(spec, steps, listed):
     binding = f'after.cash = "till"\nnames.c = "Clerk = who"\n[[event]]\nname = "r"\ndo = {steps!r}'
-    assert list_open(validate([{"who": "x", "till": 0}], binding, spec)) == listed
+    result = validate([{"who": "x", "till": 0}], binding, spec)
+    assert [entry.title for entry in result.not_checked] == listed
+    assert list_open(result) == [title for title in listed if not title.startswith("rule ")]
 
 
 @pytest.mark.parametrize(
@@ -219,7 +221,8 @@ def test_an_event_at_another_level_is_listed(cli, last, code):
 
 def test_a_step_that_contradicts_its_line_was_not_taken():
     binding = 'after.cash = "till"\nevent = [{ do = "Rest(c = who); Pay(c = who, sum = 1)?" }]'
-    assert list_open(validate([{"who": "x", "till": 0}], binding)) == ["rule Pay of Rest/Pay"]
+    (entry,) = validate([{"who": "x", "till": 0}], binding).not_checked
+    assert entry.title == "rule Pay of Rest/Pay"
 
 
 @pytest.mark.parametrize("binding", ["", 'order.by = "clock"', "order.shuffled = true"])

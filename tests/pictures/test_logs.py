@@ -32,7 +32,7 @@ def test_a_rejected_log() -> None:
     page = spectrace.validate("two_phase_commit", log).html()
     steps = page_data(page)["steps"]
     assert [s["process"] for s in steps] == ["", "rm2", "rm3", "TM", "TM", "rm1", "TM", "TM", "rm2"]
-    assert steps[-1]["label"].endswith("(line 9)") and steps[-1]["changes"] == []
+    assert steps[-1]["label"].endswith(f"({log}:9)") and steps[-1]["changes"] == []
     assert steps[7]["arrows"] == steps[8]["arrows"] != []  # the Commit message on which rm2 aborts
     rows = [a for t, a in Page(page).tags if t == "tr" and "data-n" in a]
     assert [r["class"] for r in rows] == [""] * 8 + ["wrong"]
@@ -41,7 +41,9 @@ def test_a_rejected_log() -> None:
 
 def test_an_accepted_log() -> None:
     log = TRACES / "two_phase_commit" / "accepted" / "commit.ndjson"
-    words = "".join(Page(spectrace.validate("two_phase_commit", log).html()).words)
+    page = spectrace.validate("two_phase_commit", log).html()
+    assert page_data(page)["steps"][1]["label"] == f"rm2: Prepare  ({log}:2)"
+    words = "".join(Page(page).words)
     assert "ACCEPT" in words and "events are explained" in words
 
 

@@ -8,8 +8,10 @@ spec is collected after each step. Step i leads from `states[i]` to `states[i + 
 from __future__ import annotations
 
 from spectrace.core.interface.machine import Call
-from spectrace.core.interface.spec import Model, State
+from spectrace.core.interface.runtime import Budget
+from spectrace.core.interface.spec import Model, SpecMachine, SpecPresenter, State
 from spectrace.logs.files.lines import Log, LogLine
+from spectrace.logs.validation.explanation import Explanation
 from spectrace_impl.records.follower import TakenStep
 from spectrace_impl.records.record import validate_record
 from spectrace_impl.records.replay import Replay
@@ -22,8 +24,8 @@ class RecordedBehaviour:
     UsageError, BindError.
     """
 
-    def __init__(self, model: Model, log: Log) -> None:
-        self.log = log
+    def __init__(self, model: Model, *logs: Log, budget: Budget | None = None) -> None:
+        self.log = logs[0]
         self.states: list[State] = []
         self.steps: list[TakenStep] = []
         self.lines: list[LogLine] = []  # one for each step
@@ -31,7 +33,17 @@ class RecordedBehaviour:
         self.causes: dict[int, Call] = {}
         self.reads: dict[int, list[Call]] = {}
         self._invoked: dict[tuple[str, str], Call] = {}  # by node, and the `cause` of its step
-        self.result = validate_record(model, [log], observe=self._observe)
+        self.result = validate_record(model, [*logs], observe=self._observe, budget=budget)
+
+    def explain(self) -> Explanation | None:
+        if not self.states:
+            return None
+        instance = self.result.instance
+        steps = [step.convert(state) for step, state in zip(self.steps, self.states[1:])]
+        places = [line.place for line in self.lines]
+        hidden = [var.name for var in instance.vars.values() if var.hidden]
+        presenter = SpecPresenter(SpecMachine(instance))
+        return Explanation(presenter, self.states[0], steps, places, unknown_variables=hidden)
 
     def _observe(self, replay: Replay, line: LogLine) -> None:
         """Collects what a valid line adds: initial values, a step, or a client's request."""

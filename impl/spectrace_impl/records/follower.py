@@ -36,6 +36,8 @@ from copy import copy
 from functools import lru_cache
 from typing import Any, NamedTuple
 
+from spectrace.core.interface.machine import Action
+from spectrace.core.interface.machine import Step as MachineStep
 from spectrace.core.interface.runtime import Same, dataclass
 from spectrace.core.interface.search import Step, Trace
 from spectrace.core.interface.spec import (
@@ -171,6 +173,13 @@ class TakenStep(NamedTuple):
     received: Rec | None
     sent: tuple[Rec, ...]
     after: State
+
+    def convert(self, state: State) -> MachineStep:
+        """The step as a `StateMachine` has it, with this state after it."""
+        taken = self.action
+        kind = "crash" if taken.kind == "restart" else taken.kind
+        action = Action(taken.name, (), {}, kind, taken.process, taken)
+        return MachineStep(action, self.arguments, state, None, self.received, self.sent)
 
 
 class NotEnabled(Exception):

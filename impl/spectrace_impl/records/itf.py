@@ -19,6 +19,7 @@ import msgspec
 
 from spectrace.core.interface.diagrams import ItfCodec, read_itf
 from spectrace.core.interface.reports import truncate
+from spectrace.core.interface.runtime import Budget
 from spectrace.core.interface.spec import Instance, Model, types
 from spectrace.logs.files.lines import Log, LogLine, json_text
 from spectrace.logs.files.records import is_record
@@ -30,7 +31,9 @@ LINES = "record"  # the key in `#meta`
 MAX_SHOWN = 200  # characters of a value in a rejection
 
 
-def read_itf_of_run(model: Model, log: Log) -> RecordedBehaviour | None:
+def read_itf_of_run(
+    model: Model, log: Log, budget: Budget | None = None
+) -> RecordedBehaviour | None:
     """Validates an ITF file; None if no run of this spec has written it. Raises UsageError."""
     document = read_itf(log.bytes(), log.name)
     states = document["states"]
@@ -45,7 +48,7 @@ def read_itf_of_run(model: Model, log: Log) -> RecordedBehaviour | None:
     record = RecordInMemory(name, lines)
     if "loop" in document or not is_record(record) or lines[0].data.get("spec") != model.name:
         return None
-    behaviour = RecordedBehaviour(model, record)
+    behaviour = RecordedBehaviour(model, record, budget=budget)
     result = behaviour.result
     for number, (given, expected) in enumerate(zip_longest(states, encode_states(behaviour))):
         if expected is None and result.rejected:

@@ -21,6 +21,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
+from spectrace.core.interface.runtime import Budget
 from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import Instance, Model, SpecCoverage
 from spectrace.logs.events.binding import Binding, OrderSection
@@ -29,7 +30,9 @@ from spectrace.logs.events.expressions import FieldCompiler
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log, LogLine
 from spectrace.logs.files.records import first_line
+from spectrace.logs.validation.audit import LogAudit
 from spectrace_impl.records.account import list_unchecked_properties
+from spectrace_impl.records.audit import RecordAudit
 from spectrace_impl.records.checks import LineRejected
 from spectrace_impl.records.follower import Follower
 from spectrace_impl.records.header import has_other_requests
@@ -66,6 +69,7 @@ class RecordResult:
     is_partial: bool = False  # the record does not begin with the run
     answered: dict[str, bool] = field(default_factory=dict)  # request name → did one get a reply?
     trace: Trace | None = None  # the last steps before a rejection
+    audit: LogAudit | None = None
 
 
 def order_lines(logs: Sequence[Iterable[LogLine]]) -> Ordering:
@@ -95,26 +99,32 @@ def validate_record(
     logs: list[Log],
     watch: Callable[[Iterator[LogEvent]], Iterator[LogEvent]] = iter,
     observe: Callable[[Replay, LogLine], None] = lambda replay, line: None,
+    budget: Budget | None = None,
 ) -> RecordResult:
     """Validates a record, or those of all nodes of a run, against its spec.
 
     watch: passes on the events, and may end the check by an exception.
     observe: is called after each line that the spec explains, even if it violates a property.
-    Raises UsageError, BindError.
+    budget: that of the audit; None for no audit.
+    Raises UsageError, BindError, AuditError.
     """
     header, events = read_in_order(logs)
     replay = Replay(model, header)
     result = RecordResult(replay.instance)
     last = header
+    audit = budget and RecordAudit(replay.follower, budget)
     try:
         for event in watch(events):
             last = event.lines[0]
             result.lines += 1
             replay.line(event)
             observe(replay, last)
+            if audit:
+                audit.observe(replay.follower)
             if isinstance(last.data.get("action"), str):
                 result.actions[last.data["action"]] += 1
         replay.finish()
+        result.audit = audit.summarise() if audit else None
     except LineRejected as why:
         if why.about == "property":
             observe(replay, last)

@@ -12,31 +12,47 @@ from typing import Any
 from spectrace.core.interface.diagrams import Diagram
 from spectrace.core.interface.loading import locating_errors
 from spectrace.core.interface.reports import NotChecked, format_count, format_seconds
-from spectrace.core.interface.runtime import perf_counter
+from spectrace.core.interface.runtime import Budget, perf_counter
 from spectrace.core.interface.spec import Model, SpecCoverage
 from spectrace.logs.api.text import Report, all_of, section
 from spectrace.logs.api.validation_results import Validated
 from spectrace.logs.files.lines import Log, json_text
+from spectrace.logs.spec.instance import describe_instance
+from spectrace.logs.validation.sizes import UsedInstance
 from spectrace_impl.records import record
+from spectrace_impl.records.behaviour import RecordedBehaviour
 from spectrace_impl.records.diagrams import diagram_from_record, lines_until
 from spectrace_impl.records.itf import read_itf_of_run
 
 
-def report_record(model: Model, traces: list[str], logs: list[Log]) -> RecordAnswer:
+def report_record(
+    model: Model,
+    traces: list[str],
+    logs: list[Log],
+    budget: Budget | None = None,
+    explains: bool = False,
+) -> RecordAnswer:
     started = perf_counter()
     with locating_errors(model, given=True):
-        result = record.validate_record(model, logs)
-    return RecordAnswer(traces, result, perf_counter() - started, logs)
+        result = record.validate_record(model, logs, budget=budget)
+    answer = RecordAnswer(traces, result, perf_counter() - started, logs)
+    if explains:
+        answer.explanation = RecordedBehaviour(model, *logs).explain()
+    return answer
 
 
-def report_itf_of_run(model: Model, traces: list[str], log: Log) -> ItfAnswer | None:
+def report_itf_of_run(
+    model: Model, traces: list[str], log: Log, budget: Budget | None = None, explains: bool = False
+) -> ItfAnswer | None:
     """The result for an ITF file, if `spectrace run` has written it."""
     started = perf_counter()
     with locating_errors(model, given=True):
-        behaviour = read_itf_of_run(model, log)
+        behaviour = read_itf_of_run(model, log, budget)
     if behaviour is None:
         return None
-    return ItfAnswer(traces, behaviour.result, perf_counter() - started, [behaviour.log])
+    answer = ItfAnswer(traces, behaviour.result, perf_counter() - started, [behaviour.log])
+    answer.explanation = behaviour.explain() if explains else None
+    return answer
 
 
 class RecordAnswer(Validated):
@@ -54,6 +70,8 @@ class RecordAnswer(Validated):
         self.seconds = seconds
         self.verdict = result.verdict
         self.logs = logs
+        self.instance: UsedInstance = describe_instance(result.instance, result.instance.name)
+        self.audit = None if result.rejected else result.audit
 
     @property
     def spec_coverage(self) -> SpecCoverage | None:
@@ -129,6 +147,8 @@ class RecordAnswer(Validated):
             details.append(f"{requests} of clients, {answers}{served}")
         steps = format_count(recorded.steps, "step")
         details.append(f"a record of `spectrace run`; {steps}, {format_seconds(self.seconds)}")
+        details.append(self.instance.describe())
+        details += [self.audit.describe()] if self.audit else []
         spec = recorded.instance.model.name
         files = ", ".join(self.traces)
         body += self._explain()

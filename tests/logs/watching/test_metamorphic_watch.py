@@ -80,7 +80,8 @@ def test_break_one_thing(seed: int, tmp_path: Path) -> None:
     case = Case(seed, tmp_path)
     item = [break_value, break_argument, break_property][seed % 3](case)
     seen = case.watch().seen
-    assert seen.exit != 0, seen
+    is_liveness = [entry.kind for entry in seen.not_checked] == ["property"]
+    assert seen.exit != 0 or is_liveness, seen
     if seen.verdict == "accept":
         items = [item, "Turn.by"] if item == "amount" else [item]
         assert [entry["subject"] for entry in seen.data()["not_checked"]] == items

@@ -186,7 +186,7 @@ def test_the_command(tmp_path: Path, orders: spectrace.Model, capsys: Any) -> No
     code = run(["validate", orders.source.name, *map(str, [log, *flags]), "--json"])
     report = json.loads(capsys.readouterr().out)
     assert (code, report["per"], report["keys"], report["key"]) == (14, "Order", 2, "a")
-    assert report["diagnosis"]["before"] == [f"{log}:1  Hold", f"{log}:3  Pay"]
+    assert report["diagnosis"]["before"] == [f"{log}:1  Hold(o = a)", f"{log}:3  Pay(o = a)"]
     assert "status[o] = paid" in report["diagnosis"]["reasons"][0]
     assert report["coverage"]["actions"] == {"Hold": 2, "Pay": 2, "Expire": 0}
     assert "never taken" in page.read_text()

@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from spectrace.distributed.testing import run_tests_remotely as run_tests_remotely
 
     # explore --from LOG, new --binding, new --driver
+    from spectrace.logs.api.explained import open_explanation as open_explanation
     from spectrace.logs.spec.resuming import resume_log as resume_log
     from spectrace.logs.api.new_binding import draft_binding as draft_binding
     from spectrace.drivers.outline import write_outline as write_outline

@@ -51,6 +51,11 @@ def explorer(
     if step is not None and (start is None or step < 0):
         raise UsageError(f"step={step!r}: it must be the number of a step or line of `start`")
     loading = LoadOptions(instance, sizes, faults, **tla)
+    if isinstance(start, str | Path) and isinstance(spec, str | Path) and not (faults or binding):
+        explained = hooks.open_explanation(spec, loading, str(start), step)
+        if explained:
+            presenter, first, data = explained
+            return Explorer(presenter, [first]).replay(data)
     presenter = choose_loader(spec, loading, binding=binding).open_presenter()
     if start is None:
         return Explorer(presenter)

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     )
     from spectrace.core.base.fast_dataclass import Same, dataclass, replace
     from spectrace.core.base.limits import Limits, Progress
-    from spectrace.core.base.meter import Meter, WorkLimitExceeded
+    from spectrace.core.base.meter import Meter, WorkLimitExceeded, active_meter
     from spectrace.core.base.python_code import without_syntax_warnings
     from spectrace.core.base.python_process import python_command
     from spectrace.core.base.thread_stack import with_deep_stack
@@ -35,6 +35,8 @@ if TYPE_CHECKING:
     from spectrace.core.base.workers import NoResult, can_fork, run_in_workers
 
     # What differs between operating systems
+    from spectrace.core.checking.auditing.budget import Budget, parse_budget
+    from spectrace.core.checking.auditing.disagreement import report_bug
     from spectrace.core.system.clocks import perf_counter
     from spectrace.core.system.cores import count_cores, name_processor
     from spectrace.core.system.files import (

@@ -9,6 +9,7 @@ from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
     # A module as a `StateMachine`, and its plain values
+    from spectrace.core.models.tla.machine import TlaMachine
     from spectrace.core.models.tla.named import (
         Expectations,
         Expected,
@@ -88,8 +89,10 @@ if TYPE_CHECKING:
         State,
         Value,
         boolean,
+        find_layers,
         is_record,
         make_function,
+        make_layered,
     )
 else:
     __getattr__ = import_on_use(__name__, __file__)

@@ -106,6 +106,8 @@ class Step:
     """A bit for its action and each of its branches, if the machine measures coverage."""
     origin: Any = None
     """The step as the language has it."""
+    witness: Any = None
+    """For a named step of TLA+: the route that was solved, and the values of its bound names."""
 
     def require_state(self) -> State:
         """Returns the state after the step, or raises the step's evaluation error."""

@@ -100,10 +100,12 @@ def mutate(
             mutation = _prepare_log(validation, files, horizon)
 
     def describes_run(line: LogLine) -> bool:
-        """Is this one of the first lines of a record, which are no events and are not mutated?"""
+        """Is this one of the first lines of a record, or the header of `extract`?"""
+        if line.is_header:
+            return True
         return is_recorded_run and (is_header(line) or line.data.get("event") == "run")
 
-    sampler = Sampler(files, seed, describes_run)
+    sampler = Sampler(files, seed, describes_run, [log.added_fields for log in logs])
     mutants = [mutant for kind in kinds for mutant in sampler.draw(kind, limit)]
     outcomes: list[MutantOutcome] = []
     with suppress(KeyboardInterrupt):  # the finished ones stay in the list

@@ -14,22 +14,27 @@ The report should still look like that of an ordinary validation, which takes tw
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 from functools import reduce
+from itertools import takewhile
 from operator import or_
 from typing import Any
 
+from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.reports import format_count
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.core.interface.spec import Model
 from spectrace.logs.api.validation_results import LogReport
 from spectrace.logs.diagnosis.diagnose import Diagnosis, diagnose
 from spectrace.logs.events.binding import Binding
-from spectrace.logs.files.lines import no_lines_error
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.files.lines import Log, no_lines_error
 from spectrace.logs.look_alikes import warn_of_look_alikes
 from spectrace.logs.spec.keys.keyed_binding import validation_of_one_key
 from spectrace.logs.spec.keys.keyed_search import KeyedSearch, Stop
 from spectrace.logs.validation.coverage import Coverage
+from spectrace.logs.validation.reasons import Reasons
 from spectrace.logs.validation.validate import LogResult, StopPoint
 
 MAX_OVERLAPPING = 5  # OpenTelemetry spans that a diagnosis names
@@ -81,7 +86,11 @@ def run_per_key(
     result.look_alikes = warn_of_look_alikes(search.sort, search.keys)
     if stop is None:
         result.events = result.explained  # spans that still wait at an interruption do not count
-        return KeyedReport(traces, result, None, len(search.keys), None)
+        report = KeyedReport(traces, result, None, len(search.keys), None)
+        last = search.last.candidates[0]
+        if search.audit and not last.is_wrong_start:
+            report.audit = search.audit.summarise(last.state)
+        return report
     result.verdict = "inconclusive" if stop.limit else "reject"
     result.why = stop.limit
     result.explanations = len(stop.state.node.candidates)
@@ -158,10 +167,29 @@ def _diagnose(
     result.stopped = StopPoint(stop.event, kind, configs, [], [], [], search)
     diagnosis = diagnose(result, [])
     # The lines before the event are those of its key, which the automaton has remembered.
-    diagnosis.before = [f"{file}:{number}  {rule.title}" for file, number, rule in stop.state.past]
+    diagnosis.before = _describe_past(keyed, stop, validation.make_reasons(result.stopped, []))
     diagnosis.related = []
     if stop.overlapping:
         spans = stop.overlapping[:MAX_OVERLAPPING]
         names = ", ".join(f"{span.data.get('name')} ({span.place})" for span in spans)
         diagnosis.reasons.append(f"no order with the spans that overlap it helps: {names}")
     return diagnosis
+
+
+def _describe_past(keyed: KeyedSearch, stop: Stop, reasons: Reasons) -> list[str]:
+    """The last lines of a key with their values, for which the logs are read again."""
+    past = stop.state.past
+    texts = {}
+    last = max((number for _, number, _ in past), default=0)
+    places = {(file, number) for file, number, _ in past}
+    # A line of OTLP has many events, and a followed log may be gone.
+    logs = [log for log in keyed.validation.logs if type(log) is Log and not log.is_otlp()]
+    for log in logs if keyed.is_simple else ():
+        with suppress(UsageError):
+            for line in takewhile(lambda line: line.number <= last, log.reread()):
+                event = LogEvent([line], line.data)
+                if (line.file, line.number) in places and (
+                    kind := reasons.search.rules.kind(event)
+                ):
+                    texts[line.place] = f"{event.origin}  {reasons.name_steps(event, kind)}"
+    return [texts.get(f"{file}:{n}", f"{file}:{n}  {rule.title}") for file, n, rule in past]

@@ -22,15 +22,18 @@ from typing import Unpack
 
 from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.errors import UsageError, arguments
+from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.loading import LoadOptions, TlaKeywords, locating_errors
 from spectrace.core.interface.reports import format_count
 from spectrace.core.interface.runtime import (
     SIGINT,
+    Budget,
     MemoryLimitExceeded,
     TimeLimitExceeded,
     enforce_limits,
     handle_signal,
     memory_limit,
+    parse_budget,
     perf_counter,
 )
 from spectrace.logs.api.languages import ChosenSpec, Model, Sizes, choose_spec, name_of
@@ -41,7 +44,7 @@ from spectrace.logs.events.binding import Binding, OrderSection
 from spectrace.logs.events.regex import limit_search_time
 from spectrace.logs.files import otlp
 from spectrace.logs.files.following import FollowedLog, is_stdin_ndjson
-from spectrace.logs.files.lines import Log
+from spectrace.logs.files.lines import Log, json_text
 from spectrace.logs.files.records import is_record
 from spectrace.logs.spec.itf import ItfValidation, is_itf
 from spectrace.logs.spec.keys.independence import check_sort
@@ -63,6 +66,14 @@ class ValidateOptions:
     follow: bool  # wait for more lines
     per: str | None  # the sort of the keys; None: as the binding says
     progress: Callable[[str], object] | None = None
+    budget: Budget | None = None  # of the audit
+    explains: bool = False
+
+    def configure(self, validation: Validation) -> Validation:
+        validation.progress = self.progress
+        validation.budget = self.budget
+        validation.explains = self.explains
+        return validation
 
 
 @arguments.validate_arguments
@@ -78,6 +89,9 @@ def validate(
     max_memory: int | None = None,
     time_limit: float | None = None,
     strict: bool = False,
+    audit: bool | float | str = True,
+    explain: bool = False,
+    output: str | Path | None = None,
     progress: Callable[[str], object] | None = None,
     **tla: Unpack[TlaKeywords],
 ) -> Validated:
@@ -94,6 +108,7 @@ def validate(
             if each line names an action in `ev`.
         sizes: sizes or constants that replace those of the binding and the instance.
         follow: wait for more lines, until Ctrl-C, a rejection, or the end of a pipe.
+        explain: keep all steps, as the result's `explanation`.
         progress: gets a line that names the cause whenever the candidate states have multiplied.
 
     The other keywords are like the flags of `spectrace validate --help`, with times in seconds and
@@ -104,13 +119,24 @@ def validate(
     arguments.check_numbers(1, max_memory=max_memory)
     seconds = arguments.validate_seconds(time_limit=time_limit)
     names = arguments.validate_paths(traces=traces)
+    budget = parse_budget(audit)
+    if output is not None and str(output) == "-":
+        raise UsageError("--output needs a file", "`--explain --json` prints the steps")
+    if output is not None and Path(output).resolve() in [Path(x).resolve() for x in names]:
+        raise UsageError(f"--output would overwrite the log {output}")
     started = perf_counter()
     deadline = None if seconds is None else started + seconds
     Log.latest = None
     try:
         with enforce_limits(deadline, memory_limit(max_memory)), limit_search_time():
             chosen = choose_spec(spec, LoadOptions(instance, sizes, **tla))
-            result = _validate(ValidateOptions(chosen, names, binding, follow, per, progress))
+            explains = explain or output is not None
+            result = _validate(
+                ValidateOptions(chosen, names, binding, follow, per, progress, budget, explains)
+            )
+            result.shows_steps = explain
+            if output is not None and result.explanation:
+                spec_files.write(Path(output), json_text(result.explanation.itf()) + "\n")
             result.total = perf_counter() - started
             return result
     except KeyboardInterrupt:
@@ -142,7 +168,7 @@ def _validate(options: ValidateOptions) -> Validated:
             raise UsageError("-D takes a log of events, not a record, which has its own sizes")
         if has_records:
             model = options.spec.require_model("a record of `spectrace run`")
-            return hooks.report_record(model, traces, logs)
+            return hooks.report_record(model, traces, logs, options.budget, options.explains)
         if itf:
             model = options.spec.require_model("a trace of states")
             if len(logs) > 1:
@@ -153,7 +179,12 @@ def _validate(options: ValidateOptions) -> Validated:
             return _validate_itf(model, itf, options)
         return _validate_logs(_load_binding(options), logs, options)
     binding = _load_binding(options)
-    if traces == ["-"] and _is_decided_early(binding) and is_stdin_ndjson():
+    if (
+        traces == ["-"]
+        and not options.explains
+        and _is_decided_early(binding)
+        and is_stdin_ndjson()
+    ):
         with closing(FollowedLog("-", has_peeked=True)) as log:
             return _validate_logs(binding, [log], options)
     return _validate_logs(binding, [Log(name) for name in traces], options)
@@ -167,12 +198,14 @@ def _validate_itf(model: Model, itf: Log, options: ValidateOptions) -> Validated
     """
     spec = options.spec
     if not (spec.instance or spec.sizes):
-        result: Validated | None = hooks.report_itf_of_run(model, options.traces, itf)
+        result: Validated | None = hooks.report_itf_of_run(
+            model, options.traces, itf, options.budget, options.explains
+        )
         if result is not None:
             return result
     with locating_errors(model, given=True):
         validation = ItfValidation(model, itf, spec.instance, spec.sizes)
-        return _report(options.traces, [itf], validation.run())
+        return _report(options.traces, [itf], options.configure(validation).run())
 
 
 def _load_binding(options: ValidateOptions) -> Binding:
@@ -255,10 +288,9 @@ def _validate_whole(binding: Binding, logs: list[Log], options: ValidateOptions)
     """Validates logs in one instance of the spec, in contrast to `_validate_per_key`."""
 
     def make() -> Validation:
-        return options.spec.make_validation(binding, logs)
+        return options.configure(options.spec.make_validation(binding, logs))
 
     def run(validation: Validation) -> LogReport:
-        validation.progress = options.progress
         return _report(options.traces, logs, validation.run(_is_open(logs[0])))
 
     log = logs[0]
@@ -281,13 +313,15 @@ def _validate_per_key(
     """
     log = logs[0]
     model = options.spec.require_model("`per`")
+    if options.explains and options.follow:
+        raise UsageError("--follow with --per keeps no steps for --explain or --output")
 
     def make() -> Validation:
         return validation_of_one_key(model, binding, logs, options.spec.instance)
 
     def run(validation: Validation) -> LogReport:
         assert isinstance(validation, SpecValidation)
-        search = KeyedSearch(validation, binding, has_spans)
+        search = KeyedSearch(validation, binding, has_spans, options.budget)
         if search.is_order_open and isinstance(log, FollowedLog):
             raise binding.error(
                 "--follow with --per needs the order of the lines, or that of spans",
@@ -300,6 +334,12 @@ def _validate_per_key(
         if search.is_order_open and (report.verdict != "accept" or order.misordered):
             # The order of each node links the keys, so other orders are searched for all together.
             return _validate_whole(whole_binding(search), logs, options)
+        if options.explains:  # one trace needs one instance, with all keys
+            whole = _validate_whole(whole_binding(search), logs, options)
+            if (whole.verdict, whole.place) == (report.verdict, report.place):
+                report.explanation = whole.explanation
+            else:
+                report.result.warnings.append("no explanation: it needs the verdict without --per")
         return report
 
     if not isinstance(log, FollowedLog):

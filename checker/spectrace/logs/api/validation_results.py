@@ -6,7 +6,7 @@
     binding        the TOML file that maps the lines of a log to steps of the spec
     event          a line that is not ignored, as the binding reads it
     diagnosis      why the spec does not allow the rejected event, and what it would allow
-    explanation    a state of the spec that the lines so far can lead to, also called a candidate
+    explanation    the steps to a candidate, a state that the lines so far can lead to
     silent step    a step that the binding allows without a line in the log
     not checked    what a pass does not cover, such as unread fields and ignored lines
     scope          lines of text about the model that was used
@@ -19,8 +19,9 @@ any. Its `validation` supplies the parts that differ between `.spec` files and T
 
 from __future__ import annotations
 
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from pathlib import PurePath
+from textwrap import wrap
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.errors import Exit, UsageError
@@ -33,15 +34,18 @@ from spectrace.core.interface.reports import (
     join_properties,
     truncate,
 )
-from spectrace.logs.api.text import COLUMNS, Report, ReportedResult, all_of, section
+from spectrace.logs.api.text import COLUMNS, MAX_WIDTH, Report, ReportedResult, all_of, section
 from spectrace.logs.diagnosis.diagnose import Diagnosis
 from spectrace.logs.files.lines import json_text
 from spectrace.logs.validation.account import count_totals, list_not_checked
+from spectrace.logs.validation.audit import LogAudit
 from spectrace.logs.validation.coverage import Coverage
-from spectrace.logs.validation.validate import LogResult
+from spectrace.logs.validation.explanation import Explanation
+from spectrace.logs.validation.sizes import UsedInstance
+from spectrace.logs.validation.validate import LogResult, choose_config
 
 if TYPE_CHECKING:
-    from spectrace.core.interface.diagrams import Diagram
+    from spectrace.core.interface.diagrams import Diagram, DrawnStep
     from spectrace.core.interface.spec import SpecCoverage
 
 
@@ -52,9 +56,16 @@ class Validated(ReportedResult):
     """The result of a validation.
 
     verdict: "accept", "reject", or "inconclusive" (a limit was reached).
+    instance: the sizes, parameters, network and faults that were used.
+    audit: how much of an accepted log the reference interpreter has replayed, or None.
+    explanation: with `explain`, the steps up to the end or the rejected line; otherwise None.
     """
 
     traces: list[str]
+    instance: UsedInstance | None = None
+    audit: LogAudit | None = None
+    explanation: Explanation | None = None
+    shows_steps = False  # in the text and in JSON
 
     @property
     def place(self) -> str | None:
@@ -89,13 +100,17 @@ class Validated(ReportedResult):
         lines = report.lines()
         # A rejection ends with an empty line and its location. The coverage goes before these.
         end = len(lines) - 2 if report.place else len(lines)
-        return [*lines[:end], *(self._list_coverage() if coverage else ()), *lines[end:]]
+        added = self._list_coverage() if coverage else []
+        if self.explanation and self.shows_steps:
+            added += section("the steps:", self.explanation.lines())
+        return [*lines[:end], *added, *lines[end:]]
 
     def data(self) -> dict[str, Any]:
         """The object of `--json`, with the keys that every kind of input has.
 
         A key that is new for all of them is added here, and to docs/reference/logs.md.
         """
+        shown = self.explanation if self.shows_steps else None
         return {
             "spec": None,
             "traces": self.traces,
@@ -109,6 +124,9 @@ class Validated(ReportedResult):
             "warnings": self.warnings(),
             "coverage": None,
             "diagnosis": None,
+            "instance": self.instance and self.instance._asdict(),
+            "audit": self.audit and self.audit._asdict(),
+            "explanation": shown and shown.data(),
             **self._collect_data(),
         }
 
@@ -127,7 +145,7 @@ class Validated(ReportedResult):
         return f"{self.data()['spec']}, {', '.join(PurePath(t).name for t in self.traces)}"
 
     def picture(self) -> Diagram:
-        """What `--html` shows: without a rejection only the text."""
+        """What `--html` shows: without steps, only the text."""
         from spectrace.core.interface.diagrams import Diagram
 
         report = self.report()
@@ -147,9 +165,16 @@ class LogReport(Validated):
         self.result = result
         self.diagnosis = diagnosis
         self.coverage = Coverage(result)
+        self.instance: UsedInstance = result.validation.describe_instance()
         self._not_checked = list_not_checked(result)
         has_totals = result.verdict == "accept" and not result.validation.compares_states
         self._totals = count_totals(result) if has_totals else None
+        last = choose_config(result.search.frontier)
+        if result.verdict == "accept" and result.audit and last.trail and not last.is_wrong_start:
+            result.audit.add(last.trail, result.events)
+            self.audit = result.audit.summarise(last.state)
+        if result.validation.explains:
+            self.explanation = result.validation.explain(result.search)
 
     @property
     def not_checked(self) -> list[NotChecked]:
@@ -179,9 +204,17 @@ class LogReport(Validated):
         return self.diagnosis is not None
 
     def picture(self) -> Diagram:
-        if self.result.stopped is None or self.diagnosis is None:
-            return super().picture()
-        claim = f"{self.verdict}: {self.result.stopped.event.place}: {self._claim()}"
+        """The last steps, or with `explain` all, and the rejected event."""
+        result = self.result
+        explanation = self.explanation or result.validation.explain(result.search)
+        diagram = super().picture()
+        if explanation:
+            diagram = explanation.diagram(
+                title=self._title(), claim=diagram.claim, facts=diagram.facts
+            )
+        if result.stopped is None or self.diagnosis is None:
+            return diagram
+        claim = f"{self.verdict}: {result.stopped.event.place}: {self._claim()}"
         facts = [f"reads as {self.diagnosis.reads_as}"]
         if self.result.explanations > 1:
             facts.append(
@@ -189,9 +222,8 @@ class LogReport(Validated):
                 "the values shown are from one of them"
             )
         why = _explain(self.diagnosis)[1:]  # without the empty first line
-        return self.result.validation.draw(
-            self.result, title=self._title(), claim=claim, facts=facts, why=why
-        )
+        steps = [*diagram.steps, _draw_rejected(result, explanation, diagram)]
+        return replace(diagram, claim=claim, facts=facts, why=why, steps=steps, wrong=True)
 
     # ── JSON ──
 
@@ -215,7 +247,7 @@ class LogReport(Validated):
             "lines_per_second": round(result.lines / result.seconds) if result.seconds else None,
             "scope": result.validation.list_scope_data(result),
             "totals": self._totals,
-            "guesses": result.validation.list_guesses(result.search),
+            "guesses": self._list_guesses(),
             "coverage": self.coverage.data(),
             "diagnosis": asdict(self.diagnosis) if self.diagnosis else None,
         }
@@ -237,8 +269,9 @@ class LogReport(Validated):
 
     def report(self, verbose: bool = False) -> Report:
         body = []
-        if d := self.diagnosis:
-            rows = [f"--> {d.place}", json_text(d.line), f"reads as {d.reads_as}"]
+        if (d := self.diagnosis) and (stopped := self.result.stopped):
+            places = ", from ".join(dict.fromkeys([d.place, stopped.event.origin]))
+            rows = [f"--> {places}", json_text(d.line), f"reads as {d.reads_as}"]
             body = section("the event:", rows) + _explain(d)
         spec = self.result.validation.name
         details = self._list_details(verbose)
@@ -271,6 +304,10 @@ class LogReport(Validated):
         explained = f"{all_of(result.events, 'event')} explained"
         return f"interrupted; {explained} so far" if result.interrupted else explained
 
+    def _list_guesses(self) -> list[str]:
+        search = self.result.search
+        return [*self.result.validation.list_guesses(search), *search.order.guesses]
+
     def _list_details(self, verbose: bool) -> list[str]:
         result = self.result
         silent = ", ".join(f"{n:,} {name}" for name, n in self._count_silent_steps())
@@ -289,12 +326,35 @@ class LogReport(Validated):
             if result.seconds > 0.01:
                 rate = f", {result.lines / result.seconds:,.0f} lines/s"
         lines = format_count(result.lines, "line")
-        details += result.validation.list_guesses(result.search)
+        details += self._list_guesses()
         details.append(f"{lines}, {states}, {format_seconds(result.seconds)}{rate}")
         if totals := self._totals:
             values = f"{totals['compared']:,} of {format_count(totals['values'], 'value')}"
             details.append(f"{values} compared; {totals['dropped']:,} of {lines} dropped")
+        details += wrap(self.instance.describe(), MAX_WIDTH - 2)
+        details += result.validation.list_notes()
+        details += [self.audit.describe()] if self.audit else []
         return list(dict.fromkeys([*scope, *details]))
+
+
+def _draw_rejected(
+    result: LogResult, explanation: Explanation | None, diagram: Diagram
+) -> DrawnStep:
+    from spectrace.core.interface.diagrams import DrawnStep, TraceEvent
+
+    stopped = result.stopped
+    assert stopped
+    event = stopped.event
+    label = result.validation.make_reasons(stopped, []).name_steps(event, stopped.kind)
+    lane = None if event.node is None else str(event.node)
+    lane = next((x for x in diagram.lanes if x.strip('"') == lane), lane)
+    steps = explanation.steps if explanation else ()
+    drawn = result.validation.place_rejected(TraceEvent(lane, "action", label), stopped, steps)
+    if message := drawn.message:
+        sender = diagram.steps[message.at - 1].event.process if message.at else None
+        drawn = replace(drawn, message=replace(message, sender=sender))
+        label += f" {message.text}"
+    return DrawnStep(f"{label}  ({event.origin})", drawn, wrong=True)
 
 
 def _explain(diagnosis: Diagnosis) -> list[str]:

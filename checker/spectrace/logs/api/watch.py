@@ -14,7 +14,9 @@ from typing import Unpack
 from spectrace.core.interface.errors import arguments
 from spectrace.core.interface.loading import LoadOptions, TlaKeywords, find_tla_options, model_of
 from spectrace.core.interface.machine import UnreadableValue
+from spectrace.core.interface.runtime import parse_budget
 from spectrace.core.interface.spec import Model
+from spectrace.logs.spec.instance import list_liveness
 from spectrace.logs.spec.watched import WatchedSpec, bind_for_watching
 from spectrace.logs.watching import options
 from spectrace.logs.watching.model import WatchedModel
@@ -37,6 +39,7 @@ def watch(
     history: int = options.HISTORY,
     not_checked: Sequence[str] = (),
     strict: bool = False,
+    audit: bool | float | str = True,
     **tla: Unpack[TlaKeywords],
 ) -> Watcher:
     """Makes a watcher, to which running code reports its steps.
@@ -59,6 +62,7 @@ def watch(
         history: the number of steps of each key that a rejection shows.
         not_checked: the entries of the watcher's `not_checked` that are intended.
         strict: any other entry fails a `watching` block, and gives `seen` the exit code 20.
+        audit: the seconds for which the reference interpreter replays steps, "full" or False.
 
     The other keywords are like the flags of `spectrace check --help`.
 
@@ -79,6 +83,7 @@ def watch(
         *(per, on_reject, tuple(silent), tuple(skip), max_keys, max_finished, max_states, history),
         intended=tuple(not_checked),
         is_strict=strict,
+        budget=parse_budget(audit),
     )
     model: WatchedModel
     module = find_tla_options(spec, LoadOptions(instance, sizes, **tla))
@@ -96,6 +101,7 @@ def watch(
         bound = bind_for_watching(whole, instance, dict(sizes or {}), settings)
         model = WatchedSpec(bound, settings)
         model.omitted = whole.locate_behavioural()
+        model.liveness = list_liveness(whole)
     try:
         return Watcher(model, settings)
     except UnreadableValue as error:

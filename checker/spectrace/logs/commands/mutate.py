@@ -6,12 +6,13 @@ from typing import Any
 
 from spectrace.core.interface.commands import SHARED, Flag, Printer, derive_flags, reword
 from spectrace.logs.api.mutate import mutate
-from spectrace.logs.commands.validate import BINDING
+from spectrace.logs.commands.validate import BINDING, INSTANCE
 from spectrace.logs.mutation.mutants import KINDS
 
 FLAGS = [
     Flag("TRACE...", "Logs that are accepted (NDJSON, .gz too), or `-`.", "traces", list[str]),
     BINDING,
+    INSTANCE,
     Flag(
         "--kinds LIST",
         "Kinds of mutants.",

@@ -20,11 +20,18 @@ from spectrace.core.interface.reports import write_stderr
 from spectrace.logs.api.validate import validate
 
 BINDING = Flag("--binding -b FILE", "Maps lines to steps (default: binding.toml beside the trace).")
+INSTANCE = Flag("--instance -i NAME", "The instance (default: the binding's, or else none).")
 FLAGS = [
     Flag("TRACE...", "Logs (NDJSON, OTLP), an ITF file, or `-`.", "traces", list[str]),
     BINDING,
+    INSTANCE,
     Flag("--per SORT", "Check each identity of this sort in an instance of its own."),
     Flag("--follow -f", "Wait for more lines of a pipe or a rotating file."),
+    Flag(
+        "--audit TIME", "How long the reference interpreter replays an ACCEPT: 10s, `full`, `off`."
+    ),
+    Flag("--explain", "Also print the steps of the spec that explain the log."),
+    Flag("--output -o FILE", "Write these steps as an ITF trace.", kind=Path),
     Flag("--coverage", "Also report what was exercised and compared."),
     Flag(
         "--coverage-html FILE", "Write the spec as a page, with what never ran marked.", kind=Path
@@ -54,20 +61,21 @@ def command(
     With --history, check a history of clients instead, as `linearizable` does.
 
     Exit codes: 0 accepted, 1 usage error or unreadable log or binding, 14 rejected,
-    20 inconclusive (a limit was reached), 130 --follow was interrupted and all lines so far are
-    accepted.
+    20 inconclusive (a limit was reached), 71 the audit contradicts an ACCEPT, 130 --follow was
+    interrupted and all lines so far are accepted.
     """
     if coverage_html and is_stdout(coverage_html):
         raise UsageError("--coverage-html needs a file")
     if history:
-        for flag, keyword in {"--per": "per", "-D": "sizes"}.items():
+        for flag, keyword in {"--per": "per", "-D": "sizes", "--output": "output"}.items():
             if keyword in keywords:
                 raise UsageError(f"--history does not take {flag}")
         if follow or coverage or coverage_html or keywords.keys() & {"binding", "max_memory"}:
             raise UsageError(
                 "--history takes neither --binding, --follow, --coverage nor --max-memory"
             )
-        return printer.print(hooks.linearizable(traces, spec, **keywords))
+        given = {name: value for name, value in keywords.items() if value is not False}
+        return printer.print(hooks.linearizable(traces, spec, **given))
     if follow and not exists(traces[0]) and traces != ["-"]:
         write_stderr(f"waiting for {traces[0]}\n")
     answer = validate(spec, traces, follow=follow, progress=_show_progress, **keywords)

@@ -206,7 +206,7 @@ class Diagnoser:
         """The last events of the same node, or of all nodes if the binding names none."""
         node = self.stopped.event.node
         own = [p for p in self.stopped.past if node is None or p.event.node == node]
-        return [f"{p.event.place}  {p.kind.short_title}" for p in own[-3:]]
+        return [f"{p.event.origin}  {self.reasons.name_steps(p.event, p.kind)}" for p in own[-3:]]
 
     # ── remedies ──
 

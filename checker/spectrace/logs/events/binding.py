@@ -29,6 +29,7 @@ from typing import Any
 
 from spectrace.core.interface.files import TomlFile, read_toml
 from spectrace.core.interface.reports import truncate
+from spectrace.logs.files.times import parse_length
 
 # a table whose values are expressions or constants
 Texts = dict[str, Any]
@@ -146,7 +147,7 @@ class OrderSection:
     node: str = "node"
     clock: str = "vc"
     time: str = "ts"
-    uncertainty: float = 0.0  # in the unit of `time`
+    uncertainty: float | str = 0.0  # in the unit of `time`, or with a unit, as in "5ms"
     until: str = "missing"  # by time: the end of an event that took effect after its `time`
     lateness: float = 10.0  # seconds that a span of a followed log waits for earlier ones
     shuffled: bool = False  # with clocks: the lines may be in any order
@@ -239,6 +240,9 @@ def parse_binding(text: str, file: str = "<binding>") -> Binding:
     _fill(binding, binding, binding.data(), "the binding")
     if binding.order.shuffled and "by" not in binding.data()["order"]:
         binding.order.by = "clock"
+    if isinstance(given := binding.order.uncertainty, str) and parse_length(given) is None:
+        what = f"`uncertainty` of [order] is {truncate(repr(given), 40)}, which is no duration"
+        raise binding.error(what, "uncertainty", 'write a number, or one with a unit: "5ms"')
     for rule in binding.agree:
         if "missing" in (rule.of, rule.field):
             raise binding.error("[[agree]] needs both `of` and `field`", rule.at)
@@ -251,6 +255,14 @@ def parse_binding(text: str, file: str = "<binding>") -> Binding:
     return binding
 
 
+def make_binding(keys: dict[str, Any], file: str) -> Binding:
+    """A binding with only the INSTANCE_KEYS among these. Raises UsageError."""
+    binding = Binding(file, "")
+    _fill(binding, binding, {key: keys[key] for key in INSTANCE_KEYS if key in keys}, "the trace")
+    return binding
+
+
+INSTANCE_KEYS = ("instance", "sizes", "faults", "volatile", "durable")
 TABLE_LISTS: dict[str, type] = {
     "event": EventSection,
     "silent": SilentSteps,
@@ -270,6 +282,7 @@ TOML_TYPES: dict[str, tuple[type, ...]] = {  # by the annotation of an attribute
     "bool | str": (bool, str),
     "int": (int,),
     "float": (int, float),
+    "float | str": (int, float, str),
 }
 TYPE_NAMES = {str: "a string", dict: "a table", list: "a list", bool: "true or false"}
 

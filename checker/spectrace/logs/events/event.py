@@ -11,6 +11,7 @@ before it have finished too.
 
 from __future__ import annotations
 
+import re
 from collections import deque
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
@@ -20,6 +21,8 @@ from typing import Any
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Fields, key_of
 from spectrace.logs.files.lines import LogLine
+
+TEXT_PLACE = re.compile(r"[^:]+:\d+")
 
 
 @dataclass(slots=True)
@@ -52,6 +55,13 @@ class LogEvent:
         first = self.lines[0]
         last = self.lines[-1]
         return first.place if len(self.lines) == 1 else f"{first.place}-{last.number}"
+
+    @property
+    def origin(self) -> str:
+        """The place in the text log from which `extract` has made it, or else its own."""
+        at = self.data.get("at")
+        is_extracted = "i" in self.data and type(at) is str and TEXT_PLACE.fullmatch(at)
+        return str(at) if is_extracted else self.place
 
 
 @dataclass

@@ -32,7 +32,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from decimal import Decimal
 from functools import cached_property
-from itertools import pairwise
+from itertools import chain, pairwise
 from pathlib import Path
 from typing import Any
 
@@ -54,7 +54,7 @@ from spectrace.logs.events.line_groups import (
 from spectrace.logs.events.mismatch import NoLineMatches
 from spectrace.logs.events.regex import WATCHDOG, TooCostly, limit_search_time
 from spectrace.logs.files.encodings import DAMAGED, open_text
-from spectrace.logs.files.lines import NOT_EXTRACTED, Log, json_text
+from spectrace.logs.files.lines import GIVEN, NOT_EXTRACTED, Log, json_text
 from spectrace.logs.files.times import tiebreak
 
 CAUSAL = ("vc", "mid")  # vector clock and message id: the fields that order events without times
@@ -112,6 +112,8 @@ def extract_events(
     named = {key_of(event.fields.get("node")) for event in all_events}
     nodes = sorted(named - {MISSING}, key=str)
     header = {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
+    if given := {"i", "ts"}.intersection(chain(rules.give, *(x.give for x in rules.events))):
+        header[GIVEN] = sorted(given)
     if lost := [x for x in report.list_not_checked() if not x.intended]:
         file = Path(rules.name).name  # the output must not depend on the folder
         # `validate` repeats these in its report.

@@ -42,7 +42,7 @@ from spectrace.logs.events.event import Grouping, LogEvent, name_or_none
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
 from spectrace.logs.events.order_account import ClockAccount, TimeAccount
 from spectrace.logs.files.lines import Log, LogLine
-from spectrace.logs.files.times import TimeReader
+from spectrace.logs.files.times import NUMBER, UNITS, TimeReader, parse_length
 from spectrace.logs.look_alikes import is_same
 from spectrace.logs.numbers import parse_float
 
@@ -82,6 +82,8 @@ class Ordering:
         self.grouping = Grouping(binding, reader)
         self.agreement = Agreement(binding, reader)
         self.times = TimeReader()
+        self._uncertainty = binding.order.uncertainty  # a text until the unit of the times is known
+        self.guesses: list[str] = []
         self.tables: set[int] = set()  # the numbers of the logs that are CSV
         self.by_time = False  # timestamps order the events that clocks leave concurrent
         self.ignore = [reader.read(x) for x in binding.ignore]
@@ -338,11 +340,34 @@ class Ordering:
             is_loose = self.loose(event.data) and (
                 received_id is MISSING or received_id in sent_ids
             )
-            own_deadline = _add_uncertainty(self.end_of(event), self.binding.order.uncertainty)
+            own_deadline = _add_uncertainty(self.end_of(event), self.find_uncertainty(event))
             if is_loose and not self.is_ignored(event):
                 deadlines[event.node] = own_deadline
             event.deadline = min(own_deadline, deadlines.get(event.node, -inf))
             yield event
+
+    def find_uncertainty(self, event: LogEvent) -> float:
+        """The uncertainty in the unit of the times, which the first event with a time decides."""
+        if isinstance(self._uncertainty, str):
+            if self.time(event.data) is MISSING or self.is_ignored(event):
+                return 0
+            seconds = parse_length(self._uncertainty) or 0
+            self._uncertainty = float(seconds * 10 ** UNITS[self._find_unit(event)])
+        return self._uncertainty
+
+    def _find_unit(self, event: LogEvent) -> str:
+        """The unit of `event.time`. Raises UsageError unless it is a date or a Unix time."""
+        name = self.binding.order.time
+        if name.endswith("UnixNano") and type(self.time(event.data)) is int:
+            return "ns"
+        if not NUMBER.fullmatch(str(self.time(event.data)).strip()):
+            return "s"
+        for unit, places in UNITS.items():
+            if 1e9 <= event.time / 10**places < 4e9:  # from 2001 to 2096
+                self.guesses.append(f"for `uncertainty`, `{name}` is read as Unix time in {unit}")
+                return unit
+        what = f"{event.place}: the unit of `{name}` is unknown, as it is no date or Unix time"
+        raise UsageError(what, "give `uncertainty` as a number in that unit")
 
     def end_of(self, event: LogEvent) -> float:
         """Returns the time by which an event had taken effect: its `until`, or else its time."""

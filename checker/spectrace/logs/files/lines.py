@@ -64,6 +64,8 @@ MAX_FIRST_LINE = 1 << 22  # bytes in which the end of a long first line is looke
 START_BYTES = 4096  # that tell the layout of a file
 PREFIX = "prefix"  # the field for the text before the JSON of a line
 NOT_EXTRACTED = "not_extracted"  # the field in which `extract` says what it has left out
+ADDED_FIELDS = frozenset(["i", "ts", "at"])  # by `extract`
+GIVEN = "given"  # the field of its header that lists those of them which its rules give instead
 FINAL_COLOURS = re.compile(rb"(?:\x1b\[[\d;]*m){1,8}(?=\s*$)")
 OBJECT_START = re.compile(rb"""\{\s*["']""")
 
@@ -80,6 +82,12 @@ class LogLine:
     @property
     def place(self) -> str:
         return f"{self.file}:{self.number}"
+
+    @property
+    def is_header(self) -> bool:
+        """Is it the line with which `extract` begins its output?"""
+        data = self.data
+        return data.get("ev") == "meta" and data.get("i") == 1 and "nodes" in data
 
     def format_fields(self) -> str:
         """The names of the fields, as the file has them."""
@@ -127,6 +135,7 @@ class Log(metaclass=_LogType):
         self.gaps = Counter[str]()  # what the spans and log records of OTLP lack
         self.warnings: dict[str, str] = {}  # about what was not compared: cause → its first report
         self.not_extracted: dict[str, Any] = {}  # from the headers of `extract`: subject → reason
+        self.added_fields = frozenset[str]()  # those that `extract` has added to each line
         self.name = "<stdin>" if name == "-" else name
         self.path = self._locate(name)
         if not is_file(self.path):
@@ -161,7 +170,7 @@ class Log(metaclass=_LogType):
         return Path(self.spool.name)
 
     def open(self) -> BinaryIO:
-        return open_decompressed(self.path)
+        return open_decompressed(self.path, self.name)
 
     def bytes(self) -> bytes:
         """The whole content as UTF-8. Raises UsageError."""
@@ -302,7 +311,11 @@ class Log(metaclass=_LogType):
             if prefix:
                 name = f"_{PREFIX}" if PREFIX in data else PREFIX
                 data[name] = prefix.decode(errors="replace")
-            yield LogLine(self.name, number, data)
+            line = LogLine(self.name, number, data)
+            if number == 1 and line.is_header:
+                given = data.get(GIVEN)
+                self.added_fields = ADDED_FIELDS - {*map(str, given if type(given) is list else ())}
+            yield line
 
     def warn_of_repeated_fields(self, raw: Raw, decoded: Any, number: int = 0) -> None:
         """Warns if an object in `raw` has two different values for one field.

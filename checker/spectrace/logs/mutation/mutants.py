@@ -10,7 +10,7 @@ These *mutants* are for `spectrace mutate`, which counts how many of them valida
 from __future__ import annotations
 
 import random
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator, Sequence
 from typing import Any
 
 from spectrace.core.interface.runtime import dataclass
@@ -106,15 +106,20 @@ def mutable_fields(value: Any, path: Path = ()) -> Iterator[tuple[Path, Any]]:
 class Sampler:
     """Draws mutants of the lines in some files.
 
-    Lines for which `skip` is true are never changed.
+    Lines for which `skip` is true are never changed, nor are the `added` fields of each file.
     """
 
     def __init__(
-        self, files: list[list[LogLine]], seed: int, skip: Callable[[LogLine], bool]
+        self,
+        files: list[list[LogLine]],
+        seed: int,
+        skip: Callable[[LogLine], bool],
+        added: Sequence[Collection[str]] = (),
     ) -> None:
         self.files = files
         self.random = random.Random(seed)
         self.skip = skip
+        self._added = added or [()] * len(files)
         self.lines = [
             (file, i)
             for file, lines in enumerate(files)
@@ -134,12 +139,16 @@ class Sampler:
             mutants = [Mutant(kind, file, index) for file, index in sample]
         return sorted(mutants, key=lambda mutant: (mutant.file, mutant.at))
 
+    def _list_fields(self, file: int, i: int) -> Iterator[tuple[Path, Any]]:
+        data = self.files[file][i].data
+        return mutable_fields({x: data[x] for x in data if x not in self._added[file]})
+
     def _has_next(self, file: int, i: int) -> bool:
         return i + 1 < len(self.files[file]) and not self.skip(self.files[file][i + 1])
 
     def _draw_field_mutants(self, limit: int) -> list[Mutant]:
         for file, i in self.lines:
-            for path, value in mutable_fields(self.files[file][i].data):
+            for path, value in self._list_fields(file, i):
                 name = format_path(path)
                 seen = self._seen.setdefault(name, {})
                 if isinstance(value, list):
@@ -161,7 +170,7 @@ class Sampler:
         """All changes of fields; None if there are more than `limit`."""
         mutants: dict[str, Mutant] = {}
         for file, i in self.lines:
-            for path, old in mutable_fields(self.files[file][i].data):
+            for path, old in self._list_fields(file, i):
                 indices = range(len(old)) if isinstance(old, list) else [0]
                 for index in indices:
                     for new in self._alternatives(format_path(path), old, index):
@@ -173,7 +182,7 @@ class Sampler:
 
     def _draw_field_mutant(self, file: int, i: int) -> Mutant | None:
         by_name: dict[str, list[tuple[Path, Any]]] = {}
-        for path, value in mutable_fields(self.files[file][i].data):
+        for path, value in self._list_fields(file, i):
             by_name.setdefault(format_path(path), []).append((path, value))
         if not by_name:
             return None

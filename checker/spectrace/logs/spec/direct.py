@@ -32,9 +32,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
-from spectrace.core.interface.machine import ModelError
+from spectrace.core.interface.machine import Action, ModelError, Step
 from spectrace.core.interface.runtime import dataclass
 from spectrace.core.interface.spec import EvaluationError, Rec, State, Value, ir, types
 from spectrace.logs.compiled.layered import layer_large_maps
@@ -47,6 +48,7 @@ from spectrace.logs.spec.messages import AddressedMessage, SentLine, fits_any
 from spectrace.logs.validation.configs import Config, EventProgress, SearchStatistics
 from spectrace.logs.validation.plans import ActionCall
 from spectrace.logs.validation.rules import DecodedEvent, EventRule, StateComparison
+from spectrace.logs.validation.trail import Move, Trail
 
 MAX_MATCHED = 8  # more messages of one step are left to the general matching
 
@@ -188,7 +190,9 @@ class DirectSteps:
             comparison.seen += 1
         self.statistics.actions[action.name] = self.statistics.actions.get(action.name, 0) + 1
         covered = config.covered | direct.bit | branches
-        return Config(after, in_flight, config.used, covered=covered)
+        move = partial(_make_move, direct.call.action, before, params, after, message, sent)
+        trail = config.trail and Trail(config.trail, after, move, decoded)
+        return Config(after, in_flight, config.used, covered=covered, trail=trail)
 
     def _find_params(
         self, decoded: DecodedEvent, direct: DirectCall, message: Rec | None
@@ -290,3 +294,10 @@ class DirectSteps:
             if self.rules.messages.with_addresses and not line.has_both_ends():
                 added[line.id] = AddressedMessage.of(message, line.to, decoded.env.get("self"))
         return added
+
+
+def _make_move(
+    action: Action, before: State, params: list[Value], after: State, message: Value, sent: Any
+) -> Move:
+    arguments = tuple(zip(dict(action.origin.params), params))
+    return before, Step(action, arguments, after, None, message, tuple(sent)), {}

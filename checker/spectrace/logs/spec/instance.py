@@ -13,29 +13,40 @@ lifted.
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
 from spectrace.core.interface.errors import BindError, suggest_name
 from spectrace.core.interface.machine import name_of
+from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import text as report_text
 from spectrace.core.interface.spec import (
     UNLIMITED_CAPACITIES,
+    Display,
     FaultDecl,
     Instance,
     InstanceDecl,
     Model,
     bind,
+    find_declaration,
     ir,
     removed_sizes,
+    sizes_of,
     types,
+    used_sizes,
 )
+from spectrace.logs.compiled.properties import reads_network
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.expressions import FieldCompiler
+from spectrace.logs.events.order_account import DECLARE
 from spectrace.logs.files.lines import Log
 from spectrace.logs.recent import RecentCache
-from spectrace.logs.validation.sizes import find_sizes
+from spectrace.logs.validation.sizes import UsedInstance, find_sizes
 
 UNLIMITED = 1 << 30  # larger than any capacity that is needed
+NETWORKS = ("set", "bag", "fifo")  # each allows fewer behaviours than the one before
 INSTANCE_CACHE = RecentCache[Instance]()
 
 
@@ -86,6 +97,57 @@ def instance_for(
             raise
         key = next((k for k in sizes if re.search(rf"\b{k}\b", why.text)), "[sizes]")
         raise binding.error(why.text, key, why.hint) from None
+
+
+def describe_instance(instance: Instance, name: str | None) -> UsedInstance:
+    """`name` is that of the declared instance from which it was made, if any."""
+    display = Display(instance)
+    sizes = {x: display.value(instance.sizes[x]) for x in (*instance.model.params, *instance.sorts)}
+    faults = [x.removesuffix(f" <= {UNLIMITED}") for x in report_text.format_faults(instance)]
+    return UsedInstance(name, sizes, instance.network if instance.messages else None, faults)
+
+
+def compare_with_first(model: Model, used: Instance, binding: Binding) -> Iterator[NotChecked]:
+    """Yields an entry if the first instance, which `check` takes, differs from the defaults."""
+    first = find_declaration(model, None)
+    if differences := dict(_list_differences(model, first, used, binding)):
+        reason = f"`-i {first.name}` would use {'; '.join(differences)}"
+        remedy = f"choose an instance, give parameters with -D, {DECLARE}"
+        subject = f"instance {first.name}"
+        is_harmless = not any(differences.values())
+        yield NotChecked(Unchecked.CONFIGURATION, subject, reason, remedy, intended=is_harmless)
+
+
+def _list_differences(
+    model: Model, first: InstanceDecl, used: Instance, binding: Binding
+) -> Iterator[tuple[str, bool]]:
+    """Yields what the first instance has instead, and whether that might reject more logs."""
+    show = Display(used).value
+    safety = tuple(p for p in model.properties if p.kind != "reachable")
+    declared = (model.vars, model.messages, model.processes, model.quorums, model.types)
+    parts = model.actions, safety, *(tuple(each.values()) for each in declared)
+    sizes = used.sizes
+    with suppress(BindError):  # then nobody can mean that instance with these sizes
+        sizes = sizes_of(model, first, {x: n for x, n in sizes.items() if x in binding.sizes})
+    for name in model.params:
+        if sizes[name] != used.sizes[name]:
+            text = f"{name} = {show(sizes[name])}, not {show(used.sizes[name])}"
+            yield text, name in used_sizes(parts, dict(model.defs))
+    if model.messages and first.network not in (None, used.network):
+        is_stricter = NETWORKS.index(first.network) > NETWORKS.index(used.network)
+        yield f"network {first.network}", is_stricter or reads_network(used, binding.skip)
+    # A further fault only adds behaviours, but what a crash keeps decides the state after it.
+    if first.faults and not binding.faults:
+        yield f"faults ({', '.join(dict.fromkeys(x.kind for x in first.faults))})", False
+    has_crashes = any(action.kind == "crash" for action in used.actions)
+    for name in (*first.volatile, *first.durable) if has_crashes else ():
+        if name not in (*binding.volatile, *binding.durable):
+            yield f"{'durable' if name in first.durable else 'volatile'} {name}", True
+
+
+def list_liveness(model: Model) -> list[str]:
+    """The temporal properties that no finite run violates. A nested one may have a safety part."""
+    return [prop.name for prop in model.temporal if prop.kind != "nested"]
 
 
 def without_capacity(model: Model, same_variables: bool = False) -> Model:

@@ -41,6 +41,7 @@ from spectrace.logs.files.lines import Log, LogLine
 from spectrace.logs.spec.rules import SpecRules
 from spectrace.logs.spec.search import SpecSearch
 from spectrace.logs.spec.validation import SpecValidation
+from spectrace.logs.validation.explanation import read_instance
 from spectrace.logs.validation.plans import ActionCall, PlanItem
 from spectrace.logs.validation.rules import (
     DecodedEvent,
@@ -177,12 +178,15 @@ class ItfValidation(SpecValidation):
         states = ItfStates(log)
         meta = states.data.get("#meta")
         named = meta.get("instance") if isinstance(meta, dict) else None
-        name = instance or (
-            named if named in model.instances else next(iter(model.instances), None)
-        )
-        model = _with_variables_of_file(model, states.data)
-        binding = Binding(log.name, "", event=[EventSection("state")], sizes=dict(sizes or {}))
-        super().__init__(model, binding, [states], name)
+        binding = read_instance(states.data, log.name)
+        if binding is None:
+            self.has_variables_of_check = True
+            name = named if named in model.instances else next(iter(model.instances), None)
+            model = _with_variables_of_file(model, states.data)
+            binding = Binding(log.name, "", name)
+        binding.event = [EventSection("state")]
+        binding.sizes |= sizes or {}
+        super().__init__(model, binding, [states], instance)
         if not states.data["states"]:
             raise UsageError(f"{log.name} has no states")
         try:

@@ -328,9 +328,9 @@ class SpecSearch(LogSearch):
     # ── steps that left no line ──
 
     def _after_hidden_step(self, config: Config, progress: EventProgress) -> Config:
-        in_flight = self.delivery.with_traffic(config.in_flight, progress)
-        covered = config.covered | progress.covered
-        return replace(config, state=progress.state, in_flight=in_flight, covered=covered)
+        after = super()._after_hidden_step(config, progress)
+        after.in_flight = self.delivery.with_traffic(config.in_flight, progress)
+        return after
 
     def _after_restart(
         self, config: Config, decoded: DecodedEvent, after: State

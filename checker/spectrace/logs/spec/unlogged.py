@@ -48,6 +48,7 @@ from spectrace.logs.validation.configs import (
 from spectrace.logs.validation.plan_runner import PlanRunner
 from spectrace.logs.validation.plans import PlanItem
 from spectrace.logs.validation.rules import DecodedEvent
+from spectrace.logs.validation.trail import Trail
 
 # Runs a plan (a sequence of steps of the spec, here one from `do`) from a configuration, with
 # arguments from the event. Yields each outcome, with its `state` and the messages that it has
@@ -120,8 +121,11 @@ def after_unlogged_send(
             # A record beyond `config.killed` is for a truncated log, whose last step is taken only
             # now. If the network is part of the state, that step has to put the message there.
             takes_step = i >= len(config.killed) and not network_outside
-            for m, stepped in decoded.last_messages[sender.key].items():
-                yield send(m, stepped if takes_step else config.state, i, updated)
+            for m, run in decoded.last_messages[sender.key].items():
+                after = send(m, run.state if takes_step else config.state, i, updated)
+                if config.trail:
+                    after.trail = Trail(config.trail, after.state, run.moves, None, not takes_step)
+                yield after
 
 
 def _find_last_messages(
@@ -130,11 +134,11 @@ def _find_last_messages(
     config: Config,
     sender: KilledProcess,
     decoded: DecodedEvent,
-) -> dict[Rec, State]:
+) -> dict[Rec, EventProgress]:
     """Returns the messages that `decoded` may receive and that the sender's last step can have
     sent.
 
-    Each is mapped to the state after that step. The step must agree with what the search has
+    Each is mapped to the run of that step. The step must agree with what the search has
     assumed since the sender was killed.
     """
     assert decoded.received and runner.rules.unlogged
@@ -143,7 +147,7 @@ def _find_last_messages(
     # The arguments of the step may be fields of the line that receives the message.
     restart = sender.restart
     event = replace(restart.event, data={**decoded.event.data, **restart.event.data})
-    messages: dict[Rec, State] = {}
+    messages: dict[Rec, EventProgress] = {}
     for plan in runner.rules.unlogged.plans:
         for step in run_hidden(then, plan, replace(restart, event=event, args={})):
             sent = [m for m in step.sent if fits_any(decoded.received.patterns, m)]
@@ -158,7 +162,7 @@ def _find_last_messages(
                 restarted = runner.run_event(replace(then, state=step.state), restart)
                 fits = any(after.state == sender.after for after in restarted)
             if fits:
-                messages |= dict.fromkeys(sent, step.state)
+                messages |= dict.fromkeys(sent, step)
     return messages
 
 

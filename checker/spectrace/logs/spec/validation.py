@@ -21,48 +21,63 @@ until the verdict is certain. A `thorough` one also tries alternatives where it 
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator
+from collections.abc import Hashable, Iterator, Sequence
+from functools import cached_property
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.machine import list_other_requests
+from spectrace.core.interface.machine import Expression, Presenter, Step, list_other_requests
 from spectrace.core.interface.reports import NotChecked, Unchecked, list_dropped_properties
 from spectrace.core.interface.spec import (
     Instance,
     Model,
     Phrases,
     SpecCoverage,
+    SpecMachine,
+    State,
+    assigned_variables,
     ir,
     with_free_parameters,
 )
+from spectrace.logs.compiled.clauses import reads_at
 from spectrace.logs.compiled.layered import layer_large_maps
 from spectrace.logs.compiled.properties import reads_network
 from spectrace.logs.compiled.start import start_states
 from spectrace.logs.compiled.steps import CompiledMachine
-from spectrace.logs.events.binding import Binding, EventSection, SilentSteps
+from spectrace.logs.events.binding import INSTANCE_KEYS, Binding, EventSection, SilentSteps
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log
 from spectrace.logs.look_alikes import warn_of_look_alikes
 from spectrace.logs.spec import footprints
 from spectrace.logs.spec.duplicates import Duplicates
 from spectrace.logs.spec.in_flight import MessagesInFlight
-from spectrace.logs.spec.instance import instance_for
+from spectrace.logs.spec.instance import (
+    compare_with_first,
+    describe_instance,
+    instance_for,
+    list_liveness,
+)
 from spectrace.logs.spec.reasons import SpecReasons
+from spectrace.logs.spec.reference import SpecReference
 from spectrace.logs.spec.requests import RequestRules, RequestSearch, read_calls
 from spectrace.logs.spec.rules import SpecRules
 from spectrace.logs.spec.search import SpecSearch
 from spectrace.logs.validation.configs import Config
+from spectrace.logs.validation.explanation import Explanation
+from spectrace.logs.validation.rules import EventRule, calls_in
+from spectrace.logs.validation.sizes import UsedInstance
 from spectrace.logs.validation.validate import LogResult, StopPoint, Validation
 
 if TYPE_CHECKING:
-    from spectrace.core.interface.diagrams import Diagram
+    from spectrace.core.interface.diagrams import TraceEvent
 
 
 class SpecValidation(Validation):
     """Validates logs against a `.spec` model, in the instance that the binding describes."""
 
     instance: Instance
+    has_variables_of_check = False  # messages are stored as in a trace of `check`
     # the position of a reply that makes the history not linearizable, and the reason
     _wrong_reply: tuple[int, str] | None = None
     _replied: set[Hashable] | None = None  # the ids of the requests that the log answers
@@ -76,9 +91,14 @@ class SpecValidation(Validation):
             key = "definitions" if binding.definitions else "where"
             raise binding.error(f"`{key}` is only for TLA+", key)
         self.instance = instance_for(
-            model, binding, logs, self.reader, instance, self.compares_states
+            model, binding, logs, self.reader, instance, self.has_variables_of_check
         )
         self.name = self.instance.model.name
+        self._liveness = list_liveness(model)
+        self.chosen = instance or binding.instance  # the declared instance that it starts from
+        self._other_instance = (
+            [] if self.chosen else [*compare_with_first(model, self.instance, binding)]
+        )
         self.sizes = self.instance.sizes, self.instance.names
         self.phrases = Phrases(self.instance.model)  # slow to create, so all searches share it
         self._check_skipped([p.name for p in self.instance.properties])
@@ -170,11 +190,42 @@ class SpecValidation(Validation):
         assert isinstance(stopped.search, SpecSearch)
         return SpecReasons(stopped.search, stopped, logs)
 
-    def draw(self, result: LogResult, **fields: Any) -> Diagram:
-        from spectrace.logs.spec.diagrams import RejectionDiagram
+    def describe_instance(self) -> UsedInstance:
+        used = describe_instance(self.instance, self.chosen)
+        used.sizes.pop(self.binding.per or "", None)
+        return used
 
-        assert isinstance(result.rules, SpecRules)
-        return RejectionDiagram(result, result.rules).draw(**fields)
+    def make_reference(self, search: SpecSearch) -> SpecReference:
+        reference = SpecReference(search.machine, search.machine.list_unchecked)
+        reference.counts_messages = search.machine.network_outside and not self.binding.receive.open
+        return reference
+
+    @cached_property
+    def presenter(self) -> Presenter:  # type: ignore[override]
+        from spectrace.core.interface.spec import SpecPresenter  # slow to import
+
+        return SpecPresenter(SpecMachine(self.instance))
+
+    def explain(self, search: SpecSearch) -> Explanation | None:
+        instance = self.instance
+        if explanation := super().explain(search):
+            sizes = {x: list(instance.names.get(x, ())) or n for x, n in instance.sizes.items()}
+            explanation.instance = {key: getattr(self.binding, key) for key in INSTANCE_KEYS}
+            explanation.instance |= {"instance": self.chosen, "sizes": sizes}
+            if search.machine.network_outside:
+                explanation.unknown_variables = {m.var for m in instance.messages.values()}
+        return explanation
+
+    def read_start(self, document: dict[str, Any]) -> State:
+        return next(start_states(self.instance)) | self.presenter.read_states(document)[0]
+
+    def place_rejected(
+        self, drawn: TraceEvent, stopped: StopPoint, steps: Sequence[Step]
+    ) -> TraceEvent:
+        from spectrace.logs.spec.diagrams import place_rejected
+
+        assert isinstance(stopped.search, SpecSearch)
+        return place_rejected(drawn, stopped.event, stopped.search.rules, steps)
 
     def measure_coverage(self, search: SpecSearch, covered: int) -> SpecCoverage:
         """Returns the coverage of the spec. `covered` has a bit for each action and branch
@@ -207,6 +258,15 @@ class SpecValidation(Validation):
         sorts = self.instance.names.items()
         return [w for sort, names in sorts for w in warn_of_look_alikes(sort, dict.fromkeys(names))]
 
+    def may_change(self, rule: EventRule, expression: Expression) -> bool:
+        written = {message.var for message in self.instance.messages.values()}
+        written.update(*(assigned_variables(x.action.origin.body) for x in calls_in(rule.plans)))
+        return any(x in written for x, _ in reads_at(self.instance, expression.origin, frozenset()))
+
+    def list_notes(self) -> list[str]:
+        # A report only counts the intended entries, and this one may be why a log is rejected.
+        return [x.reason for x in self._other_instance if x.intended]
+
     def list_held(self) -> list[str]:
         """Returns the names of the properties that are checked after each step."""
         safety = [p.name for p in self.instance.properties if p.kind != "reachable"]
@@ -217,7 +277,8 @@ class SpecValidation(Validation):
         instance = self.instance
         safety = [p.name for p in instance.properties if p.kind != "reachable"]
         others = [p.name for p in instance.temporal] + [p.name for p in instance.refinements]
-        yield from self._list_properties([*safety, *others], {*self.list_held()})
+        yield from self._list_properties([*safety, *others], {*self.list_held()}, self._liveness)
+        yield from self._other_instance
         yield from list_dropped_properties(instance)
         if not self.compares_states:  # a file of states has no place for requests
             followed = [section.name for section in self.binding.request]

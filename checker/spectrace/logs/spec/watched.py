@@ -49,11 +49,12 @@ from spectrace.core.interface.spec import (
 )
 from spectrace.logs.compiled.start import start_states
 from spectrace.logs.compiled.steps import CompiledMachine
-from spectrace.logs.spec.instance import without_capacity
+from spectrace.logs.spec.instance import describe_instance, without_capacity
 from spectrace.logs.spec.keys import independence
 from spectrace.logs.spec.keys.dependence import SharedStateError
 from spectrace.logs.spec.keys.key_types import is_key
 from spectrace.logs.spec.keys.stuttering import StutterCheck
+from spectrace.logs.spec.reference import SpecReference
 from spectrace.logs.watching.model import (
     Given,
     LimitReached,
@@ -107,6 +108,8 @@ class WatchedSpec(WatchedModel):
         machine.compiled  # noqa: B018  compiles now, so errors show before the first report
         self.variables = {name: var.type for name, var in instance.vars.items() if not var.hidden}
         self.sorts = instance.model.sorts
+        self.used = describe_instance(instance, instance.name)
+        self.used.sizes.pop(options.per or "", None)
         self.overflowed = machine.checker.overflowed
         self._sort = sort = options.per
         self._stuttering = StutterCheck(machine, sort, options.skip) if sort else None
@@ -150,6 +153,9 @@ class WatchedSpec(WatchedModel):
         machine = copy(self.machine)
         machine.instance = replace(self.instance, names=by_sort)
         return SpecPresenter(machine)
+
+    def make_reference(self) -> SpecReference:
+        return SpecReference(self.machine, self.machine.list_unchecked)
 
     def initial_states(self) -> Iterator[State]:
         # An identity that is a parameter, such as a leader, may be any of the code's names. So it

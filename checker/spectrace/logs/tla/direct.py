@@ -19,10 +19,11 @@ from spectrace.core.interface.machine import (
     TooManyOpenValues,
     UnreadableValue,
 )
-from spectrace.core.interface.tla import Expected, NamedTlaMachine
+from spectrace.core.interface.tla import Expected, NamedTlaMachine, find_layers
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.values import ForeignValue
 from spectrace.logs.validation.rules import BindingRules, DecodedEvent
+from spectrace.logs.validation.trail import Move
 
 MAX_MISSES = 3_000  # of the cache, in a row; then states are taken not to repeat, and it is unused
 
@@ -36,7 +37,7 @@ class DirectSteps:
         self._known: dict[Hashable, Step] = machine.evaluator.expressions.make_memo()
         self._misses = 0
 
-    def take(self, state: State, decoded: DecodedEvent, expected: Expected) -> Step | None:
+    def take(self, state: State, decoded: DecodedEvent, expected: Expected) -> Move | None:
         r"""Returns the step of an event; None if the shortcut does not apply.
 
         `expected` has the logged values, which narrow a wide choice such as `x' \in Nat`.
@@ -52,13 +53,13 @@ class DirectSteps:
         try:
             arguments = self._rules.arguments(decoded, call, 0)
             self._rules.note_taken(call, arguments, decoded.event)
-            if self._misses < MAX_MISSES:
+            if self._misses < MAX_MISSES and not any(map(find_layers, state.values())):
                 # All that `steps` and `_agrees` read. None separates the arguments from the names.
                 logged = [(id(comparison), value) for comparison, value in decoded.after]
                 key = call, *state.values(), *arguments.items(), None, *decoded.env.items(), *logged
                 if step := self._known.get(key):
                     self._misses = 0
-                    return step
+                    return state, step, arguments
                 self._misses += 1
             found = machine.steps(state, call.action, arguments, expected=expected)
             steps = [x for x in found if x.state is None or _agrees(decoded, state, x.state)]
@@ -70,7 +71,7 @@ class DirectSteps:
             return None
         if key:  # only a step that has passed all checks is kept, so a hit repeats none
             self._known[key] = steps[0]
-        return steps[0]
+        return state, steps[0], arguments
 
 
 def _agrees(decoded: DecodedEvent, before: State, after: State) -> bool:

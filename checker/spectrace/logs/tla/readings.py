@@ -14,7 +14,7 @@ both readings, `TlaValidation.run` repeats it with each of them alone.
 from __future__ import annotations
 
 from spectrace.core.interface.machine import Expression, ModelError, State
-from spectrace.core.interface.tla import Function, Pattern, as_mapping
+from spectrace.core.interface.tla import Function, Pattern, as_mapping, find_layers
 from spectrace.logs.validation.rules import DecodedEvent
 
 WHOLE = "the whole variable"
@@ -40,7 +40,7 @@ class VariableReading:
     def agrees(self, want: Pattern, state: State, decoded: DecodedEvent, is_whole: bool) -> bool:
         """Does a logged value match a state? `is_whole`: it equals the whole variable."""
         whole = state[self.variable]
-        if type(whole) is not Function and type(whole) is not tuple:
+        if type(whole) is not Function and type(whole) is not tuple and not find_layers(whole):
             return is_whole
         try:
             entry = self._entry.evaluate(state, None, decoded.env)
@@ -48,7 +48,12 @@ class VariableReading:
             return is_whole
         # `parts` pairs the parts of the logged value with keys of the variable. Without any, the
         # value cannot be mistaken, and `self.fixed` does not restrict it.
-        function = as_mapping(whole) if type(want.plain) in (dict, list) else {}
+        layers = find_layers(whole)
+        function = (
+            (layers.base if layers else as_mapping(whole))
+            if type(want.plain) in (dict, list)
+            else {}
+        )
         parts = want.reader.align(want.plain, function) if function else None
         fixed = self.fixed if parts else None
         if is_whole and fixed != ENTRY:

@@ -61,6 +61,7 @@ from spectrace.logs.events.order import Ordering
 from spectrace.logs.events.values import ForeignValue
 from spectrace.logs.tla.direct import DirectSteps
 from spectrace.logs.tla.footprints import TlaAnalysis, TlaFootprints
+from spectrace.logs.tla.layering import flatten_state
 from spectrace.logs.tla.nodes import find_constant_range
 from spectrace.logs.tla.readings import WHOLE, VariableReading
 from spectrace.logs.tla.rules import NODE
@@ -124,18 +125,23 @@ class TlaSearch(LogSearch):
         if decoded.before or decoded.kind.is_initial or self.rules.unlogged:
             return None
         expected = partial(self.list_expected, config.state, decoded, decoded.after)
-        step = self._direct.take(config.state, decoded, expected)
-        if step is None or step.state is None:
+        move = self._direct.take(config.state, decoded, expected)
+        if move is None:
             return None
+        _, step, _ = move
+        after = step.require_state()
         # Count the comparisons and the action for the report, as the general search would.
         for comparison, _ in decoded.after:
             comparison.seen += 1
         counts = self.statistics.actions
         counts[step.action.name] = counts.get(step.action.name, 0) + 1
         covered = config.covered | step.covered
-        return Config(step.state, in_flight=None, used=config.used, covered=covered)
+        trail = config.extend_trail(after, (move,), decoded)
+        return Config(after, in_flight=None, used=config.used, covered=covered, trail=trail)
 
     def happen(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
+        if self.notes is not None:  # a diagnosis looks into the values
+            configs = [replace(config, state=flatten_state(config.state)) for config in configs]
         try:
             return super().happen(configs, decoded)
         except UnreadableValue as error:  # a name is converted only where it is needed
@@ -287,15 +293,8 @@ class TlaReasons(Reasons):
         return call.action.name + (f"({inside})" if inside else "")
 
     def reads_as(self, e: LogEvent, kind: EventRule) -> str:
-        """Says how a line was read; without rules in a binding, as `Action(parameter = field)`."""
-        if self.search.binding.event:
-            return super().reads_as(e, kind)
-        args = [
-            f"{name} = {field}"
-            for call in kind.last_calls
-            for name, (_, _, field) in call.args.items()
-        ]
-        return f"{kind.title}({', '.join(args)})".removesuffix("()")
+        has_rules = self.search.binding.event
+        return super().reads_as(e, kind) if has_rules else self.name_steps(e, kind)
 
     def _describe_note(self, n: RejectionNote) -> Iterator[str]:
         if lines := [*super()._describe_note(n), *self._explain(n)]:

@@ -49,12 +49,16 @@ from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log
 from spectrace.logs.tla.footprints import TlaAnalysis
+from spectrace.logs.tla.layering import flatten_state, layer_states
 from spectrace.logs.tla.readings import ENTRY, WHOLE
+from spectrace.logs.tla.reference import TlaReference
 from spectrace.logs.tla.rules import DefaultRules, TlaExpressionReader, TlaPlanParser, TlaRules
+from spectrace.logs.tla.scope import describe_configuration, list_liveness
 from spectrace.logs.tla.search import Expected, TlaReasons, TlaSearch
 from spectrace.logs.validation.configs import Config
+from spectrace.logs.validation.explanation import Explanation
 from spectrace.logs.validation.rules import DecodedEvent
-from spectrace.logs.validation.sizes import find_sizes
+from spectrace.logs.validation.sizes import UsedInstance, find_sizes
 from spectrace.logs.validation.validate import LogResult, StopPoint, Validation
 
 IDENTIFIER = re.compile(r'(?<!\\)"([A-Za-z]\w*)"', re.ASCII)  # in quotes
@@ -76,6 +80,8 @@ class TlaValidation(Validation):
     `instance` is the loaded module with its configuration. `machine` computes its initial states
     and the steps of an action by name, and has the `properties` that are checked on the way.
     """
+
+    presenter: TlaPresenter
 
     def __init__(self, options: TlaOptions, binding: Binding, logs: list[Log]) -> None:
         _check_keys(binding)
@@ -217,6 +223,7 @@ class TlaValidation(Validation):
             states = [search.assign(state, decoded) for state in states]
             search.applied[decoded.event.place] = decoded.event.data
         self._analysis.initial_states = states
+        states = layer_states(self.machine, states)
         # TLA+ has no messages in flight (None), and the caller adds the budgets of hidden steps.
         return search.tracker.distinct([Config(state, None, ()) for state in states])
 
@@ -284,6 +291,32 @@ class TlaValidation(Validation):
     def make_reasons(self, stopped: StopPoint, logs: list[Log]) -> TlaReasons:
         return TlaReasons(stopped.search, stopped.event, self.presenter)
 
+    def describe_instance(self) -> UsedInstance:
+        return describe_configuration(self.presenter)
+
+    def make_reference(self, search: TlaSearch) -> TlaReference:
+        return TlaReference(self.machine)
+
+    def explain(self, search: TlaSearch) -> Explanation | None:
+        if explanation := super().explain(search):
+            explanation.instance = {"instance": self.binding.instance, "sizes": self.sizes}
+            explanation.first = flatten_state(explanation.first)
+            steps = explanation.steps
+            explanation.steps = [replace(x, state=flatten_state(x.require_state())) for x in steps]
+        return explanation
+
+    def read_start(self, document: dict[str, Any]) -> State:
+        presenter = self.presenter
+        first = presenter.read_states(document)[0]
+        # Only the spec's own state tells a string from a model value of the same name.
+        with suppress(ModelError):
+            for state in islice(self.machine.initial_states(), self.binding.states):
+                if presenter.export_state(state) == first:
+                    return presenter.export_state(state)
+        with suppress(KeyError, TypeError):
+            return presenter.export_state(presenter.read_state(first) or {})
+        raise UsageError(f"{self.binding.file} does not begin with a state of {self.name}")
+
     def measure_coverage(self, search: TlaSearch, covered: int) -> Coverage:
         taken = search.statistics.actions
         # In `covered`, bit n stands for action n.
@@ -312,7 +345,7 @@ class TlaValidation(Validation):
         temporal = [formula.name for formula in model.temporal_properties]
         checked = {prop.name for prop in self.machine.properties} - {*temporal}
         names = [*self.binding.skip, *temporal, *(x.name for x in model.postconditions)]
-        for entry in self._list_properties(names, checked):
+        for entry in self._list_properties(names, checked, list_liveness(model)):
             if any(prop.name == entry.subject for prop in self.machine.properties):
                 entry = replace(entry, reason="its liveness part is not decided step by step")
             yield entry

@@ -50,6 +50,8 @@ from spectrace.core.interface.tla import (
     reads_history,
     walk,
 )
+from spectrace.logs.tla.reference import TlaReference
+from spectrace.logs.tla.scope import describe_configuration, list_liveness
 from spectrace.logs.watching.model import Given, Names, ReportedStep, WatchedModel
 from spectrace.logs.watching.options import WatchOptions
 
@@ -70,6 +72,8 @@ class WatchedTla(WatchedModel):
         self.machine = machine = self._presenter.machine
         self.variables = machine.variables
         self.omitted = machine.liveness
+        self.liveness = list_liveness(machine.model)
+        self.used = describe_configuration(self._presenter)
         self.unapplied = self._presenter.list_unapplied()
         temporal = [formula.name for formula in machine.model.temporal_properties]
         options.check_skip(machine.name, [prop.name for prop in machine.properties] + temporal)
@@ -97,6 +101,9 @@ class WatchedTla(WatchedModel):
 
     def present(self, key: str, names: Names) -> Presenter:
         return self._presenter
+
+    def make_reference(self) -> TlaReference:
+        return TlaReference(self.machine)
 
     def steps(self, state: State, action: Action, reported: ReportedStep) -> Iterator[Step]:
         expected = list(self._expect(state, reported))

@@ -15,6 +15,7 @@
    and `[unlogged]` steps. If it reaches a limit, the verdict is `INCONCLUSIVE`.
 7. If no configuration is left, the last event is executed again with tracing, to produce the
    diagnosis.
+8. Otherwise the reference interpreter replays the steps that were found (audit.py).
 
 The *binding* is the user's TOML file that says which steps a line stands for, and which fields to
 compare. *Silent* steps are those that it allows without a line, and an `[unlogged]` step is the

@@ -50,6 +50,7 @@ from spectrace.logs.events.compiler import parse_expression
 from spectrace.logs.events.expression_errors import find_misspelt_fields
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.order_account import DECLARE
+from spectrace.logs.files import otlp
 from spectrace.logs.files.following import FollowedLog
 from spectrace.logs.validation.rules import BindingRules, EventRule, StateComparison, list_keys
 from spectrace.logs.validation.survey import JudgedValues
@@ -69,6 +70,8 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
         if result.verdict == "accept":  # otherwise the rest of the log may have used them
             entries += [*_list_arguments(result), *_list_rules(result), *_list_clock(result)]
             entries += [*_list_steps(result), *result.validation.list_doubts(result.search)]
+    if not _may_swallow_lines(result):
+        entries = [replace(x, intended=True) if x.kind is Unchecked.RULE else x for x in entries]
     declared = [*result.binding.not_checked, *result.validation.instance.intended]
     # Bindings for earlier releases declare a single comparison as `rule TEXT`, so that also
     # declares `comparison TEXT`.
@@ -86,14 +89,39 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
     return entries
 
 
+def _may_swallow_lines(result: LogResult) -> bool:
+    """Could the lines of an unused rule have passed under another name?
+
+    They would be an error, unless a condition such as `ev not in KNOWN` takes whatever is left.
+    """
+    kinds = [kind for kind in result.rules.kinds if kind.rule in result.binding.event]
+    if all(kind.seen for kind in kinds):
+        return False
+    used = [*result.rules.ignored, *(kind.rule.when for kind in kinds if kind.seen)]
+    return any(all(map(_is_negative, _list_conjuncts(text).values())) for text in used)
+
+
+def _is_negative(condition: ast.expr) -> bool:
+    negations = ast.Not | ast.NotEq | ast.NotIn
+    is_true = ast.unparse(condition).lower() == "true"
+    return is_true or any(isinstance(node, negations) for node in ast.walk(condition))
+
+
 def count_totals(result: LogResult) -> dict[str, int]:
     """The values of all events, how many of them were read, and the lines that were left out."""
-    judged = result.survey.judged
+    judged = _list_own_values(result)
     return {
         "values": sum(x.occurrences for x in judged),
         "compared": sum(x.occurrences for x in judged if x.is_read),
         "dropped": result.rules.ignored.total(),
     }
+
+
+def _list_own_values(result: LogResult) -> list[JudgedValues]:
+    """The values of the logs, without the unread ones that `extract` has added."""
+    added = {(log.name, x) for log in result.rules.reader.logs for x in log.added_fields}
+    judged = result.survey.judged
+    return [x for x in judged if x.is_read or (x.first.event.lines[0].file, x.path) not in added]
 
 
 def _list_unused_keys(result: LogResult) -> Iterator[NotChecked]:
@@ -168,7 +196,7 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
 
 def _list_fields(result: LogResult) -> Iterator[NotChecked]:
     """Yields the fields of the log that nothing reads, and adds them to `result.unread`."""
-    judged = result.survey.judged
+    judged = _list_own_values(result)
     read = {x.path for x in judged if x.is_read}
     # If `a.b[]` is read, then `a` and `a.b` count as read too. They have paths of their own where
     # they are an empty object or list.
@@ -193,6 +221,8 @@ def _list_fields(result: LogResult) -> Iterator[NotChecked]:
         # The field's name occurs as a string in one of the tables under [sizes].
         elif repr(path) in str([x for x in result.binding.sizes.values() if type(x) is dict]):
             entry = replace(entry, reason="only [sizes] reads it")
+        if otlp.REFERENCE in values[0].first.event.data and otlp.is_bookkeeping(path):
+            entry = replace(entry, intended=True)
         name = path.rpartition(".")[2]
         if path == clock:
             remedy = f'give each line its node and write `by = "clock"` in [order], {DECLARE}'
@@ -326,10 +356,11 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
         line: int,
         warning: str = "",
         kind: Unchecked = Unchecked.COMPARISON,
+        intended: bool = False,
     ) -> None:
         place = f"{binding.file}:{line}" if line else binding.file or None
         remedy = f"correct it, {DECLARE}"
-        account.supply(NotChecked(kind, subject, reason, remedy, place, warning=warning))
+        account.supply(NotChecked(kind, subject, reason, remedy, place, intended, warning))
 
     for kind in result.rules.kinds:
         # A rule that is not in `binding.event` is the implicit one for received messages.
@@ -356,7 +387,10 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
                 account.use(Unchecked.COMPARISON, subject)
             if (comparison.text, comparison.field) in compared and _lacks(result, kind, comparison):
                 reason = "no line of this rule has the field"
-                supply(f"{subject} of {kind.short_title}", reason, kind.rule.at)
+                # A top-level one need not be logged by the steps that leave its value alone.
+                may_change = result.validation.may_change(kind, comparison.expr)
+                is_spare = _is_general(result, comparison) and not may_change
+                supply(f"{subject} of {kind.short_title}", reason, kind.rule.at, intended=is_spare)
     # An [[agree]] demands that lines with the same value of `of` have the same `field`.
     for n, rule in enumerate(binding.agree):
         if n not in result.search.order.agreement.applied:
@@ -397,13 +431,16 @@ def _list_conjuncts(condition: str) -> dict[str, ast.expr]:
     return {ast.unparse(part): part for part in parts}
 
 
+def _is_general(result: LogResult, comparison: StateComparison) -> bool:
+    """Is it from the top-level [before] or [after], which the rules share?"""
+    return any(x is comparison for table in result.rules.general for x in table)
+
+
 def _lacks(result: LogResult, kind: EventRule, comparison: StateComparison) -> bool:
     """Does a comparison apply to some lines of a rule, none of which has its field?"""
     lines = [decoded for decoded, _, _ in result.survey.samples if decoded.kind is kind]
-    # `general` has the comparisons of the top-level [before] and [after], which the rules share. A
-    # line need not have all their fields, so it is enough that some line of the rule is compared.
-    general = [x for table in result.rules.general for x in table]
-    if any(x is comparison for x in general) and any(d.before or d.after for d in lines):
+    # A line need not have the fields of all top-level comparisons, if it has some.
+    if _is_general(result, comparison) and any(d.before or d.after for d in lines):
         return False
     # It applies to a line that has a value (in `env`) for each of the [names] that it uses.
     applies = any(comparison.expr.names <= decoded.env.keys() for decoded in lines)

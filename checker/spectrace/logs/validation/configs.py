@@ -23,6 +23,7 @@ from spectrace.core.interface.runtime import dataclass
 from spectrace.logs.validation.footprints import Footprint
 from spectrace.logs.validation.plans import ActionCall
 from spectrace.logs.validation.rules import DecodedEvent, StateComparison
+from spectrace.logs.validation.trail import Move, Trail
 
 
 @dataclass(eq=False, slots=True)
@@ -94,6 +95,12 @@ class Config:
     consumed: tuple[Value, ...] = ()  # messages that such steps took from a bag, under whichever id
     covered: int = 0  # the actions and branches on the way here; see `Step.covered`
     is_wrong_start: bool = False  # an initial state that violates a property, unless a line sets it
+    trail: Trail | None = field(default=None, compare=False)  # the steps to here, if they are kept
+
+    def extend_trail(
+        self, state: State, moves: tuple[Move, ...], decoded: DecodedEvent | None = None
+    ) -> Trail | None:
+        return self.trail and Trail(self.trail, state, moves, decoded)
 
 
 @dataclass(slots=True)
@@ -123,6 +130,7 @@ class EventProgress:
     kept: tuple[Any, ...] = ()  # the message of the event, if it was refused: see spec/refused.py
     late: tuple[Any, ...] = ()  # such messages of earlier events that the steps have handled
     calls: frozenset[ActionCall] = frozenset()  # of `EventRule.watched_calls`, those with a step
+    moves: tuple[Move, ...] = ()
 
 
 class Difference(NamedTuple):

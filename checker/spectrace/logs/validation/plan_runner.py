@@ -110,6 +110,7 @@ class PlanRunner:
                         config.killed,
                         config.consumed,
                         config.covered | progress.covered,
+                        trail=config.extend_trail(progress.state, progress.moves, decoded),
                     )
 
     def _set_initial(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
@@ -124,7 +125,8 @@ class PlanRunner:
         if self._agrees(config, decoded, state, "after") and not self._violates(
             config, None, state
         ):
-            yield replace(config, state=state, is_wrong_start=False)
+            trail = config.extend_trail(state, (), decoded)
+            yield replace(config, state=state, is_wrong_start=False, trail=trail)
 
     def assign(self, state: State, decoded: DecodedEvent) -> State:
         """The state with the initial values that an event sets."""
@@ -370,7 +372,9 @@ class PlanRunner:
                 elif not self._violates(config, run.state, step.state, call):
                     name = step.action.name
                     self.statistics.actions[name] = self.statistics.actions.get(name, 0) + 1
-                    yield self._extend(run, step, step.state)
+                    longer = self._extend(run, step, step.state)
+                    longer.moves = (*run.moves, (run.state, step, tried.arguments))
+                    yield longer
         except TooManyOpenValues as error:
             hint = f"give it: `args = {{ {error.name} = … }}`"
             raise TooManyInstances(f"{self.binding.file}: {error}", hint) from None

@@ -32,6 +32,7 @@ subclass for `.spec` files.
 
 from __future__ import annotations
 
+import re
 from abc import ABC, abstractmethod
 from collections.abc import Hashable, Iterable, Iterator
 from contextlib import suppress
@@ -44,7 +45,7 @@ from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.validation.configs import Config, RejectionNote
 from spectrace.logs.validation.plans import ActionCall
-from spectrace.logs.validation.rules import EventRule, StateComparison
+from spectrace.logs.validation.rules import EventRule, StateComparison, calls_in
 from spectrace.logs.validation.search import LogSearch
 
 # The kinds of notes, in the order in which their reasons are shown.
@@ -190,6 +191,24 @@ class Reasons(ABC):
         when = "initially" if before is None else "after it"
         return f"{who}the {p.kind} {p.name} ({p.place}) is false {when}{case}"
 
+    def name_steps(self, e: LogEvent, kind: EventRule) -> str:
+        """The title of a rule with the values of a line: `Lead(e = 2)` for `Lead(e = epoch)`."""
+        rules = self.search.rules
+        title = kind.short_title
+        with suppress(UsageError), rules.without_records():
+            decoded = rules.decode(e, kind)
+            labels = {}
+            for call in calls_in(kind.plans):
+                text = call.text or call.action.name  # a rule without a binding has no text
+                if not (call.indexed or call.only_received):
+                    given = rules.arguments(decoded, call, 0).items()
+                    inside = ", ".join(f"{name} = {self.value(value)}" for name, value in given)
+                    labels[text] = f"{text.partition('(')[0]}({inside})".removesuffix("()")
+            texts = "|".join(map(re.escape, sorted(labels, key=len, reverse=True)))
+            if labels:
+                return re.sub(rf"\b({texts})(?![\w({{])", lambda call: labels[call[0]], title)
+        return title
+
     def reads_as(self, e: LogEvent, kind: EventRule) -> str:
         """Describes how the binding reads a line, given the rule `kind` that has matched it.
 
@@ -199,7 +218,7 @@ class Reasons(ABC):
         names = self.search.rules.phrase_reader.readable_env(e)
         assignment = ", ".join(f"{n} = {self.value(v)}" for n, v in names.items())
         at = f", {self.search.binding.file}:{kind.rule.at}" if kind.rule.at else ""
-        return f"{kind.short_title}{at}" + (f", with {assignment}" if assignment else "")
+        return f"{self.name_steps(e, kind)}{at}" + (f", with {assignment}" if assignment else "")
 
     def enabled(self, config: Config, e: LogEvent) -> list[str]:
         """Returns the labels of steps that the event's process (or any, if unknown) could take.

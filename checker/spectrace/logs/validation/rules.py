@@ -37,7 +37,7 @@ from functools import cached_property, partial
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.machine import Action, Expression, State, Type, Value
+from spectrace.core.interface.machine import Action, Expression, Type, Value
 from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
 from spectrace.core.interface.runtime import dataclass
 from spectrace.logs.events.binding import (
@@ -209,8 +209,8 @@ class DecodedEvent:
     args: dict[Any, list[dict[str, Value]]] = field(default_factory=dict)
     # a cache: message → how many of the entries of `sent` it fits
     line_counts: dict[Value, int] = field(default_factory=dict)
-    # a cache: a killed process → each message that its last step can have sent → the next state
-    last_messages: dict[Any, dict[Value, State]] = field(default_factory=dict)
+    # a cache: a killed process → each message that its last step can have sent → that run
+    last_messages: dict[Any, dict[Value, Any]] = field(default_factory=dict)
     late: bool = False  # it sets the initial state of a node that has already taken a step
     has_optional_step: bool = False  # it is counted in `kind.with_optional_steps`
 
@@ -395,8 +395,8 @@ class BindingRules:
         self.used_files.add(e.lines[0].file)
         for k in self._declared:
             if k.when(e.data):
-                return k
-        return self._find_other_rule(e)
+                return None if k.rule.when == "true" and e.lines[0].is_header else k
+        return None if e.lines[0].is_header else self._find_other_rule(e)
 
     def _note_ignored(self, e: LogEvent, condition: str) -> None:
         """Counts an ignored event, and tells each rule that it would have matched what dropped it.

@@ -391,7 +391,9 @@ class LogSearch(PlanRunner):
                 yield from (HiddenRun(d, runs) for d in self._last_steps(config, restart))
 
     def _after_hidden_step(self, config: Config, progress: EventProgress) -> Config:
-        return replace(config, state=progress.state, covered=config.covered | progress.covered)
+        covered = config.covered | progress.covered
+        trail = config.extend_trail(progress.state, progress.moves)
+        return replace(config, state=progress.state, covered=covered, trail=trail)
 
     def _last_steps(self, config: Config, restart: DecodedEvent) -> Iterator[Config]:
         """The configurations after each step that a process can have taken before it was killed."""

@@ -13,12 +13,31 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator
 from itertools import chain
-from typing import Any
+from typing import Any, NamedTuple
 
 from spectrace.core.interface.machine import name_of, read_whole_number
+from spectrace.core.interface.reports import truncate
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, key_of
 from spectrace.logs.files.lines import Log
+
+
+class UsedInstance(NamedTuple):
+    """What a log was checked against. The values of sizes and parameters are texts."""
+
+    name: str | None  # of the declared instance or the configuration; None for the defaults
+    sizes: dict[str, str]
+    network: str | None = None
+    faults: list[str] | None = None
+
+    def describe(self) -> str:
+        parts = [
+            ", ".join(f"{name} = {truncate(value, 30)}" for name, value in self.sizes.items()),
+            self.network and f"network {self.network}",
+            self.faults is not None and (", ".join(self.faults) or "no faults"),
+        ]
+        title = f"instance {self.name}" if self.name else "instance"
+        return f"{title}: {'; '.join(str(x) for x in parts if x) or 'no constants'}"
 
 
 def find_sizes(binding: Binding, logs: list[Log], reader: FieldCompiler) -> dict[str, Any]:

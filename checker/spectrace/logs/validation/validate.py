@@ -43,7 +43,7 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections import deque
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from copy import copy
 from dataclasses import dataclass, field, replace
@@ -54,24 +54,29 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.files import TomlFile, read_toml, spec_files
+from spectrace.core.interface.machine import Expression, Presenter, State, Step
 from spectrace.core.interface.reports import Account, NotChecked, Unchecked
-from spectrace.core.interface.runtime import perf_counter
+from spectrace.core.interface.runtime import Budget, perf_counter
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import FieldCompiler
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log, LogLine, MemoryLog, no_lines_error
+from spectrace.logs.validation.audit import Audit, Reference
 from spectrace.logs.validation.configs import Config
+from spectrace.logs.validation.explanation import Explanation
 from spectrace.logs.validation.footprints import Refusal, RefusedMessage
 from spectrace.logs.validation.growth import describe_growth
 from spectrace.logs.validation.lookahead import Lookahead
 from spectrace.logs.validation.reasons import Reasons
 from spectrace.logs.validation.rules import BindingRules, EventRule
 from spectrace.logs.validation.search import LogSearch
+from spectrace.logs.validation.sizes import UsedInstance
 from spectrace.logs.validation.survey import FieldSurvey
+from spectrace.logs.validation.trail import Checkpoint, Trail
 
 if TYPE_CHECKING:
-    from spectrace.core.interface.diagrams import Diagram
+    from spectrace.core.interface.diagrams import TraceEvent
 
 DIAGNOSIS_EVENTS = 48  # events kept for a diagnosis
 READ_AHEAD = 24  # events read ahead for a diagnosis
@@ -79,6 +84,9 @@ KEPT_EVENTS = 32  # messages that nodes keep are tried in every way so many even
 FEW_STEPS = 1000  # a search with fewer steps is cheap to repeat
 # A frontier of this size is reported as progress. Each further report needs ten times as many.
 MANY_CANDIDATES = 200
+# The trails of several candidates are audited and cut after so many events, or so many links.
+MAX_TRAIL_EVENTS = 256
+MAX_TRAIL_LINKS = 100_000
 
 
 @dataclass(slots=True)
@@ -126,6 +134,7 @@ class LogResult:
     warnings: list[str] = field(default_factory=list)
     look_alikes: list[str] = field(default_factory=list)  # warnings about the keys of `per`
     unread: list[str] = field(default_factory=list)  # the log's fields that nothing has read
+    audit: Audit | None = None
 
     @property
     def instance(self) -> Any:
@@ -143,6 +152,7 @@ class Validation(ABC):
     name: str  # of the spec
     instance: Any  # the spec with its sizes, as the language has it
     sizes: Any  # equal for two validations if the logs give them the same sizes
+    presenter: Presenter
     compares_states = False  # the logs hold whole states, including the network's variables
     initial_places: Collection[str] = ()  # of the events from which `start` has taken values
 
@@ -164,6 +174,38 @@ class Validation(ABC):
         # May messages in flight be tracked by their ids alone, and not in the states? A search that
         # finds that it needs them there is void, and is repeated.
         self.outside = True
+        self.budget: Budget | None = None  # of the audit; None for no audit
+        self.explains = False  # keep all steps, and not only the last ones
+
+    @abstractmethod
+    def describe_instance(self) -> UsedInstance: ...
+
+    @abstractmethod
+    def make_reference(self, search: Any) -> Reference: ...
+
+    @abstractmethod
+    def read_start(self, document: dict[str, Any]) -> State:
+        """The exported first state of an ITF object that `explain` has made."""
+
+    def explain(self, search: Any) -> Explanation | None:
+        """The steps that are kept of those to where a search has ended."""
+        trail = choose_config(search.frontier).trail
+        if trail is None:
+            return None
+        start, *links = trail.unwind()
+        first = start.state
+        steps: list[Step] = []
+        places: list[str | None] = []
+        for link in links:
+            # The initial values of a node also belong in the earlier steps of other nodes.
+            if link.decoded and link.decoded.sets:
+                first = search.assign(first, link.decoded)
+                steps = [replace(x, state=search.assign(x.state, link.decoded)) for x in steps]
+            for _, step, _ in link.moves:
+                steps.append(replace(step, state=link.state) if link.is_earlier else step)
+                places.append(link.decoded.event.origin if link.decoded else None)
+        omitted = start.checkpoint.events if start.checkpoint else 0
+        return Explanation(self.presenter, first, steps, places, omitted)
 
     @abstractmethod
     def _make_search(self, order: Ordering, thorough: bool) -> LogSearch: ...
@@ -201,6 +243,14 @@ class Validation(ABC):
         """What a report must say about the model that was used."""
         return []
 
+    def may_change(self, rule: EventRule, expression: Expression) -> bool:
+        """May the steps of a rule change the value of an expression?"""
+        return True
+
+    def list_notes(self) -> list[str]:
+        """What the user may have meant instead of the instance."""
+        return []
+
     def list_held(self) -> list[str]:
         """The properties that an accepted log has satisfied, unless `list_scope` names them."""
         return []
@@ -213,20 +263,26 @@ class Validation(ABC):
         """Warnings about names in the log that look alike."""
         return []
 
-    def draw(self, result: LogResult, **fields: Any) -> Diagram:
-        """The diagram of a rejection."""
-        from spectrace.core.interface.diagrams import Diagram
+    def place_rejected(
+        self, drawn: TraceEvent, stopped: StopPoint, steps: Sequence[Step]
+    ) -> TraceEvent:
+        """Adds what the language knows to the rejected event of a diagram, after `steps`."""
+        return drawn
 
-        return Diagram(wrong=True, **fields)
+    def _list_properties(
+        self, names: Iterable[str], checked: Iterable[str], liveness: Collection[str]
+    ) -> list[NotChecked]:
+        """Returns an entry for each of the properties `names` that is not among `checked`.
 
-    def _list_properties(self, names: Iterable[str], checked: Iterable[str]) -> list[NotChecked]:
-        """Returns an entry for each of the properties `names` that is not among `checked`."""
+        No finite log can violate those in `liveness`, so they need no declaration.
+        """
         account = Account()
         for name in names:
             is_skipped = name in self.binding.skip
             reason = "it is in `skip`" if is_skipped else "it is not decided step by step"
             remedy = "`spectrace check` checks it for the spec; list it in `not_checked`"
-            account.supply(NotChecked(Unchecked.PROPERTY, name, reason, remedy, None, is_skipped))
+            is_intended = is_skipped or name in liveness
+            account.supply(NotChecked(Unchecked.PROPERTY, name, reason, remedy, None, is_intended))
         account.use(Unchecked.PROPERTY, *checked)
         return account.list_unused()
 
@@ -431,6 +487,8 @@ class Validation(ABC):
         result = LogResult("accept", self, self.binding, search.rules, search, search.survey)
         result.thorough = search.thorough
         frontier = self.start(search)
+        result.audit = Audit(self.make_reference(search), self.budget) if self.budget else None
+        trails = TrailKeeper(frontier, result.audit, self.explains)
         past = deque[PastEvent]()
         events = self.events(search, result)
         for e, kind in events:
@@ -438,6 +496,7 @@ class Validation(ABC):
                 # Only configurations in which the same events have happened are reported.
                 search.frontier = [c for c in frontier if c.waiting == frontier[0].waiting]
                 return result
+            trails.shorten(frontier)
             successors = search.advance(frontier, e, kind)
             if search.statistics.is_void:
                 return result
@@ -537,6 +596,44 @@ class Validation(ABC):
                 yield e, kind
         if not result.lines:
             raise no_lines_error(self.logs)
+
+
+class TrailKeeper:
+    """Has the trails of a search audited in parts, and cuts them so that memory stays bounded.
+
+    It prefers a moment with one candidate, as the others' steps would waste the audit's budget.
+    """
+
+    def __init__(self, initial: list[Config], audit: Audit | None, keeps_all: bool) -> None:
+        for config in initial:
+            config.trail = Trail(None, config.state, is_replayed=config.is_wrong_start)
+        self._follow = audit.follow if audit else _count_events
+        self._keeps_all = keeps_all
+        self._events = self._links = 0  # since the last cut
+
+    def shorten(self, frontier: list[Config]) -> None:
+        self._events += 1
+        self._links += len(frontier)
+        most_events = MAX_TRAIL_EVENTS if len(frontier) > 1 else DIAGNOSIS_EVENTS
+        if self._events <= most_events and self._links <= MAX_TRAIL_LINKS:
+            return
+        self._events = self._links = 0
+        for trail in [config.trail for config in frontier if config.trail]:
+            if trail.checkpoint is None:
+                links = trail.unwind(to_checkpoint=True)
+                trail.checkpoint = self._follow(links)
+                if not self._keeps_all:
+                    links[0].previous = None
+
+
+def _count_events(links: list[Trail]) -> Checkpoint:
+    earlier = links[0].checkpoint or Checkpoint()
+    return Checkpoint(earlier.events + sum(link.decoded is not None for link in links[1:]))
+
+
+def choose_config(frontier: list[Config]) -> Config:
+    """The configuration whose explanation is audited and shown: it has the fewest silent steps."""
+    return min(frontier, key=lambda config: sum(config.used))
 
 
 def _needs_no_other_order(first: LogResult, lookahead: Lookahead) -> bool:

@@ -25,6 +25,8 @@ from spectrace.core.interface.machine import (
     Value,
 )
 from spectrace.core.interface.reports import NotChecked
+from spectrace.logs.validation.audit import Reference
+from spectrace.logs.validation.sizes import UsedInstance
 
 Names = Mapping[tuple[str, str], Value]  # a sort and a name in the code → the identity
 Given = Sequence[tuple[str, Type, Any]]  # arguments or variables, with their values in the code
@@ -69,6 +71,9 @@ class WatchedModel(ABC):
     """The properties that have needed a value that is too large."""
     omitted: Mapping[str, str] = {}
     """The properties of the spec that a watcher does not evaluate, with their places."""
+    liveness: Collection[str] = ()
+    """Those of them that no finite run violates."""
+    used: UsedInstance
     unapplied: Sequence[NotChecked] = ()
     """What else the files supply to no effect."""
     errors_hide_steps = True
@@ -87,6 +92,9 @@ class WatchedModel(ABC):
     @abstractmethod
     def present(self, key: str, names: Names) -> Presenter:
         """A presenter that calls identities as the code does."""
+
+    @abstractmethod
+    def make_reference(self) -> Reference: ...
 
     def initial_states(self) -> Iterator[State]:
         return self.machine.initial_states()

@@ -25,6 +25,7 @@ from typing import Any, Protocol
 
 from spectrace.core.interface.errors import Error, UnsupportedError
 from spectrace.core.interface.machine import ConversionError, UnreadableValue
+from spectrace.logs.validation.audit import LogAudit
 from spectrace.logs.watching.automaton import Edge, Node
 from spectrace.logs.watching.explanation import Explanation
 from spectrace.logs.watching.keys import KeyRecord, KeyTable
@@ -79,7 +80,11 @@ class Monitor:
         self._last_moment = 0
 
     def new_tally(self) -> Seen:
-        return Seen(self.model, self.options)
+        return Seen(self.model, self.options, self.summarise_audit)
+
+    def summarise_audit(self) -> LogAudit | None:
+        with self.lock:
+            return self.stepper.summarise_audit()
 
     @property
     def raises(self) -> bool:

@@ -9,6 +9,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from spectrace.core.interface.errors import arguments, suggest_name
+from spectrace.core.interface.runtime import Budget
 from spectrace.logs.watching.rejection import Rejection
 
 MAX_KEYS = 1_000_000
@@ -31,6 +32,7 @@ class WatchOptions:
     history: int  # steps of each key that are kept for a report
     intended: tuple[str, ...] = ()  # what the user has declared as `not_checked`
     is_strict: bool = False
+    budget: Budget | None = None  # of the audit
 
     def check_skip(self, model: str, properties: Sequence[str]) -> None:
         for skipped in set(self.skip) - set(properties):

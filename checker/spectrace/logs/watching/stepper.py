@@ -28,6 +28,7 @@ from spectrace.core.interface.machine import (
     search_breadth_first,
 )
 from spectrace.core.interface.runtime import with_deep_stack
+from spectrace.logs.validation.audit import Audit, LogAudit
 from spectrace.logs.watching.automaton import Automaton, Edge, Node
 from spectrace.logs.watching.model import LimitReached, ReportedStep
 from spectrace.logs.watching.options import WatchOptions
@@ -69,6 +70,16 @@ class Stepper:
         self.automaton = Automaton(self._compute)
         self.initial = self._make_node(self._list_initial())
         self.model.check_start(self.initial.candidates)
+        self._audit = options.budget and Audit(self.model.make_reference(), options.budget)
+        self._last: State = self.initial.candidates[0]  # after the last step that was computed
+        for state in self.initial.candidates:
+            if self._audit:
+                self._audit.start(state)
+
+    @with_deep_stack
+    def summarise_audit(self) -> LogAudit | None:
+        """Audits the last state. Raises AuditError."""
+        return self._audit.summarise(self._last) if self._audit else None
 
     def _list_initial(self) -> list[State]:
         """Returns the initial states that violate no property. It is an error if there are none."""
@@ -154,7 +165,9 @@ class Stepper:
 
         def take(candidate: Candidate) -> Iterator[Candidate]:
             nonlocal covered
-            for after, bits in self._follow(candidate, self.steps(candidate[0], reported)):
+            for after, bits in self._follow(
+                candidate, self.steps(candidate[0], reported), reported
+            ):
                 for observation in reported.observed:
                     if not observation.fits(after):
                         break
@@ -178,7 +191,9 @@ class Stepper:
         for action in self.silent:
             yield from self._follow(candidate, self.machine.steps(candidate[0], action))
 
-    def _follow(self, candidate: Candidate, steps: Iterable[Step]) -> Iterator[Candidate]:
+    def _follow(
+        self, candidate: Candidate, steps: Iterable[Step], reported: ReportedStep = ANY_STEPS
+    ) -> Iterator[Candidate]:
         """Yields the candidates after those steps that neither fail nor violate a property.
 
         An error that is a limit of the checker does not show that the step is impossible. It raises
@@ -194,6 +209,9 @@ class Stepper:
                 raise LimitReached(failure.error.describe())
             if after is not None and not failure:
                 self.model.check_state(after)
+                if self._audit:
+                    self._audit.add_step(before, step, dict(reported.arguments))
+                    self._last = after
                 yield after, covered | step.covered
 
     def _give_up(self) -> None:

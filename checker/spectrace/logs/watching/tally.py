@@ -8,6 +8,7 @@ rejections and the names in the counters are limited in number.
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Callable
 from typing import Any
 
 from spectrace.core.interface.machine import NEEDS_CHECK, Coverage
@@ -20,6 +21,7 @@ from spectrace.core.interface.reports import (
     intend,
     mark_intended,
 )
+from spectrace.logs.validation.audit import LogAudit
 from spectrace.logs.watching.model import WatchedModel
 from spectrace.logs.watching.options import WatchOptions
 from spectrace.logs.watching.rejection import Rejection
@@ -33,7 +35,10 @@ OTHERS = "other reasons"
 class Seen(CommandResult):
     """Counts of the reported steps, and the coverage of the spec. They grow as steps arrive."""
 
-    def __init__(self, model: WatchedModel, options: WatchOptions) -> None:
+    def __init__(
+        self, model: WatchedModel, options: WatchOptions, audit: Callable[[], LogAudit | None]
+    ) -> None:
+        self._summarise_audit = audit
         self.strict = options.is_strict
         self.spec = model.machine.name
         self.steps = 0  # that were checked or given up on
@@ -96,7 +101,10 @@ class Seen(CommandResult):
         for name, place in self._model.omitted.items():
             if name not in skipped:
                 remedy = f"leave it to `spectrace check`, and {DECLARE}"
-                entries.append(NotChecked(Unchecked.PROPERTY, name, NEEDS_CHECK, remedy, place))
+                is_live = name in self._model.liveness
+                entries.append(
+                    NotChecked(Unchecked.PROPERTY, name, NEEDS_CHECK, remedy, place, is_live)
+                )
         return mark_intended(
             entries, [*self._options.intended, *self._model.machine.intended], DeclaredIn.CALL
         )
@@ -106,6 +114,11 @@ class Seen(CommandResult):
         if self.rejected:
             return "reject"
         return "inconclusive" if self.unchecked else "accept"
+
+    @property
+    def audit(self) -> LogAudit | None:
+        """What the reference interpreter has replayed of the watcher's distinct steps."""
+        return self._summarise_audit()
 
     @property
     def coverage(self) -> Coverage:
@@ -128,11 +141,15 @@ class Seen(CommandResult):
         steps = f"{format_count(self.steps, 'step')} of {self.spec}"
         lines = [f"{self.verdict.upper()}: {steps}, {self.rejected:,} rejected"]
         lines += [f"  {line}" for line in self.format_not_checked(verbose)]
+        lines.append(f"  {self._model.used.describe()}")
+        if self.verdict == "accept" and (audit := self.audit):
+            lines.append(f"  {audit.describe()}")
         for rejection in self.rejections[:1]:
             lines += rejection.text.split("\n")
         return lines + self.coverage.lines()
 
     def data(self) -> dict[str, Any]:
+        audit = self.audit
         return {
             "spec": self.spec,
             "verdict": self.verdict,
@@ -142,6 +159,8 @@ class Seen(CommandResult):
             "unchecked": dict(self.unchecked),
             "ignored": dict(self.ignored),
             "not_checked": self.not_checked_data(),
+            "instance": self._model.used._asdict(),
+            "audit": audit and audit._asdict(),
             "coverage": self.coverage.data(),
         }
 

@@ -28,7 +28,7 @@ from contextlib import contextmanager, suppress
 from math import inf
 from typing import Any
 
-from spectrace.core.interface.errors import arguments
+from spectrace.core.interface.errors import AuditError, arguments
 from spectrace.core.interface.machine import name_of
 from spectrace.core.interface.reports import NotChecked
 from spectrace.core.interface.runtime import RESULT_OBSERVERS, call_after_fork
@@ -128,6 +128,10 @@ class Watcher:
                 key = value if type(value) is str else name_of(value)
             assert key is not None
             monitor.check(key, form, values, span)
+        except AuditError as error:  # it is not the code's fault, so it is no rejection
+            monitor.note_unchecked(error.text)
+            if monitor.raises:
+                raise
         except Exception as error:
             self._refuse(self._guess_key(arguments) if key is None else key, step, error, span)
 
@@ -329,6 +333,7 @@ class Watcher:
                     error.add_note(f"Before it:\n{seen.rejections[0]}")
                 raise
             self._flush(is_final=True)
+            monitor.summarise_audit()
         finally:
             with monitor.lock:
                 monitor.tallies = [tally for tally in monitor.tallies if tally is not seen]

@@ -12,6 +12,7 @@ are ignored here.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
@@ -36,6 +37,7 @@ from spectrace.core.spec.semantics.interpreter import (
     EvaluationError,
     EvaluationScope,
     evaluate,
+    replay,
     successors,
 )
 from spectrace.core.spec.semantics.refinement import is_abstract_step
@@ -114,6 +116,21 @@ class SpecMachine(StateMachine):
                     messages = outcome.received, outcome.sent
                     yield Step(each, outcome.choices, outcome.state, error, *messages)
 
+    def replay(self, state: State, step: Step, arguments: Mapping[str, Value]) -> State | None:
+        """Takes the step of another engine again, and returns the state after it.
+
+        Returns None unless it is enabled, has these arguments, and sends the same messages.
+        """
+        action = step.action.origin
+        for outcome in replay(self.instance, action, state, step.arguments, step.received):
+            if outcome.fault:
+                raise self.convert_error(outcome.fault)
+            sends_alike = Counter(outcome.sent) == Counter(step.sent)
+            fits = all(arguments.get(ir.base_name(name), x) == x for name, x in outcome.choices)
+            if sends_alike and fits:
+                return outcome.state
+        return None
+
     def _has_arguments(self, outcome: ActionOutcome, arguments: Mapping[str, Value]) -> bool:
         """Returns whether a step's choices and received message agree with the given arguments.
 
@@ -145,7 +162,7 @@ class SpecMachine(StateMachine):
         binder.messages = self.instance.messages
         phrase = self.phrases.read(text, "property", names=dict(names))
         e = binder.expr(phrase, {name: binder.type(t) for name, t in names.items()})
-        return Expression(partial(self._evaluate, e), e.type, free_names(e) & frozenset(names), e)
+        return Expression(partial(self.evaluate, e), e.type, free_names(e) & frozenset(names), e)
 
     def read(self, type: Type, plain: Any) -> Value:
         return self._reader.read(type, plain)
@@ -174,7 +191,7 @@ class SpecMachine(StateMachine):
         place = self.instance.model.place(error.node)
         return ModelError(error.text, place, error, is_limit=bool(error.needs))
 
-    def _evaluate(
+    def evaluate(
         self, e: ir.Expr, state: State, after: State | None = None, env: Mapping[str, Value] = EMPTY
     ) -> Value:
         try:
@@ -187,14 +204,14 @@ class SpecMachine(StateMachine):
     def _make_property(self, prop: model.Property) -> Property:
         def holds(before: State | None, state: State, _level: int) -> bool:
             if prop.kind == "step":
-                return before is None or bool(self._evaluate(prop.expr, before, state))
-            return bool(self._evaluate(prop.expr, state))
+                return before is None or bool(self.evaluate(prop.expr, before, state))
+            return bool(self.evaluate(prop.expr, state))
 
         return Property(prop.kind, prop.name, self.instance.model.place(prop), holds, prop)
 
     def _make_refinement(self, claim: BoundRefinement) -> Property:
         def map_state(state: State) -> State:
-            return {name: self._evaluate(e, state) for name, e in claim.mapping.items()}
+            return {name: self.evaluate(e, state) for name, e in claim.mapping.items()}
 
         def holds(before: State | None, state: State, _level: int) -> bool:
             source = None if before is None else map_state(before)

@@ -87,7 +87,7 @@ from spectrace.core.tla.semantics.terms import (
     substitute,
     walk,
 )
-from spectrace.core.tla.semantics.values import Function, make_function
+from spectrace.core.tla.semantics.values import Function, find_layers, make_function
 
 if TYPE_CHECKING:
     from random import Random
@@ -263,7 +263,9 @@ class NamedTlaMachine(TlaMachine):
                     leaf, bit = self._leaves[str(origin.action)]
                     values = tuple(solved[ARGUMENTS].items())
                     after = self.make_state(origin.state)
-                    steps.append(Step(leaf, values, after, None, None, (), bit, origin))
+                    bound = {name: solved[name] for name in solver.bound_names if name in solved}
+                    witness = solver.route, bound
+                    steps.append(Step(leaf, values, after, None, None, (), bit, origin, witness))
 
         try:
             self._run(None, solve)
@@ -371,14 +373,15 @@ class NamedTlaMachine(TlaMachine):
             parts.append((term, read, test, expressions.make_memo()))
 
         def holds(state: State) -> bool:
+            is_large = any(map(find_layers, state.values()))  # too large to hash
             for term, read, test, passed in parts:
                 values = read(state)
                 # `passed` has the values as keys, and under None the latest, which need no hashing.
-                if passed.get(None) != values and values not in passed:
+                if passed.get(None) != values and (is_large or values not in passed):
                     if not self._run(term, partial(test, self._enter(state))):
                         return False
                     if not term.has_effects:
-                        passed[values] = passed[None] = values
+                        passed[None if is_large else values] = passed[None] = values
             return True
 
         return holds
@@ -460,6 +463,8 @@ class NamedTlaMachine(TlaMachine):
     def _find_key(self, function: Value, key: Value) -> Value:
         """Returns the key of a function that matches `key`; None if there is none, or no
         function."""
+        if layers := find_layers(function):
+            return self.reader.find_key(make_pattern(key), layers.base)
         if type(function) not in (tuple, Function):
             return None
         return self.reader.find_key(make_pattern(key), as_mapping(function))

@@ -100,13 +100,19 @@ class TlaPresenter(Presenter):
     def list_unapplied(self) -> list[NotChecked]:
         """Returns the entries of the configuration that have no effect on following a real run.
 
-        They are its constraints, VIEW and SYMMETRY, and what the model omits anyway. Those that the
-        user has listed in `not_checked` are marked as intended.
+        They are its constraints, VIEW and SYMMETRY, and what the model omits anyway. The former
+        cannot hide a fault of a run, so they are intended, like those in `not_checked`.
         """
         model = self._model
         reason = "a real run is not bounded or reduced by it"
         entries = [
-            NotChecked(Unchecked.CONFIGURATION, formula.name, reason, "list it in `not_checked`")
+            NotChecked(
+                Unchecked.CONFIGURATION,
+                formula.name,
+                reason,
+                "only `check` applies it",
+                intended=True,
+            )
             for formula in filter(None, (*model.bounds, model.view, model.symmetry))
         ]
         return mark_intended([*entries, *model.omissions], model.intended, DeclaredIn.CONFIGURATION)

@@ -109,6 +109,11 @@ class RouteSolver(TracedActions):
         self._reader = reader
         self._inverter = Inverter(evaluator, reader)
         self._route = route.require_choices(given)
+        self.route = route
+        self.bound_names = [
+            *route.binders,
+            *(x for x in route.formula.free if x.kind is Kind.BOUND),
+        ]
         # The terms that the route passes for the given parameters.
         self._arguments = {name: x for name, x in route.arguments.items() if name in given}
         # For each bound name, the given choices to compare at its quantifier, with their terms.

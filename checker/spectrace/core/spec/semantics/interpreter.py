@@ -35,6 +35,7 @@ from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
 
 State = dict[str, Value]
 Env = dict[str, Value]
+CHOSEN = "#chosen"  # in the `env` of `replay`: the choices that the step has to make
 
 FRAMES_PER_CALL = 100  # the nested calls of Python that one call of a definition may take
 
@@ -361,12 +362,44 @@ def successors(instance: Instance, action: Transition, state: State) -> Iterator
             continue
         m = instance.messages[action.receive.message]
         for message in deliverable_messages(scope, m, env.get("self")):
-            bound = dict(zip(action.receive.fields, message.values, strict=False))
-            if action.receive.sender:
-                bound[action.receive.sender] = message.values[-1]
-            receiving = EvaluationScope(instance, consume_message(scope, m, message))
-            start = ActionOutcome(receiving.state, tuple(env.items()), message)
-            yield from _run(action.body, {**env, **bound}, receiving, start)
+            yield from _receive(action, message, env, scope, tuple(env.items()))
+
+
+def replay(
+    instance: Instance,
+    action: Transition,
+    state: State,
+    choices: tuple[tuple[str, Value], ...],
+    message: Rec | None,
+) -> Iterator[ActionOutcome]:
+    """Yields the one of `successors` with these choices and this message, without the others."""
+    scope = EvaluationScope(instance, state)
+    params = choices[: len(action.params)]
+    env = {**dict(params), CHOSEN: choices}
+    if not all(types.is_member(env[name], t) for name, t in action.params):
+        return
+    if action.receive is None:
+        yield from _run(action.body, env, scope, ActionOutcome(state, params))
+        return
+    m = instance.messages[action.receive.message]
+    if message is not None and message in deliverable_messages(scope, m, env.get("self")):
+        yield from _receive(action, message, env, scope, params)
+
+
+def _receive(
+    action: Transition,
+    message: Rec,
+    env: Env,
+    scope: EvaluationScope,
+    params: tuple[tuple[str, Value], ...],
+) -> Iterator[ActionOutcome]:
+    assert action.receive is not None and scope.instance is not None
+    bound = dict(zip(action.receive.fields, message.values, strict=False))
+    if action.receive.sender:
+        bound[action.receive.sender] = message.values[-1]
+    state = consume_message(scope, scope.instance.messages[message.name], message)
+    start = ActionOutcome(state, params, message)
+    return _run(action.body, {**env, **bound}, EvaluationScope(scope.instance, state), start)
 
 
 def _assignments(params: tuple[tuple[str, types.Type], ...]) -> Iterator[Env]:
@@ -464,11 +497,26 @@ def _choose(
 ) -> Iterator[ActionOutcome]:
     """Runs `rest`, the remainder of the action, once for each element that can be chosen."""
     body = (ir.Require(s.where, span=s.span), *rest)
-    for x in sort_elements(evaluate(s.domain, env, scope)):
+    if CHOSEN in env:
+        given = env[CHOSEN][len(so_far.choices) :][:1]
+        elements = [x for _, x in given if _is_element(x, s.domain, env, scope)]
+    else:
+        elements = sort_elements(evaluate(s.domain, env, scope))
+    for x in elements:
         inner = {**env, s.name: x}
         choices = (*so_far.choices, (s.name, x))
         chosen = ActionOutcome(so_far.state, choices, so_far.received, so_far.sent)
         yield from _run(body, inner, scope, chosen)
+
+
+def _is_element(x: Value, domain: ir.Expr, env: Env, scope: EvaluationScope) -> bool:
+    """Tests for membership, without listing all values of a type or all subsets."""
+    match domain:
+        case Apply(op="all"):
+            return types.is_member(x, domain.attr)
+        case Apply(op="subsets"):
+            return all(_is_element(item, domain.args[0], env, scope) for item in x)
+    return x in evaluate(domain, env, scope)
 
 
 def _assign(s: ir.Assign, env: Env, scope: EvaluationScope) -> State:

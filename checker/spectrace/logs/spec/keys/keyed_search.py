@@ -33,6 +33,7 @@ from math import inf
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.runtime import Budget
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import Getter
@@ -42,9 +43,11 @@ from spectrace.logs.files.lines import LogLine
 from spectrace.logs.spec.keys.keyed_binding import KeyedReader, Reading, check_comparisons
 from spectrace.logs.spec.keys.stuttering import StutterCheck
 from spectrace.logs.spec.validation import SpecValidation
+from spectrace.logs.validation.audit import Audit
 from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.rules import DecodedEvent, EventRule
 from spectrace.logs.validation.survey import FieldSurvey
+from spectrace.logs.validation.trail import Trail
 from spectrace.logs.watching.automaton import Automaton, Edge, Node
 from spectrace.logs.watching.timeline import UNDO, Interval, Timeline, TooManyOrders
 
@@ -89,9 +92,12 @@ class KeyedSearch:
         validation: The validation in the instance with one key.
         binding: The binding as the user wrote it.
         has_spans: Lines are spans, in the default order of OTLP.
+        budget: That of the audit, which replays the steps of each new edge.
     """
 
-    def __init__(self, validation: SpecValidation, binding: Binding, has_spans: bool) -> None:
+    def __init__(
+        self, validation: SpecValidation, binding: Binding, has_spans: bool, budget: Budget | None
+    ) -> None:
         assert binding.per is not None
         self.validation = validation
         self.binding = binding
@@ -101,13 +107,18 @@ class KeyedSearch:
         check_comparisons(self.rules, self.sort)
         self.reader = KeyedReader(self.rules, binding)
         # Each line is an event by itself: none are grouped, or compared with others by [[agree]].
-        self._is_simple = not (binding.agree or binding.group.by or binding.group.begin)
-        self.has_spans = has_spans and self._is_simple
+        self.is_simple = not (binding.agree or binding.group.by or binding.group.begin)
+        self.has_spans = has_spans and self.is_simple
         self.automaton = Automaton(self._compute)
         # While one key takes a step, the others stand still. The step properties must allow that.
         self.stuttering = StutterCheck(self.search.machine, self.sort, binding.skip)
         self.initial = self.make_node(validation.start(self.search), self.search.statistics.cut)
         self.stuttering.check_first_states(config.state for config in self.initial.candidates)
+        self.audit = budget and Audit(validation.make_reference(self.search), budget)
+        self.last = self.initial  # the node after the last event
+        for config in self.initial.candidates:
+            if self.audit and not config.is_wrong_start:
+                self.audit.start(config.state)
         self.survey = FieldSurvey(self.rules, self._list_uses)
         self.keys: dict[str, KeyState] = {}
         self.lines = 0
@@ -134,7 +145,7 @@ class KeyedSearch:
         Their counts of silent steps and their coverage are reset, as these would keep equal nodes
         apart.
         """
-        fresh = (replace(c, used=(0,) * len(c.used), covered=0) for c in configs)
+        fresh = (replace(c, used=(0,) * len(c.used), covered=0, trail=None) for c in configs)
         return self.automaton.node({_identify(config): config for config in fresh}, limit)
 
     def _compute(self, node: Node, reading: Reading) -> Edge:
@@ -144,8 +155,9 @@ class KeyedSearch:
             return Edge(None, None)
         self.search.statistics.cut = ""
         self.rules.decoder.keys_read.clear()
+        starts = [replace(c, trail=Trail.resume(c.state)) for c in node.candidates]
         # `happen` returns the configurations after the event, and sets `cut` if it reaches a limit.
-        configs = self.search.happen(list(node.candidates), decoded)
+        configs = self.search.happen(starts, decoded)
         self.reader.only_key(decoded.event)  # raises if the search has decoded several keys
         cut = self.search.statistics.cut
         if not configs:
@@ -155,6 +167,8 @@ class KeyedSearch:
         for config in configs:
             covered |= config.covered
             self.stuttering.check(config.state)
+            if self.audit and config.trail:
+                self.audit.add(config.trail)
         compared = tuple(id(comparison) for comparison, _ in (*decoded.before, *decoded.after))
         usage = Usage(covered, min((config.used for config in configs), key=sum), compared)
         return Edge(usage, self.make_node(configs, node.limit or cut), covered)
@@ -174,7 +188,7 @@ class KeyedSearch:
         lines: Iterable[LogLine]
         if self.has_spans:
             lines = merge(*logs, key=_start) if len(logs) > 1 else logs[0]
-        elif self._is_simple and is_by_file and not order.reorders:
+        elif self.is_simple and is_by_file and not order.reorders:
             lines = (line for log in logs for line in log) if len(logs) > 1 else logs[0]
         else:
             return order.events(logs)
@@ -206,7 +220,7 @@ class KeyedSearch:
             # finds the counters (`shape`) for a line. A later line with the same reading can
             # usually use them directly, and is kept as a sample only if it has a new kind of field.
             if reading.decoded:
-                if not (reading.shape and self._is_simple) or kind.branches or self.survey.unpacks:
+                if not (reading.shape and self.is_simple) or kind.branches or self.survey.unpacks:
                     reading.shape = self.survey.add(reading.decoded, event)
                 elif reading.shape.count(event.data):
                     self.survey.keep(reading.decoded, event, 0, reading.shape)
@@ -244,6 +258,7 @@ class KeyedSearch:
         state.past = (*state.past[1 - HISTORY :], (line.file, line.number, kind))
         kind.seen += 1
         self.usage[edge.event] += 1
+        self.last = edge.target or self.last
         self.explained += 1
 
     def run(self) -> Stop | None:
@@ -282,7 +297,9 @@ class SpanAgenda:
             self.followed.on_idle = self._settle_due
         for key, state, event, kind, reading in self.search.readings():
             start = event.data[otlp.START]
-            end = max(start, event.data[otlp.END]) + int(order.uncertainty)
+            end = max(start, event.data[otlp.END]) + int(
+                self.search.search.order.find_uncertainty(event)
+            )
             interval = Interval(start, end, reading, origin=(event, kind))
             if self._settle_due() if self.followed else self._settle_ended(start):
                 return self._stop

@@ -1,0 +1,80 @@
+"""The reference interpreter of `.spec` files, as the audit of a log needs it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping
+
+from spectrace.core.interface.machine import Expression, Property, Step
+from spectrace.core.interface.runtime import active_meter
+from spectrace.core.interface.spec import Bag, Id, Map, Rec, Sparse, SpecMachine, State, Value
+from spectrace.logs.compiled.layered import LayeredMap
+from spectrace.logs.compiled.steps import CompiledMachine
+from spectrace.logs.validation.audit import Reference
+
+SCALARS = frozenset([bool, int, str, Id, type(None)])
+
+
+class SpecReference(Reference):
+    """Replays the steps of a compiled machine. `list_unchecked` names the properties it omits."""
+
+    def __init__(
+        self, compiled: CompiledMachine, list_unchecked: Callable[[], Collection[str]]
+    ) -> None:
+        self.machine = SpecMachine(compiled.instance)
+        self.name = compiled.name
+        self.consumes_messages = compiled.instance.network != "set"
+        self.has_own_values = compiled.has_large_maps  # some are not of the interpreter's classes
+        self._compiled = compiled
+        self._list_unchecked = list_unchecked
+        variables = compiled.instance.vars.values()
+        self._declared = [var.name for var in variables if var.hidden not in ("network", "fault")]
+        self._networks = [var.name for var in variables if var.hidden == "network"]
+        self._simplified: dict[str, tuple[Value, Value]] = {}  # each variable's last value
+
+    def list_properties(self) -> list[Property]:
+        unchecked = self._list_unchecked()
+        return [prop for prop in self.machine.properties if prop.name not in unchecked]
+
+    def allows(self, before: State, step: Step, after: State, given: Mapping[str, Value]) -> bool:
+        is_outside = self._compiled.network_outside
+        if is_outside and step.received is not None:
+            before = self._compiled.add_message(before, step.received)
+        replayed = self.machine.replay(before, step, given)
+        if replayed is None:
+            return False
+        compared = self.machine.variables.keys() - (self._networks if is_outside else ())
+        return all(replayed[name] == after[name] for name in compared)
+
+    def is_same(self, one: State, other: State) -> bool:
+        # Between two steps, the network may get a duplicate or a message from outside the log.
+        return one is other or all(one[name] == other[name] for name in self._declared)
+
+    def evaluate(self, e: Expression, state: State, after: State, env: dict[str, Value]) -> Value:
+        return self.machine.evaluate(e.origin, state, after, env)
+
+    def simplify(self, state: State) -> State:
+        if not self.has_own_values:
+            return state
+        known = self._simplified
+        for name in self.machine.variables:
+            if name not in known or known[name][0] is not state[name]:
+                known[name] = state[name], _simplify(state[name])
+        return {name: simple for name, (_, simple) in known.items()}
+
+
+def _simplify(value: Value) -> Value:
+    """A copy of a value with plain maps and tuples in place of layered and shared ones."""
+    if type(value) in SCALARS or not isinstance(value, tuple | frozenset | Map | Bag):
+        return value
+    if type(value) is LayeredMap and SCALARS.issuperset(map(type, value.values())):
+        return Map(value.items())
+    if meter := active_meter():
+        meter.spend(2 + 2 * len(value))
+    if isinstance(value, Rec):
+        return Rec(value.name, _simplify(value.values))
+    if isinstance(value, tuple | frozenset):
+        return (tuple if isinstance(value, tuple) else frozenset)(map(_simplify, value))
+    items = {_simplify(key): _simplify(item) for key, item in value.items()}
+    if isinstance(value, Sparse):
+        return Sparse(_simplify(value.rest), items)
+    return Map(items) if isinstance(value, Map) else Bag(items)

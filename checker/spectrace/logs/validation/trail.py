@@ -1,0 +1,60 @@
+"""The steps that have led to a candidate state, for the audit and the explanation of a log.
+
+A `Trail` is a linked list from the latest event backwards, so candidates share their prefixes.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from spectrace.core.interface.machine import State, Step, Value
+from spectrace.logs.validation.rules import DecodedEvent
+
+# The state before a step, the step, and the arguments that the log has given for it.
+Move = tuple[State, Step, Mapping[str, Value]]
+
+
+class Checkpoint(NamedTuple):
+    """What the audit has found on a trail, up to some link."""
+
+    events: int = 0
+    steps: int = 0
+    replayed: int = 0
+    in_transit: Counter[Value] | None = None  # None: messages are not counted
+    disagreement: str = ""
+
+
+@dataclass(slots=True, eq=False, repr=False)
+class Trail:
+    """The steps of one event, or some that left no line, and the state after them."""
+
+    previous: Trail | None
+    state: State
+    # A function stands for one move. Most moves of a long log are never looked at.
+    taken: tuple[Move, ...] | Callable[[], Move] = ()
+    decoded: DecodedEvent | None = None  # None if the steps left no line
+    # A killed process took these steps in an earlier state. Only their messages matter here.
+    is_earlier: bool = False
+    is_replayed: bool = False
+    checkpoint: Checkpoint | None = None
+
+    @property
+    def moves(self) -> tuple[Move, ...]:
+        return (self.taken(),) if callable(self.taken) else self.taken
+
+    @staticmethod
+    def resume(state: State) -> Trail:
+        """A trail from a state that is audited elsewhere."""
+        return Trail(None, state, checkpoint=Checkpoint())
+
+    def unwind(self, to_checkpoint: bool = False) -> list[Trail]:
+        """The links up to this one, from the first that is kept or from the last checkpoint."""
+        link = self
+        links = [link]
+        while link.previous and not (to_checkpoint and link.checkpoint):
+            link = link.previous
+            links.append(link)
+        return links[::-1]

@@ -1,0 +1,46 @@
+"""The reference interpreter replays the records of runs."""
+
+from pathlib import Path
+
+import pytest
+
+import spectrace
+from spectrace.core.base.errors import AuditError
+from spectrace_impl.records.follower import Follower
+
+SPEC = """protocol bells
+sort Door
+network {network}
+message Ring(n: 1..3)
+process Door
+    var rung: 0..3 = 0
+    action Press
+        require rung < 3
+        rung += 1
+        choose other in Door
+        send Ring(rung) to other
+    on Ring(n)
+        require n > 0
+instance two: Door = 2
+"""
+
+
+@pytest.mark.parametrize("network", ["set", "bag", "fifo"])
+def test_a_record_is_audited_and_explained(network, monkeypatch, tmp_path):
+    monkeypatch.chdir(tmp_path)
+    spec = Path("bells.spec")
+    text = SPEC.format(network=network)
+    spec.write_text(
+        text + "invariant Caused: (sent Ring(2)) implies exists d: Door. rung[d] >= 2\n"
+    )
+    spectrace.run(spec, seed=1, record="run.ndjson")
+    result = spectrace.validate(spec, "run.ndjson", explain=True, output="t.itf.json")
+    assert result.audit.complete and result.audit.steps == len(result.explanation.trace) == 12
+    assert "(run.ndjson:" in str(result) and "(run.ndjson:" in str(spectrace.show("t.itf.json"))
+    assert result.data()["explanation"][-1]["place"]
+
+    spec.write_text(text + "invariant Quiet: not sent Ring(2)\n")
+    assert "Quiet is violated" in str(spectrace.validate(spec, "run.ndjson"))
+    monkeypatch.setattr(Follower, "_check", lambda *_: None)
+    with pytest.raises(AuditError, match="Quiet is false"):
+        spectrace.validate(spec, "run.ndjson")
