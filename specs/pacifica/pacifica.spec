@@ -7,6 +7,7 @@ param max_version: int                              # how often the configuratio
 param max_log: int
 param checks_version: bool = true                   # false: the manager takes every new configuration
 param waits_for_new: bool = true                    # false: the primary does not wait for a server that it adds
+param reports_gaps: bool = false                    # true: a non-member tells the primary where its log ends
 
 assume servers >= 2 and max_version >= 0 and max_log >= 1
 
@@ -75,7 +76,9 @@ process Server
         discard v < version
         require v == version
         let upto = first + len(commands)
-        if agreed == v
+        if reports_gaps and agreed == v and self not in members and first > len(log)
+            send Prepared(v, len(log)) to p
+        elif agreed == v
             require first <= len(log)
             if upto > len(log)
                 log := log[0:first] + commands

@@ -110,6 +110,16 @@ def test_an_idle_run_names_its_bound(tmp_path, settings, clients):
 
 
 @pytest.mark.slow
+def test_a_server_outside_the_configuration_of_pacifica_catches_up():
+    options = {"faults": "crash=0.4,partition=1,loss=0.2,delay", "duration": 10, "seed": 4}
+    assert spectrace.run(
+        "pacifica", sizes={"reports_gaps": False}, clients=2, **options
+    ).progress.stalls
+    run = spectrace.run("pacifica", clients=2, **options)
+    assert (run.verdict, run.progress.stalls) == ("nothing_found", [])
+
+
+@pytest.mark.slow
 def test_a_replica_has_to_catch_up():
     options = {"nodes": 3, "clients": 1, "faults": "loss", "duration": 2, "check": False}
     stalls = spectrace.run("multi_paxos", sizes={"asks": False}, **options).progress.stalls
