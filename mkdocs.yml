@@ -122,5 +122,6 @@ nav:
       - Contributing: CONTRIBUTING.md
       - architecture.md
       - internals/search.md
+      - internals/reduction.md
       - internals/proofs.md
       - Design decisions: decisions/README.md

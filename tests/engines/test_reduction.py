@@ -24,9 +24,10 @@ from spectrace.core.checking.spec.loader import make_test
 from spectrace.core.checking.testing import run_case
 from spectrace.core.engines.native.run import Exploration
 from spectrace.core.engines.reduction.build import build_reduction
-from spectrace.core.engines.reduction.explore import explore_reduced
+from spectrace.core.engines.reduction.explore import ReducedSearch
 from spectrace.core.engines.reduction.renaming import exchange
 from spectrace.core.engines.results import Limits
+from spectrace.core.sizing.widening import with_unlimited_capacities
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.instance import Instance
@@ -143,7 +144,7 @@ def test_thousands_of_small_protocols(chunk: int) -> None:
 )
 @pytest.mark.mostly_long(every=2)
 def test_reduced_state_counts(name: str, instance: str, most: int) -> None:
-    result = spectrace.check(load(name), instance, reduce=True)
+    result = spectrace.check(load(name), instance, reduce=True, max_depth=1000)  # single steps
     assert result.verdict == "holds" and result.exhaustive and result.reduced
     assert result.distinct_states <= most
 
@@ -183,7 +184,9 @@ def assert_same_verdict(name: str, decl: str) -> None:
     unreduced = Exploration(instance)
     full = unreduced.run(limits)
     unreduced.close()
-    reducing, reduced = explore_reduced(instance, limits, True, True, 1, None)
+    search = ReducedSearch(with_unlimited_capacities(instance))
+    search.takes_macro_steps = False
+    reducing, reduced = search.explore(instance, limits)
     reducing.close()
     if full.stopped_by in (None, "event"):
         assert [summary(reduced), reduced.distinct_states <= full.distinct_states] == [
@@ -285,9 +288,9 @@ def test_obstacles_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
         "ClientTick changes variables of Client",
     ]
     assert "  not reduced further: ServiceTick changes variables of Service" in result.lines()
-    monkeypatch.setattr("spectrace.core.engines.reduction.graph.MAX_STEPS", 100)
+    monkeypatch.setattr("spectrace.core.engines.reduction.explore.SET_BUDGETS", ((100, None),))
     result = spectrace.check(load("paxos"), "small", reduce=True)
-    assert result.verdict == "holds" and "Proposer has more than 100 steps" in result.obstacles
+    assert result.verdict == "holds" and "Proposer has more than 50 steps" in result.obstacles
 
 
 GROWING = """
@@ -331,8 +334,9 @@ def test_liveness_disables_the_reduction() -> None:
 @pytest.mark.slow(drafts=True)
 def test_a_long_search_says_what_merging_would_save(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.core.checking.spec.search.ADVICE_AFTER_SECONDS", 0.0)
-    monkeypatch.setattr("spectrace.core.engines.reduction.explore.ADVICE_SECONDS", 300.0)
-    monkeypatch.setattr("spectrace.core.engines.reduction.explore.ADVICE_SHARE", 1e9)
+    monkeypatch.setattr("spectrace.core.engines.reduction.advice.ADVICE_SECONDS", 300.0)
+    monkeypatch.setattr("spectrace.core.engines.reduction.advice.ADVICE_SHARE", 1e9)
+    monkeypatch.setattr("spectrace.core.engines.reduction.advice.list_postponed", lambda _: [])
     assert (
         "--reduce would explore 4 times fewer states"
         in spectrace.check(load("paxos"), "four_acceptors").advice

@@ -113,6 +113,7 @@ GROUPS: list[Values] = [
     {"engines.smt.cells.MAX_CASES": 2},
     {"proving.lemmas.search.MAX_STATES": 1, "proving.lemmas.pool.FIRST_ROWS": 64},
     DIVIDED_AUDIT,
+    {"engines.reduction.explore.FEW_STATES": 1},
 ]
 
 

@@ -32,6 +32,7 @@ HERE = Path(__file__).parent
 WRONG = HERE / "wrong.json"
 MAX_STATES = 200_000  # a bug may make the search endless
 MAX_CPU_SECONDS = 60
+REDUCED = {"reduce": True, "max_depth": 1000}  # single steps, for which all tables are built
 
 SPECS = {
     "raft": {"spec": "raft", "instance": "small"},
@@ -108,7 +109,7 @@ def check(model, area, bug):
         return run_audit(self, *limits)
 
     audit.SearchAudit.run = record_and_run
-    request = (SPECS | MODULES)[model] | ({"reduce": True} if area == "reduction" else {})
+    request = (SPECS | MODULES)[model] | (REDUCED if area == "reduction" else {})
     try:
         result = spectrace.check(**request, threads=1, swarm=False, max_states=MAX_STATES)
     except Disagreement:

@@ -95,6 +95,9 @@ class SearchOptions:
     suggests_flags: bool = False
     """May a long search of TLA+ suggest `--reduce`, which only `check` has?"""
 
+    single_steps: bool = False
+    """`reduce` must join no steps, so that a counterexample is a shortest one."""
+
     def __post_init__(self) -> None:
         if self.ray:
             require_posix("check --ray")

@@ -246,7 +246,7 @@ def _search_for_test(
     result = check_model(model, replace(options, limits=trial_limits), end)
     if result.stopped_by != StopCause.STATES:
         return result
-    return check_model(model, replace(options, reduce=True), end)
+    return check_model(model, replace(options, reduce=True, single_steps=True), end)
 
 
 def symmetry_settings(expect: Expect, has_view: bool = False) -> list[bool]:

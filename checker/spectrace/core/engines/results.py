@@ -318,6 +318,10 @@ class Result(LazilyReported):
     """What the engines know to have left out. The report adds the rest of `not_checked`."""
     resumed: bool = field(default=False, repr=False, compare=False)
     """Has the search continued a saved one? Then `seconds` are those of the last run only."""
+    macro_steps: bool = field(default=False, repr=False)
+    """Has `--reduce` joined steps? Then `depth` counts these, and traces need not be shortest."""
+    unreduced: list[str] = field(default_factory=list, repr=False)
+    """What keeps `--reduce` from postponing each action, or from taking it at once."""
 
     def __str__(self) -> str:
         return super().__str__() if self.reporter else repr(self)

@@ -60,7 +60,8 @@ def expectation_data(expect: Expect | None) -> dict[str, Any] | None:
 def get_count(name: str, result: Result) -> int | None:
     """The value of a count that `expect` names, or None if this run does not have it."""
     if name == "length":
-        return None if result.trace is None or result.swarm else len(result.trace)
+        may_be_longer = result.swarm or result.macro_steps
+        return None if result.trace is None or may_be_longer else len(result.trace)
     if result.reduced or result.swarm:
         return None
     match name:

@@ -219,6 +219,7 @@ class SpecReport(SearchReport):
         if verbose or result.verdict is Verdict.UNKNOWN:
             yield from verdicts.describe_capacities(instance, result)
         if verbose:
+            yield from result.unreduced
             yield from (line.plain.strip() for line in text.format_witnesses(result))
         if result.verdict is not Verdict.UNKNOWN and (verbose or self.has_failed or self.problems):
             yield from verdicts.describe_expectation(instance.expect, self.problems, result)

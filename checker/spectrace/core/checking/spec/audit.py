@@ -74,8 +74,13 @@ def audit_instance(
         plain = replace(plain, temporal=(), refinements=())
     # The reduction drops useless messages, so they do not count against a declared capacity.
     model = make_audited(plain, exploration.deadlock, result.reduced)
-    audit = make_audit(model, SpecEngine(exploration, plain, meter), result, meter)
-    return audit.run(exploration.end, limits.max_memory)
+    engine = SpecEngine(exploration, plain, meter)
+    if result.macro_steps:
+        from spectrace.core.checking.spec.audit_coverage import CoverageAudit
+
+        coverage = CoverageAudit(model, engine, result, meter, exploration)
+        return coverage.run(exploration.end, limits.max_memory)
+    return make_audit(model, engine, result, meter).run(exploration.end, limits.max_memory)
 
 
 class SpecEngine:

@@ -47,11 +47,13 @@ if TYPE_CHECKING:
     from spectrace.core.engines.native.run import Exploration
     from spectrace.core.engines.native.searching.checkpoint import SearchFolder
     from spectrace.core.engines.python.explore import ReferenceSearch
+    from spectrace.core.engines.reduction.explore import ReducedSearch
     from spectrace.core.spec.typed.instance import Instance
     from spectrace.core.spec.typed.ir import Expr
     from spectrace.core.spec.typed.model import Model
 
 ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
+SHORTENING_STATES = 1 << 18  # searched for a shorter counterexample than macro steps have given
 RESUMABLE_STOPS = (
     StopCause.STATES,
     StopCause.DEPTH,
@@ -157,8 +159,12 @@ def _search_once(
         instance, result = widening.explore_with_widening(
             instance, limits, attempt, checkpoints is None, masks
         )
+    if result.macro_steps and result.trace is not None:
+        result = native.shorten(instance, result, end)
+    has_trace = result.trace is not None or result.witness_traces
+    shown = native.reduced.plain if native.reduced and result.reduced and has_trace else None
     result.omit(*map(describe_saved_search, doubts))
-    return SpecConclusion(result, instance, end=end), native.checkpoints
+    return SpecConclusion(result, instance, shown, end), native.checkpoints
 
 
 def search_for_lasso(
@@ -322,6 +328,7 @@ class NativeSearch:
         self._earlier: PreviousSearch | None = None
         self._is_long = False  # does the last attempt predict that optimised code will pay?
         self._has_searched = False
+        self.reduced: ReducedSearch | None = None
 
     def attempt(self, instance: Instance, limits: Limits, is_trial: bool) -> Result:
         """Searches once with the capacities of this instance. An overflow is a result too.
@@ -352,17 +359,7 @@ class NativeSearch:
 
             refinement.KERNELS.load()  # load now, outside the time limit
         if options.reduce:
-            from spectrace.core.engines.reduction.explore import explore_reduced
-
-            return explore_reduced(
-                instance,
-                limits,
-                options.symmetry,
-                options.deadlock,
-                options.threads,
-                options.progress,
-                spill,
-            )
+            return self._explore_reduced(instance, limits, spill, is_trial)
         exploration = self._make_exploration(instance)
         exploration.earlier = self._earlier
         exploration.is_long = self._is_long
@@ -372,6 +369,35 @@ class NativeSearch:
         self.checkpoints = self.checkpoints or exploration.disk_folder
         self._has_searched = True
         return exploration, result
+
+    def _explore_reduced(
+        self,
+        instance: Instance,
+        limits: Limits,
+        spill: Callable[[], SearchFolder] | None,
+        is_trial: bool,
+    ) -> tuple[Exploration, Result]:
+        from spectrace.core.engines.reduction.explore import ReducedSearch
+
+        options = self.options
+        if self.reduced is None:
+            plain = widening.with_unlimited_capacities(instance)
+            self.reduced = ReducedSearch(
+                plain, options.symmetry, options.deadlock, options.threads, options.progress
+            )
+        if options.single_steps or options.deepest:
+            self.reduced.takes_macro_steps = False
+        return self.reduced.explore(instance, limits, spill, is_trial)
+
+    def shorten(self, instance: Instance, failure: Result, end: float | None) -> Result:
+        """Returns the failure that a brief search by single steps finds, or else the given one."""
+        self.options = replace(self.options, single_steps=True)
+        self.spill = None
+        limits = shorten_limits(self.options.limits, end)
+        states = min(SHORTENING_STATES, limits.max_states or SHORTENING_STATES)
+        limits = replace(limits, max_states=states)
+        _, result = widening.explore_with_widening(instance, limits, self.attempt, small=False)
+        return failure if result.trace is None else result
 
     def _adapt_folders(
         self, instance: Instance
@@ -427,10 +453,13 @@ class NativeSearch:
                 result.needed, result.growing = widening.measure_usage(exploration, result)
         was_slow = result.seconds["explore"] > ADVICE_AFTER_SECONDS
         if was_slow and not (options.reduce or instance.view or widening.has_overflowed(result)):
-            from spectrace.core.engines.reduction.explore import estimate_gain
+            from spectrace.core.engines.reduction.advice import estimate_gain
 
             with recording_bugs(result.internal_errors, "hint"):
-                result.advice = estimate_gain(exploration)
+                plain = widening.with_unlimited_capacities(instance)
+                result.advice = estimate_gain(exploration, plain)
+        if self.reduced and result.macro_steps and not widening.has_overflowed(result):
+            result.witnesses = self.reduced.measure_witnesses(exploration, result)
         result.witness_traces = {
             name: exploration.witness(name)
             for name in options.witnesses

@@ -127,21 +127,13 @@ class ReductionTables:
         if len(self.numbers) + len(messages) > LIST_MASK_WORDS * WORD:
             return None
         self.kinds += sorted(own_kinds)
-        list_layout = layout(t)
-        array = list_layout.array
-        (length,) = list_layout.parts
-        assert array
-        size = 1 if array.per else array.words
+        size = layout(t.elem).words
         slots = 1 << (2 * len(messages)).bit_length()
         table = np.zeros((slots, 1 + size), np.uint64)
         for x in messages:
             number = self.numbers[x] = len(self.numbers)
             _insert(table, number + 1, pack(t.elem, x))
-        # The word, shift and width of the list's length, and the word and shift of its first
-        # element.
-        count = place.word + length.word, place.shift + length.shift, t.cap.bit_length()
-        first = place.word + array.slot.word, place.shift + array.slot.shift
-        return *count, *first, array.per, array.bits, size, slots, self._keep_alive(table)
+        return *describe_list(place, t), slots, self._keep_alive(table)
 
     # processes
 
@@ -153,13 +145,7 @@ class ReductionTables:
         for name in process.variables:
             slot = self.row_layout.slots[name]
             t = self.row_layout.types[name]
-            if process.me is not None and isinstance(t, MapOf):
-                array = layout(t).array
-                assert array
-                inner = array.at(rank(t.key, process.me))
-                t = t.val
-                slot = Slot(slot.word + inner.word, slot.shift + inner.shift)
-            yield slot, t
+            yield (slot, t) if process.me is None else locate_entry(slot, t, process.me)
 
     def _process_record(self, process: ProcessReduction) -> tuple[int, ...]:
         """Builds the hash table of a process's local states, and returns its record."""
@@ -199,6 +185,24 @@ class ReductionTables:
             size,
             self._keep_alive(table),
         )
+
+
+def locate_entry(slot: Slot, t: Type, key: Value) -> tuple[Slot, Type]:
+    """The position and the type of one entry of a map."""
+    array = layout(t).array
+    assert array and isinstance(t, MapOf)
+    inner = array.at(rank(t.key, key))
+    return Slot(slot.word + inner.word, slot.shift + inner.shift), t.val
+
+
+def describe_list(place: Slot, t: Type) -> tuple[int, ...]:
+    """The fields of a list's record that say where its length and its elements are."""
+    array = layout(t).array
+    assert array
+    (length,) = layout(t).parts
+    count = place.word + length.word, place.shift + length.shift, array.n.bit_length()
+    first = place.word + array.slot.word, place.shift + array.slot.shift
+    return *count, *first, array.per, array.bits, array.words
 
 
 def _insert(table: NDArray[np.uint64], number: int, key: list[int], *rest: int) -> None:

@@ -10,8 +10,8 @@ Both are computed before the search, from each process's graph of local states. 
 bisimilar, so verdicts and the lengths of shortest counterexamples are preserved; only the number of
 states shrinks.
 
-Partial-order reduction would hardly help: invariants read the votes, so nearly every step is
-visible.
+Larger searches also postpone invisible steps and take sends at once. docs/internals/reduction.md
+explains these two reductions, and explore.py combines all three.
 
 A process reads only its own variables, its parameters and the received message, so its local states
 form a graph that is far smaller than the global one. The local graphs of all processes are explored

@@ -21,7 +21,11 @@ from collections.abc import Collection, Hashable, Iterator
 from dataclasses import dataclass
 
 from spectrace.core.engines.reduction.classes import BisimulationClasses
-from spectrace.core.engines.reduction.graph import TooManyLocalStates, explore_processes
+from spectrace.core.engines.reduction.graph import (
+    TooManyLocalStates,
+    TooManySteps,
+    explore_processes,
+)
 from spectrace.core.engines.reduction.local import (
     OWN_KINDS,
     IsolatedProcess,
@@ -47,24 +51,29 @@ class Analysis:
     representatives: list[dict[int, Local]]  # for each graph, by class
     kinds: frozenset[str]  # the kinds of messages that are dropped once no process can use them
     obstacles: list[str]  # reasons that prevent further reduction
+    exceeds_budget: bool
 
 
-def build_reduction(instance: Instance, strict: bool = False) -> tuple[Reduction, list[str]]:
+def build_reduction(
+    instance: Instance, strict: bool = False, budget: int | None = None
+) -> tuple[Reduction, list[str]]:
     """Returns the reduction of an instance, and the reasons that prevent more.
 
     `strict`: keep stuttering steps, so that deadlocks are preserved.
+    `budget`: as for `explore_processes`.
     """
     # In a bag or fifo network, a step that keeps the local state may still consume a message.
     strict = strict or instance.network != "set"
-    analysis = analyse(instance, strict)
+    analysis = analyse(instance, strict, budget)
     processes: list[ProcessReduction] = []
     for classes, chosen in zip(analysis.classes, analysis.representatives, strict=True):
         processes += _make_reductions(classes, chosen)
     networks = frozenset(instance.messages[kind].var for kind in analysis.kinds)
-    return Reduction(tuple(processes), analysis.kinds, strict, networks), analysis.obstacles
+    tables = Reduction(tuple(processes), analysis.kinds, strict, networks, analysis.exceeds_budget)
+    return tables, analysis.obstacles
 
 
-def analyse(instance: Instance, strict: bool = False) -> Analysis:
+def analyse(instance: Instance, strict: bool = False, budget: int | None = None) -> Analysis:
     """Explores each process in isolation, and partitions its local states."""
     observed = find_surroundings(instance, strict)
     obstacles = []
@@ -79,18 +88,21 @@ def analyse(instance: Instance, strict: bool = False) -> Analysis:
 
     # A process that is given up makes its messages foreign, so the others are explored again.
     graphs = None
+    exceeds_budget = False
     while graphs is None:
         foreign = _find_foreign_kinds(instance, isolated.keys())
         try:
-            graphs = explore_processes(instance, list(isolated.values()), foreign)
+            graphs = explore_processes(instance, list(isolated.values()), foreign, budget)
         except TooManyLocalStates as error:
             obstacles.append(str(error))
+            exceeds_budget |= isinstance(error, TooManySteps)
             del isolated[error.process]
 
     kinds = _find_droppable_kinds(instance, isolated.keys(), observed)
     persistent = _find_persistent_kinds(instance)
     classes = [BisimulationClasses(graph, strict, persistent) for graph in graphs]
-    return Analysis(classes, _refine_to_fixpoint(instance, classes, kinds), kinds, obstacles)
+    representatives = _refine_to_fixpoint(instance, classes, kinds)
+    return Analysis(classes, representatives, kinds, obstacles, exceeds_budget)
 
 
 def _find_persistent_kinds(instance: Instance) -> frozenset[str]:

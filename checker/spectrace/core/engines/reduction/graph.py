@@ -99,8 +99,15 @@ class TooManyLocalStates(Exception):
         self.process = process
 
 
+class TooManySteps(TooManyLocalStates):
+    """A larger budget might suffice."""
+
+
 def explore_processes(
-    instance: Instance, processes: list[IsolatedProcess], unknown: set[str]
+    instance: Instance,
+    processes: list[IsolatedProcess],
+    unknown: set[str],
+    budget: int | None = None,
 ) -> list[LocalGraph]:
     """Returns the graphs of these processes. Raises TooManyLocalStates.
 
@@ -108,13 +115,16 @@ def explore_processes(
     each.
 
     `unknown`: kinds of messages that may arrive with any content.
+    `budget`: the steps for all graphs of a kind of process together, in place of MAX_STEPS each.
     """
     first = next(initial_states(instance), None)
     if first is None:
         return []
     base = _without_faults(instance, first)
     explorers = [
-        explorer for process in processes for explorer in _make_explorers(instance, process, base)
+        explorer
+        for process in processes
+        for explorer in _make_explorers(instance, process, base, budget)
     ]
     offered = set[Rec]()
 
@@ -158,7 +168,7 @@ def _list_contents(instance: Instance, kind: str, receiver: str) -> Iterator[Rec
 
 
 def _make_explorers(
-    instance: Instance, process: IsolatedProcess, base: State
+    instance: Instance, process: IsolatedProcess, base: State, budget: int | None
 ) -> Iterator[_ProcessExplorer]:
     """One explorer for each process of this kind; symmetric processes share one."""
     messages = {**instance.messages, **process.notes}
@@ -178,7 +188,12 @@ def _make_explorers(
     else:
         groups = [[identity] for identity in values(process.identity)]
     for identities in groups:
-        yield _ProcessExplorer(instance, LocalGraph(process, identities), compiled, base, starts)
+        explorer = _ProcessExplorer(
+            instance, LocalGraph(process, identities), compiled, base, starts
+        )
+        if budget is not None:
+            explorer.max_steps = budget // len(groups)
+        yield explorer
 
 
 def _list_starts(instance: Instance, process: IsolatedProcess) -> list[State]:
@@ -259,6 +274,7 @@ class _ProcessExplorer:
         # for each state, how many inbox messages were tried; -1: not expanded yet
         self.tried: list[int] = []
         self.count = 0  # steps so far, weighted by their cost
+        self.max_steps = MAX_STEPS
         self.weight = 1  # of a step from the state that is being expanded
         self.growing = [v for v in graph.process.variables if _grows(instance.vars[v].type)]
         for s in starts:
@@ -351,14 +367,14 @@ class _ProcessExplorer:
 
     def _count_steps(self, more: int) -> None:
         self.count += more * self.weight
-        if self.count <= MAX_STEPS:
+        if self.count <= self.max_steps:
             return
         name = self.graph.process.name
         if self.weight == 1:
-            raise TooManyLocalStates(name, f"{name} has more than {MAX_STEPS:,} steps")
+            raise TooManySteps(name, f"{name} has more than {self.max_steps:,} steps")
         variables = ", ".join(f"`{v}`" for v in self.growing)
         condition = f"if {name} receives messages repeatedly and in any order"
-        raise TooManyLocalStates(name, f"{variables} can grow too large {condition}")
+        raise TooManySteps(name, f"{variables} can grow too large {condition}")
 
     def _discards(self, state: State, message: Rec) -> bool | None:
         """True if the message is discarded, None if it is not, False if the condition faults."""

@@ -267,8 +267,9 @@ def format_witnesses(result: Result) -> Lines:
     """When each `reachable` property was first reached; nothing if the check failed."""
     if result.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN):
         return []
+    reached = "reached" if result.macro_steps else "first reached"
     return [
-        Text(f"  {name} first reached after {format_count(depth, 'step')}")
+        Text(f"  {name} {reached} after {format_count(depth, 'step')}")
         for name, depth in result.witnesses.items()
     ]
 

@@ -39,6 +39,18 @@ class Reduction:
     """Are stuttering steps preserved? Only then is a state without steps certainly a deadlock."""
     networks: frozenset[str]
     """The variables with messages of these kinds."""
+    exceeds_budget: bool = False
+    """Might a longer analysis reduce more processes?"""
+
+    def find_merged_variables(self) -> set[str]:
+        """The variables in which some local state differs from its representative."""
+        return {
+            variable
+            for process in self.processes
+            for state, (representative, _) in process.states.items()
+            for variable, old, new in zip(process.variables, state, representative, strict=True)
+            if old != new
+        }
 
     def light(self, state: dict[str, Value]) -> dict[str, Value]:
         """Returns the representative of a state.

@@ -10,7 +10,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.core.engines.native.kernels.event_fields import EVENT_WORDS
-from spectrace.core.engines.native.searching.memory import address_of, allocate_private
+from spectrace.core.engines.native.searching.memory import Region, address_of, allocate_private
 from spectrace.core.engines.native.searching.worker import Rows, first_cap
 
 
@@ -61,7 +61,8 @@ class Expander:
         self._function = wrap_function(address, 5)
         self._out = allocate_successors(first_cap(words), words)
         self.stats = np.zeros(actions or 1, np.int64)
-        self.event = np.zeros(EVENT_WORDS, np.int64)
+        self.event = np.zeros(EVENT_WORDS + 1, np.int64)
+        self.workspace: Region | None = None  # as in a `Worker`
         # In place of `stats`, an action takes the number of successors that are already written.
         self._last_arguments = (
             0 if actions is None else address_of(self.stats),
@@ -71,7 +72,7 @@ class Expander:
     def __call__(self, row: Rows) -> Rows:
         """The successors of a row, which the next call overwrites."""
         self.stats.fill(0)
-        self.event.fill(0)
+        self.event[:EVENT_WORDS] = 0
         while True:
             cap = len(self._out) - 1
             n = self._function(address_of(row), address_of(self._out), cap, *self._last_arguments)

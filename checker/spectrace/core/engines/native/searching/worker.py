@@ -106,7 +106,8 @@ class Worker:
         self.words = kernel.words
         self.p = allocate_private(len(k.FIELDS))
         self.stats = allocate_private(max(1, kernel.actions))
-        self.event = allocate_private(EVENT_WORDS)
+        self.event = allocate_private(EVENT_WORDS + 1)  # the last is the address of `workspace`
+        self.workspace: Region | None = None  # for kernels/search/macro.py
         self.event_states = np.zeros(k.FAULTS + min(kernel.faults, k.MAX_FAULTS) + 1, np.uint64)
         self.halt = allocate_private(1) if halt is None else halt
         self.batch = max(8, min(k.BATCH, BATCH_BYTES // (8 * self.words)))

@@ -5,6 +5,7 @@
 - pool.py: waking these threads.
 - packing.py, packed_rows.py: compressing old states in memory, and reading them.
 - canon.py, forget.py: canonical forms under symmetry, and representatives for `--reduce`.
+- macro.py, local_search.py, message_lists.py: the macro steps of `--reduce`.
 - blocks.py: sorting and compression for the search from disk.
 - keys.py, bytestrings.py: the set of the states of a TLA+ search from disk.
 

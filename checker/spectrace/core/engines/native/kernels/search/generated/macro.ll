@@ -1,0 +1,4290 @@
+; made from 827b720fa486b9a2d4a7f19c678d5fae968cad4b46664a68cfa673b2c5e9ae7e
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = add i64 %1, 16
+  %6 = inttoptr i64 %5 to ptr
+  %7 = load i64, ptr %6, align 8
+  %8 = add i64 %7, 32
+  %9 = inttoptr i64 %8 to ptr
+  %10 = load i64, ptr %9, align 8
+  %11 = icmp eq i64 %10, 0
+  br i1 %11, label %12, label %14
+12:
+  %13 = phi i64 [ %123, %105 ], [ 1, %4 ]
+  store i64 %13, ptr %0, align 8
+  ret void
+14:
+  %15 = inttoptr i64 %1 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = add i64 %1, 296
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = icmp sgt i64 %16, 3
+  br i1 %20, label %21, label %32
+21:
+  %22 = phi i64 [ %29, %21 ], [ 0, %14 ]
+  %23 = shl nsw i64 %22, 3
+  %24 = add nsw i64 %23, %3
+  %25 = add nsw i64 %23, %19
+  %26 = inttoptr i64 %24 to ptr
+  %27 = load <4 x i64>, ptr %26, align 8
+  %28 = inttoptr i64 %25 to ptr
+  store <4 x i64> %27, ptr %28, align 8
+  %29 = add nuw nsw i64 %22, 4
+  %30 = add nuw nsw i64 %22, 8
+  %31 = icmp sgt i64 %30, %16
+  br i1 %31, label %32, label %21
+32:
+  %33 = phi i64 [ 0, %14 ], [ %29, %21 ]
+  %34 = and i64 %16, 2
+  %35 = icmp eq i64 %34, 0
+  br i1 %35, label %44, label %36
+36:
+  %37 = shl nsw i64 %33, 3
+  %38 = add nsw i64 %37, %3
+  %39 = add nsw i64 %37, %19
+  %40 = inttoptr i64 %38 to ptr
+  %41 = load <2 x i64>, ptr %40, align 8
+  %42 = inttoptr i64 %39 to ptr
+  store <2 x i64> %41, ptr %42, align 8
+  %43 = add nsw i64 %33, 2
+  br label %44
+44:
+  %45 = phi i64 [ %43, %36 ], [ %33, %32 ]
+  %46 = and i64 %16, 1
+  %47 = icmp eq i64 %46, 0
+  br i1 %47, label %55, label %48
+48:
+  %49 = shl i64 %45, 3
+  %50 = add i64 %49, %3
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i64, ptr %51, align 8
+  %53 = add i64 %49, %19
+  %54 = inttoptr i64 %53 to ptr
+  store i64 %52, ptr %54, align 8
+  br label %55
+55:
+  %56 = shl nsw i64 %16, 3
+  %57 = add nsw i64 %19, %56
+  br i1 %20, label %58, label %69
+58:
+  %59 = phi i64 [ %66, %58 ], [ 0, %55 ]
+  %60 = shl nsw i64 %59, 3
+  %61 = add nsw i64 %60, %2
+  %62 = add nsw i64 %60, %57
+  %63 = inttoptr i64 %61 to ptr
+  %64 = load <4 x i64>, ptr %63, align 8
+  %65 = inttoptr i64 %62 to ptr
+  store <4 x i64> %64, ptr %65, align 8
+  %66 = add nuw nsw i64 %59, 4
+  %67 = add nuw nsw i64 %59, 8
+  %68 = icmp sgt i64 %67, %16
+  br i1 %68, label %69, label %58
+69:
+  %70 = phi i64 [ 0, %55 ], [ %66, %58 ]
+  br i1 %35, label %79, label %71
+71:
+  %72 = shl nsw i64 %70, 3
+  %73 = add nsw i64 %72, %2
+  %74 = add nsw i64 %72, %57
+  %75 = inttoptr i64 %73 to ptr
+  %76 = load <2 x i64>, ptr %75, align 8
+  %77 = inttoptr i64 %74 to ptr
+  store <2 x i64> %76, ptr %77, align 8
+  %78 = add nsw i64 %70, 2
+  br label %79
+79:
+  %80 = phi i64 [ %78, %71 ], [ %70, %69 ]
+  br i1 %47, label %88, label %81
+81:
+  %82 = shl i64 %80, 3
+  %83 = add i64 %82, %2
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = add i64 %82, %57
+  %87 = inttoptr i64 %86 to ptr
+  store i64 %85, ptr %87, align 8
+  br label %88
+88:
+  %89 = add i64 %1, 304
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load i64, ptr %90, align 8
+  %92 = add i64 %1, 256
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i64, ptr %93, align 8
+  %95 = add i64 %1, 264
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i64, ptr %96, align 8
+  br label %98
+98:
+  %99 = phi i64 [ 0, %88 ], [ %100, %98 ]
+  %100 = add nuw nsw i64 %99, 1
+  %101 = shl i64 %99, 3
+  %102 = add i64 %101, %97
+  %103 = inttoptr i64 %102 to ptr
+  store i64 0, ptr %103, align 8
+  %104 = icmp eq i64 %100, 4
+  br i1 %104, label %105, label %98
+105:
+  %106 = load i64, ptr %6, align 8
+  %107 = add i64 %106, 32
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i64, ptr %108, align 8
+  %110 = load i64, ptr %96, align 8
+  %111 = inttoptr i64 %109 to ptr
+  %112 = tail call i64 %111(i64 %19, i64 %91, i64 1, i64 %94, i64 %110)
+  %113 = load i64, ptr %96, align 8
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load i64, ptr %114, align 8
+  %116 = add i64 %1, 184
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i64, ptr %117, align 8
+  %119 = add nsw i64 %118, %115
+  store i64 %119, ptr %117, align 8
+  %120 = icmp eq i64 %112, 0
+  %121 = icmp eq i64 %115, 0
+  %122 = select i1 %120, i1 %121, i1 false
+  %123 = select i1 %122, i64 -1, i64 %112
+  br label %12
+}
+define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca ptr, align 8
+  %6 = alloca i64, align 8
+  store i64 0, ptr %6, align 8
+  %7 = alloca i64, align 8
+  store i64 0, ptr %7, align 8
+  %8 = alloca ptr, align 8
+  %9 = inttoptr i64 %1 to ptr
+  %10 = load i64, ptr %9, align 8
+  %11 = add i64 %1, 40
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i64, ptr %12, align 8
+  %14 = add i64 %1, 280
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = add i64 %1, 272
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = add i64 %1, 232
+  %21 = inttoptr i64 %20 to ptr
+  %22 = load i64, ptr %21, align 8
+  %23 = add i64 %1, 240
+  %24 = inttoptr i64 %23 to ptr
+  %25 = load i64, ptr %24, align 8
+  %26 = mul nsw i64 %13, %10
+  %27 = icmp sgt i64 %26, 3
+  br i1 %27, label %28, label %39
+28:
+  %29 = phi i64 [ %36, %28 ], [ 0, %4 ]
+  %30 = shl nsw i64 %29, 3
+  %31 = add nsw i64 %30, %22
+  %32 = add nsw i64 %30, %25
+  %33 = inttoptr i64 %31 to ptr
+  %34 = load <4 x i64>, ptr %33, align 8
+  %35 = inttoptr i64 %32 to ptr
+  store <4 x i64> %34, ptr %35, align 8
+  %36 = add nuw nsw i64 %29, 4
+  %37 = add nuw nsw i64 %29, 8
+  %38 = icmp sgt i64 %37, %26
+  br i1 %38, label %39, label %28
+39:
+  %40 = phi i64 [ 0, %4 ], [ %36, %28 ]
+  %41 = and i64 %26, 2
+  %42 = icmp eq i64 %41, 0
+  br i1 %42, label %51, label %43
+43:
+  %44 = shl nsw i64 %40, 3
+  %45 = add nsw i64 %44, %22
+  %46 = add nsw i64 %44, %25
+  %47 = inttoptr i64 %45 to ptr
+  %48 = load <2 x i64>, ptr %47, align 8
+  %49 = inttoptr i64 %46 to ptr
+  store <2 x i64> %48, ptr %49, align 8
+  %50 = add nsw i64 %40, 2
+  br label %51
+51:
+  %52 = phi i64 [ %50, %43 ], [ %40, %39 ]
+  %53 = and i64 %26, 1
+  %54 = icmp eq i64 %53, 0
+  br i1 %54, label %62, label %55
+55:
+  %56 = shl i64 %52, 3
+  %57 = add i64 %56, %22
+  %58 = inttoptr i64 %57 to ptr
+  %59 = load i64, ptr %58, align 8
+  %60 = add i64 %56, %25
+  %61 = inttoptr i64 %60 to ptr
+  store i64 %59, ptr %61, align 8
+  br label %62
+62:
+  %63 = icmp eq i64 %3, 0
+  %64 = icmp sgt i64 %10, 3
+  %65 = and i64 %10, 2
+  %66 = icmp eq i64 %65, 0
+  %67 = and i64 %10, 1
+  %68 = icmp eq i64 %67, 0
+  %69 = icmp slt i64 %13, 1
+  %70 = add i64 %1, 48
+  %71 = inttoptr i64 %70 to ptr
+  %72 = add i64 %1, 96
+  %73 = inttoptr i64 %72 to ptr
+  %74 = shl nsw i64 %10, 3
+  %75 = inttoptr i64 %19 to ptr
+  %76 = tail call i64 @llvm.usub.sat.i64(i64 %10, i64 12)
+  %77 = icmp samesign ult i64 %10, 13
+  %78 = shl nsw i64 %76, 3
+  %79 = add nsw i64 %19, %78
+  %80 = sub nsw i64 %10, %76
+  %81 = add nsw i64 %80, -4
+  %82 = inttoptr i64 %79 to ptr
+  %83 = shl i64 %81, 2
+  %84 = and i64 %83, -8
+  %85 = add i64 %84, %79
+  %86 = inttoptr i64 %85 to ptr
+  %87 = shl i64 %81, 3
+  %88 = add i64 %87, %79
+  %89 = inttoptr i64 %88 to ptr
+  %90 = add i64 %1, 8
+  %91 = inttoptr i64 %90 to ptr
+  %92 = add i64 %74, 32
+  %93 = inttoptr i64 %2 to ptr
+  %94 = inttoptr i64 %16 to ptr
+  %95 = add nsw i64 %78, %2
+  %96 = add nsw i64 %78, %16
+  %97 = inttoptr i64 %95 to ptr
+  %98 = add i64 %84, %95
+  %99 = inttoptr i64 %98 to ptr
+  %100 = add i64 %87, %95
+  %101 = inttoptr i64 %100 to ptr
+  %102 = inttoptr i64 %96 to ptr
+  %103 = add i64 %84, %96
+  %104 = inttoptr i64 %103 to ptr
+  %105 = add i64 %87, %96
+  %106 = inttoptr i64 %105 to ptr
+  %107 = add i64 %1, 24
+  %108 = inttoptr i64 %107 to ptr
+  %109 = add i64 %1, 304
+  %110 = inttoptr i64 %109 to ptr
+  %111 = add i64 %1, 32
+  %112 = inttoptr i64 %111 to ptr
+  br label %113
+113:
+  %114 = phi i1 [ %63, %62 ], [ false, %465 ]
+  br i1 %64, label %115, label %126
+115:
+  %116 = phi i64 [ %123, %115 ], [ 0, %113 ]
+  %117 = shl nsw i64 %116, 3
+  %118 = add nsw i64 %117, %2
+  %119 = add nsw i64 %117, %16
+  %120 = inttoptr i64 %118 to ptr
+  %121 = load <4 x i64>, ptr %120, align 8
+  %122 = inttoptr i64 %119 to ptr
+  store <4 x i64> %121, ptr %122, align 8
+  %123 = add nuw nsw i64 %116, 4
+  %124 = add nuw nsw i64 %116, 8
+  %125 = icmp sgt i64 %124, %10
+  br i1 %125, label %126, label %115
+126:
+  %127 = phi i64 [ 0, %113 ], [ %123, %115 ]
+  br i1 %66, label %136, label %128
+128:
+  %129 = shl nsw i64 %127, 3
+  %130 = add nsw i64 %129, %2
+  %131 = add nsw i64 %129, %16
+  %132 = inttoptr i64 %130 to ptr
+  %133 = load <2 x i64>, ptr %132, align 8
+  %134 = inttoptr i64 %131 to ptr
+  store <2 x i64> %133, ptr %134, align 8
+  %135 = add nsw i64 %127, 2
+  br label %136
+136:
+  %137 = phi i64 [ %135, %128 ], [ %127, %126 ]
+  br i1 %68, label %145, label %138
+138:
+  %139 = shl i64 %137, 3
+  %140 = add i64 %139, %2
+  %141 = inttoptr i64 %140 to ptr
+  %142 = load i64, ptr %141, align 8
+  %143 = add i64 %139, %16
+  %144 = inttoptr i64 %143 to ptr
+  store i64 %142, ptr %144, align 8
+  br label %145
+145:
+  br i1 %69, label %275, label %470
+146:
+  br i1 %64, label %147, label %204
+147:
+  br i1 %77, label %181, label %148
+148:
+  %149 = phi i64 [ %178, %148 ], [ 0, %147 ]
+  %150 = phi i64 [ %179, %148 ], [ 0, %147 ]
+  %151 = shl nsw i64 %150, 3
+  %152 = add nsw i64 %151, %19
+  %153 = add nsw i64 %151, %502
+  %154 = inttoptr i64 %152 to ptr
+  %155 = load <4 x i64>, ptr %154, align 8
+  %156 = add i64 %152, 32
+  %157 = inttoptr i64 %156 to ptr
+  %158 = load <4 x i64>, ptr %157, align 8
+  %159 = add i64 %152, 64
+  %160 = inttoptr i64 %159 to ptr
+  %161 = load <4 x i64>, ptr %160, align 8
+  %162 = inttoptr i64 %153 to ptr
+  %163 = load <4 x i64>, ptr %162, align 8
+  %164 = add i64 %153, 32
+  %165 = inttoptr i64 %164 to ptr
+  %166 = load <4 x i64>, ptr %165, align 8
+  %167 = add i64 %153, 64
+  %168 = inttoptr i64 %167 to ptr
+  %169 = load <4 x i64>, ptr %168, align 8
+  %170 = icmp ne <4 x i64> %155, %163
+  %171 = icmp ne <4 x i64> %158, %166
+  %172 = or <4 x i1> %170, %171
+  %173 = icmp ne <4 x i64> %161, %169
+  %174 = or <4 x i1> %172, %173
+  %175 = bitcast <4 x i1> %174 to i4
+  %176 = icmp ne i4 %175, 0
+  %177 = zext i1 %176 to i64
+  %178 = or i64 %149, %177
+  %179 = add nuw nsw i64 %150, 12
+  %180 = icmp slt i64 %179, %76
+  br i1 %180, label %148, label %181
+181:
+  %182 = phi i64 [ 0, %147 ], [ %178, %148 ]
+  %183 = add nsw i64 %502, %78
+  %184 = load <4 x i64>, ptr %82, align 8
+  %185 = load <4 x i64>, ptr %86, align 8
+  %186 = load <4 x i64>, ptr %89, align 8
+  %187 = inttoptr i64 %183 to ptr
+  %188 = load <4 x i64>, ptr %187, align 8
+  %189 = add i64 %183, %84
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load <4 x i64>, ptr %190, align 8
+  %192 = add i64 %183, %87
+  %193 = inttoptr i64 %192 to ptr
+  %194 = load <4 x i64>, ptr %193, align 8
+  %195 = icmp ne <4 x i64> %184, %188
+  %196 = icmp ne <4 x i64> %185, %191
+  %197 = or <4 x i1> %195, %196
+  %198 = icmp ne <4 x i64> %186, %194
+  %199 = or <4 x i1> %197, %198
+  %200 = bitcast <4 x i1> %199 to i4
+  %201 = icmp ne i4 %200, 0
+  %202 = zext i1 %201 to i64
+  %203 = or i64 %182, %202
+  br label %225
+204:
+  br i1 %66, label %212, label %205
+205:
+  %206 = load <2 x i64>, ptr %75, align 8
+  %207 = inttoptr i64 %502 to ptr
+  %208 = load <2 x i64>, ptr %207, align 8
+  %209 = icmp ne <2 x i64> %206, %208
+  %210 = bitcast <2 x i1> %209 to i2
+  %211 = zext i2 %210 to i64
+  br label %212
+212:
+  %213 = phi i64 [ %211, %205 ], [ 0, %204 ]
+  %214 = phi i64 [ 16, %205 ], [ 0, %204 ]
+  br i1 %68, label %225, label %215
+215:
+  %216 = add i64 %214, %19
+  %217 = inttoptr i64 %216 to ptr
+  %218 = load i64, ptr %217, align 8
+  %219 = add i64 %214, %502
+  %220 = inttoptr i64 %219 to ptr
+  %221 = load i64, ptr %220, align 8
+  %222 = icmp ne i64 %218, %221
+  %223 = zext i1 %222 to i64
+  %224 = or i64 %213, %223
+  br label %225
+225:
+  %226 = phi i64 [ %203, %181 ], [ %224, %215 ], [ %213, %212 ]
+  %227 = icmp eq i64 %226, 0
+  br i1 %227, label %468, label %228
+228:
+  br i1 %64, label %229, label %240
+229:
+  %230 = phi i64 [ %237, %229 ], [ 0, %228 ]
+  %231 = shl nsw i64 %230, 3
+  %232 = add nsw i64 %231, %19
+  %233 = add nsw i64 %231, %502
+  %234 = inttoptr i64 %232 to ptr
+  %235 = load <4 x i64>, ptr %234, align 8
+  %236 = inttoptr i64 %233 to ptr
+  store <4 x i64> %235, ptr %236, align 8
+  %237 = add nuw nsw i64 %230, 4
+  %238 = add nuw nsw i64 %230, 8
+  %239 = icmp sgt i64 %238, %10
+  br i1 %239, label %240, label %229
+240:
+  %241 = phi i64 [ 0, %228 ], [ %237, %229 ]
+  br i1 %66, label %250, label %242
+242:
+  %243 = shl nsw i64 %241, 3
+  %244 = add nsw i64 %243, %19
+  %245 = add nsw i64 %243, %502
+  %246 = inttoptr i64 %244 to ptr
+  %247 = load <2 x i64>, ptr %246, align 8
+  %248 = inttoptr i64 %245 to ptr
+  store <2 x i64> %247, ptr %248, align 8
+  %249 = add nsw i64 %241, 2
+  br label %250
+250:
+  %251 = phi i64 [ %249, %242 ], [ %241, %240 ]
+  br i1 %68, label %259, label %252
+252:
+  %253 = shl i64 %251, 3
+  %254 = add i64 %253, %19
+  %255 = inttoptr i64 %254 to ptr
+  %256 = load i64, ptr %255, align 8
+  %257 = add i64 %253, %502
+  %258 = inttoptr i64 %257 to ptr
+  store i64 %256, ptr %258, align 8
+  br label %259
+259:
+  %260 = load i64, ptr %71, align 8
+  %261 = add nsw i64 %260, %473
+  %262 = inttoptr i64 %261 to ptr
+  %263 = load i64, ptr %262, align 8
+  %264 = or i64 %263, 4
+  store i64 0, ptr %6, align 8
+  call fastcc void @3(ptr %6, i64 %1, i64 %19, i64 %264)
+  %265 = load i64, ptr %6, align 8
+  %266 = add i64 %265, 16
+  %267 = inttoptr i64 %266 to ptr
+  %268 = load i64, ptr %267, align 8
+  %269 = icmp sgt i64 %268, 0
+  br i1 %269, label %503, label %270
+270:
+  %271 = phi i64 [ %510, %503 ], [ %268, %259 ]
+  %272 = icmp eq i64 %271, 0
+  br i1 %272, label %468, label %273
+273:
+  %274 = phi i64 [ %271, %270 ], [ 0, %465 ]
+  store i64 %274, ptr %0, align 8
+  ret void
+275:
+  br i1 %64, label %276, label %327
+276:
+  br i1 %77, label %310, label %277
+277:
+  %278 = phi i64 [ %307, %277 ], [ 0, %276 ]
+  %279 = phi i64 [ %308, %277 ], [ 0, %276 ]
+  %280 = shl nsw i64 %279, 3
+  %281 = add nsw i64 %280, %2
+  %282 = add nsw i64 %280, %16
+  %283 = inttoptr i64 %281 to ptr
+  %284 = load <4 x i64>, ptr %283, align 8
+  %285 = add i64 %281, 32
+  %286 = inttoptr i64 %285 to ptr
+  %287 = load <4 x i64>, ptr %286, align 8
+  %288 = add i64 %281, 64
+  %289 = inttoptr i64 %288 to ptr
+  %290 = load <4 x i64>, ptr %289, align 8
+  %291 = inttoptr i64 %282 to ptr
+  %292 = load <4 x i64>, ptr %291, align 8
+  %293 = add i64 %282, 32
+  %294 = inttoptr i64 %293 to ptr
+  %295 = load <4 x i64>, ptr %294, align 8
+  %296 = add i64 %282, 64
+  %297 = inttoptr i64 %296 to ptr
+  %298 = load <4 x i64>, ptr %297, align 8
+  %299 = icmp ne <4 x i64> %284, %292
+  %300 = icmp ne <4 x i64> %287, %295
+  %301 = or <4 x i1> %299, %300
+  %302 = icmp ne <4 x i64> %290, %298
+  %303 = or <4 x i1> %301, %302
+  %304 = bitcast <4 x i1> %303 to i4
+  %305 = icmp ne i4 %304, 0
+  %306 = zext i1 %305 to i64
+  %307 = or i64 %278, %306
+  %308 = add nuw nsw i64 %279, 12
+  %309 = icmp slt i64 %308, %76
+  br i1 %309, label %277, label %310
+310:
+  %311 = phi i64 [ 0, %276 ], [ %307, %277 ]
+  %312 = load <4 x i64>, ptr %97, align 8
+  %313 = load <4 x i64>, ptr %99, align 8
+  %314 = load <4 x i64>, ptr %101, align 8
+  %315 = load <4 x i64>, ptr %102, align 8
+  %316 = load <4 x i64>, ptr %104, align 8
+  %317 = load <4 x i64>, ptr %106, align 8
+  %318 = icmp ne <4 x i64> %312, %315
+  %319 = icmp ne <4 x i64> %313, %316
+  %320 = or <4 x i1> %318, %319
+  %321 = icmp ne <4 x i64> %314, %317
+  %322 = or <4 x i1> %320, %321
+  %323 = bitcast <4 x i1> %322 to i4
+  %324 = icmp ne i4 %323, 0
+  %325 = zext i1 %324 to i64
+  %326 = or i64 %311, %325
+  br label %347
+327:
+  br i1 %66, label %334, label %328
+328:
+  %329 = load <2 x i64>, ptr %93, align 8
+  %330 = load <2 x i64>, ptr %94, align 8
+  %331 = icmp ne <2 x i64> %329, %330
+  %332 = bitcast <2 x i1> %331 to i2
+  %333 = zext i2 %332 to i64
+  br label %334
+334:
+  %335 = phi i64 [ %333, %328 ], [ 0, %327 ]
+  %336 = phi i64 [ 16, %328 ], [ 0, %327 ]
+  br i1 %68, label %347, label %337
+337:
+  %338 = add i64 %336, %2
+  %339 = inttoptr i64 %338 to ptr
+  %340 = load i64, ptr %339, align 8
+  %341 = add i64 %336, %16
+  %342 = inttoptr i64 %341 to ptr
+  %343 = load i64, ptr %342, align 8
+  %344 = icmp ne i64 %340, %343
+  %345 = zext i1 %344 to i64
+  %346 = or i64 %335, %345
+  br label %347
+347:
+  %348 = phi i64 [ %326, %310 ], [ %346, %337 ], [ %335, %334 ]
+  %349 = icmp eq i64 %348, 0
+  br i1 %349, label %393, label %350
+350:
+  call fastcc void @2(ptr %8, i64 %1, i64 %2)
+  %351 = load i64, ptr %108, align 8
+  %352 = load i64, ptr %110, align 8
+  %353 = load i64, ptr %112, align 8
+  %354 = inttoptr i64 %351 to ptr
+  %355 = tail call i64 %354(i64 %2, i64 %352, i64 %353)
+  %356 = load i64, ptr %110, align 8
+  %357 = load i64, ptr %9, align 8
+  %358 = icmp sgt i64 %357, 3
+  br i1 %358, label %359, label %370
+359:
+  %360 = phi i64 [ %367, %359 ], [ 0, %350 ]
+  %361 = shl nsw i64 %360, 3
+  %362 = add nsw i64 %361, %356
+  %363 = add nsw i64 %361, %2
+  %364 = inttoptr i64 %362 to ptr
+  %365 = load <4 x i64>, ptr %364, align 8
+  %366 = inttoptr i64 %363 to ptr
+  store <4 x i64> %365, ptr %366, align 8
+  %367 = add nuw nsw i64 %360, 4
+  %368 = add nuw nsw i64 %360, 8
+  %369 = icmp sgt i64 %368, %357
+  br i1 %369, label %370, label %359
+370:
+  %371 = phi i64 [ 0, %350 ], [ %367, %359 ]
+  %372 = and i64 %357, 2
+  %373 = icmp eq i64 %372, 0
+  br i1 %373, label %382, label %374
+374:
+  %375 = shl nsw i64 %371, 3
+  %376 = add nsw i64 %375, %356
+  %377 = add nsw i64 %375, %2
+  %378 = inttoptr i64 %376 to ptr
+  %379 = load <2 x i64>, ptr %378, align 8
+  %380 = inttoptr i64 %377 to ptr
+  store <2 x i64> %379, ptr %380, align 8
+  %381 = add nsw i64 %371, 2
+  br label %382
+382:
+  %383 = phi i64 [ %381, %374 ], [ %371, %370 ]
+  %384 = and i64 %357, 1
+  %385 = icmp eq i64 %384, 0
+  br i1 %385, label %393, label %386
+386:
+  %387 = shl i64 %383, 3
+  %388 = add i64 %387, %356
+  %389 = inttoptr i64 %388 to ptr
+  %390 = load i64, ptr %389, align 8
+  %391 = add i64 %387, %2
+  %392 = inttoptr i64 %391 to ptr
+  store i64 %390, ptr %392, align 8
+  br label %393
+393:
+  br i1 %64, label %394, label %445
+394:
+  br i1 %77, label %428, label %395
+395:
+  %396 = phi i64 [ %425, %395 ], [ 0, %394 ]
+  %397 = phi i64 [ %426, %395 ], [ 0, %394 ]
+  %398 = shl nsw i64 %397, 3
+  %399 = add nsw i64 %398, %2
+  %400 = add nsw i64 %398, %16
+  %401 = inttoptr i64 %399 to ptr
+  %402 = load <4 x i64>, ptr %401, align 8
+  %403 = add i64 %399, 32
+  %404 = inttoptr i64 %403 to ptr
+  %405 = load <4 x i64>, ptr %404, align 8
+  %406 = add i64 %399, 64
+  %407 = inttoptr i64 %406 to ptr
+  %408 = load <4 x i64>, ptr %407, align 8
+  %409 = inttoptr i64 %400 to ptr
+  %410 = load <4 x i64>, ptr %409, align 8
+  %411 = add i64 %400, 32
+  %412 = inttoptr i64 %411 to ptr
+  %413 = load <4 x i64>, ptr %412, align 8
+  %414 = add i64 %400, 64
+  %415 = inttoptr i64 %414 to ptr
+  %416 = load <4 x i64>, ptr %415, align 8
+  %417 = icmp ne <4 x i64> %402, %410
+  %418 = icmp ne <4 x i64> %405, %413
+  %419 = or <4 x i1> %417, %418
+  %420 = icmp ne <4 x i64> %408, %416
+  %421 = or <4 x i1> %419, %420
+  %422 = bitcast <4 x i1> %421 to i4
+  %423 = icmp ne i4 %422, 0
+  %424 = zext i1 %423 to i64
+  %425 = or i64 %396, %424
+  %426 = add nuw nsw i64 %397, 12
+  %427 = icmp slt i64 %426, %76
+  br i1 %427, label %395, label %428
+428:
+  %429 = phi i64 [ 0, %394 ], [ %425, %395 ]
+  %430 = load <4 x i64>, ptr %97, align 8
+  %431 = load <4 x i64>, ptr %99, align 8
+  %432 = load <4 x i64>, ptr %101, align 8
+  %433 = load <4 x i64>, ptr %102, align 8
+  %434 = load <4 x i64>, ptr %104, align 8
+  %435 = load <4 x i64>, ptr %106, align 8
+  %436 = icmp ne <4 x i64> %430, %433
+  %437 = icmp ne <4 x i64> %431, %434
+  %438 = or <4 x i1> %436, %437
+  %439 = icmp ne <4 x i64> %432, %435
+  %440 = or <4 x i1> %438, %439
+  %441 = bitcast <4 x i1> %440 to i4
+  %442 = icmp ne i4 %441, 0
+  %443 = zext i1 %442 to i64
+  %444 = or i64 %429, %443
+  br label %465
+445:
+  br i1 %66, label %452, label %446
+446:
+  %447 = load <2 x i64>, ptr %93, align 8
+  %448 = load <2 x i64>, ptr %94, align 8
+  %449 = icmp ne <2 x i64> %447, %448
+  %450 = bitcast <2 x i1> %449 to i2
+  %451 = zext i2 %450 to i64
+  br label %452
+452:
+  %453 = phi i64 [ %451, %446 ], [ 0, %445 ]
+  %454 = phi i64 [ 16, %446 ], [ 0, %445 ]
+  br i1 %68, label %465, label %455
+455:
+  %456 = add i64 %454, %2
+  %457 = inttoptr i64 %456 to ptr
+  %458 = load i64, ptr %457, align 8
+  %459 = add i64 %454, %16
+  %460 = inttoptr i64 %459 to ptr
+  %461 = load i64, ptr %460, align 8
+  %462 = icmp ne i64 %458, %461
+  %463 = zext i1 %462 to i64
+  %464 = or i64 %453, %463
+  br label %465
+465:
+  %466 = phi i64 [ %444, %428 ], [ %464, %455 ], [ %453, %452 ]
+  %467 = icmp eq i64 %466, 0
+  br i1 %467, label %273, label %113
+468:
+  %469 = icmp eq i64 %13, %472
+  br i1 %469, label %275, label %470
+470:
+  %471 = phi i64 [ %472, %468 ], [ 0, %145 ]
+  %472 = add nuw nsw i64 %471, 1
+  %473 = mul nuw nsw i64 %471, 24
+  %474 = load i64, ptr %71, align 8
+  %475 = add nsw i64 %474, %473
+  %476 = add i64 %475, 8
+  %477 = inttoptr i64 %476 to ptr
+  %478 = load i64, ptr %477, align 8
+  %479 = load i64, ptr %9, align 8
+  %480 = icmp slt i64 %479, 1
+  br i1 %480, label %481, label %485
+481:
+  %482 = load i64, ptr %73, align 8
+  %483 = icmp eq i64 %482, 2
+  br i1 %483, label %499, label %484
+484:
+  call fastcc void @11(ptr %5, i64 %1, i64 %475, i64 %16, i64 %19, i64 1)
+  br label %499
+485:
+  %486 = phi i64 [ %487, %485 ], [ 0, %470 ]
+  %487 = add nuw nsw i64 %486, 1
+  %488 = shl i64 %486, 3
+  %489 = add i64 %488, %16
+  %490 = inttoptr i64 %489 to ptr
+  %491 = load i64, ptr %490, align 8
+  %492 = add i64 %488, %478
+  %493 = inttoptr i64 %492 to ptr
+  %494 = load i64, ptr %493, align 8
+  %495 = and i64 %494, %491
+  %496 = add i64 %488, %19
+  %497 = inttoptr i64 %496 to ptr
+  store i64 %495, ptr %497, align 8
+  %498 = icmp eq i64 %479, %487
+  br i1 %498, label %481, label %485
+499:
+  %500 = load i64, ptr %24, align 8
+  %501 = mul nsw i64 %471, %74
+  %502 = add nsw i64 %500, %501
+  br i1 %114, label %228, label %146
+503:
+  %504 = load i64, ptr %9, align 8
+  %505 = load i64, ptr %91, align 8
+  %506 = add i64 %505, %504
+  %507 = shl i64 %506, 3
+  %508 = add i64 %92, %265
+  %509 = add i64 %508, %507
+  store i64 0, ptr %7, align 8
+  call fastcc void @4(ptr %7, i64 %1, i64 %509, i64 %2)
+  %510 = load i64, ptr %7, align 8
+  br label %270
+}
+define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+  %4 = add i64 %1, 304
+  %5 = inttoptr i64 %4 to ptr
+  %6 = load i64, ptr %5, align 8
+  %7 = add i64 %1, 256
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = add i64 %1, 16
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = add i64 %12, 24
+  %14 = inttoptr i64 %13 to ptr
+  %15 = load i64, ptr %14, align 8
+  %16 = icmp eq i64 %15, 0
+  br i1 %16, label %75, label %17
+17:
+  %18 = add i64 %1, 264
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load i64, ptr %19, align 8
+  br label %21
+21:
+  %22 = phi i64 [ 0, %17 ], [ %23, %21 ]
+  %23 = add nuw nsw i64 %22, 1
+  %24 = shl i64 %22, 3
+  %25 = add i64 %24, %20
+  %26 = inttoptr i64 %25 to ptr
+  store i64 0, ptr %26, align 8
+  %27 = icmp eq i64 %23, 4
+  br i1 %27, label %28, label %21
+28:
+  %29 = load i64, ptr %11, align 8
+  %30 = add i64 %29, 24
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i64, ptr %31, align 8
+  %33 = load i64, ptr %19, align 8
+  %34 = inttoptr i64 %32 to ptr
+  %35 = tail call i64 %34(i64 %2, i64 %6, i64 1, i64 %9, i64 %33)
+  %36 = icmp eq i64 %35, 0
+  br i1 %36, label %75, label %37
+37:
+  %38 = inttoptr i64 %1 to ptr
+  %39 = load i64, ptr %38, align 8
+  %40 = icmp sgt i64 %39, 3
+  br i1 %40, label %41, label %52
+41:
+  %42 = phi i64 [ %49, %41 ], [ 0, %37 ]
+  %43 = shl nsw i64 %42, 3
+  %44 = add nsw i64 %43, %6
+  %45 = add nsw i64 %43, %2
+  %46 = inttoptr i64 %44 to ptr
+  %47 = load <4 x i64>, ptr %46, align 8
+  %48 = inttoptr i64 %45 to ptr
+  store <4 x i64> %47, ptr %48, align 8
+  %49 = add nuw nsw i64 %42, 4
+  %50 = add nuw nsw i64 %42, 8
+  %51 = icmp sgt i64 %50, %39
+  br i1 %51, label %52, label %41
+52:
+  %53 = phi i64 [ 0, %37 ], [ %49, %41 ]
+  %54 = and i64 %39, 2
+  %55 = icmp eq i64 %54, 0
+  br i1 %55, label %64, label %56
+56:
+  %57 = shl nsw i64 %53, 3
+  %58 = add nsw i64 %57, %6
+  %59 = add nsw i64 %57, %2
+  %60 = inttoptr i64 %58 to ptr
+  %61 = load <2 x i64>, ptr %60, align 8
+  %62 = inttoptr i64 %59 to ptr
+  store <2 x i64> %61, ptr %62, align 8
+  %63 = add nsw i64 %53, 2
+  br label %64
+64:
+  %65 = phi i64 [ %63, %56 ], [ %53, %52 ]
+  %66 = and i64 %39, 1
+  %67 = icmp eq i64 %66, 0
+  br i1 %67, label %75, label %68
+68:
+  %69 = shl i64 %65, 3
+  %70 = add i64 %69, %6
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i64, ptr %71, align 8
+  %73 = add i64 %69, %2
+  %74 = inttoptr i64 %73 to ptr
+  store i64 %72, ptr %74, align 8
+  br label %75
+75:
+  store ptr null, ptr %0, align 8
+  ret void
+}
+define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i8, align 1
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = alloca ptr, align 8
+  %9 = alloca ptr, align 8
+  %10 = alloca i64, align 8
+  %11 = alloca ptr, align 8
+  %12 = alloca i64, align 8
+  %13 = alloca i8, align 1
+  %14 = alloca i64, align 8
+  %15 = alloca ptr, align 8
+  %16 = alloca i64, align 8
+  %17 = inttoptr i64 %1 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = add i64 %1, 224
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  store i64 0, ptr %16, align 8
+  call fastcc void @6(ptr %16, i64 %2, i64 %18)
+  %22 = load i64, ptr %16, align 8
+  %23 = lshr i64 %3, 32
+  %24 = add i64 %23, %3
+  %25 = add i64 %24, %22
+  %26 = shl i64 %25, 3
+  %27 = and i64 %26, 1048568
+  %28 = add i64 %27, %21
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i64, ptr %29, align 8
+  %31 = icmp eq i64 %30, 0
+  br i1 %31, label %148, label %32
+32:
+  %33 = icmp sgt i64 %18, 3
+  %34 = and i64 %18, 2
+  %35 = icmp eq i64 %34, 0
+  %36 = inttoptr i64 %2 to ptr
+  %37 = and i64 %18, 1
+  %38 = icmp eq i64 %37, 0
+  %39 = tail call i64 @llvm.usub.sat.i64(i64 %18, i64 12)
+  %40 = icmp samesign ult i64 %18, 13
+  %41 = shl nsw i64 %39, 3
+  %42 = add nsw i64 %41, %2
+  %43 = sub nsw i64 %18, %39
+  %44 = add nsw i64 %43, -4
+  %45 = inttoptr i64 %42 to ptr
+  %46 = shl i64 %44, 2
+  %47 = and i64 %46, -8
+  %48 = add i64 %47, %42
+  %49 = inttoptr i64 %48 to ptr
+  %50 = shl i64 %44, 3
+  %51 = add i64 %50, %42
+  %52 = inttoptr i64 %51 to ptr
+  br label %53
+53:
+  %54 = phi i64 [ %146, %144 ], [ %30, %32 ]
+  %55 = add i64 %54, 8
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load i64, ptr %56, align 8
+  %58 = icmp eq i64 %57, %3
+  br i1 %58, label %59, label %144
+59:
+  %60 = add nsw i64 %54, 32
+  br i1 %33, label %61, label %118
+61:
+  br i1 %40, label %95, label %62
+62:
+  %63 = phi i64 [ %92, %62 ], [ 0, %61 ]
+  %64 = phi i64 [ %93, %62 ], [ 0, %61 ]
+  %65 = shl nsw i64 %64, 3
+  %66 = add nsw i64 %65, %2
+  %67 = add nsw i64 %65, %60
+  %68 = inttoptr i64 %66 to ptr
+  %69 = load <4 x i64>, ptr %68, align 8
+  %70 = add i64 %66, 32
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load <4 x i64>, ptr %71, align 8
+  %73 = add i64 %66, 64
+  %74 = inttoptr i64 %73 to ptr
+  %75 = load <4 x i64>, ptr %74, align 8
+  %76 = inttoptr i64 %67 to ptr
+  %77 = load <4 x i64>, ptr %76, align 8
+  %78 = add i64 %67, 32
+  %79 = inttoptr i64 %78 to ptr
+  %80 = load <4 x i64>, ptr %79, align 8
+  %81 = add i64 %67, 64
+  %82 = inttoptr i64 %81 to ptr
+  %83 = load <4 x i64>, ptr %82, align 8
+  %84 = icmp ne <4 x i64> %69, %77
+  %85 = icmp ne <4 x i64> %72, %80
+  %86 = or <4 x i1> %84, %85
+  %87 = icmp ne <4 x i64> %75, %83
+  %88 = or <4 x i1> %86, %87
+  %89 = bitcast <4 x i1> %88 to i4
+  %90 = icmp ne i4 %89, 0
+  %91 = zext i1 %90 to i64
+  %92 = or i64 %63, %91
+  %93 = add nuw nsw i64 %64, 12
+  %94 = icmp slt i64 %93, %39
+  br i1 %94, label %62, label %95
+95:
+  %96 = phi i64 [ 0, %61 ], [ %92, %62 ]
+  %97 = add nsw i64 %60, %41
+  %98 = load <4 x i64>, ptr %45, align 8
+  %99 = load <4 x i64>, ptr %49, align 8
+  %100 = load <4 x i64>, ptr %52, align 8
+  %101 = inttoptr i64 %97 to ptr
+  %102 = load <4 x i64>, ptr %101, align 8
+  %103 = add i64 %97, %47
+  %104 = inttoptr i64 %103 to ptr
+  %105 = load <4 x i64>, ptr %104, align 8
+  %106 = add i64 %97, %50
+  %107 = inttoptr i64 %106 to ptr
+  %108 = load <4 x i64>, ptr %107, align 8
+  %109 = icmp ne <4 x i64> %98, %102
+  %110 = icmp ne <4 x i64> %99, %105
+  %111 = or <4 x i1> %109, %110
+  %112 = icmp ne <4 x i64> %100, %108
+  %113 = or <4 x i1> %111, %112
+  %114 = bitcast <4 x i1> %113 to i4
+  %115 = icmp ne i4 %114, 0
+  %116 = zext i1 %115 to i64
+  %117 = or i64 %96, %116
+  br label %139
+118:
+  br i1 %35, label %126, label %119
+119:
+  %120 = load <2 x i64>, ptr %36, align 8
+  %121 = inttoptr i64 %60 to ptr
+  %122 = load <2 x i64>, ptr %121, align 8
+  %123 = icmp ne <2 x i64> %120, %122
+  %124 = bitcast <2 x i1> %123 to i2
+  %125 = zext i2 %124 to i64
+  br label %126
+126:
+  %127 = phi i64 [ %125, %119 ], [ 0, %118 ]
+  %128 = phi i64 [ 16, %119 ], [ 0, %118 ]
+  br i1 %38, label %139, label %129
+129:
+  %130 = add i64 %128, %2
+  %131 = inttoptr i64 %130 to ptr
+  %132 = load i64, ptr %131, align 8
+  %133 = add i64 %128, %60
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load i64, ptr %134, align 8
+  %136 = icmp ne i64 %132, %135
+  %137 = zext i1 %136 to i64
+  %138 = or i64 %127, %137
+  br label %139
+139:
+  %140 = phi i64 [ %117, %95 ], [ %138, %129 ], [ %127, %126 ]
+  %141 = icmp eq i64 %140, 0
+  br i1 %141, label %142, label %144
+142:
+  %143 = phi i64 [ %169, %895 ], [ %54, %139 ]
+  store i64 %143, ptr %0, align 8
+  ret void
+144:
+  %145 = inttoptr i64 %54 to ptr
+  %146 = load i64, ptr %145, align 8
+  %147 = icmp eq i64 %146, 0
+  br i1 %147, label %148, label %53
+148:
+  %149 = add i64 %1, 176
+  %150 = inttoptr i64 %149 to ptr
+  %151 = load i64, ptr %150, align 8
+  %152 = add i64 %1, 152
+  %153 = inttoptr i64 %152 to ptr
+  %154 = load i64, ptr %153, align 8
+  %155 = icmp sgt i64 %151, %154
+  br i1 %155, label %156, label %163
+156:
+  %157 = phi i64 [ %158, %156 ], [ 0, %148 ]
+  %158 = add nuw nsw i64 %157, 1
+  %159 = shl i64 %157, 3
+  %160 = add i64 %159, %21
+  %161 = inttoptr i64 %160 to ptr
+  store i64 0, ptr %161, align 8
+  %162 = icmp eq i64 %158, 131072
+  br i1 %162, label %913, label %156
+163:
+  %164 = phi i64 [ 0, %913 ], [ %151, %148 ]
+  %165 = phi i64 [ %914, %913 ], [ %18, %148 ]
+  store ptr null, ptr %15, align 8
+  %166 = add i64 %1, 216
+  %167 = inttoptr i64 %166 to ptr
+  %168 = load i64, ptr %167, align 8
+  %169 = add nsw i64 %164, %168
+  %170 = add i64 %169, 8
+  %171 = inttoptr i64 %170 to ptr
+  store i64 %3, ptr %171, align 8
+  %172 = add i64 %169, 24
+  %173 = inttoptr i64 %172 to ptr
+  store i64 -1, ptr %173, align 8
+  %174 = add i64 %169, 32
+  %175 = icmp sgt i64 %165, 3
+  br i1 %175, label %176, label %187
+176:
+  %177 = phi i64 [ %184, %176 ], [ 0, %163 ]
+  %178 = shl nsw i64 %177, 3
+  %179 = add nsw i64 %178, %2
+  %180 = add nsw i64 %178, %174
+  %181 = inttoptr i64 %179 to ptr
+  %182 = load <4 x i64>, ptr %181, align 8
+  %183 = inttoptr i64 %180 to ptr
+  store <4 x i64> %182, ptr %183, align 8
+  %184 = add nuw nsw i64 %177, 4
+  %185 = add nuw nsw i64 %177, 8
+  %186 = icmp sgt i64 %185, %165
+  br i1 %186, label %187, label %176
+187:
+  %188 = phi i64 [ 0, %163 ], [ %184, %176 ]
+  %189 = and i64 %165, 2
+  %190 = icmp eq i64 %189, 0
+  br i1 %190, label %199, label %191
+191:
+  %192 = shl nsw i64 %188, 3
+  %193 = add nsw i64 %192, %2
+  %194 = add nsw i64 %192, %174
+  %195 = inttoptr i64 %193 to ptr
+  %196 = load <2 x i64>, ptr %195, align 8
+  %197 = inttoptr i64 %194 to ptr
+  store <2 x i64> %196, ptr %197, align 8
+  %198 = add nsw i64 %188, 2
+  br label %199
+199:
+  %200 = phi i64 [ %198, %191 ], [ %188, %187 ]
+  %201 = and i64 %165, 1
+  %202 = icmp eq i64 %201, 0
+  br i1 %202, label %210, label %203
+203:
+  %204 = shl i64 %200, 3
+  %205 = add i64 %204, %2
+  %206 = inttoptr i64 %205 to ptr
+  %207 = load i64, ptr %206, align 8
+  %208 = add i64 %204, %174
+  %209 = inttoptr i64 %208 to ptr
+  store i64 %207, ptr %209, align 8
+  br label %210
+210:
+  %211 = load i64, ptr %17, align 8
+  %212 = add i64 %1, 8
+  %213 = inttoptr i64 %212 to ptr
+  %214 = load i64, ptr %213, align 8
+  %215 = icmp slt i64 %214, 1
+  br i1 %215, label %839, label %831
+216:
+  %217 = load i64, ptr %17, align 8
+  %218 = load i64, ptr %841, align 8
+  %219 = shl i64 %217, 3
+  %220 = load i64, ptr %213, align 8
+  %221 = shl nsw i64 %220, 3
+  %222 = shl i64 %217, 4
+  %223 = add i64 %222, %174
+  %224 = add i64 %221, %223
+  %225 = icmp slt i64 %217, 1
+  br i1 %225, label %341, label %333
+226:
+  %227 = icmp eq i64 %349, %346
+  br i1 %227, label %228, label %348
+228:
+  %229 = add nsw i64 %218, %219
+  %230 = icmp sgt i64 %217, 3
+  br i1 %230, label %231, label %302
+231:
+  %232 = tail call i64 @llvm.usub.sat.i64(i64 %217, i64 12)
+  %233 = icmp samesign ult i64 %217, 13
+  br i1 %233, label %267, label %234
+234:
+  %235 = phi i64 [ %264, %234 ], [ 0, %231 ]
+  %236 = phi i64 [ %265, %234 ], [ 0, %231 ]
+  %237 = shl nsw i64 %236, 3
+  %238 = add nsw i64 %237, %224
+  %239 = add nsw i64 %237, %229
+  %240 = inttoptr i64 %238 to ptr
+  %241 = load <4 x i64>, ptr %240, align 8
+  %242 = add i64 %238, 32
+  %243 = inttoptr i64 %242 to ptr
+  %244 = load <4 x i64>, ptr %243, align 8
+  %245 = add i64 %238, 64
+  %246 = inttoptr i64 %245 to ptr
+  %247 = load <4 x i64>, ptr %246, align 8
+  %248 = inttoptr i64 %239 to ptr
+  %249 = load <4 x i64>, ptr %248, align 8
+  %250 = add i64 %239, 32
+  %251 = inttoptr i64 %250 to ptr
+  %252 = load <4 x i64>, ptr %251, align 8
+  %253 = add i64 %239, 64
+  %254 = inttoptr i64 %253 to ptr
+  %255 = load <4 x i64>, ptr %254, align 8
+  %256 = icmp ne <4 x i64> %241, %249
+  %257 = icmp ne <4 x i64> %244, %252
+  %258 = or <4 x i1> %256, %257
+  %259 = icmp ne <4 x i64> %247, %255
+  %260 = or <4 x i1> %258, %259
+  %261 = bitcast <4 x i1> %260 to i4
+  %262 = icmp ne i4 %261, 0
+  %263 = zext i1 %262 to i64
+  %264 = or i64 %235, %263
+  %265 = add nuw nsw i64 %236, 12
+  %266 = icmp slt i64 %265, %232
+  br i1 %266, label %234, label %267
+267:
+  %268 = phi i64 [ 0, %231 ], [ %264, %234 ]
+  %269 = shl nsw i64 %232, 3
+  %270 = add nsw i64 %224, %269
+  %271 = add nsw i64 %269, %229
+  %272 = sub nsw i64 %217, %232
+  %273 = add nsw i64 %272, -4
+  %274 = inttoptr i64 %270 to ptr
+  %275 = load <4 x i64>, ptr %274, align 8
+  %276 = shl i64 %273, 2
+  %277 = and i64 %276, -8
+  %278 = add i64 %270, %277
+  %279 = inttoptr i64 %278 to ptr
+  %280 = load <4 x i64>, ptr %279, align 8
+  %281 = shl i64 %273, 3
+  %282 = add i64 %270, %281
+  %283 = inttoptr i64 %282 to ptr
+  %284 = load <4 x i64>, ptr %283, align 8
+  %285 = inttoptr i64 %271 to ptr
+  %286 = load <4 x i64>, ptr %285, align 8
+  %287 = add i64 %277, %271
+  %288 = inttoptr i64 %287 to ptr
+  %289 = load <4 x i64>, ptr %288, align 8
+  %290 = add i64 %281, %271
+  %291 = inttoptr i64 %290 to ptr
+  %292 = load <4 x i64>, ptr %291, align 8
+  %293 = icmp ne <4 x i64> %275, %286
+  %294 = icmp ne <4 x i64> %280, %289
+  %295 = or <4 x i1> %293, %294
+  %296 = icmp ne <4 x i64> %284, %292
+  %297 = or <4 x i1> %295, %296
+  %298 = bitcast <4 x i1> %297 to i4
+  %299 = icmp ne i4 %298, 0
+  %300 = zext i1 %299 to i64
+  %301 = or i64 %268, %300
+  br label %328
+302:
+  %303 = and i64 %217, 2
+  %304 = icmp eq i64 %303, 0
+  br i1 %304, label %313, label %305
+305:
+  %306 = inttoptr i64 %224 to ptr
+  %307 = load <2 x i64>, ptr %306, align 8
+  %308 = inttoptr i64 %229 to ptr
+  %309 = load <2 x i64>, ptr %308, align 8
+  %310 = icmp ne <2 x i64> %307, %309
+  %311 = bitcast <2 x i1> %310 to i2
+  %312 = zext i2 %311 to i64
+  br label %313
+313:
+  %314 = phi i64 [ %312, %305 ], [ 0, %302 ]
+  %315 = phi i64 [ 16, %305 ], [ 0, %302 ]
+  %316 = and i64 %217, 1
+  %317 = icmp eq i64 %316, 0
+  br i1 %317, label %328, label %318
+318:
+  %319 = add i64 %315, %224
+  %320 = inttoptr i64 %319 to ptr
+  %321 = load i64, ptr %320, align 8
+  %322 = add i64 %315, %229
+  %323 = inttoptr i64 %322 to ptr
+  %324 = load i64, ptr %323, align 8
+  %325 = icmp ne i64 %321, %324
+  %326 = zext i1 %325 to i64
+  %327 = or i64 %314, %326
+  br label %328
+328:
+  %329 = phi i64 [ %301, %267 ], [ %327, %318 ], [ %314, %313 ]
+  %330 = icmp eq i64 %329, 0
+  br i1 %330, label %331, label %363
+331:
+  %332 = tail call i64 @llvm.smin.i64(i64 %346, i64 0)
+  br label %363
+333:
+  %334 = phi i64 [ %335, %333 ], [ 0, %216 ]
+  %335 = add nuw nsw i64 %334, 1
+  %336 = add i64 %334, %220
+  %337 = shl i64 %336, 3
+  %338 = add i64 %337, %223
+  %339 = inttoptr i64 %338 to ptr
+  store i64 0, ptr %339, align 8
+  %340 = icmp eq i64 %217, %335
+  br i1 %340, label %341, label %333
+341:
+  %342 = load i64, ptr %171, align 8
+  %343 = add i64 %1, 256
+  %344 = inttoptr i64 %343 to ptr
+  %345 = load i64, ptr %344, align 8
+  store i64 0, ptr %12, align 8
+  call fastcc void @9(ptr %12, i64 %1, i64 %218, i64 %342, i64 %345)
+  %346 = load i64, ptr %12, align 8
+  %347 = icmp slt i64 %346, 1
+  br i1 %347, label %228, label %348
+348:
+  %349 = phi i64 [ %350, %226 ], [ 1, %341 ]
+  %350 = add nuw i64 %349, 1
+  %351 = load i64, ptr %841, align 8
+  %352 = load i64, ptr %17, align 8
+  %353 = shl i64 %352, 4
+  %354 = or disjoint i64 %353, 8
+  %355 = mul nsw i64 %354, %349
+  %356 = add nsw i64 %355, %351
+  store i8 0, ptr %13, align 1
+  call fastcc void @10(ptr %13, i64 %1, i64 %356)
+  %357 = load i8, ptr %13, align 1
+  %358 = icmp eq i8 %357, 0
+  br i1 %358, label %226, label %359
+359:
+  %360 = add nsw i64 %356, %219
+  store i64 0, ptr %14, align 8
+  call fastcc void @4(ptr %14, i64 %1, i64 %360, i64 %224)
+  %361 = load i64, ptr %14, align 8
+  %362 = icmp eq i64 %361, 0
+  br i1 %362, label %226, label %363
+363:
+  %364 = phi i64 [ 1, %328 ], [ %332, %331 ], [ %361, %359 ]
+  br label %895
+365:
+  %366 = add i64 %1, 256
+  %367 = inttoptr i64 %366 to ptr
+  %368 = add i64 %1, 104
+  %369 = inttoptr i64 %368 to ptr
+  %370 = add i64 %1, 88
+  %371 = inttoptr i64 %370 to ptr
+  %372 = add i64 %1, 264
+  %373 = inttoptr i64 %372 to ptr
+  %374 = add i64 %1, 200
+  %375 = inttoptr i64 %374 to ptr
+  %376 = add i64 %1, 96
+  %377 = inttoptr i64 %376 to ptr
+  %378 = add i64 %1, 112
+  %379 = inttoptr i64 %378 to ptr
+  %380 = add i64 %1, 296
+  %381 = inttoptr i64 %380 to ptr
+  %382 = add i64 %1, 128
+  %383 = inttoptr i64 %382 to ptr
+  %384 = load i64, ptr %892, align 8
+  %385 = icmp slt i64 %384, 1
+  br i1 %385, label %754, label %390
+386:
+  %387 = load i64, ptr %892, align 8
+  %388 = sub i64 %387, %392
+  %389 = icmp slt i64 %388, 1
+  br i1 %389, label %754, label %390
+390:
+  %391 = phi i64 [ %388, %386 ], [ %384, %365 ]
+  %392 = phi i64 [ %387, %386 ], [ %384, %365 ]
+  %393 = phi i64 [ %392, %386 ], [ 0, %365 ]
+  %394 = load i64, ptr %841, align 8
+  %395 = load i64, ptr %17, align 8
+  %396 = shl i64 %395, 4
+  %397 = or disjoint i64 %396, 8
+  %398 = add i64 %396, %394
+  br label %710
+399:
+  %400 = icmp eq i64 %722, 0
+  br i1 %400, label %754, label %724
+401:
+  %402 = icmp eq i64 %392, 1
+  br label %460
+403:
+  %404 = load i64, ptr %171, align 8
+  %405 = load i64, ptr %892, align 8
+  %406 = load i64, ptr %367, align 8
+  store i64 0, ptr %10, align 8
+  call fastcc void @9(ptr %10, i64 %1, i64 %734, i64 %404, i64 %406)
+  %407 = load i64, ptr %10, align 8
+  %408 = icmp slt i64 %407, 1
+  br i1 %408, label %456, label %409
+409:
+  %410 = or i64 %404, 1
+  br label %414
+411:
+  store i64 %410, ptr %426, align 8
+  call fastcc void @7(ptr %11, i64 %1, i64 %424, i64 0)
+  br label %412
+412:
+  %413 = icmp samesign ugt i64 %416, 1
+  br i1 %413, label %414, label %456
+414:
+  %415 = phi i64 [ %405, %409 ], [ %418, %412 ]
+  %416 = phi i64 [ %407, %409 ], [ %417, %412 ]
+  %417 = add nsw i64 %416, -1
+  %418 = add i64 %415, 1
+  %419 = load i64, ptr %841, align 8
+  %420 = load i64, ptr %17, align 8
+  %421 = shl i64 %420, 4
+  %422 = or disjoint i64 %421, 8
+  %423 = mul nsw i64 %422, %415
+  %424 = add nsw i64 %423, %419
+  %425 = add i64 %424, %421
+  %426 = inttoptr i64 %425 to ptr
+  %427 = load i64, ptr %426, align 8
+  %428 = and i64 %427, 3
+  %429 = icmp eq i64 %428, 0
+  br i1 %429, label %430, label %412
+430:
+  %431 = load i64, ptr %369, align 8
+  %432 = icmp eq i64 %431, 0
+  br i1 %432, label %412, label %433
+433:
+  %434 = load i64, ptr %371, align 8
+  %435 = icmp slt i64 %420, 1
+  br i1 %435, label %411, label %436
+436:
+  %437 = phi i64 [ %452, %436 ], [ 0, %433 ]
+  %438 = phi i64 [ %439, %436 ], [ 0, %433 ]
+  %439 = add nuw nsw i64 %438, 1
+  %440 = shl i64 %438, 3
+  %441 = add i64 %440, %734
+  %442 = inttoptr i64 %441 to ptr
+  %443 = load i64, ptr %442, align 8
+  %444 = add i64 %440, %424
+  %445 = inttoptr i64 %444 to ptr
+  %446 = load i64, ptr %445, align 8
+  %447 = xor i64 %446, %443
+  %448 = add i64 %440, %434
+  %449 = inttoptr i64 %448 to ptr
+  %450 = load i64, ptr %449, align 8
+  %451 = and i64 %447, %450
+  %452 = or i64 %451, %437
+  %453 = icmp eq i64 %420, %439
+  br i1 %453, label %454, label %436
+454:
+  %455 = icmp eq i64 %452, 0
+  br i1 %455, label %411, label %412
+456:
+  %457 = icmp sgt i64 %407, -1
+  br i1 %457, label %458, label %895
+458:
+  %459 = icmp sgt i64 %725, 1
+  br i1 %459, label %724, label %401
+460:
+  %461 = phi i64 [ %742, %707 ], [ %393, %401 ]
+  %462 = phi i64 [ %741, %707 ], [ %391, %401 ]
+  %463 = icmp sgt i64 %462, 0
+  br i1 %463, label %740, label %386
+464:
+  %465 = load i64, ptr %171, align 8
+  %466 = shl nsw i64 %744, 1
+  %467 = load i64, ptr %892, align 8
+  %468 = shl i64 %744, 3
+  %469 = add i64 %468, %174
+  store i64 0, ptr %7, align 8
+  call fastcc void @9(ptr %7, i64 %1, i64 %748, i64 %465, i64 %469)
+  %470 = load i64, ptr %7, align 8
+  %471 = load i64, ptr %373, align 8
+  %472 = add i64 %471, 8
+  %473 = inttoptr i64 %472 to ptr
+  %474 = load i64, ptr %473, align 8
+  %475 = icmp eq i64 %474, 0
+  br i1 %475, label %476, label %705
+476:
+  %477 = icmp eq i64 %470, 0
+  br i1 %477, label %478, label %486
+478:
+  %479 = load i64, ptr %383, align 8
+  %480 = icmp eq i64 %479, 0
+  br i1 %480, label %622, label %481
+481:
+  %482 = load i64, ptr %375, align 8
+  %483 = shl i64 %461, 3
+  %484 = add i64 %482, %483
+  %485 = inttoptr i64 %484 to ptr
+  store i64 3, ptr %485, align 8
+  store i64 %461, ptr %173, align 8
+  br label %622
+486:
+  %487 = icmp slt i64 %470, 1
+  br i1 %487, label %622, label %488
+488:
+  %489 = icmp sgt i64 %744, 1
+  %490 = and i64 %744, 1
+  %491 = icmp eq i64 %490, 0
+  %492 = inttoptr i64 %748 to ptr
+  %493 = tail call i64 @llvm.usub.sat.i64(i64 %466, i64 12)
+  %494 = icmp samesign ult i64 %466, 13
+  %495 = shl nsw i64 %493, 3
+  %496 = add nsw i64 %748, %495
+  %497 = sub nsw i64 %466, %493
+  %498 = add nsw i64 %497, -4
+  %499 = inttoptr i64 %496 to ptr
+  %500 = shl i64 %498, 2
+  %501 = add i64 %500, %496
+  %502 = inttoptr i64 %501 to ptr
+  %503 = shl i64 %498, 3
+  %504 = add i64 %503, %496
+  %505 = inttoptr i64 %504 to ptr
+  %506 = icmp sgt i64 %461, 0
+  %507 = shl i64 %461, 3
+  %508 = or i64 %465, 1
+  br label %626
+509:
+  %510 = add i64 %636, %633
+  %511 = inttoptr i64 %510 to ptr
+  %512 = load i64, ptr %511, align 8
+  %513 = and i64 %512, 3
+  %514 = icmp eq i64 %513, 0
+  br i1 %514, label %515, label %542
+515:
+  %516 = load i64, ptr %369, align 8
+  %517 = icmp eq i64 %516, 0
+  br i1 %517, label %542, label %518
+518:
+  %519 = load i64, ptr %371, align 8
+  %520 = icmp slt i64 %632, 1
+  br i1 %520, label %541, label %521
+521:
+  %522 = phi i64 [ %537, %521 ], [ 0, %518 ]
+  %523 = phi i64 [ %524, %521 ], [ 0, %518 ]
+  %524 = add nuw nsw i64 %523, 1
+  %525 = shl i64 %523, 3
+  %526 = add i64 %525, %748
+  %527 = inttoptr i64 %526 to ptr
+  %528 = load i64, ptr %527, align 8
+  %529 = add i64 %525, %636
+  %530 = inttoptr i64 %529 to ptr
+  %531 = load i64, ptr %530, align 8
+  %532 = xor i64 %531, %528
+  %533 = add i64 %525, %519
+  %534 = inttoptr i64 %533 to ptr
+  %535 = load i64, ptr %534, align 8
+  %536 = and i64 %532, %535
+  %537 = or i64 %536, %522
+  %538 = icmp eq i64 %632, %524
+  br i1 %538, label %539, label %521
+539:
+  %540 = icmp eq i64 %537, 0
+  br i1 %540, label %541, label %542
+541:
+  call fastcc void @7(ptr %8, i64 %1, i64 %636, i64 0)
+  br label %624
+542:
+  %543 = add i64 %636, %745
+  %544 = inttoptr i64 %543 to ptr
+  br i1 %506, label %545, label %553
+545:
+  %546 = load i64, ptr %544, align 8
+  %547 = and i64 %546, 2
+  %548 = icmp eq i64 %547, 0
+  br i1 %548, label %553, label %549
+549:
+  %550 = load i64, ptr %375, align 8
+  %551 = add i64 %550, %507
+  %552 = inttoptr i64 %551 to ptr
+  store i64 1, ptr %552, align 8
+  br label %624
+553:
+  store i64 %508, ptr %544, align 8
+  %554 = load i64, ptr %377, align 8
+  %555 = icmp eq i64 %554, 0
+  br i1 %555, label %556, label %620
+556:
+  br i1 %402, label %557, label %563
+557:
+  %558 = load i64, ptr %379, align 8
+  %559 = icmp eq i64 %558, 0
+  br i1 %559, label %563, label %560
+560:
+  store i8 0, ptr %5, align 1
+  call fastcc void @10(ptr %5, i64 %1, i64 %636)
+  %561 = load i8, ptr %5, align 1
+  %562 = icmp eq i8 %561, 0
+  br i1 %562, label %563, label %620
+563:
+  %564 = load i64, ptr %17, align 8
+  %565 = load i64, ptr %381, align 8
+  %566 = icmp sgt i64 %564, 3
+  br i1 %566, label %567, label %578
+567:
+  %568 = phi i64 [ %575, %567 ], [ 0, %563 ]
+  %569 = shl nsw i64 %568, 3
+  %570 = add nsw i64 %569, %636
+  %571 = add nsw i64 %569, %565
+  %572 = inttoptr i64 %570 to ptr
+  %573 = load <4 x i64>, ptr %572, align 8
+  %574 = inttoptr i64 %571 to ptr
+  store <4 x i64> %573, ptr %574, align 8
+  %575 = add nuw nsw i64 %568, 4
+  %576 = add nuw nsw i64 %568, 8
+  %577 = icmp sgt i64 %576, %564
+  br i1 %577, label %578, label %567
+578:
+  %579 = phi i64 [ 0, %563 ], [ %575, %567 ]
+  %580 = and i64 %564, 2
+  %581 = icmp eq i64 %580, 0
+  br i1 %581, label %590, label %582
+582:
+  %583 = shl nsw i64 %579, 3
+  %584 = add nsw i64 %583, %636
+  %585 = add nsw i64 %583, %565
+  %586 = inttoptr i64 %584 to ptr
+  %587 = load <2 x i64>, ptr %586, align 8
+  %588 = inttoptr i64 %585 to ptr
+  store <2 x i64> %587, ptr %588, align 8
+  %589 = add nsw i64 %579, 2
+  br label %590
+590:
+  %591 = phi i64 [ %589, %582 ], [ %579, %578 ]
+  %592 = and i64 %564, 1
+  %593 = icmp eq i64 %592, 0
+  br i1 %593, label %601, label %594
+594:
+  %595 = shl i64 %591, 3
+  %596 = add i64 %595, %636
+  %597 = inttoptr i64 %596 to ptr
+  %598 = load i64, ptr %597, align 8
+  %599 = add i64 %595, %565
+  %600 = inttoptr i64 %599 to ptr
+  store i64 %598, ptr %600, align 8
+  br label %601
+601:
+  %602 = icmp slt i64 %564, 1
+  br i1 %602, label %611, label %603
+603:
+  %604 = phi i64 [ %605, %603 ], [ 0, %601 ]
+  %605 = add nuw nsw i64 %604, 1
+  %606 = add nuw i64 %604, %564
+  %607 = shl i64 %606, 3
+  %608 = add i64 %607, %565
+  %609 = inttoptr i64 %608 to ptr
+  store i64 0, ptr %609, align 8
+  %610 = icmp eq i64 %564, %605
+  br i1 %610, label %611, label %603
+611:
+  %612 = shl i64 %564, 4
+  %613 = add i64 %565, %612
+  %614 = inttoptr i64 %613 to ptr
+  store i64 %465, ptr %614, align 8
+  store i64 0, ptr %6, align 8
+  call fastcc void @8(ptr %6, i64 %1, i64 %565, i64 -1)
+  %615 = load i64, ptr %6, align 8
+  %616 = icmp sgt i64 %615, -1
+  %617 = icmp slt i64 %615, %392
+  %618 = and i1 %616, %617
+  %619 = select i1 %618, i64 2, i64 1
+  br label %620
+620:
+  %621 = phi i64 [ %619, %611 ], [ 1, %553 ], [ 0, %560 ]
+  call fastcc void @7(ptr %9, i64 %1, i64 %636, i64 %621)
+  br label %624
+622:
+  %623 = tail call i64 @llvm.smin.i64(i64 %470, i64 0)
+  br label %705
+624:
+  %625 = icmp samesign ugt i64 %628, 1
+  br i1 %625, label %626, label %622
+626:
+  %627 = phi i64 [ %467, %488 ], [ %630, %624 ]
+  %628 = phi i64 [ %470, %488 ], [ %629, %624 ]
+  %629 = add nsw i64 %628, -1
+  %630 = add i64 %627, 1
+  %631 = load i64, ptr %841, align 8
+  %632 = load i64, ptr %17, align 8
+  %633 = shl i64 %632, 4
+  %634 = or disjoint i64 %633, 8
+  %635 = mul nsw i64 %634, %627
+  %636 = add nsw i64 %635, %631
+  br i1 %489, label %637, label %694
+637:
+  br i1 %494, label %671, label %638
+638:
+  %639 = phi i64 [ %668, %638 ], [ 0, %637 ]
+  %640 = phi i64 [ %669, %638 ], [ 0, %637 ]
+  %641 = shl nsw i64 %640, 3
+  %642 = add nsw i64 %641, %748
+  %643 = add nsw i64 %641, %636
+  %644 = inttoptr i64 %642 to ptr
+  %645 = load <4 x i64>, ptr %644, align 8
+  %646 = add i64 %642, 32
+  %647 = inttoptr i64 %646 to ptr
+  %648 = load <4 x i64>, ptr %647, align 8
+  %649 = add i64 %642, 64
+  %650 = inttoptr i64 %649 to ptr
+  %651 = load <4 x i64>, ptr %650, align 8
+  %652 = inttoptr i64 %643 to ptr
+  %653 = load <4 x i64>, ptr %652, align 8
+  %654 = add i64 %643, 32
+  %655 = inttoptr i64 %654 to ptr
+  %656 = load <4 x i64>, ptr %655, align 8
+  %657 = add i64 %643, 64
+  %658 = inttoptr i64 %657 to ptr
+  %659 = load <4 x i64>, ptr %658, align 8
+  %660 = icmp ne <4 x i64> %645, %653
+  %661 = icmp ne <4 x i64> %648, %656
+  %662 = or <4 x i1> %660, %661
+  %663 = icmp ne <4 x i64> %651, %659
+  %664 = or <4 x i1> %662, %663
+  %665 = bitcast <4 x i1> %664 to i4
+  %666 = icmp ne i4 %665, 0
+  %667 = zext i1 %666 to i64
+  %668 = or i64 %639, %667
+  %669 = add nuw nsw i64 %640, 12
+  %670 = icmp slt i64 %669, %493
+  br i1 %670, label %638, label %671
+671:
+  %672 = phi i64 [ 0, %637 ], [ %668, %638 ]
+  %673 = add nsw i64 %636, %495
+  %674 = load <4 x i64>, ptr %499, align 8
+  %675 = load <4 x i64>, ptr %502, align 8
+  %676 = load <4 x i64>, ptr %505, align 8
+  %677 = inttoptr i64 %673 to ptr
+  %678 = load <4 x i64>, ptr %677, align 8
+  %679 = add i64 %673, %500
+  %680 = inttoptr i64 %679 to ptr
+  %681 = load <4 x i64>, ptr %680, align 8
+  %682 = add i64 %673, %503
+  %683 = inttoptr i64 %682 to ptr
+  %684 = load <4 x i64>, ptr %683, align 8
+  %685 = icmp ne <4 x i64> %674, %678
+  %686 = icmp ne <4 x i64> %675, %681
+  %687 = or <4 x i1> %685, %686
+  %688 = icmp ne <4 x i64> %676, %684
+  %689 = or <4 x i1> %687, %688
+  %690 = bitcast <4 x i1> %689 to i4
+  %691 = icmp ne i4 %690, 0
+  %692 = zext i1 %691 to i64
+  %693 = or i64 %672, %692
+  br label %702
+694:
+  br i1 %491, label %624, label %695
+695:
+  %696 = load <2 x i64>, ptr %492, align 8
+  %697 = inttoptr i64 %636 to ptr
+  %698 = load <2 x i64>, ptr %697, align 8
+  %699 = icmp ne <2 x i64> %696, %698
+  %700 = bitcast <2 x i1> %699 to i2
+  %701 = zext i2 %700 to i64
+  br label %702
+702:
+  %703 = phi i64 [ %693, %671 ], [ %701, %695 ]
+  %704 = icmp eq i64 %703, 0
+  br i1 %704, label %624, label %509
+705:
+  %706 = phi i64 [ %623, %622 ], [ -1, %464 ]
+  br label %707
+707:
+  %708 = phi i64 [ %706, %705 ], [ 0, %740 ]
+  %709 = icmp eq i64 %708, 0
+  br i1 %709, label %460, label %895
+710:
+  %711 = phi i64 [ 0, %390 ], [ %722, %710 ]
+  %712 = phi i64 [ %393, %390 ], [ %715, %710 ]
+  %713 = phi i64 [ %391, %390 ], [ %714, %710 ]
+  %714 = add nsw i64 %713, -1
+  %715 = add i64 %712, 1
+  %716 = mul nsw i64 %712, %397
+  %717 = add i64 %398, %716
+  %718 = inttoptr i64 %717 to ptr
+  %719 = load i64, ptr %718, align 8
+  %720 = and i64 %719, 1
+  %721 = xor i64 %720, 1
+  %722 = add nuw nsw i64 %721, %711
+  %723 = icmp samesign ugt i64 %713, 1
+  br i1 %723, label %710, label %399
+724:
+  %725 = phi i64 [ %727, %458 ], [ %391, %399 ]
+  %726 = phi i64 [ %728, %458 ], [ %393, %399 ]
+  %727 = add nsw i64 %725, -1
+  %728 = add i64 %726, 1
+  %729 = load i64, ptr %841, align 8
+  %730 = load i64, ptr %17, align 8
+  %731 = shl i64 %730, 4
+  %732 = or disjoint i64 %731, 8
+  %733 = mul nsw i64 %732, %726
+  %734 = add nsw i64 %733, %729
+  %735 = add i64 %734, %731
+  %736 = inttoptr i64 %735 to ptr
+  %737 = load i64, ptr %736, align 8
+  %738 = and i64 %737, 1
+  %739 = icmp eq i64 %738, 0
+  br i1 %739, label %458, label %403
+740:
+  %741 = add nsw i64 %462, -1
+  %742 = add i64 %461, 1
+  %743 = load i64, ptr %841, align 8
+  %744 = load i64, ptr %17, align 8
+  %745 = shl i64 %744, 4
+  %746 = or disjoint i64 %745, 8
+  %747 = mul nsw i64 %746, %461
+  %748 = add nsw i64 %747, %743
+  %749 = add i64 %748, %745
+  %750 = inttoptr i64 %749 to ptr
+  %751 = load i64, ptr %750, align 8
+  %752 = and i64 %751, 1
+  %753 = icmp eq i64 %752, 0
+  br i1 %753, label %464, label %707
+754:
+  %755 = phi i64 [ %384, %365 ], [ %387, %386 ], [ %392, %399 ]
+  %756 = add i64 %755, -1
+  %757 = icmp slt i64 %756, 1
+  br i1 %757, label %895, label %821
+758:
+  %759 = load i64, ptr %841, align 8
+  %760 = load i64, ptr %17, align 8
+  %761 = shl i64 %760, 4
+  %762 = or disjoint i64 %761, 8
+  %763 = mul nsw i64 %762, %823
+  %764 = add nsw i64 %763, %759
+  %765 = load i64, ptr %213, align 8
+  %766 = shl nsw i64 %760, 1
+  %767 = or disjoint i64 %766, 1
+  %768 = mul nsw i64 %767, %822
+  %769 = add i64 %765, %760
+  %770 = add i64 %769, %768
+  %771 = shl i64 %770, 3
+  %772 = add i64 %771, %174
+  %773 = icmp sgt i64 %760, 1
+  br i1 %773, label %774, label %785
+774:
+  %775 = phi i64 [ %782, %774 ], [ 0, %758 ]
+  %776 = shl nsw i64 %775, 3
+  %777 = add nsw i64 %776, %764
+  %778 = add nsw i64 %776, %772
+  %779 = inttoptr i64 %777 to ptr
+  %780 = load <4 x i64>, ptr %779, align 8
+  %781 = inttoptr i64 %778 to ptr
+  store <4 x i64> %780, ptr %781, align 8
+  %782 = add nuw nsw i64 %775, 4
+  %783 = add nuw nsw i64 %775, 7
+  %784 = icmp sgt i64 %783, %766
+  br i1 %784, label %785, label %774
+785:
+  %786 = phi i64 [ 0, %758 ], [ %782, %774 ]
+  %787 = and i64 %760, 1
+  %788 = icmp eq i64 %787, 0
+  br i1 %788, label %797, label %789
+789:
+  %790 = shl nsw i64 %786, 3
+  %791 = add nsw i64 %790, %764
+  %792 = add nsw i64 %790, %772
+  %793 = inttoptr i64 %791 to ptr
+  %794 = load <2 x i64>, ptr %793, align 8
+  %795 = inttoptr i64 %792 to ptr
+  store <2 x i64> %794, ptr %795, align 8
+  %796 = add nsw i64 %786, 2
+  br label %797
+797:
+  %798 = phi i64 [ %796, %789 ], [ %786, %785 ]
+  %799 = shl i64 %798, 3
+  %800 = add i64 %799, %764
+  %801 = inttoptr i64 %800 to ptr
+  %802 = load i64, ptr %801, align 8
+  %803 = add i64 %799, %772
+  %804 = inttoptr i64 %803 to ptr
+  store i64 %802, ptr %804, align 8
+  %805 = load i64, ptr %17, align 8
+  %806 = load i64, ptr %213, align 8
+  %807 = shl nsw i64 %805, 1
+  %808 = or disjoint i64 %807, 1
+  %809 = mul nsw i64 %808, %822
+  %810 = shl i64 %805, 4
+  %811 = add i64 %806, %805
+  %812 = add i64 %811, %809
+  %813 = shl i64 %812, 3
+  %814 = add i64 %810, %174
+  %815 = add i64 %814, %813
+  %816 = inttoptr i64 %815 to ptr
+  store i64 %829, ptr %816, align 8
+  %817 = add nsw i64 %822, 1
+  br label %818
+818:
+  %819 = phi i64 [ %817, %797 ], [ %822, %821 ]
+  %820 = icmp eq i64 %824, %755
+  br i1 %820, label %895, label %821
+821:
+  %822 = phi i64 [ %819, %818 ], [ 0, %754 ]
+  %823 = phi i64 [ %824, %818 ], [ 1, %754 ]
+  %824 = add nuw i64 %823, 1
+  %825 = load i64, ptr %375, align 8
+  %826 = shl i64 %823, 3
+  %827 = add i64 %825, %826
+  %828 = inttoptr i64 %827 to ptr
+  %829 = load i64, ptr %828, align 8
+  %830 = icmp eq i64 %829, 0
+  br i1 %830, label %818, label %758
+831:
+  %832 = phi i64 [ %833, %831 ], [ 0, %210 ]
+  %833 = add nuw nsw i64 %832, 1
+  %834 = add i64 %832, %211
+  %835 = shl i64 %834, 3
+  %836 = add i64 %835, %174
+  %837 = inttoptr i64 %836 to ptr
+  store i64 0, ptr %837, align 8
+  %838 = icmp eq i64 %833, %214
+  br i1 %838, label %839, label %831
+839:
+  %840 = add i64 %1, 192
+  %841 = inttoptr i64 %840 to ptr
+  %842 = load i64, ptr %841, align 8
+  br i1 %175, label %843, label %854
+843:
+  %844 = phi i64 [ %851, %843 ], [ 0, %839 ]
+  %845 = shl nsw i64 %844, 3
+  %846 = add nsw i64 %845, %2
+  %847 = add nsw i64 %845, %842
+  %848 = inttoptr i64 %846 to ptr
+  %849 = load <4 x i64>, ptr %848, align 8
+  %850 = inttoptr i64 %847 to ptr
+  store <4 x i64> %849, ptr %850, align 8
+  %851 = add nuw nsw i64 %844, 4
+  %852 = add nuw nsw i64 %844, 8
+  %853 = icmp sgt i64 %852, %165
+  br i1 %853, label %854, label %843
+854:
+  %855 = phi i64 [ 0, %839 ], [ %851, %843 ]
+  br i1 %190, label %864, label %856
+856:
+  %857 = shl nsw i64 %855, 3
+  %858 = add nsw i64 %857, %2
+  %859 = add nsw i64 %857, %842
+  %860 = inttoptr i64 %858 to ptr
+  %861 = load <2 x i64>, ptr %860, align 8
+  %862 = inttoptr i64 %859 to ptr
+  store <2 x i64> %861, ptr %862, align 8
+  %863 = add nsw i64 %855, 2
+  br label %864
+864:
+  %865 = phi i64 [ %863, %856 ], [ %855, %854 ]
+  br i1 %202, label %873, label %866
+866:
+  %867 = shl i64 %865, 3
+  %868 = add i64 %867, %2
+  %869 = inttoptr i64 %868 to ptr
+  %870 = load i64, ptr %869, align 8
+  %871 = add i64 %867, %842
+  %872 = inttoptr i64 %871 to ptr
+  store i64 %870, ptr %872, align 8
+  br label %873
+873:
+  %874 = icmp slt i64 %165, 1
+  br i1 %874, label %883, label %875
+875:
+  %876 = phi i64 [ %877, %875 ], [ 0, %873 ]
+  %877 = add nuw nsw i64 %876, 1
+  %878 = add nuw i64 %876, %165
+  %879 = shl i64 %878, 3
+  %880 = add i64 %879, %842
+  %881 = inttoptr i64 %880 to ptr
+  store i64 0, ptr %881, align 8
+  %882 = icmp eq i64 %165, %877
+  br i1 %882, label %883, label %875
+883:
+  %884 = shl i64 %165, 4
+  %885 = add i64 %842, %884
+  %886 = inttoptr i64 %885 to ptr
+  store i64 %3, ptr %886, align 8
+  %887 = add i64 %1, 168
+  %888 = inttoptr i64 %887 to ptr
+  %889 = load i64, ptr %888, align 8
+  %890 = add nsw i64 %889, 1
+  store i64 %890, ptr %888, align 8
+  %891 = add i64 %1, 160
+  %892 = inttoptr i64 %891 to ptr
+  store i64 0, ptr %892, align 8
+  store ptr null, ptr %15, align 8
+  call fastcc void @7(ptr %15, i64 %1, i64 %842, i64 0)
+  %893 = and i64 %3, 4
+  %894 = icmp eq i64 %893, 0
+  br i1 %894, label %365, label %216
+895:
+  %896 = phi i64 [ %364, %363 ], [ %708, %707 ], [ %819, %818 ], [ 0, %754 ], [ -2, %456 ]
+  %897 = add i64 %169, 16
+  %898 = inttoptr i64 %897 to ptr
+  store i64 %896, ptr %898, align 8
+  %899 = tail call i64 @llvm.smax.i64(i64 %896, i64 0)
+  %900 = load i64, ptr %17, align 8
+  %901 = load i64, ptr %213, align 8
+  %902 = shl nsw i64 %900, 1
+  %903 = or disjoint i64 %902, 1
+  %904 = mul nsw i64 %903, %899
+  %905 = load i64, ptr %167, align 8
+  %906 = add i64 %901, %900
+  %907 = add i64 %906, %904
+  %908 = shl i64 %907, 3
+  %909 = sub i64 %174, %905
+  %910 = add i64 %909, %908
+  store i64 %910, ptr %150, align 8
+  %911 = load i64, ptr %29, align 8
+  %912 = inttoptr i64 %169 to ptr
+  store i64 %911, ptr %912, align 8
+  store i64 %169, ptr %29, align 8
+  br label %142
+913:
+  store i64 0, ptr %150, align 8
+  %914 = load i64, ptr %17, align 8
+  br label %163
+}
+define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca ptr, align 8
+  %6 = alloca ptr, align 8
+  %7 = add i64 %1, 72
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = inttoptr i64 %1 to ptr
+  %11 = load i64, ptr %10, align 8
+  %12 = icmp slt i64 %11, 1
+  br i1 %12, label %13, label %174
+13:
+  %14 = add i64 %1, 56
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = icmp slt i64 %16, 1
+  br i1 %17, label %170, label %18
+18:
+  %19 = add i64 %1, 64
+  %20 = inttoptr i64 %19 to ptr
+  %21 = add i64 %1, 96
+  %22 = inttoptr i64 %21 to ptr
+  br label %190
+23:
+  %24 = load i64, ptr %22, align 8
+  %25 = icmp eq i64 %24, 2
+  %26 = add i64 %195, 56
+  %27 = inttoptr i64 %26 to ptr
+  %28 = add i64 %195, 40
+  %29 = inttoptr i64 %28 to ptr
+  %30 = add i64 %195, 32
+  %31 = inttoptr i64 %30 to ptr
+  %32 = add i64 %195, 48
+  %33 = inttoptr i64 %32 to ptr
+  %34 = add i64 %195, 24
+  %35 = inttoptr i64 %34 to ptr
+  %36 = icmp eq i64 %24, 0
+  %37 = add i64 %195, 64
+  %38 = inttoptr i64 %37 to ptr
+  br label %39
+39:
+  %40 = phi i64 [ 0, %23 ], [ %156, %155 ]
+  %41 = phi i64 [ 0, %23 ], [ %42, %155 ]
+  %42 = add nuw nsw i64 %41, 1
+  %43 = load i64, ptr %196, align 8
+  %44 = shl i64 %43, 3
+  %45 = add i64 %44, %3
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = load i64, ptr %203, align 8
+  %49 = ashr i64 %47, %48
+  %50 = load i64, ptr %207, align 8
+  %51 = shl nsw i64 -1, %50
+  %52 = xor i64 %51, -1
+  %53 = and i64 %49, %52
+  %54 = select i1 %25, i64 %53, i64 %40
+  %55 = icmp slt i64 %54, %53
+  br i1 %55, label %56, label %137
+56:
+  %57 = load i64, ptr %27, align 8
+  %58 = tail call i64 @llvm.smax.i64(i64 %57, i64 0)
+  %59 = mul nsw i64 %57, %41
+  br label %60
+60:
+  %61 = phi i64 [ %134, %133 ], [ %54, %56 ]
+  %62 = icmp ne i64 %61, -9223372036854775808
+  %63 = mul nsw i64 %61, %57
+  br label %64
+64:
+  %65 = phi i64 [ %57, %60 ], [ %67, %122 ]
+  %66 = phi i64 [ %58, %60 ], [ %101, %122 ]
+  %67 = add i64 %65, -1
+  %68 = icmp sgt i64 %66, 0
+  br i1 %68, label %100, label %136
+69:
+  %70 = sdiv i64 %41, %102
+  %71 = srem i64 %41, %102
+  %72 = icmp ne i64 %71, 0
+  %73 = icmp slt i64 %102, 0
+  %74 = and i1 %73, %72
+  %75 = sext i1 %74 to i64
+  %76 = add i64 %70, %75
+  %77 = select i1 %74, i64 %102, i64 0
+  %78 = add i64 %77, %71
+  %79 = mul nsw i64 %78, %104
+  %80 = load i64, ptr %31, align 8
+  %81 = add nsw i64 %79, %80
+  br label %82
+82:
+  %83 = phi i64 [ %76, %69 ], [ %59, %100 ]
+  %84 = phi i64 [ %81, %69 ], [ 0, %100 ]
+  %85 = load i64, ptr %35, align 8
+  %86 = add i64 %85, %67
+  %87 = add i64 %86, %83
+  %88 = shl i64 %87, 3
+  %89 = add i64 %88, %2
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load i64, ptr %90, align 8
+  %92 = lshr i64 %91, %84
+  %93 = icmp sgt i64 %104, 63
+  %94 = shl nsw i64 -1, %104
+  %95 = xor i64 %94, -1
+  %96 = select i1 %93, i64 -1, i64 %95
+  %97 = and i64 %96, %92
+  br i1 %103, label %122, label %105
+98:
+  %99 = icmp ult i64 %97, %131
+  br i1 %99, label %137, label %133
+100:
+  %101 = add nsw i64 %66, -1
+  %102 = load i64, ptr %29, align 8
+  %103 = icmp eq i64 %102, 0
+  %104 = load i64, ptr %33, align 8
+  br i1 %103, label %82, label %69
+105:
+  %106 = load i64, ptr %31, align 8
+  %107 = icmp ne i64 %102, -1
+  %108 = or i1 %62, %107
+  br i1 %108, label %109, label %122
+109:
+  %110 = srem i64 %61, %102
+  %111 = xor i64 %110, %102
+  %112 = icmp slt i64 %111, 0
+  %113 = icmp ne i64 %110, 0
+  %114 = and i1 %113, %112
+  %115 = select i1 %114, i64 %102, i64 0
+  %116 = add i64 %115, %110
+  %117 = mul nsw i64 %116, %104
+  %118 = add nsw i64 %117, %106
+  %119 = sdiv i64 %61, %102
+  %120 = sext i1 %114 to i64
+  %121 = add i64 %119, %120
+  br label %122
+122:
+  %123 = phi i64 [ %63, %82 ], [ %121, %109 ], [ 0, %105 ]
+  %124 = phi i64 [ 0, %82 ], [ %118, %109 ], [ %106, %105 ]
+  %125 = add i64 %86, %123
+  %126 = shl i64 %125, 3
+  %127 = add i64 %126, %3
+  %128 = inttoptr i64 %127 to ptr
+  %129 = load i64, ptr %128, align 8
+  %130 = lshr i64 %129, %124
+  %131 = and i64 %130, %96
+  %132 = icmp eq i64 %97, %131
+  br i1 %132, label %64, label %98
+133:
+  %134 = add i64 %61, 1
+  %135 = icmp eq i64 %134, %53
+  br i1 %135, label %137, label %60
+136:
+  br i1 %36, label %155, label %137
+137:
+  %138 = phi i64 [ %61, %136 ], [ %54, %39 ], [ %53, %133 ], [ %61, %98 ]
+  %139 = load i64, ptr %38, align 8
+  %140 = icmp eq i64 %53, %139
+  br i1 %140, label %165, label %141
+141:
+  %142 = sub i64 %138, %53
+  %143 = icmp slt i64 %142, 0
+  br i1 %143, label %144, label %146
+144:
+  %145 = sub nsw i64 0, %142
+  br label %159
+146:
+  call fastcc void @5(ptr %6, i64 %2, i64 %41, i64 %3, i64 %138, i64 %195)
+  %147 = load i64, ptr %196, align 8
+  %148 = shl i64 %147, 3
+  %149 = add i64 %148, %3
+  %150 = inttoptr i64 %149 to ptr
+  %151 = load i64, ptr %150, align 8
+  %152 = load i64, ptr %203, align 8
+  %153 = shl nuw i64 1, %152
+  %154 = add i64 %153, %151
+  store i64 %154, ptr %150, align 8
+  br label %155
+155:
+  %156 = phi i64 [ %61, %136 ], [ %138, %146 ]
+  %157 = icmp eq i64 %42, %211
+  br i1 %157, label %158, label %39
+158:
+  br label %172
+159:
+  %160 = phi i64 [ %162, %159 ], [ %145, %144 ]
+  %161 = phi i64 [ %163, %159 ], [ %53, %144 ]
+  %162 = add nsw i64 %160, -1
+  %163 = add nsw i64 %161, -1
+  call fastcc void @5(ptr %5, i64 %3, i64 %163, i64 %3, i64 %161, i64 %195)
+  %164 = icmp samesign ugt i64 %160, 1
+  br i1 %164, label %159, label %146
+165:
+  %166 = add i64 %195, 72
+  %167 = inttoptr i64 %166 to ptr
+  %168 = load i64, ptr %167, align 8
+  %169 = icmp eq i64 %168, 0
+  br i1 %169, label %172, label %170
+170:
+  %171 = phi i64 [ 0, %13 ], [ 0, %172 ], [ %168, %165 ]
+  store i64 %171, ptr %0, align 8
+  ret void
+172:
+  %173 = icmp eq i64 %192, %16
+  br i1 %173, label %170, label %190
+174:
+  %175 = phi i64 [ %176, %174 ], [ 0, %4 ]
+  %176 = add nuw nsw i64 %175, 1
+  %177 = shl i64 %175, 3
+  %178 = add i64 %177, %3
+  %179 = inttoptr i64 %178 to ptr
+  %180 = load i64, ptr %179, align 8
+  %181 = add i64 %177, %2
+  %182 = inttoptr i64 %181 to ptr
+  %183 = load i64, ptr %182, align 8
+  %184 = add i64 %177, %9
+  %185 = inttoptr i64 %184 to ptr
+  %186 = load i64, ptr %185, align 8
+  %187 = and i64 %186, %183
+  %188 = or i64 %187, %180
+  store i64 %188, ptr %179, align 8
+  %189 = icmp eq i64 %11, %176
+  br i1 %189, label %13, label %174
+190:
+  %191 = phi i64 [ 0, %18 ], [ %192, %172 ]
+  %192 = add nuw nsw i64 %191, 1
+  %193 = mul nuw nsw i64 %191, 80
+  %194 = load i64, ptr %20, align 8
+  %195 = add nsw i64 %194, %193
+  %196 = inttoptr i64 %195 to ptr
+  %197 = load i64, ptr %196, align 8
+  %198 = shl i64 %197, 3
+  %199 = add i64 %198, %2
+  %200 = inttoptr i64 %199 to ptr
+  %201 = load i64, ptr %200, align 8
+  %202 = add i64 %195, 8
+  %203 = inttoptr i64 %202 to ptr
+  %204 = load i64, ptr %203, align 8
+  %205 = ashr i64 %201, %204
+  %206 = add i64 %195, 16
+  %207 = inttoptr i64 %206 to ptr
+  %208 = load i64, ptr %207, align 8
+  %209 = shl nsw i64 -1, %208
+  %210 = xor i64 %209, -1
+  %211 = and i64 %205, %210
+  %212 = icmp eq i64 %211, 0
+  br i1 %212, label %172, label %23
+}
+define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
+  %7 = add i64 %5, 40
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = icmp eq i64 %9, 0
+  br i1 %10, label %11, label %20
+11:
+  %12 = add i64 %5, 24
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = add i64 %5, 56
+  %16 = inttoptr i64 %15 to ptr
+  %17 = load i64, ptr %16, align 8
+  %18 = mul nsw i64 %17, %4
+  %19 = add nsw i64 %18, %14
+  br label %112
+20:
+  %21 = add i64 %5, 32
+  %22 = inttoptr i64 %21 to ptr
+  %23 = load i64, ptr %22, align 8
+  %24 = icmp ne i64 %4, -9223372036854775808
+  %25 = icmp ne i64 %9, -1
+  %26 = or i1 %24, %25
+  br i1 %26, label %27, label %43
+27:
+  %28 = srem i64 %4, %9
+  %29 = xor i64 %28, %9
+  %30 = icmp slt i64 %29, 0
+  %31 = icmp ne i64 %28, 0
+  %32 = and i1 %31, %30
+  %33 = select i1 %32, i64 %9, i64 0
+  %34 = add i64 %33, %28
+  %35 = add i64 %5, 48
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i64, ptr %36, align 8
+  %38 = mul nsw i64 %34, %37
+  %39 = add nsw i64 %38, %23
+  %40 = sdiv i64 %4, %9
+  %41 = sext i1 %32 to i64
+  %42 = add i64 %40, %41
+  br label %43
+43:
+  %44 = phi i64 [ %39, %27 ], [ %23, %20 ]
+  %45 = phi i64 [ %42, %27 ], [ 0, %20 ]
+  %46 = add i64 %5, 24
+  %47 = inttoptr i64 %46 to ptr
+  %48 = load i64, ptr %47, align 8
+  %49 = add nsw i64 %48, %45
+  %50 = add i64 %5, 56
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i64, ptr %51, align 8
+  br label %112
+53:
+  %54 = load i64, ptr %8, align 8
+  %55 = icmp eq i64 %54, 0
+  br i1 %55, label %56, label %62
+56:
+  %57 = load i64, ptr %125, align 8
+  %58 = load i64, ptr %114, align 8
+  %59 = mul nsw i64 %58, %2
+  %60 = add nsw i64 %59, %57
+  %61 = load i64, ptr %123, align 8
+  br label %79
+62:
+  %63 = load i64, ptr %121, align 8
+  %64 = srem i64 %2, %54
+  %65 = xor i64 %64, %54
+  %66 = icmp slt i64 %65, 0
+  %67 = icmp ne i64 %64, 0
+  %68 = and i1 %67, %66
+  %69 = select i1 %68, i64 %54, i64 0
+  %70 = add i64 %69, %64
+  %71 = load i64, ptr %123, align 8
+  %72 = mul nsw i64 %70, %71
+  %73 = add nsw i64 %72, %63
+  %74 = load i64, ptr %125, align 8
+  %75 = sdiv i64 %2, %54
+  %76 = sext i1 %68 to i64
+  %77 = add i64 %75, %74
+  %78 = add i64 %77, %76
+  br label %79
+79:
+  %80 = phi i64 [ %61, %56 ], [ %71, %62 ]
+  %81 = phi i64 [ 0, %56 ], [ %73, %62 ]
+  %82 = phi i64 [ %60, %56 ], [ %78, %62 ]
+  %83 = add nsw i64 %82, %127
+  %84 = shl i64 %83, 3
+  %85 = add i64 %84, %1
+  %86 = inttoptr i64 %85 to ptr
+  %87 = load i64, ptr %86, align 8
+  %88 = lshr i64 %87, %81
+  %89 = icmp sgt i64 %80, 63
+  %90 = shl nsw i64 -1, %80
+  %91 = xor i64 %90, -1
+  %92 = select i1 %89, i64 -1, i64 %91
+  %93 = and i64 %92, %88
+  br label %94
+94:
+  %95 = phi i64 [ %132, %129 ], [ %91, %79 ]
+  %96 = phi i64 [ %130, %129 ], [ %80, %79 ]
+  %97 = phi i64 [ 0, %129 ], [ %93, %79 ]
+  %98 = add nsw i64 %127, %116
+  %99 = shl i64 %98, 3
+  %100 = add i64 %99, %3
+  %101 = inttoptr i64 %100 to ptr
+  %102 = load i64, ptr %101, align 8
+  %103 = icmp sgt i64 %96, 63
+  %104 = select i1 %103, i64 -1, i64 %95
+  %105 = shl i64 %104, %115
+  %106 = xor i64 %105, -1
+  %107 = and i64 %102, %106
+  %108 = shl i64 %97, %115
+  %109 = or i64 %107, %108
+  store i64 %109, ptr %101, align 8
+  %110 = icmp eq i64 %128, %113
+  br i1 %110, label %111, label %126
+111:
+  store ptr null, ptr %0, align 8
+  ret void
+112:
+  %113 = phi i64 [ %17, %11 ], [ %52, %43 ]
+  %114 = phi ptr [ %16, %11 ], [ %51, %43 ]
+  %115 = phi i64 [ 0, %11 ], [ %44, %43 ]
+  %116 = phi i64 [ %19, %11 ], [ %49, %43 ]
+  %117 = icmp slt i64 %113, 1
+  br i1 %117, label %111, label %118
+118:
+  %119 = icmp sgt i64 %2, -1
+  %120 = add i64 %5, 32
+  %121 = inttoptr i64 %120 to ptr
+  %122 = add i64 %5, 48
+  %123 = inttoptr i64 %122 to ptr
+  %124 = add i64 %5, 24
+  %125 = inttoptr i64 %124 to ptr
+  br label %126
+126:
+  %127 = phi i64 [ 0, %118 ], [ %128, %94 ]
+  %128 = add nuw nsw i64 %127, 1
+  br i1 %119, label %53, label %129
+129:
+  %130 = load i64, ptr %123, align 8
+  %131 = shl nsw i64 -1, %130
+  %132 = xor i64 %131, -1
+  br label %94
+}
+define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+  %4 = icmp sgt i64 %2, 4
+  br i1 %4, label %5, label %95
+5:
+  %6 = tail call i64 @llvm.usub.sat.i64(i64 %2, i64 12)
+  %7 = icmp ult i64 %2, 13
+  br i1 %7, label %50, label %8
+8:
+  %9 = phi i64 [ %47, %8 ], [ -7046029254386353131, %5 ]
+  %10 = phi i64 [ %48, %8 ], [ 0, %5 ]
+  %11 = shl nsw i64 %10, 3
+  %12 = add nsw i64 %11, %1
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load <8 x i32>, ptr %13, align 8
+  %15 = add i64 %12, 32
+  %16 = inttoptr i64 %15 to ptr
+  %17 = load <8 x i32>, ptr %16, align 8
+  %18 = add i64 %12, 64
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load <8 x i32>, ptr %19, align 8
+  %21 = add <8 x i32> %14, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %22 = bitcast <8 x i32> %21 to <4 x i64>
+  %23 = bitcast <8 x i32> %21 to <4 x i64>
+  %24 = and <4 x i64> %23, splat (i64 4294967295)
+  %25 = lshr <4 x i64> %22, splat (i64 32)
+  %26 = mul nuw <4 x i64> %24, %25
+  %27 = add <8 x i32> %17, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %28 = bitcast <8 x i32> %27 to <4 x i64>
+  %29 = bitcast <8 x i32> %27 to <4 x i64>
+  %30 = and <4 x i64> %29, splat (i64 4294967295)
+  %31 = lshr <4 x i64> %28, splat (i64 32)
+  %32 = mul nuw <4 x i64> %30, %31
+  %33 = add <8 x i32> %20, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %34 = bitcast <8 x i32> %33 to <4 x i64>
+  %35 = bitcast <8 x i32> %33 to <4 x i64>
+  %36 = and <4 x i64> %35, splat (i64 4294967295)
+  %37 = lshr <4 x i64> %34, splat (i64 32)
+  %38 = mul nuw <4 x i64> %36, %37
+  %39 = add <4 x i64> %32, %26
+  %40 = add <4 x i64> %39, %38
+  %41 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %40)
+  %42 = xor i64 %41, %9
+  %43 = zext i64 %42 to i128
+  %44 = mul nuw i128 %43, 15485907386658061715
+  %45 = lshr i128 %44, 64
+  %46 = xor i128 %45, %44
+  %47 = trunc i128 %46 to i64
+  %48 = add nuw nsw i64 %10, 12
+  %49 = icmp slt i64 %48, %6
+  br i1 %49, label %8, label %50
+50:
+  %51 = phi i64 [ -7046029254386353131, %5 ], [ %47, %8 ]
+  %52 = shl nsw i64 %6, 3
+  %53 = add nsw i64 %52, %1
+  %54 = sub nsw i64 %2, %6
+  %55 = inttoptr i64 %53 to ptr
+  %56 = load <8 x i32>, ptr %55, align 8
+  %57 = shl i64 %54, 2
+  %58 = and i64 %57, -8
+  %59 = add i64 %53, -16
+  %60 = add i64 %59, %58
+  %61 = inttoptr i64 %60 to ptr
+  %62 = load <8 x i32>, ptr %61, align 8
+  %63 = shl i64 %2, 3
+  %64 = add i64 %1, -32
+  %65 = add i64 %64, %63
+  %66 = inttoptr i64 %65 to ptr
+  %67 = load <8 x i32>, ptr %66, align 8
+  %68 = add <8 x i32> %56, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %69 = bitcast <8 x i32> %68 to <4 x i64>
+  %70 = bitcast <8 x i32> %68 to <4 x i64>
+  %71 = and <4 x i64> %70, splat (i64 4294967295)
+  %72 = lshr <4 x i64> %69, splat (i64 32)
+  %73 = mul nuw <4 x i64> %71, %72
+  %74 = add <8 x i32> %62, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %75 = bitcast <8 x i32> %74 to <4 x i64>
+  %76 = bitcast <8 x i32> %74 to <4 x i64>
+  %77 = and <4 x i64> %76, splat (i64 4294967295)
+  %78 = lshr <4 x i64> %75, splat (i64 32)
+  %79 = mul nuw <4 x i64> %77, %78
+  %80 = add <8 x i32> %67, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %81 = bitcast <8 x i32> %80 to <4 x i64>
+  %82 = bitcast <8 x i32> %80 to <4 x i64>
+  %83 = and <4 x i64> %82, splat (i64 4294967295)
+  %84 = lshr <4 x i64> %81, splat (i64 32)
+  %85 = mul nuw <4 x i64> %83, %84
+  %86 = add <4 x i64> %79, %73
+  %87 = add <4 x i64> %86, %85
+  %88 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %87)
+  %89 = xor i64 %88, %51
+  %90 = zext i64 %89 to i128
+  %91 = mul nuw i128 %90, 15485907386658061715
+  %92 = lshr i128 %91, 64
+  %93 = xor i128 %92, %91
+  %94 = trunc i128 %93 to i64
+  br label %148
+95:
+  %96 = add nsw i64 %2, -1
+  %97 = icmp slt i64 %2, 2
+  br i1 %97, label %98, label %116
+98:
+  %99 = phi i64 [ -7046029254386353131, %116 ], [ -7046029254386353131, %95 ], [ %146, %126 ]
+  %100 = and i64 %2, 1
+  %101 = icmp eq i64 %100, 0
+  br i1 %101, label %108, label %102
+102:
+  %103 = shl i64 %96, 3
+  %104 = add i64 %103, %1
+  %105 = inttoptr i64 %104 to ptr
+  %106 = load i64, ptr %105, align 8
+  %107 = xor i64 %106, %99
+  br label %108
+108:
+  %109 = phi i64 [ %107, %102 ], [ %99, %98 ]
+  %110 = lshr i64 %109, 32
+  %111 = xor i64 %110, %109
+  %112 = mul i64 %111, -2960836687051489901
+  %113 = lshr i64 %112, 32
+  %114 = xor i64 %113, %112
+  %115 = mul i64 %114, -2960836687051489901
+  br label %148
+116:
+  %117 = and i64 %96, -9223372036854775807
+  %118 = icmp eq i64 %117, 1
+  %119 = icmp ne i64 %2, 2
+  %120 = zext i1 %119 to i64
+  %121 = zext i1 %118 to i64
+  %122 = add nuw nsw i64 %121, %120
+  %123 = icmp eq i64 %122, 0
+  br i1 %123, label %98, label %124
+124:
+  %125 = add i64 %1, 8
+  br label %126
+126:
+  %127 = phi i64 [ -7046029254386353131, %124 ], [ %146, %126 ]
+  %128 = phi i64 [ %122, %124 ], [ %130, %126 ]
+  %129 = phi i64 [ 0, %124 ], [ %131, %126 ]
+  %130 = add nsw i64 %128, -1
+  %131 = add nuw nsw i64 %129, 2
+  %132 = shl i64 %129, 3
+  %133 = add i64 %132, %1
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load i64, ptr %134, align 8
+  %136 = xor i64 %135, -2960836687051489901
+  %137 = add i64 %125, %132
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i64, ptr %138, align 8
+  %140 = xor i64 %139, %127
+  %141 = zext i64 %136 to i128
+  %142 = zext i64 %140 to i128
+  %143 = mul nuw i128 %142, %141
+  %144 = lshr i128 %143, 64
+  %145 = xor i128 %144, %143
+  %146 = trunc i128 %145 to i64
+  %147 = icmp samesign ugt i64 %128, 1
+  br i1 %147, label %126, label %98
+148:
+  %149 = phi i64 [ %94, %50 ], [ %115, %108 ]
+  %150 = lshr i64 %149, 33
+  store i64 %150, ptr %0, align 8
+  ret void
+}
+define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = add i64 %1, 160
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  store i64 0, ptr %5, align 8
+  call fastcc void @8(ptr %5, i64 %1, i64 %2, i64 %8)
+  %9 = load i64, ptr %5, align 8
+  %10 = icmp eq i64 %9, %8
+  br i1 %10, label %11, label %61
+11:
+  %12 = add i64 %1, 192
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = inttoptr i64 %1 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = shl i64 %16, 4
+  %18 = or disjoint i64 %17, 8
+  %19 = mul nsw i64 %18, %8
+  %20 = add nsw i64 %19, %14
+  %21 = shl nsw i64 %16, 1
+  %22 = icmp sgt i64 %16, 1
+  br i1 %22, label %23, label %34
+23:
+  %24 = phi i64 [ %31, %23 ], [ 0, %11 ]
+  %25 = shl nsw i64 %24, 3
+  %26 = add nsw i64 %25, %2
+  %27 = add nsw i64 %25, %20
+  %28 = inttoptr i64 %26 to ptr
+  %29 = load <4 x i64>, ptr %28, align 8
+  %30 = inttoptr i64 %27 to ptr
+  store <4 x i64> %29, ptr %30, align 8
+  %31 = add nuw nsw i64 %24, 4
+  %32 = add nuw nsw i64 %24, 7
+  %33 = icmp sgt i64 %32, %21
+  br i1 %33, label %34, label %23
+34:
+  %35 = phi i64 [ 0, %11 ], [ %31, %23 ]
+  %36 = and i64 %16, 1
+  %37 = icmp eq i64 %36, 0
+  br i1 %37, label %46, label %38
+38:
+  %39 = shl nsw i64 %35, 3
+  %40 = add nsw i64 %39, %2
+  %41 = add nsw i64 %39, %20
+  %42 = inttoptr i64 %40 to ptr
+  %43 = load <2 x i64>, ptr %42, align 8
+  %44 = inttoptr i64 %41 to ptr
+  store <2 x i64> %43, ptr %44, align 8
+  %45 = add nsw i64 %35, 2
+  br label %46
+46:
+  %47 = phi i64 [ %45, %38 ], [ %35, %34 ]
+  %48 = shl i64 %47, 3
+  %49 = add i64 %48, %2
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load i64, ptr %50, align 8
+  %52 = add i64 %48, %20
+  %53 = inttoptr i64 %52 to ptr
+  store i64 %51, ptr %53, align 8
+  %54 = add i64 %1, 200
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i64, ptr %55, align 8
+  %57 = shl i64 %8, 3
+  %58 = add i64 %56, %57
+  %59 = inttoptr i64 %58 to ptr
+  store i64 %3, ptr %59, align 8
+  %60 = add nsw i64 %8, 1
+  store i64 %60, ptr %7, align 8
+  br label %61
+61:
+  store ptr null, ptr %0, align 8
+  ret void
+}
+define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = add i64 %1, 208
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = inttoptr i64 %1 to ptr
+  %10 = load i64, ptr %9, align 8
+  %11 = shl nsw i64 %10, 1
+  %12 = or disjoint i64 %11, 1
+  store i64 0, ptr %5, align 8
+  call fastcc void @6(ptr %5, i64 %2, i64 %12)
+  %13 = load i64, ptr %5, align 8
+  %14 = and i64 %13, 65535
+  %15 = shl nuw nsw i64 %14, 3
+  %16 = add i64 %15, %8
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = ashr i64 %18, 16
+  %20 = add i64 %1, 168
+  %21 = inttoptr i64 %20 to ptr
+  %22 = load i64, ptr %21, align 8
+  %23 = icmp eq i64 %19, %22
+  br i1 %23, label %24, label %147
+24:
+  %25 = add i64 %1, 192
+  %26 = inttoptr i64 %25 to ptr
+  %27 = load i64, ptr %26, align 8
+  %28 = shl i64 %10, 4
+  %29 = or disjoint i64 %28, 8
+  %30 = icmp sgt i64 %10, 1
+  %31 = and i64 %10, 1
+  %32 = icmp eq i64 %31, 0
+  %33 = inttoptr i64 %2 to ptr
+  %34 = tail call i64 @llvm.usub.sat.i64(i64 %12, i64 12)
+  %35 = icmp samesign ult i64 %12, 13
+  %36 = shl nsw i64 %34, 3
+  %37 = add nsw i64 %36, %2
+  %38 = sub nsw i64 %12, %34
+  %39 = add nsw i64 %38, -4
+  %40 = inttoptr i64 %37 to ptr
+  %41 = shl i64 %39, 2
+  %42 = and i64 %41, -8
+  %43 = add i64 %42, %37
+  %44 = inttoptr i64 %43 to ptr
+  %45 = shl i64 %39, 3
+  %46 = add i64 %45, %37
+  %47 = inttoptr i64 %46 to ptr
+  br label %48
+48:
+  %49 = phi i64 [ %140, %138 ], [ %14, %24 ]
+  %50 = shl nuw nsw i64 %49, 3
+  %51 = add i64 %50, %8
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load i64, ptr %52, align 8
+  %54 = and i64 %53, 65535
+  %55 = mul nsw i64 %54, %29
+  %56 = add nsw i64 %55, %27
+  br i1 %30, label %57, label %112
+57:
+  br i1 %35, label %91, label %58
+58:
+  %59 = phi i64 [ %88, %58 ], [ 0, %57 ]
+  %60 = phi i64 [ %89, %58 ], [ 0, %57 ]
+  %61 = shl nsw i64 %60, 3
+  %62 = add nsw i64 %61, %2
+  %63 = add nsw i64 %61, %56
+  %64 = inttoptr i64 %62 to ptr
+  %65 = load <4 x i64>, ptr %64, align 8
+  %66 = add i64 %62, 32
+  %67 = inttoptr i64 %66 to ptr
+  %68 = load <4 x i64>, ptr %67, align 8
+  %69 = add i64 %62, 64
+  %70 = inttoptr i64 %69 to ptr
+  %71 = load <4 x i64>, ptr %70, align 8
+  %72 = inttoptr i64 %63 to ptr
+  %73 = load <4 x i64>, ptr %72, align 8
+  %74 = add i64 %63, 32
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load <4 x i64>, ptr %75, align 8
+  %77 = add i64 %63, 64
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load <4 x i64>, ptr %78, align 8
+  %80 = icmp ne <4 x i64> %65, %73
+  %81 = icmp ne <4 x i64> %68, %76
+  %82 = or <4 x i1> %80, %81
+  %83 = icmp ne <4 x i64> %71, %79
+  %84 = or <4 x i1> %82, %83
+  %85 = bitcast <4 x i1> %84 to i4
+  %86 = icmp ne i4 %85, 0
+  %87 = zext i1 %86 to i64
+  %88 = or i64 %59, %87
+  %89 = add nuw nsw i64 %60, 12
+  %90 = icmp slt i64 %89, %34
+  br i1 %90, label %58, label %91
+91:
+  %92 = phi i64 [ 0, %57 ], [ %88, %58 ]
+  %93 = add nsw i64 %56, %36
+  %94 = load <4 x i64>, ptr %40, align 8
+  %95 = load <4 x i64>, ptr %44, align 8
+  %96 = load <4 x i64>, ptr %47, align 8
+  %97 = inttoptr i64 %93 to ptr
+  %98 = load <4 x i64>, ptr %97, align 8
+  %99 = add i64 %93, %42
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load <4 x i64>, ptr %100, align 8
+  %102 = add i64 %93, %45
+  %103 = inttoptr i64 %102 to ptr
+  %104 = load <4 x i64>, ptr %103, align 8
+  %105 = icmp ne <4 x i64> %94, %98
+  %106 = icmp ne <4 x i64> %95, %101
+  %107 = or <4 x i1> %105, %106
+  %108 = icmp ne <4 x i64> %96, %104
+  %109 = or <4 x i1> %107, %108
+  %110 = bitcast <4 x i1> %109 to i4
+  %111 = icmp ne i4 %110, 0
+  br label %130
+112:
+  br i1 %32, label %120, label %113
+113:
+  %114 = load <2 x i64>, ptr %33, align 8
+  %115 = inttoptr i64 %56 to ptr
+  %116 = load <2 x i64>, ptr %115, align 8
+  %117 = icmp ne <2 x i64> %114, %116
+  %118 = bitcast <2 x i1> %117 to i2
+  %119 = zext i2 %118 to i64
+  br label %120
+120:
+  %121 = phi i64 [ %119, %113 ], [ 0, %112 ]
+  %122 = phi i64 [ 16, %113 ], [ 0, %112 ]
+  %123 = add i64 %122, %2
+  %124 = inttoptr i64 %123 to ptr
+  %125 = load i64, ptr %124, align 8
+  %126 = add i64 %122, %56
+  %127 = inttoptr i64 %126 to ptr
+  %128 = load i64, ptr %127, align 8
+  %129 = icmp ne i64 %125, %128
+  br label %130
+130:
+  %131 = phi i1 [ %111, %91 ], [ %129, %120 ]
+  %132 = phi i64 [ %92, %91 ], [ %121, %120 ]
+  %133 = zext i1 %131 to i64
+  %134 = or i64 %132, %133
+  %135 = icmp eq i64 %134, 0
+  br i1 %135, label %136, label %138
+136:
+  %137 = phi i64 [ %3, %147 ], [ %3, %150 ], [ %54, %130 ]
+  store i64 %137, ptr %0, align 8
+  ret void
+138:
+  %139 = add nuw nsw i64 %49, 1
+  %140 = and i64 %139, 65535
+  %141 = shl nuw nsw i64 %140, 3
+  %142 = add i64 %141, %8
+  %143 = inttoptr i64 %142 to ptr
+  %144 = load i64, ptr %143, align 8
+  %145 = ashr i64 %144, 16
+  %146 = icmp eq i64 %145, %19
+  br i1 %146, label %48, label %147
+147:
+  %148 = phi i64 [ %14, %4 ], [ %140, %138 ]
+  %149 = icmp sgt i64 %3, -1
+  br i1 %149, label %150, label %136
+150:
+  %151 = shl i64 %22, 16
+  %152 = or i64 %151, %3
+  %153 = shl nuw nsw i64 %148, 3
+  %154 = add i64 %153, %8
+  %155 = inttoptr i64 %154 to ptr
+  store i64 %152, ptr %155, align 8
+  br label %136
+}
+define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+  %6 = add i64 %1, 296
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = inttoptr i64 %1 to ptr
+  %10 = load i64, ptr %9, align 8
+  %11 = shl nsw i64 %10, 1
+  %12 = icmp sgt i64 %10, 1
+  br i1 %12, label %13, label %24
+13:
+  %14 = phi i64 [ %21, %13 ], [ 0, %5 ]
+  %15 = shl nsw i64 %14, 3
+  %16 = add nsw i64 %15, %2
+  %17 = add nsw i64 %15, %8
+  %18 = inttoptr i64 %16 to ptr
+  %19 = load <4 x i64>, ptr %18, align 8
+  %20 = inttoptr i64 %17 to ptr
+  store <4 x i64> %19, ptr %20, align 8
+  %21 = add nuw nsw i64 %14, 4
+  %22 = add nuw nsw i64 %14, 7
+  %23 = icmp sgt i64 %22, %11
+  br i1 %23, label %24, label %13
+24:
+  %25 = phi i64 [ 0, %5 ], [ %21, %13 ]
+  %26 = and i64 %10, 1
+  %27 = icmp eq i64 %26, 0
+  br i1 %27, label %36, label %28
+28:
+  %29 = shl nsw i64 %25, 3
+  %30 = add nsw i64 %29, %2
+  %31 = add nsw i64 %29, %8
+  %32 = inttoptr i64 %30 to ptr
+  %33 = load <2 x i64>, ptr %32, align 8
+  %34 = inttoptr i64 %31 to ptr
+  store <2 x i64> %33, ptr %34, align 8
+  %35 = add nsw i64 %25, 2
+  br label %36
+36:
+  %37 = phi i64 [ %35, %28 ], [ %25, %24 ]
+  %38 = shl i64 %37, 3
+  %39 = add i64 %38, %2
+  %40 = inttoptr i64 %39 to ptr
+  %41 = load i64, ptr %40, align 8
+  %42 = add i64 %38, %8
+  %43 = inttoptr i64 %42 to ptr
+  store i64 %41, ptr %43, align 8
+  %44 = load i64, ptr %9, align 8
+  %45 = shl i64 %44, 4
+  %46 = add i64 %45, %8
+  %47 = inttoptr i64 %46 to ptr
+  store i64 %3, ptr %47, align 8
+  %48 = add i64 %1, 160
+  %49 = inttoptr i64 %48 to ptr
+  %50 = load i64, ptr %49, align 8
+  %51 = add i64 %1, 144
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load i64, ptr %52, align 8
+  %54 = add i64 %1, 192
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i64, ptr %55, align 8
+  %57 = load i64, ptr %9, align 8
+  %58 = add i64 %1, 264
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load i64, ptr %59, align 8
+  br label %61
+61:
+  %62 = phi i64 [ 0, %36 ], [ %63, %61 ]
+  %63 = add nuw nsw i64 %62, 1
+  %64 = shl i64 %62, 3
+  %65 = add i64 %64, %60
+  %66 = inttoptr i64 %65 to ptr
+  store i64 0, ptr %66, align 8
+  %67 = icmp eq i64 %63, 4
+  br i1 %67, label %68, label %61
+68:
+  %69 = shl i64 %57, 4
+  %70 = or disjoint i64 %69, 8
+  %71 = mul nsw i64 %70, %50
+  %72 = add nsw i64 %71, %56
+  %73 = sub nsw i64 %53, %50
+  %74 = add i64 %1, 16
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i64, ptr %75, align 8
+  %77 = add i64 %76, 8
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load i64, ptr %78, align 8
+  %80 = load i64, ptr %59, align 8
+  %81 = inttoptr i64 %79 to ptr
+  %82 = tail call i64 %81(i64 %8, i64 %72, i64 %73, i64 %4, i64 %80)
+  %83 = icmp sgt i64 %82, %73
+  %84 = select i1 %83, i64 -2, i64 %82
+  store i64 %84, ptr %0, align 8
+  ret void
+}
+define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+  %4 = inttoptr i64 %1 to ptr
+  %5 = load i64, ptr %4, align 8
+  %6 = add i64 %1, 192
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = shl nsw i64 %5, 3
+  %10 = add nsw i64 %8, %9
+  %11 = add nsw i64 %9, %2
+  %12 = add i64 %1, 80
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = icmp slt i64 %5, 1
+  br i1 %15, label %111, label %16
+16:
+  %17 = phi i64 [ %32, %16 ], [ 0, %3 ]
+  %18 = phi i64 [ %19, %16 ], [ 0, %3 ]
+  %19 = add nuw nsw i64 %18, 1
+  %20 = shl i64 %18, 3
+  %21 = add i64 %10, %20
+  %22 = inttoptr i64 %21 to ptr
+  %23 = load i64, ptr %22, align 8
+  %24 = add i64 %11, %20
+  %25 = inttoptr i64 %24 to ptr
+  %26 = load i64, ptr %25, align 8
+  %27 = xor i64 %26, %23
+  %28 = add i64 %20, %14
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i64, ptr %29, align 8
+  %31 = and i64 %27, %30
+  %32 = or i64 %31, %17
+  %33 = icmp eq i64 %5, %19
+  br i1 %33, label %34, label %16
+34:
+  %35 = icmp eq i64 %32, 0
+  br i1 %35, label %38, label %36
+36:
+  %37 = phi i8 [ %140, %137 ], [ 0, %34 ]
+  store i8 %37, ptr %0, align 1
+  ret void
+38:
+  %39 = icmp samesign ugt i64 %5, 3
+  br i1 %39, label %40, label %111
+40:
+  %41 = tail call i64 @llvm.usub.sat.i64(i64 %5, i64 12)
+  %42 = icmp samesign ult i64 %5, 13
+  br i1 %42, label %76, label %43
+43:
+  %44 = phi i64 [ %73, %43 ], [ 0, %40 ]
+  %45 = phi i64 [ %74, %43 ], [ 0, %40 ]
+  %46 = shl nsw i64 %45, 3
+  %47 = add nsw i64 %46, %8
+  %48 = add nsw i64 %46, %2
+  %49 = inttoptr i64 %47 to ptr
+  %50 = load <4 x i64>, ptr %49, align 8
+  %51 = add i64 %47, 32
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load <4 x i64>, ptr %52, align 8
+  %54 = add i64 %47, 64
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load <4 x i64>, ptr %55, align 8
+  %57 = inttoptr i64 %48 to ptr
+  %58 = load <4 x i64>, ptr %57, align 8
+  %59 = add i64 %48, 32
+  %60 = inttoptr i64 %59 to ptr
+  %61 = load <4 x i64>, ptr %60, align 8
+  %62 = add i64 %48, 64
+  %63 = inttoptr i64 %62 to ptr
+  %64 = load <4 x i64>, ptr %63, align 8
+  %65 = icmp ne <4 x i64> %50, %58
+  %66 = icmp ne <4 x i64> %53, %61
+  %67 = or <4 x i1> %65, %66
+  %68 = icmp ne <4 x i64> %56, %64
+  %69 = or <4 x i1> %67, %68
+  %70 = bitcast <4 x i1> %69 to i4
+  %71 = icmp ne i4 %70, 0
+  %72 = zext i1 %71 to i64
+  %73 = or i64 %44, %72
+  %74 = add nuw nsw i64 %45, 12
+  %75 = icmp slt i64 %74, %41
+  br i1 %75, label %43, label %76
+76:
+  %77 = phi i64 [ 0, %40 ], [ %73, %43 ]
+  %78 = shl nsw i64 %41, 3
+  %79 = add nsw i64 %78, %8
+  %80 = add nsw i64 %78, %2
+  %81 = sub nsw i64 %5, %41
+  %82 = add nsw i64 %81, -4
+  %83 = inttoptr i64 %79 to ptr
+  %84 = load <4 x i64>, ptr %83, align 8
+  %85 = shl i64 %82, 2
+  %86 = and i64 %85, -8
+  %87 = add i64 %86, %79
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load <4 x i64>, ptr %88, align 8
+  %90 = shl i64 %82, 3
+  %91 = add i64 %90, %79
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load <4 x i64>, ptr %92, align 8
+  %94 = inttoptr i64 %80 to ptr
+  %95 = load <4 x i64>, ptr %94, align 8
+  %96 = add i64 %86, %80
+  %97 = inttoptr i64 %96 to ptr
+  %98 = load <4 x i64>, ptr %97, align 8
+  %99 = add i64 %90, %80
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load <4 x i64>, ptr %100, align 8
+  %102 = icmp ne <4 x i64> %84, %95
+  %103 = icmp ne <4 x i64> %89, %98
+  %104 = or <4 x i1> %102, %103
+  %105 = icmp ne <4 x i64> %93, %101
+  %106 = or <4 x i1> %104, %105
+  %107 = bitcast <4 x i1> %106 to i4
+  %108 = icmp ne i4 %107, 0
+  %109 = zext i1 %108 to i64
+  %110 = or i64 %77, %109
+  br label %137
+111:
+  %112 = and i64 %5, 2
+  %113 = icmp eq i64 %112, 0
+  br i1 %113, label %122, label %114
+114:
+  %115 = inttoptr i64 %8 to ptr
+  %116 = load <2 x i64>, ptr %115, align 8
+  %117 = inttoptr i64 %2 to ptr
+  %118 = load <2 x i64>, ptr %117, align 8
+  %119 = icmp ne <2 x i64> %116, %118
+  %120 = bitcast <2 x i1> %119 to i2
+  %121 = zext i2 %120 to i64
+  br label %122
+122:
+  %123 = phi i64 [ %121, %114 ], [ 0, %111 ]
+  %124 = phi i64 [ 16, %114 ], [ 0, %111 ]
+  %125 = and i64 %5, 1
+  %126 = icmp eq i64 %125, 0
+  br i1 %126, label %137, label %127
+127:
+  %128 = add i64 %124, %8
+  %129 = inttoptr i64 %128 to ptr
+  %130 = load i64, ptr %129, align 8
+  %131 = add i64 %124, %2
+  %132 = inttoptr i64 %131 to ptr
+  %133 = load i64, ptr %132, align 8
+  %134 = icmp ne i64 %130, %133
+  %135 = zext i1 %134 to i64
+  %136 = or i64 %123, %135
+  br label %137
+137:
+  %138 = phi i64 [ %110, %76 ], [ %136, %127 ], [ %123, %122 ]
+  %139 = icmp eq i64 %138, 0
+  %140 = zext i1 %139 to i8
+  br label %36
+}
+define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
+  %7 = alloca ptr, align 8
+  %8 = add i64 %1, 56
+  %9 = inttoptr i64 %8 to ptr
+  %10 = load i64, ptr %9, align 8
+  %11 = icmp slt i64 %10, 1
+  br i1 %11, label %18, label %12
+12:
+  %13 = add i64 %1, 64
+  %14 = inttoptr i64 %13 to ptr
+  %15 = add i64 %2, 16
+  %16 = inttoptr i64 %15 to ptr
+  %17 = icmp eq i64 %5, 0
+  br label %19
+18:
+  store ptr null, ptr %0, align 8
+  ret void
+19:
+  %20 = phi i64 [ 0, %12 ], [ %21, %217 ]
+  %21 = add nuw nsw i64 %20, 1
+  %22 = load i64, ptr %14, align 8
+  %23 = mul nuw nsw i64 %20, 80
+  %24 = add nsw i64 %22, %23
+  %25 = load i64, ptr %16, align 8
+  %26 = shl i64 %20, 3
+  %27 = add i64 %25, %26
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i64, ptr %28, align 8
+  %30 = inttoptr i64 %24 to ptr
+  %31 = load i64, ptr %30, align 8
+  %32 = shl i64 %31, 3
+  %33 = add i64 %32, %4
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i64, ptr %34, align 8
+  %36 = add i64 %24, 8
+  %37 = inttoptr i64 %36 to ptr
+  %38 = load i64, ptr %37, align 8
+  %39 = ashr i64 %35, %38
+  %40 = add i64 %24, 16
+  %41 = inttoptr i64 %40 to ptr
+  %42 = load i64, ptr %41, align 8
+  %43 = shl nsw i64 -1, %42
+  %44 = xor i64 %43, -1
+  %45 = and i64 %39, %44
+  %46 = add i64 %32, %3
+  %47 = inttoptr i64 %46 to ptr
+  %48 = load i64, ptr %47, align 8
+  %49 = ashr i64 %48, %38
+  %50 = and i64 %49, %44
+  %51 = icmp eq i64 %50, 0
+  br i1 %51, label %132, label %52
+52:
+  %53 = add i64 %24, 56
+  %54 = inttoptr i64 %53 to ptr
+  %55 = add i64 %24, 40
+  %56 = inttoptr i64 %55 to ptr
+  %57 = add i64 %24, 32
+  %58 = inttoptr i64 %57 to ptr
+  %59 = add i64 %24, 48
+  %60 = inttoptr i64 %59 to ptr
+  %61 = add i64 %24, 24
+  %62 = inttoptr i64 %61 to ptr
+  %63 = inttoptr i64 %29 to ptr
+  %64 = add nsw i64 %29, 8
+  br label %147
+65:
+  %66 = load i64, ptr %62, align 8
+  %67 = mul nsw i64 %151, %149
+  %68 = add nsw i64 %66, %67
+  br label %85
+69:
+  %70 = sdiv i64 %149, %152
+  %71 = srem i64 %149, %152
+  %72 = icmp ne i64 %71, 0
+  %73 = icmp slt i64 %152, 0
+  %74 = and i1 %73, %72
+  %75 = sext i1 %74 to i64
+  %76 = add i64 %70, %75
+  %77 = select i1 %74, i64 %152, i64 0
+  %78 = add i64 %77, %71
+  %79 = load i64, ptr %60, align 8
+  %80 = mul nsw i64 %78, %79
+  %81 = load i64, ptr %58, align 8
+  %82 = add nsw i64 %80, %81
+  %83 = load i64, ptr %62, align 8
+  %84 = add nsw i64 %76, %83
+  br label %85
+85:
+  %86 = phi i64 [ 0, %65 ], [ %82, %69 ]
+  %87 = phi i64 [ %68, %65 ], [ %84, %69 ]
+  %88 = load i64, ptr %63, align 8
+  %89 = tail call i64 @llvm.smax.i64(i64 %88, i64 0)
+  %90 = shl nsw i64 %151, 4
+  %91 = icmp slt i64 %151, 1
+  br label %92
+92:
+  %93 = phi i64 [ %89, %85 ], [ %100, %97 ]
+  %94 = phi i64 [ 0, %85 ], [ %101, %97 ]
+  %95 = icmp eq i64 %94, %89
+  br i1 %95, label %96, label %99
+96:
+  br i1 %17, label %127, label %129
+97:
+  %98 = icmp eq i64 %125, 0
+  br i1 %98, label %154, label %92
+99:
+  %100 = add nsw i64 %93, -1
+  %101 = add nuw i64 %94, 1
+  %102 = mul nsw i64 %90, %94
+  %103 = add nsw i64 %64, %102
+  br i1 %91, label %154, label %104
+104:
+  %105 = phi i64 [ %125, %104 ], [ 0, %99 ]
+  %106 = phi i64 [ %107, %104 ], [ 0, %99 ]
+  %107 = add nuw nsw i64 %106, 1
+  %108 = add nsw i64 %106, %87
+  %109 = shl i64 %108, 3
+  %110 = add i64 %109, %3
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i64, ptr %111, align 8
+  %113 = lshr i64 %112, %86
+  %114 = shl i64 %106, 3
+  %115 = add i64 %114, %103
+  %116 = inttoptr i64 %115 to ptr
+  %117 = load i64, ptr %116, align 8
+  %118 = and i64 %113, %117
+  %119 = add nuw nsw i64 %106, %151
+  %120 = shl i64 %119, 3
+  %121 = add i64 %120, %103
+  %122 = inttoptr i64 %121 to ptr
+  %123 = load i64, ptr %122, align 8
+  %124 = xor i64 %118, %123
+  %125 = or i64 %124, %105
+  %126 = icmp eq i64 %151, %107
+  br i1 %126, label %97, label %104
+127:
+  call fastcc void @5(ptr %7, i64 %3, i64 %149, i64 %4, i64 %148, i64 %24)
+  %128 = add nsw i64 %148, 1
+  br label %129
+129:
+  %130 = phi i64 [ %128, %127 ], [ %148, %154 ], [ %148, %96 ]
+  %131 = icmp eq i64 %150, %50
+  br i1 %131, label %132, label %147
+132:
+  %133 = phi i64 [ 0, %19 ], [ %130, %129 ]
+  %134 = sub i64 %45, %133
+  %135 = icmp slt i64 %134, 1
+  br i1 %135, label %217, label %136
+136:
+  %137 = add i64 %24, 40
+  %138 = inttoptr i64 %137 to ptr
+  %139 = add i64 %24, 32
+  %140 = inttoptr i64 %139 to ptr
+  %141 = add i64 %24, 48
+  %142 = inttoptr i64 %141 to ptr
+  %143 = add i64 %24, 24
+  %144 = inttoptr i64 %143 to ptr
+  %145 = add i64 %24, 56
+  %146 = inttoptr i64 %145 to ptr
+  br label %158
+147:
+  %148 = phi i64 [ 0, %52 ], [ %130, %129 ]
+  %149 = phi i64 [ 0, %52 ], [ %150, %129 ]
+  %150 = add nuw nsw i64 %149, 1
+  %151 = load i64, ptr %54, align 8
+  %152 = load i64, ptr %56, align 8
+  %153 = icmp eq i64 %152, 0
+  br i1 %153, label %65, label %69
+154:
+  %155 = phi i64 [ %89, %99 ], [ %93, %97 ]
+  %156 = icmp sgt i64 %155, 0
+  %157 = xor i1 %17, %156
+  br i1 %157, label %127, label %129
+158:
+  %159 = phi i64 [ %133, %136 ], [ %160, %215 ]
+  %160 = add i64 %159, 1
+  %161 = load i64, ptr %138, align 8
+  %162 = icmp eq i64 %161, 0
+  br i1 %162, label %163, label %168
+163:
+  %164 = load i64, ptr %144, align 8
+  %165 = load i64, ptr %146, align 8
+  %166 = mul nsw i64 %165, %159
+  %167 = add nsw i64 %166, %164
+  br label %193
+168:
+  %169 = load i64, ptr %140, align 8
+  %170 = icmp ne i64 %159, -9223372036854775808
+  %171 = icmp ne i64 %161, -1
+  %172 = or i1 %170, %171
+  br i1 %172, label %173, label %187
+173:
+  %174 = srem i64 %159, %161
+  %175 = xor i64 %174, %161
+  %176 = icmp slt i64 %175, 0
+  %177 = icmp ne i64 %174, 0
+  %178 = and i1 %177, %176
+  %179 = select i1 %178, i64 %161, i64 0
+  %180 = add i64 %179, %174
+  %181 = load i64, ptr %142, align 8
+  %182 = mul nsw i64 %180, %181
+  %183 = add nsw i64 %182, %169
+  %184 = sdiv i64 %159, %161
+  %185 = sext i1 %178 to i64
+  %186 = add i64 %184, %185
+  br label %187
+187:
+  %188 = phi i64 [ %183, %173 ], [ %169, %168 ]
+  %189 = phi i64 [ %186, %173 ], [ 0, %168 ]
+  %190 = load i64, ptr %144, align 8
+  %191 = add nsw i64 %190, %189
+  %192 = load i64, ptr %146, align 8
+  br label %193
+193:
+  %194 = phi i64 [ %165, %163 ], [ %192, %187 ]
+  %195 = phi i64 [ 0, %163 ], [ %188, %187 ]
+  %196 = phi i64 [ %167, %163 ], [ %191, %187 ]
+  %197 = icmp slt i64 %194, 1
+  br i1 %197, label %215, label %198
+198:
+  %199 = phi i64 [ %200, %198 ], [ 0, %193 ]
+  %200 = add nuw nsw i64 %199, 1
+  %201 = load i64, ptr %142, align 8
+  %202 = shl nsw i64 -1, %201
+  %203 = xor i64 %202, -1
+  %204 = add nsw i64 %199, %196
+  %205 = shl i64 %204, 3
+  %206 = add i64 %205, %4
+  %207 = inttoptr i64 %206 to ptr
+  %208 = load i64, ptr %207, align 8
+  %209 = icmp sgt i64 %201, 63
+  %210 = select i1 %209, i64 -1, i64 %203
+  %211 = shl i64 %210, %195
+  %212 = xor i64 %211, -1
+  %213 = and i64 %208, %212
+  store i64 %213, ptr %207, align 8
+  %214 = icmp eq i64 %200, %194
+  br i1 %214, label %215, label %198
+215:
+  %216 = icmp eq i64 %160, %45
+  br i1 %216, label %217, label %158
+217:
+  %218 = sub nsw i64 %133, %45
+  %219 = load i64, ptr %30, align 8
+  %220 = shl i64 %219, 3
+  %221 = add i64 %220, %4
+  %222 = inttoptr i64 %221 to ptr
+  %223 = load i64, ptr %222, align 8
+  %224 = load i64, ptr %37, align 8
+  %225 = shl i64 %218, %224
+  %226 = add i64 %225, %223
+  store i64 %226, ptr %222, align 8
+  %227 = icmp eq i64 %21, %10
+  br i1 %227, label %18, label %19
+}
+define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, i64 %7, i64 %8) nounwind {
+  %10 = alloca ptr, align 8
+  %11 = alloca i64, align 8
+  %12 = alloca ptr, align 8
+  %13 = alloca ptr, align 8
+  %14 = alloca i64, align 8
+  %15 = alloca i64, align 8
+  store i64 0, ptr %15, align 8
+  %16 = alloca ptr, align 8
+  %17 = alloca i64, align 8
+  store i64 0, ptr %17, align 8
+  %18 = inttoptr i64 %1 to ptr
+  %19 = add i64 %3, 16
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = icmp slt i64 %21, 1
+  br i1 %22, label %79, label %23
+23:
+  %24 = load i64, ptr %18, align 8
+  %25 = add i64 %1, 8
+  %26 = inttoptr i64 %25 to ptr
+  %27 = add i64 %3, 32
+  %28 = shl i64 %24, 4
+  %29 = icmp ne i64 %4, 0
+  %30 = shl nsw i64 %24, 3
+  %31 = add i64 %2, 8
+  %32 = inttoptr i64 %31 to ptr
+  %33 = add i64 %1, 96
+  %34 = inttoptr i64 %33 to ptr
+  %35 = add i64 %1, 280
+  %36 = inttoptr i64 %35 to ptr
+  %37 = add i64 %1, 24
+  %38 = inttoptr i64 %37 to ptr
+  %39 = add i64 %1, 304
+  %40 = inttoptr i64 %39 to ptr
+  %41 = add i64 %1, 32
+  %42 = inttoptr i64 %41 to ptr
+  %43 = add i64 %1, 288
+  %44 = inttoptr i64 %43 to ptr
+  br label %347
+45:
+  %46 = tail call i64 @llvm.smin.i64(i64 %7, i64 %348)
+  %47 = mul nsw i64 %46, %30
+  %48 = add nsw i64 %47, %6
+  %49 = load i64, ptr %32, align 8
+  %50 = icmp slt i64 %351, 1
+  br i1 %50, label %51, label %55
+51:
+  %52 = load i64, ptr %34, align 8
+  %53 = icmp eq i64 %52, 1
+  br i1 %53, label %54, label %75
+54:
+  call fastcc void @11(ptr %13, i64 %1, i64 %2, i64 %5, i64 %48, i64 0)
+  call fastcc void @4(ptr %14, i64 %1, i64 %359, i64 %48)
+  br label %75
+55:
+  %56 = phi i64 [ %57, %55 ], [ 0, %45 ]
+  %57 = add nuw nsw i64 %56, 1
+  %58 = shl i64 %56, 3
+  %59 = add i64 %58, %5
+  %60 = inttoptr i64 %59 to ptr
+  %61 = load i64, ptr %60, align 8
+  %62 = add i64 %58, %49
+  %63 = inttoptr i64 %62 to ptr
+  %64 = load i64, ptr %63, align 8
+  %65 = xor i64 %64, -1
+  %66 = and i64 %61, %65
+  %67 = add i64 %58, %359
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i64, ptr %68, align 8
+  %70 = and i64 %69, %64
+  %71 = or i64 %70, %66
+  %72 = add i64 %58, %48
+  %73 = inttoptr i64 %72 to ptr
+  store i64 %71, ptr %73, align 8
+  %74 = icmp eq i64 %351, %57
+  br i1 %74, label %51, label %55
+75:
+  %76 = add nsw i64 %359, %30
+  store i64 0, ptr %15, align 8
+  call fastcc void @4(ptr %15, i64 %1, i64 %76, i64 %48)
+  %77 = load i64, ptr %15, align 8
+  %78 = icmp eq i64 %77, 0
+  br i1 %78, label %81, label %79
+79:
+  %80 = phi i64 [ %8, %9 ], [ %340, %339 ], [ %77, %75 ], [ %345, %344 ]
+  store i64 %80, ptr %0, align 8
+  ret void
+81:
+  call fastcc void @2(ptr %16, i64 %1, i64 %48)
+  %82 = icmp eq i64 %362, 2
+  br i1 %82, label %83, label %339
+83:
+  %84 = load i64, ptr %36, align 8
+  %85 = load i64, ptr %32, align 8
+  %86 = load i64, ptr %18, align 8
+  %87 = icmp slt i64 %86, 1
+  br i1 %87, label %88, label %92
+88:
+  %89 = load i64, ptr %34, align 8
+  %90 = icmp eq i64 %89, 1
+  br i1 %90, label %91, label %112
+91:
+  call fastcc void @11(ptr %10, i64 %1, i64 %2, i64 %5, i64 %84, i64 0)
+  call fastcc void @4(ptr %11, i64 %1, i64 %359, i64 %84)
+  br label %112
+92:
+  %93 = phi i64 [ %94, %92 ], [ 0, %83 ]
+  %94 = add nuw nsw i64 %93, 1
+  %95 = shl i64 %93, 3
+  %96 = add i64 %95, %5
+  %97 = inttoptr i64 %96 to ptr
+  %98 = load i64, ptr %97, align 8
+  %99 = add i64 %95, %85
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load i64, ptr %100, align 8
+  %102 = xor i64 %101, -1
+  %103 = and i64 %98, %102
+  %104 = add i64 %95, %359
+  %105 = inttoptr i64 %104 to ptr
+  %106 = load i64, ptr %105, align 8
+  %107 = and i64 %106, %101
+  %108 = or i64 %107, %103
+  %109 = add i64 %95, %84
+  %110 = inttoptr i64 %109 to ptr
+  store i64 %108, ptr %110, align 8
+  %111 = icmp eq i64 %86, %94
+  br i1 %111, label %88, label %92
+112:
+  call fastcc void @2(ptr %12, i64 %1, i64 %84)
+  %113 = load i64, ptr %38, align 8
+  %114 = load i64, ptr %40, align 8
+  %115 = load i64, ptr %42, align 8
+  %116 = inttoptr i64 %113 to ptr
+  %117 = tail call i64 %116(i64 %84, i64 %114, i64 %115)
+  %118 = load i64, ptr %40, align 8
+  %119 = load i64, ptr %18, align 8
+  %120 = icmp sgt i64 %119, 3
+  br i1 %120, label %121, label %132
+121:
+  %122 = phi i64 [ %129, %121 ], [ 0, %112 ]
+  %123 = shl nsw i64 %122, 3
+  %124 = add nsw i64 %123, %118
+  %125 = add nsw i64 %123, %84
+  %126 = inttoptr i64 %124 to ptr
+  %127 = load <4 x i64>, ptr %126, align 8
+  %128 = inttoptr i64 %125 to ptr
+  store <4 x i64> %127, ptr %128, align 8
+  %129 = add nuw nsw i64 %122, 4
+  %130 = add nuw nsw i64 %122, 8
+  %131 = icmp sgt i64 %130, %119
+  br i1 %131, label %132, label %121
+132:
+  %133 = phi i64 [ 0, %112 ], [ %129, %121 ]
+  %134 = and i64 %119, 2
+  %135 = icmp eq i64 %134, 0
+  br i1 %135, label %144, label %136
+136:
+  %137 = shl nsw i64 %133, 3
+  %138 = add nsw i64 %137, %118
+  %139 = add nsw i64 %137, %84
+  %140 = inttoptr i64 %138 to ptr
+  %141 = load <2 x i64>, ptr %140, align 8
+  %142 = inttoptr i64 %139 to ptr
+  store <2 x i64> %141, ptr %142, align 8
+  %143 = add nsw i64 %133, 2
+  br label %144
+144:
+  %145 = phi i64 [ %143, %136 ], [ %133, %132 ]
+  %146 = and i64 %119, 1
+  %147 = icmp eq i64 %146, 0
+  br i1 %147, label %155, label %148
+148:
+  %149 = shl i64 %145, 3
+  %150 = add i64 %149, %118
+  %151 = inttoptr i64 %150 to ptr
+  %152 = load i64, ptr %151, align 8
+  %153 = add i64 %149, %84
+  %154 = inttoptr i64 %153 to ptr
+  store i64 %152, ptr %154, align 8
+  br label %155
+155:
+  %156 = load i64, ptr %44, align 8
+  %157 = load i64, ptr %18, align 8
+  %158 = icmp sgt i64 %157, 3
+  br i1 %158, label %159, label %170
+159:
+  %160 = phi i64 [ %167, %159 ], [ 0, %155 ]
+  %161 = shl nsw i64 %160, 3
+  %162 = add nsw i64 %161, %48
+  %163 = add nsw i64 %161, %156
+  %164 = inttoptr i64 %162 to ptr
+  %165 = load <4 x i64>, ptr %164, align 8
+  %166 = inttoptr i64 %163 to ptr
+  store <4 x i64> %165, ptr %166, align 8
+  %167 = add nuw nsw i64 %160, 4
+  %168 = add nuw nsw i64 %160, 8
+  %169 = icmp sgt i64 %168, %157
+  br i1 %169, label %170, label %159
+170:
+  %171 = phi i64 [ 0, %155 ], [ %167, %159 ]
+  %172 = and i64 %157, 2
+  %173 = icmp eq i64 %172, 0
+  br i1 %173, label %182, label %174
+174:
+  %175 = shl nsw i64 %171, 3
+  %176 = add nsw i64 %175, %48
+  %177 = add nsw i64 %175, %156
+  %178 = inttoptr i64 %176 to ptr
+  %179 = load <2 x i64>, ptr %178, align 8
+  %180 = inttoptr i64 %177 to ptr
+  store <2 x i64> %179, ptr %180, align 8
+  %181 = add nsw i64 %171, 2
+  br label %182
+182:
+  %183 = phi i64 [ %181, %174 ], [ %171, %170 ]
+  %184 = and i64 %157, 1
+  %185 = icmp eq i64 %184, 0
+  br i1 %185, label %193, label %186
+186:
+  %187 = shl i64 %183, 3
+  %188 = add i64 %187, %48
+  %189 = inttoptr i64 %188 to ptr
+  %190 = load i64, ptr %189, align 8
+  %191 = add i64 %187, %156
+  %192 = inttoptr i64 %191 to ptr
+  store i64 %190, ptr %192, align 8
+  br label %193
+193:
+  %194 = load i64, ptr %38, align 8
+  %195 = load i64, ptr %40, align 8
+  %196 = load i64, ptr %42, align 8
+  %197 = inttoptr i64 %194 to ptr
+  %198 = tail call i64 %197(i64 %156, i64 %195, i64 %196)
+  %199 = load i64, ptr %40, align 8
+  %200 = load i64, ptr %18, align 8
+  %201 = icmp sgt i64 %200, 3
+  br i1 %201, label %202, label %213
+202:
+  %203 = phi i64 [ %210, %202 ], [ 0, %193 ]
+  %204 = shl nsw i64 %203, 3
+  %205 = add nsw i64 %204, %199
+  %206 = add nsw i64 %204, %156
+  %207 = inttoptr i64 %205 to ptr
+  %208 = load <4 x i64>, ptr %207, align 8
+  %209 = inttoptr i64 %206 to ptr
+  store <4 x i64> %208, ptr %209, align 8
+  %210 = add nuw nsw i64 %203, 4
+  %211 = add nuw nsw i64 %203, 8
+  %212 = icmp sgt i64 %211, %200
+  br i1 %212, label %213, label %202
+213:
+  %214 = phi i64 [ 0, %193 ], [ %210, %202 ]
+  %215 = and i64 %200, 2
+  %216 = icmp eq i64 %215, 0
+  br i1 %216, label %225, label %217
+217:
+  %218 = shl nsw i64 %214, 3
+  %219 = add nsw i64 %218, %199
+  %220 = add nsw i64 %218, %156
+  %221 = inttoptr i64 %219 to ptr
+  %222 = load <2 x i64>, ptr %221, align 8
+  %223 = inttoptr i64 %220 to ptr
+  store <2 x i64> %222, ptr %223, align 8
+  %224 = add nsw i64 %214, 2
+  br label %225
+225:
+  %226 = phi i64 [ %224, %217 ], [ %214, %213 ]
+  %227 = and i64 %200, 1
+  %228 = icmp eq i64 %227, 0
+  br i1 %228, label %236, label %229
+229:
+  %230 = shl i64 %226, 3
+  %231 = add i64 %230, %199
+  %232 = inttoptr i64 %231 to ptr
+  %233 = load i64, ptr %232, align 8
+  %234 = add i64 %230, %156
+  %235 = inttoptr i64 %234 to ptr
+  store i64 %233, ptr %235, align 8
+  br label %236
+236:
+  %237 = load i64, ptr %18, align 8
+  %238 = icmp sgt i64 %237, 3
+  br i1 %238, label %239, label %310
+239:
+  %240 = tail call i64 @llvm.usub.sat.i64(i64 %237, i64 12)
+  %241 = icmp samesign ult i64 %237, 13
+  br i1 %241, label %275, label %242
+242:
+  %243 = phi i64 [ %272, %242 ], [ 0, %239 ]
+  %244 = phi i64 [ %273, %242 ], [ 0, %239 ]
+  %245 = shl nsw i64 %244, 3
+  %246 = add nsw i64 %245, %156
+  %247 = add nsw i64 %245, %84
+  %248 = inttoptr i64 %246 to ptr
+  %249 = load <4 x i64>, ptr %248, align 8
+  %250 = add i64 %246, 32
+  %251 = inttoptr i64 %250 to ptr
+  %252 = load <4 x i64>, ptr %251, align 8
+  %253 = add i64 %246, 64
+  %254 = inttoptr i64 %253 to ptr
+  %255 = load <4 x i64>, ptr %254, align 8
+  %256 = inttoptr i64 %247 to ptr
+  %257 = load <4 x i64>, ptr %256, align 8
+  %258 = add i64 %247, 32
+  %259 = inttoptr i64 %258 to ptr
+  %260 = load <4 x i64>, ptr %259, align 8
+  %261 = add i64 %247, 64
+  %262 = inttoptr i64 %261 to ptr
+  %263 = load <4 x i64>, ptr %262, align 8
+  %264 = icmp ne <4 x i64> %249, %257
+  %265 = icmp ne <4 x i64> %252, %260
+  %266 = or <4 x i1> %264, %265
+  %267 = icmp ne <4 x i64> %255, %263
+  %268 = or <4 x i1> %266, %267
+  %269 = bitcast <4 x i1> %268 to i4
+  %270 = icmp ne i4 %269, 0
+  %271 = zext i1 %270 to i64
+  %272 = or i64 %243, %271
+  %273 = add nuw nsw i64 %244, 12
+  %274 = icmp slt i64 %273, %240
+  br i1 %274, label %242, label %275
+275:
+  %276 = phi i64 [ 0, %239 ], [ %272, %242 ]
+  %277 = shl nsw i64 %240, 3
+  %278 = add nsw i64 %277, %156
+  %279 = add nsw i64 %277, %84
+  %280 = sub nsw i64 %237, %240
+  %281 = add nsw i64 %280, -4
+  %282 = inttoptr i64 %278 to ptr
+  %283 = load <4 x i64>, ptr %282, align 8
+  %284 = shl i64 %281, 2
+  %285 = and i64 %284, -8
+  %286 = add i64 %285, %278
+  %287 = inttoptr i64 %286 to ptr
+  %288 = load <4 x i64>, ptr %287, align 8
+  %289 = shl i64 %281, 3
+  %290 = add i64 %289, %278
+  %291 = inttoptr i64 %290 to ptr
+  %292 = load <4 x i64>, ptr %291, align 8
+  %293 = inttoptr i64 %279 to ptr
+  %294 = load <4 x i64>, ptr %293, align 8
+  %295 = add i64 %285, %279
+  %296 = inttoptr i64 %295 to ptr
+  %297 = load <4 x i64>, ptr %296, align 8
+  %298 = add i64 %289, %279
+  %299 = inttoptr i64 %298 to ptr
+  %300 = load <4 x i64>, ptr %299, align 8
+  %301 = icmp ne <4 x i64> %283, %294
+  %302 = icmp ne <4 x i64> %288, %297
+  %303 = or <4 x i1> %301, %302
+  %304 = icmp ne <4 x i64> %292, %300
+  %305 = or <4 x i1> %303, %304
+  %306 = bitcast <4 x i1> %305 to i4
+  %307 = icmp ne i4 %306, 0
+  %308 = zext i1 %307 to i64
+  %309 = or i64 %276, %308
+  br label %336
+310:
+  %311 = and i64 %237, 2
+  %312 = icmp eq i64 %311, 0
+  br i1 %312, label %321, label %313
+313:
+  %314 = inttoptr i64 %156 to ptr
+  %315 = load <2 x i64>, ptr %314, align 8
+  %316 = inttoptr i64 %84 to ptr
+  %317 = load <2 x i64>, ptr %316, align 8
+  %318 = icmp ne <2 x i64> %315, %317
+  %319 = bitcast <2 x i1> %318 to i2
+  %320 = zext i2 %319 to i64
+  br label %321
+321:
+  %322 = phi i64 [ %320, %313 ], [ 0, %310 ]
+  %323 = phi i64 [ 16, %313 ], [ 0, %310 ]
+  %324 = and i64 %237, 1
+  %325 = icmp eq i64 %324, 0
+  br i1 %325, label %336, label %326
+326:
+  %327 = add i64 %323, %156
+  %328 = inttoptr i64 %327 to ptr
+  %329 = load i64, ptr %328, align 8
+  %330 = add i64 %323, %84
+  %331 = inttoptr i64 %330 to ptr
+  %332 = load i64, ptr %331, align 8
+  %333 = icmp ne i64 %329, %332
+  %334 = zext i1 %333 to i64
+  %335 = or i64 %322, %334
+  br label %336
+336:
+  %337 = phi i64 [ %309, %275 ], [ %335, %326 ], [ %322, %321 ]
+  %338 = icmp eq i64 %337, 0
+  br i1 %338, label %344, label %339
+339:
+  store i64 0, ptr %17, align 8
+  call fastcc void @0(ptr %17, i64 %1, i64 %5, i64 %48)
+  %340 = load i64, ptr %17, align 8
+  %341 = icmp slt i64 %340, 0
+  br i1 %341, label %79, label %342
+342:
+  %343 = add nuw nsw i64 %340, %348
+  br label %344
+344:
+  %345 = phi i64 [ %343, %342 ], [ %348, %347 ], [ %348, %336 ]
+  %346 = icmp eq i64 %350, %21
+  br i1 %346, label %79, label %347
+347:
+  %348 = phi i64 [ %8, %23 ], [ %345, %344 ]
+  %349 = phi i64 [ 0, %23 ], [ %350, %344 ]
+  %350 = add nuw nsw i64 %349, 1
+  %351 = load i64, ptr %18, align 8
+  %352 = load i64, ptr %26, align 8
+  %353 = shl nsw i64 %351, 1
+  %354 = or disjoint i64 %353, 1
+  %355 = mul nsw i64 %354, %349
+  %356 = add nsw i64 %355, %352
+  %357 = add i64 %351, %356
+  %358 = shl i64 %357, 3
+  %359 = add i64 %358, %27
+  %360 = add i64 %359, %28
+  %361 = inttoptr i64 %360 to ptr
+  %362 = load i64, ptr %361, align 8
+  %363 = icmp eq i64 %362, 3
+  %364 = xor i1 %29, %363
+  br i1 %364, label %344, label %45
+}
+define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = alloca ptr, align 8
+  %9 = alloca i64, align 8
+  %10 = alloca i64, align 8
+  %11 = alloca i64, align 8
+  %12 = alloca i64, align 8
+  %13 = alloca i64, align 8
+  %14 = add i64 %4, 32
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  store i64 0, ptr %13, align 8
+  call fastcc void @0(ptr %13, i64 %16, i64 %0, i64 %0)
+  %17 = load i64, ptr %13, align 8
+  %18 = icmp slt i64 %17, 0
+  br i1 %18, label %19, label %22
+19:
+  %20 = add i64 %16, 16
+  %21 = inttoptr i64 %20 to ptr
+  br label %525
+22:
+  %23 = add i64 %16, 248
+  %24 = inttoptr i64 %23 to ptr
+  %25 = load i64, ptr %24, align 8
+  %26 = add i64 %16, 8
+  %27 = inttoptr i64 %26 to ptr
+  %28 = load i64, ptr %27, align 8
+  %29 = icmp slt i64 %28, 1
+  br i1 %29, label %439, label %30
+30:
+  %31 = phi i64 [ %32, %30 ], [ 0, %22 ]
+  %32 = add nuw nsw i64 %31, 1
+  %33 = shl i64 %31, 3
+  %34 = add i64 %33, %25
+  %35 = inttoptr i64 %34 to ptr
+  store i64 0, ptr %35, align 8
+  %36 = icmp eq i64 %28, %32
+  br i1 %36, label %439, label %30
+37:
+  %38 = add i64 %16, 40
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i64, ptr %39, align 8
+  %41 = tail call i64 @llvm.smax.i64(i64 %40, i64 0)
+  %42 = add i64 %16, 48
+  %43 = inttoptr i64 %42 to ptr
+  %44 = add i64 %16, 232
+  %45 = inttoptr i64 %44 to ptr
+  %46 = inttoptr i64 %16 to ptr
+  %47 = add i64 %16, 96
+  %48 = inttoptr i64 %47 to ptr
+  br label %49
+49:
+  %50 = phi i64 [ 0, %37 ], [ %99, %159 ]
+  %51 = phi i1 [ true, %37 ], [ %164, %159 ]
+  %52 = phi i64 [ %482, %37 ], [ %165, %159 ]
+  %53 = icmp eq i64 %50, %41
+  br i1 %53, label %54, label %98
+54:
+  br i1 %51, label %55, label %167
+55:
+  %56 = load i64, ptr %39, align 8
+  %57 = icmp slt i64 %56, 1
+  br i1 %57, label %96, label %58
+58:
+  %59 = add i64 %16, 128
+  %60 = inttoptr i64 %59 to ptr
+  br label %79
+61:
+  %62 = add i64 %94, 24
+  %63 = inttoptr i64 %62 to ptr
+  %64 = load i64, ptr %63, align 8
+  %65 = icmp sgt i64 %64, 0
+  br i1 %65, label %66, label %72
+66:
+  %67 = load i64, ptr %60, align 8
+  %68 = icmp slt i64 %81, %67
+  br i1 %68, label %69, label %72
+69:
+  store i64 0, ptr %10, align 8
+  call fastcc void @12(ptr %10, i64 %16, i64 %86, i64 %94, i64 1, i64 %0, i64 %1, i64 %2, i64 %80)
+  %70 = load i64, ptr %10, align 8
+  %71 = add nsw i64 %81, 1
+  br label %72
+72:
+  %73 = phi i64 [ %70, %69 ], [ %80, %66 ], [ %80, %61 ], [ %80, %79 ]
+  %74 = phi i64 [ %71, %69 ], [ %81, %66 ], [ %81, %61 ], [ %81, %79 ]
+  %75 = icmp eq i64 %83, %56
+  br i1 %75, label %76, label %79
+76:
+  %77 = icmp eq i64 %74, 0
+  %78 = select i1 %77, i64 -1, i64 %73
+  br label %96
+79:
+  %80 = phi i64 [ %52, %58 ], [ %73, %72 ]
+  %81 = phi i64 [ 0, %58 ], [ %74, %72 ]
+  %82 = phi i64 [ 0, %58 ], [ %83, %72 ]
+  %83 = add nuw nsw i64 %82, 1
+  %84 = load i64, ptr %43, align 8
+  %85 = mul nuw nsw i64 %82, 24
+  %86 = add nsw i64 %84, %85
+  %87 = load i64, ptr %45, align 8
+  %88 = load i64, ptr %46, align 8
+  %89 = shl i64 %82, 3
+  %90 = mul i64 %89, %88
+  %91 = add nsw i64 %90, %87
+  %92 = inttoptr i64 %86 to ptr
+  %93 = load i64, ptr %92, align 8
+  store i64 0, ptr %9, align 8
+  call fastcc void @3(ptr %9, i64 %16, i64 %91, i64 %93)
+  %94 = load i64, ptr %9, align 8
+  %95 = icmp sgt i64 %80, -1
+  br i1 %95, label %61, label %72
+96:
+  %97 = phi i64 [ -1, %55 ], [ %78, %76 ]
+  br label %167
+98:
+  %99 = add nuw i64 %50, 1
+  %100 = load i64, ptr %43, align 8
+  %101 = mul nsw i64 %50, 24
+  %102 = add nsw i64 %100, %101
+  %103 = load i64, ptr %45, align 8
+  %104 = load i64, ptr %46, align 8
+  %105 = shl i64 %50, 3
+  %106 = mul i64 %105, %104
+  %107 = add nsw i64 %106, %103
+  %108 = add i64 %102, 8
+  %109 = inttoptr i64 %108 to ptr
+  %110 = load i64, ptr %109, align 8
+  %111 = icmp slt i64 %104, 1
+  br i1 %111, label %112, label %116
+112:
+  %113 = load i64, ptr %48, align 8
+  %114 = icmp eq i64 %113, 2
+  br i1 %114, label %130, label %115
+115:
+  call fastcc void @11(ptr %8, i64 %16, i64 %102, i64 %0, i64 %107, i64 1)
+  br label %130
+116:
+  %117 = phi i64 [ %118, %116 ], [ 0, %98 ]
+  %118 = add nuw nsw i64 %117, 1
+  %119 = shl i64 %117, 3
+  %120 = add i64 %119, %0
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load i64, ptr %121, align 8
+  %123 = add i64 %119, %110
+  %124 = inttoptr i64 %123 to ptr
+  %125 = load i64, ptr %124, align 8
+  %126 = and i64 %125, %122
+  %127 = add i64 %119, %107
+  %128 = inttoptr i64 %127 to ptr
+  store i64 %126, ptr %128, align 8
+  %129 = icmp eq i64 %104, %118
+  br i1 %129, label %112, label %116
+130:
+  %131 = inttoptr i64 %102 to ptr
+  %132 = load i64, ptr %131, align 8
+  store i64 0, ptr %11, align 8
+  call fastcc void @3(ptr %11, i64 %16, i64 %107, i64 %132)
+  %133 = load i64, ptr %11, align 8
+  %134 = add i64 %133, 16
+  %135 = inttoptr i64 %134 to ptr
+  %136 = load i64, ptr %135, align 8
+  %137 = icmp slt i64 %136, 0
+  br i1 %137, label %167, label %138
+138:
+  %139 = load i64, ptr %24, align 8
+  %140 = load i64, ptr %27, align 8
+  %141 = icmp slt i64 %140, 1
+  br i1 %141, label %159, label %142
+142:
+  %143 = load i64, ptr %46, align 8
+  %144 = shl i64 %143, 3
+  %145 = add i64 %133, 32
+  %146 = add i64 %145, %144
+  br label %147
+147:
+  %148 = phi i64 [ %149, %147 ], [ 0, %142 ]
+  %149 = add nuw nsw i64 %148, 1
+  %150 = shl i64 %148, 3
+  %151 = add i64 %150, %139
+  %152 = inttoptr i64 %151 to ptr
+  %153 = load i64, ptr %152, align 8
+  %154 = add i64 %146, %150
+  %155 = inttoptr i64 %154 to ptr
+  %156 = load i64, ptr %155, align 8
+  %157 = add nsw i64 %156, %153
+  store i64 %157, ptr %152, align 8
+  %158 = icmp eq i64 %140, %149
+  br i1 %158, label %159, label %147
+159:
+  %160 = add i64 %133, 24
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load i64, ptr %161, align 8
+  %163 = icmp sgt i64 %162, -1
+  %164 = and i1 %51, %163
+  store i64 0, ptr %12, align 8
+  call fastcc void @12(ptr %12, i64 %16, i64 %102, i64 %133, i64 0, i64 %0, i64 %1, i64 %2, i64 %52)
+  %165 = load i64, ptr %12, align 8
+  %166 = icmp slt i64 %165, 0
+  br i1 %166, label %167, label %49
+167:
+  %168 = phi i64 [ %97, %96 ], [ %52, %54 ], [ %136, %130 ], [ %165, %159 ]
+  br label %169
+169:
+  %170 = phi i64 [ %168, %167 ], [ %482, %481 ]
+  %171 = icmp slt i64 %170, 0
+  %172 = icmp sgt i64 %170, %2
+  %173 = select i1 %171, i1 true, i1 %172
+  br i1 %173, label %486, label %174
+174:
+  %175 = add i64 %16, 112
+  %176 = inttoptr i64 %175 to ptr
+  %177 = load i64, ptr %176, align 8
+  %178 = icmp eq i64 %177, 0
+  br i1 %178, label %179, label %180
+179:
+  br label %499
+180:
+  store i64 0, ptr %7, align 8
+  %181 = inttoptr i64 %16 to ptr
+  %182 = load i64, ptr %181, align 8
+  %183 = shl nsw i64 %182, 3
+  %184 = mul nsw i64 %183, %170
+  %185 = add nsw i64 %184, %1
+  %186 = icmp sgt i64 %182, 3
+  br i1 %186, label %187, label %198
+187:
+  %188 = phi i64 [ %195, %187 ], [ 0, %180 ]
+  %189 = shl nsw i64 %188, 3
+  %190 = add nsw i64 %189, %0
+  %191 = add nsw i64 %189, %185
+  %192 = inttoptr i64 %190 to ptr
+  %193 = load <4 x i64>, ptr %192, align 8
+  %194 = inttoptr i64 %191 to ptr
+  store <4 x i64> %193, ptr %194, align 8
+  %195 = add nuw nsw i64 %188, 4
+  %196 = add nuw nsw i64 %188, 8
+  %197 = icmp sgt i64 %196, %182
+  br i1 %197, label %198, label %187
+198:
+  %199 = phi i64 [ 0, %180 ], [ %195, %187 ]
+  %200 = and i64 %182, 2
+  %201 = icmp eq i64 %200, 0
+  br i1 %201, label %210, label %202
+202:
+  %203 = shl nsw i64 %199, 3
+  %204 = add nsw i64 %203, %0
+  %205 = add nsw i64 %203, %185
+  %206 = inttoptr i64 %204 to ptr
+  %207 = load <2 x i64>, ptr %206, align 8
+  %208 = inttoptr i64 %205 to ptr
+  store <2 x i64> %207, ptr %208, align 8
+  %209 = add nsw i64 %199, 2
+  br label %210
+210:
+  %211 = phi i64 [ %209, %202 ], [ %199, %198 ]
+  %212 = and i64 %182, 1
+  %213 = icmp eq i64 %212, 0
+  br i1 %213, label %221, label %214
+214:
+  %215 = shl i64 %211, 3
+  %216 = add i64 %215, %0
+  %217 = inttoptr i64 %216 to ptr
+  %218 = load i64, ptr %217, align 8
+  %219 = add i64 %215, %185
+  %220 = inttoptr i64 %219 to ptr
+  store i64 %218, ptr %220, align 8
+  br label %221
+221:
+  store i64 0, ptr %6, align 8
+  call fastcc void @1(ptr %6, i64 %16, i64 %185, i64 0)
+  %222 = load i64, ptr %6, align 8
+  br i1 %186, label %223, label %259
+223:
+  %224 = tail call i64 @llvm.usub.sat.i64(i64 %182, i64 12)
+  %225 = icmp samesign ult i64 %182, 13
+  br i1 %225, label %289, label %226
+226:
+  %227 = phi i64 [ %256, %226 ], [ 0, %223 ]
+  %228 = phi i64 [ %257, %226 ], [ 0, %223 ]
+  %229 = shl nsw i64 %228, 3
+  %230 = add nsw i64 %229, %0
+  %231 = add nsw i64 %229, %185
+  %232 = inttoptr i64 %230 to ptr
+  %233 = load <4 x i64>, ptr %232, align 8
+  %234 = add i64 %230, 32
+  %235 = inttoptr i64 %234 to ptr
+  %236 = load <4 x i64>, ptr %235, align 8
+  %237 = add i64 %230, 64
+  %238 = inttoptr i64 %237 to ptr
+  %239 = load <4 x i64>, ptr %238, align 8
+  %240 = inttoptr i64 %231 to ptr
+  %241 = load <4 x i64>, ptr %240, align 8
+  %242 = add i64 %231, 32
+  %243 = inttoptr i64 %242 to ptr
+  %244 = load <4 x i64>, ptr %243, align 8
+  %245 = add i64 %231, 64
+  %246 = inttoptr i64 %245 to ptr
+  %247 = load <4 x i64>, ptr %246, align 8
+  %248 = icmp ne <4 x i64> %233, %241
+  %249 = icmp ne <4 x i64> %236, %244
+  %250 = or <4 x i1> %248, %249
+  %251 = icmp ne <4 x i64> %239, %247
+  %252 = or <4 x i1> %250, %251
+  %253 = bitcast <4 x i1> %252 to i4
+  %254 = icmp ne i4 %253, 0
+  %255 = zext i1 %254 to i64
+  %256 = or i64 %227, %255
+  %257 = add nuw nsw i64 %228, 12
+  %258 = icmp slt i64 %257, %224
+  br i1 %258, label %226, label %289
+259:
+  br i1 %201, label %268, label %260
+260:
+  %261 = inttoptr i64 %0 to ptr
+  %262 = load <2 x i64>, ptr %261, align 8
+  %263 = inttoptr i64 %185 to ptr
+  %264 = load <2 x i64>, ptr %263, align 8
+  %265 = icmp ne <2 x i64> %262, %264
+  %266 = bitcast <2 x i1> %265 to i2
+  %267 = zext i2 %266 to i64
+  br label %268
+268:
+  %269 = phi i64 [ %267, %260 ], [ 0, %259 ]
+  %270 = phi i64 [ 16, %260 ], [ 0, %259 ]
+  br i1 %213, label %281, label %271
+271:
+  %272 = add i64 %270, %0
+  %273 = inttoptr i64 %272 to ptr
+  %274 = load i64, ptr %273, align 8
+  %275 = add i64 %270, %185
+  %276 = inttoptr i64 %275 to ptr
+  %277 = load i64, ptr %276, align 8
+  %278 = icmp ne i64 %274, %277
+  %279 = zext i1 %278 to i64
+  %280 = or i64 %269, %279
+  br label %281
+281:
+  %282 = phi i64 [ %269, %268 ], [ %280, %271 ]
+  %283 = icmp eq i64 %282, 0
+  %284 = sext i1 %283 to i64
+  %285 = add i64 %16, 120
+  %286 = inttoptr i64 %285 to ptr
+  %287 = load i64, ptr %286, align 8
+  %288 = icmp eq i64 %287, 0
+  br i1 %288, label %330, label %353
+289:
+  %290 = phi i64 [ 0, %223 ], [ %256, %226 ]
+  %291 = shl nsw i64 %224, 3
+  %292 = add nsw i64 %291, %0
+  %293 = add nsw i64 %185, %291
+  %294 = sub nsw i64 %182, %224
+  %295 = add nsw i64 %294, -4
+  %296 = inttoptr i64 %292 to ptr
+  %297 = load <4 x i64>, ptr %296, align 8
+  %298 = shl i64 %295, 2
+  %299 = and i64 %298, -8
+  %300 = add i64 %299, %292
+  %301 = inttoptr i64 %300 to ptr
+  %302 = load <4 x i64>, ptr %301, align 8
+  %303 = shl i64 %295, 3
+  %304 = add i64 %303, %292
+  %305 = inttoptr i64 %304 to ptr
+  %306 = load <4 x i64>, ptr %305, align 8
+  %307 = inttoptr i64 %293 to ptr
+  %308 = load <4 x i64>, ptr %307, align 8
+  %309 = add i64 %299, %293
+  %310 = inttoptr i64 %309 to ptr
+  %311 = load <4 x i64>, ptr %310, align 8
+  %312 = add i64 %303, %293
+  %313 = inttoptr i64 %312 to ptr
+  %314 = load <4 x i64>, ptr %313, align 8
+  %315 = icmp ne <4 x i64> %297, %308
+  %316 = icmp ne <4 x i64> %302, %311
+  %317 = or <4 x i1> %315, %316
+  %318 = icmp ne <4 x i64> %306, %314
+  %319 = or <4 x i1> %317, %318
+  %320 = bitcast <4 x i1> %319 to i4
+  %321 = icmp ne i4 %320, 0
+  %322 = zext i1 %321 to i64
+  %323 = or i64 %290, %322
+  %324 = icmp eq i64 %323, 0
+  %325 = sext i1 %324 to i64
+  %326 = add i64 %16, 120
+  %327 = inttoptr i64 %326 to ptr
+  %328 = load i64, ptr %327, align 8
+  %329 = icmp eq i64 %328, 0
+  br i1 %329, label %330, label %342
+330:
+  %331 = phi i1 [ %324, %289 ], [ %283, %281 ]
+  %332 = phi i64 [ %325, %289 ], [ %284, %281 ]
+  %333 = zext i1 %331 to i64
+  %334 = icmp eq i64 %170, 0
+  br i1 %334, label %381, label %335
+335:
+  %336 = add i64 %16, 24
+  %337 = inttoptr i64 %336 to ptr
+  %338 = add i64 %16, 304
+  %339 = inttoptr i64 %338 to ptr
+  %340 = add i64 %16, 32
+  %341 = inttoptr i64 %340 to ptr
+  br label %387
+342:
+  %343 = phi i64 [ %350, %342 ], [ 0, %289 ]
+  %344 = shl nsw i64 %343, 3
+  %345 = add nsw i64 %344, %0
+  %346 = add nsw i64 %344, %185
+  %347 = inttoptr i64 %345 to ptr
+  %348 = load <4 x i64>, ptr %347, align 8
+  %349 = inttoptr i64 %346 to ptr
+  store <4 x i64> %348, ptr %349, align 8
+  %350 = add nuw nsw i64 %343, 4
+  %351 = add nuw nsw i64 %343, 8
+  %352 = icmp sgt i64 %351, %182
+  br i1 %352, label %353, label %342
+353:
+  %354 = phi i64 [ %284, %281 ], [ %325, %342 ]
+  %355 = phi i64 [ 0, %281 ], [ %350, %342 ]
+  br i1 %201, label %364, label %356
+356:
+  %357 = shl nsw i64 %355, 3
+  %358 = add nsw i64 %357, %0
+  %359 = add nsw i64 %357, %185
+  %360 = inttoptr i64 %358 to ptr
+  %361 = load <2 x i64>, ptr %360, align 8
+  %362 = inttoptr i64 %359 to ptr
+  store <2 x i64> %361, ptr %362, align 8
+  %363 = add nsw i64 %355, 2
+  br label %364
+364:
+  %365 = phi i64 [ %363, %356 ], [ %355, %353 ]
+  br i1 %213, label %373, label %366
+366:
+  %367 = shl i64 %365, 3
+  %368 = add i64 %367, %0
+  %369 = inttoptr i64 %368 to ptr
+  %370 = load i64, ptr %369, align 8
+  %371 = add i64 %367, %185
+  %372 = inttoptr i64 %371 to ptr
+  store i64 %370, ptr %372, align 8
+  br label %373
+373:
+  %374 = add nuw nsw i64 %170, 1
+  %375 = add nsw i64 %374, %354
+  br label %437
+376:
+  store i64 0, ptr %7, align 8
+  call fastcc void @1(ptr %7, i64 %16, i64 %392, i64 %333)
+  %377 = load i64, ptr %7, align 8
+  br label %378
+378:
+  %379 = phi i64 [ %388, %435 ], [ %377, %376 ]
+  %380 = icmp eq i64 %390, %170
+  br i1 %380, label %381, label %387
+381:
+  %382 = phi i64 [ %222, %330 ], [ %379, %378 ]
+  %383 = icmp eq i64 %382, 0
+  %384 = add nuw nsw i64 %170, 1
+  %385 = add nsw i64 %384, %332
+  %386 = select i1 %383, i64 %385, i64 %382
+  br label %437
+387:
+  %388 = phi i64 [ %222, %335 ], [ %379, %378 ]
+  %389 = phi i64 [ 0, %335 ], [ %390, %378 ]
+  %390 = add nuw nsw i64 %389, 1
+  %391 = mul nsw i64 %389, %183
+  %392 = add nsw i64 %391, %1
+  %393 = load i64, ptr %337, align 8
+  %394 = load i64, ptr %339, align 8
+  %395 = load i64, ptr %341, align 8
+  %396 = inttoptr i64 %393 to ptr
+  %397 = tail call i64 %396(i64 %392, i64 %394, i64 %395)
+  %398 = load i64, ptr %339, align 8
+  %399 = load i64, ptr %181, align 8
+  %400 = icmp sgt i64 %399, 3
+  br i1 %400, label %401, label %412
+401:
+  %402 = phi i64 [ %409, %401 ], [ 0, %387 ]
+  %403 = shl nsw i64 %402, 3
+  %404 = add nsw i64 %403, %398
+  %405 = add nsw i64 %403, %392
+  %406 = inttoptr i64 %404 to ptr
+  %407 = load <4 x i64>, ptr %406, align 8
+  %408 = inttoptr i64 %405 to ptr
+  store <4 x i64> %407, ptr %408, align 8
+  %409 = add nuw nsw i64 %402, 4
+  %410 = add nuw nsw i64 %402, 8
+  %411 = icmp sgt i64 %410, %399
+  br i1 %411, label %412, label %401
+412:
+  %413 = phi i64 [ 0, %387 ], [ %409, %401 ]
+  %414 = and i64 %399, 2
+  %415 = icmp eq i64 %414, 0
+  br i1 %415, label %424, label %416
+416:
+  %417 = shl nsw i64 %413, 3
+  %418 = add nsw i64 %417, %398
+  %419 = add nsw i64 %417, %392
+  %420 = inttoptr i64 %418 to ptr
+  %421 = load <2 x i64>, ptr %420, align 8
+  %422 = inttoptr i64 %419 to ptr
+  store <2 x i64> %421, ptr %422, align 8
+  %423 = add nsw i64 %413, 2
+  br label %424
+424:
+  %425 = phi i64 [ %423, %416 ], [ %413, %412 ]
+  %426 = and i64 %399, 1
+  %427 = icmp eq i64 %426, 0
+  br i1 %427, label %435, label %428
+428:
+  %429 = shl i64 %425, 3
+  %430 = add i64 %429, %398
+  %431 = inttoptr i64 %430 to ptr
+  %432 = load i64, ptr %431, align 8
+  %433 = add i64 %429, %392
+  %434 = inttoptr i64 %433 to ptr
+  store i64 %432, ptr %434, align 8
+  br label %435
+435:
+  %436 = icmp eq i64 %388, 0
+  br i1 %436, label %376, label %378
+437:
+  %438 = phi i64 [ %386, %381 ], [ %375, %373 ]
+  br label %486
+439:
+  %440 = add i64 %16, 184
+  %441 = inttoptr i64 %440 to ptr
+  store i64 0, ptr %441, align 8
+  %442 = add i64 %16, 16
+  %443 = inttoptr i64 %442 to ptr
+  %444 = load i64, ptr %443, align 8
+  %445 = add i64 %444, 16
+  %446 = inttoptr i64 %445 to ptr
+  %447 = load i64, ptr %446, align 8
+  %448 = icmp eq i64 %447, 0
+  br i1 %448, label %481, label %449
+449:
+  %450 = load i64, ptr %24, align 8
+  %451 = add i64 %16, 264
+  %452 = inttoptr i64 %451 to ptr
+  %453 = load i64, ptr %452, align 8
+  br label %454
+454:
+  %455 = phi i64 [ 0, %449 ], [ %456, %454 ]
+  %456 = add nuw nsw i64 %455, 1
+  %457 = shl i64 %455, 3
+  %458 = add i64 %457, %453
+  %459 = inttoptr i64 %458 to ptr
+  store i64 0, ptr %459, align 8
+  %460 = icmp eq i64 %456, 4
+  br i1 %460, label %461, label %454
+461:
+  %462 = load i64, ptr %443, align 8
+  %463 = add i64 %462, 16
+  %464 = inttoptr i64 %463 to ptr
+  %465 = load i64, ptr %464, align 8
+  %466 = load i64, ptr %452, align 8
+  %467 = inttoptr i64 %465 to ptr
+  %468 = tail call i64 %467(i64 %0, i64 %1, i64 %2, i64 %450, i64 %466)
+  %469 = load i64, ptr %452, align 8
+  %470 = inttoptr i64 %469 to ptr
+  %471 = load i64, ptr %470, align 8
+  store i64 %471, ptr %441, align 8
+  %472 = add i64 %469, 8
+  %473 = inttoptr i64 %472 to ptr
+  %474 = load i64, ptr %473, align 8
+  %475 = add i64 %469, 16
+  %476 = inttoptr i64 %475 to ptr
+  %477 = load i64, ptr %476, align 8
+  %478 = or i64 %477, %474
+  %479 = icmp eq i64 %478, 0
+  %480 = select i1 %479, i64 %468, i64 -1
+  br label %481
+481:
+  %482 = phi i64 [ %480, %461 ], [ 0, %439 ]
+  %483 = icmp slt i64 %482, 0
+  %484 = icmp sgt i64 %482, %2
+  %485 = select i1 %483, i1 true, i1 %484
+  br i1 %485, label %169, label %37
+486:
+  %487 = phi i64 [ %170, %169 ], [ %438, %437 ]
+  %488 = icmp eq i64 %487, -1
+  br i1 %488, label %525, label %489
+489:
+  %490 = icmp slt i64 %487, 0
+  br i1 %490, label %491, label %499
+491:
+  %492 = add i64 %16, 136
+  %493 = inttoptr i64 %492 to ptr
+  %494 = load i64, ptr %493, align 8
+  %495 = xor i64 %487, -1
+  %496 = add i64 %494, %495
+  %497 = add i64 %4, 8
+  %498 = inttoptr i64 %497 to ptr
+  store i64 %496, ptr %498, align 8
+  br label %532
+499:
+  %500 = phi i64 [ %170, %179 ], [ %487, %489 ]
+  %501 = icmp sgt i64 %500, %2
+  br i1 %501, label %532, label %502
+502:
+  %503 = load i64, ptr %24, align 8
+  %504 = load i64, ptr %27, align 8
+  %505 = icmp slt i64 %504, 1
+  br i1 %505, label %518, label %506
+506:
+  %507 = phi i64 [ %508, %506 ], [ 0, %502 ]
+  %508 = add nuw nsw i64 %507, 1
+  %509 = shl i64 %507, 3
+  %510 = add i64 %509, %3
+  %511 = inttoptr i64 %510 to ptr
+  %512 = load i64, ptr %511, align 8
+  %513 = add i64 %509, %503
+  %514 = inttoptr i64 %513 to ptr
+  %515 = load i64, ptr %514, align 8
+  %516 = add nsw i64 %515, %512
+  store i64 %516, ptr %511, align 8
+  %517 = icmp eq i64 %504, %508
+  br i1 %517, label %518, label %506
+518:
+  %519 = inttoptr i64 %4 to ptr
+  %520 = load i64, ptr %519, align 8
+  %521 = load i64, ptr %441, align 8
+  %522 = add nsw i64 %521, %520
+  store i64 %522, ptr %519, align 8
+  %523 = add i64 %4, 24
+  %524 = inttoptr i64 %523 to ptr
+  store i64 1, ptr %524, align 8
+  br label %532
+525:
+  %526 = phi ptr [ %21, %19 ], [ %443, %486 ]
+  %527 = load i64, ptr %526, align 8
+  %528 = inttoptr i64 %527 to ptr
+  %529 = load i64, ptr %528, align 8
+  %530 = inttoptr i64 %529 to ptr
+  %531 = tail call i64 %530(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4)
+  br label %532
+532:
+  %533 = phi i64 [ %531, %525 ], [ 0, %491 ], [ %500, %518 ], [ %500, %499 ]
+  ret i64 %533
+}
+declare i64 @llvm.smax.i64(i64, i64)
+declare i64 @llvm.smin.i64(i64, i64)
+declare i64 @llvm.usub.sat.i64(i64, i64)
+declare i64 @llvm.vector.reduce.add.v4i64(<4 x i64>)

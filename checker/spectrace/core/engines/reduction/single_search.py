@@ -1,0 +1,64 @@
+"""The search of `--reduce` by single steps, and what it shares with that by macro steps."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.native.searching.search import SearchEvent
+from spectrace.core.engines.native.traces import replay_rows
+from spectrace.core.engines.native.verdicts import EventReporter
+from spectrace.core.engines.results import Result, State, Trace
+from spectrace.core.spec.semantics.bounds import make_uncut_values
+from spectrace.core.spec.typed.capacities import has_capacities
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.reduction import Reduction
+from spectrace.core.spec.typed.types import is_member
+
+
+class ReducedExploration(Exploration):
+    """A search that stores representatives.
+
+    A trace keeps the messages that these lack, so it may exceed the capacities of the search. It
+    belongs to `plain`, the instance with unlimited ones.
+    """
+
+    def __init__(
+        self,
+        instance: Instance,
+        plain: Instance,
+        symmetry: bool,
+        deadlock: bool,
+        reduction: Reduction,
+    ) -> None:
+        super().__init__(instance, symmetry, deadlock, forgetting=reduction)
+        self.plain = plain
+        self.reduction = reduction
+
+    def share_code(self, other: Exploration) -> None:
+        """Takes the machine code and the tables of an equal search, which compiles them once."""
+        self.program = other.program
+        self.compiled = other.compiled
+        self.compile_seconds = other.compile_seconds
+        self.antecedents = other.antecedents
+        self._reduction_tables = other._reduction_tables
+
+    def _report_events(self, result: Result, events: Sequence[SearchEvent]) -> Result:
+        reporter = EventReporter(self.plain, self.program, self.compiled, self.trace, self.last_row)
+        return reporter.report(result, events)
+
+    def _replay(self, rows: list[bytes]) -> Trace:
+        layout = self.compiled.layout
+        guessed = {name: t for name, t in layout.types.items() if has_capacities(t)}
+        uncut = make_uncut_values(self.instance)
+
+        def fits(state: State) -> bool:
+            return all(is_member(state[name], t) for name, t in guessed.items())
+
+        def pack(state: State) -> bytes:
+            state = uncut | state
+            if fits(state) or fits(state := self.reduction.light(state)):
+                return self.row(state)
+            return b""
+
+        return replay_rows(self.plain, layout, rows, pack)

@@ -1,0 +1,214 @@
+"""`--reduce` postpones invisible steps and takes sends at once, and keeps its verdicts."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from chatty_protocols import ProtocolWriter
+from macro_steps import REDUCTION, always_macro_steps, bind_text, compare
+from shipped import load
+from tiers import chunks, long
+
+import spectrace
+from spectrace.core.base.errors import BindError
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_file
+from spectrace.experiments.mutants.changes import generate_mutants
+
+SEARCH = "spectrace.core.checking.spec.search"
+SEARCHING = "spectrace.core.engines.native.searching"
+PLAIN = Path(__file__).parents[2] / "benchmarks" / "plain" / "development"
+
+ELECTION = """protocol election
+sort Node
+message Ask
+message Grant
+process Node
+    var runs: bool = false
+    var choice: Node? = none
+    var votes: set[Node] = {}
+    var leads: bool = false
+    action Run
+        runs := true
+    action Canvass(n: Node)
+        require runs
+        send Ask to n
+    on Ask from n
+        require choice == none
+        choice := n
+        send Grant to n
+    on Grant from n
+        votes += {n}
+    action Win
+        require 2 * len(votes) > len(Node)
+        leads := true
+invariant OneLeader: forall a, b: Node. leads[a] and leads[b] implies a == b
+reachable Elected: exists n: Node. leads[n]
+instance four: Node = 4
+"""
+TIED = ELECTION.replace("> len(Node)", ">= len(Node)")
+
+
+def check(text: str, **options) -> spectrace.Result:
+    return spectrace.explore(bind_text(text), reduce=True, **options)
+
+
+def count(result: spectrace.Result) -> tuple:
+    assert result.verdict == "holds" and result.macro_steps
+    return result.distinct_states, result.transitions, result.depth, result.fired
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("chunk", chunks(50))
+def test_random_protocols(chunk: int) -> None:
+    compared = 0
+    for seed in range(20 * chunk, 20 * (chunk + 1)):
+        text = ProtocolWriter(seed).text()
+        print(seed, text)
+        with always_macro_steps(tables=seed % 2 == 0):
+            compared += compare(bind_text(text), deadlock=seed % 3 == 0, symmetry=seed % 5 < 2)
+    assert compared >= 8
+
+
+@pytest.mark.long(drafts=True)
+@pytest.mark.parametrize(
+    ("name", "sizes"),
+    [
+        ("two_phase_commit", {}),
+        ("paxos", {"Acceptor": 2}),
+        ("primary_backup", {}),
+        ("alternating_bit", {}),
+        ("ben_or.spec", {"Process": 2, "t": 0}),
+        ("cbcast.spec", {"Process": 2, "casts": 2}),
+        ("hermes.spec", {"max_version": 1}),
+        ("maekawa.spec", {"N": 2, "max_sequence": 1}),
+        ("stenning.spec", {"messages": 3}),
+        ("suzuki_kasami.spec", {"N": 2}),
+    ],
+)
+def test_all_mutants(name: str, sizes: dict[str, int]) -> None:
+    model = load_file(PLAIN / name, ()) if name.endswith(".spec") else load(name)
+    declaration = next(iter(model.instances.values()))
+    mutants = generate_mutants(model, declaration)
+    compared = 0
+    for i, mutant in enumerate(mutants):
+        with suppress(BindError), always_macro_steps() as patch:
+            patch.setattr("macro_steps.MAX_AUDITED", 0)
+            instance = bind(mutant.model, declaration.name, sizes)
+            compared += compare(replace(instance, temporal=(), refinements=()), i % 2 == 0)
+    print(f"{name}: {compared} of {len(mutants)}")
+    assert compared > len(mutants) / 3
+
+
+def test_fewer_states_are_stored_and_lines_are_named() -> None:
+    result = check(ELECTION)
+    assert count(result)[0] < 300
+    assert result.witnesses == {"Elected": 11}
+    reason = "  Win is not reduced: line 23 assigns `leads`, which line 24 reads"
+    assert reason in result.verbose() and reason not in result.lines()
+    assert not any("Canvass" in line or "on Grant" in line for line in result.unreduced)
+
+
+@pytest.mark.slow(drafts=True)
+def test_a_counterexample_is_shortest_or_says_so(monkeypatch: pytest.MonkeyPatch) -> None:
+    assert "(shortest counterexample: 16 steps)" in str(check(TIED))
+    monkeypatch.setattr(f"{SEARCH}.SHORTENING_STATES", 10)
+    result = check(TIED)
+    assert "16 steps, not known to be shortest" in str(result)
+    assert result.data()["shortest"] is False
+    assert [step.action for step in result.trace].count("Canvass") == 4
+
+
+@pytest.mark.slow(drafts=True)
+def test_a_limit_on_the_depth_counts_single_steps() -> None:
+    result = check(TIED, limits=spectrace.Limits(max_depth=12))
+    assert (result.verdict, result.macro_steps) == ("unknown", False)
+
+
+@pytest.mark.slow(drafts=True)
+def test_what_no_deadlock_would_allow_is_said() -> None:
+    text = ELECTION.replace("runs := true", "require not runs\n        runs := true")
+    text = text.replace("votes += {n}", "require runs\n        votes += {n}")
+    checked = check(text)
+    assert checked.advice == "--no-deadlock would let --reduce take `Canvass` at once"
+    assert count(check(text, deadlock=False))[0] < checked.distinct_states / 5
+
+
+@pytest.mark.slow(drafts=True)
+def test_a_long_search_names_the_flag(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(f"{SEARCH}.ADVICE_AFTER_SECONDS", 0.0)
+    advice = spectrace.explore(bind_text(ELECTION), spectrace.Limits(max_states=100)).advice
+    assert advice == "--reduce may explore far fewer states: it can postpone `Run`, `on Grant`"
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize(
+    "settings",
+    [
+        {f"{SEARCHING}.search.PARALLEL_LEVEL": 2, f"{SEARCHING}.worker.FIRST_CAP": 2},
+        {f"{REDUCTION}.macro_search.CACHE_BYTES": 5000},
+        {f"{REDUCTION}.explore.SET_BUDGETS": ((1, 100), (100_000, None))},
+        long({"spectrace.core.engines.native.jit.compiled.SECONDS_PER_LINE": 0.0}),
+    ],
+    ids=["threads", "small cache", "late tables", "optimised"],
+)
+def test_counts_stay_the_same(settings: dict, monkeypatch: pytest.MonkeyPatch) -> None:
+    expected = count(check(ELECTION, symmetry=False, audit=False))
+    for name, value in settings.items():
+        monkeypatch.setattr(name, value)
+    assert count(check(ELECTION, symmetry=False, threads=3)) == expected
+
+
+@pytest.mark.slow(drafts=True)
+def test_a_search_goes_on_if_a_larger_budget_gives_no_tables(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr("spectrace.core.engines.native.carry.MIN_TRANSITIONS", 0)
+    monkeypatch.setattr(f"{REDUCTION}.explore.SET_BUDGETS", ((1, None),))
+    expected = count(check(ELECTION))
+    monkeypatch.setattr(f"{REDUCTION}.explore.SET_BUDGETS", ((1, 50), (2, None)))
+    assert count(check(ELECTION)) == expected
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize(("nodes", "saturates"), [(30, True), (2, False)])
+def test_too_many_local_steps(nodes: int, saturates: bool, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(f"{REDUCTION}.macro_tables.MAX_NODES", nodes)
+    result = check(ELECTION)
+    assert (result.verdict, result.macro_steps) == ("holds", saturates)
+    assert result.obstacles == ["a process has too many steps to postpone them"]
+
+
+NOISY = """protocol noisy
+message Tick(n: 0..999)
+single process Clock
+    var now: 0..40 = 0
+    action Advance
+        require now < 40
+        now += 1
+        send Tick(now)
+single process Listener
+    var heard: bool = false
+    on Tick(n)
+        require n == 40
+        heard := true
+invariant Silent: not heard
+"""
+
+
+@pytest.mark.slow(drafts=True)
+def test_a_trace_may_hold_more_messages_than_any_stored_state() -> None:
+    assert "(shortest counterexample: 41 steps)" in str(check(NOISY))
+    with always_macro_steps():
+        assert "41 steps, not known to be shortest" in str(check(NOISY, deadlock=False))
+
+
+@pytest.mark.slow(drafts=True)
+def test_early_sends_enlarge_the_network() -> None:
+    text = NOISY.replace("Advance", "Advance(n: 0..40)").replace("Tick(now)", "Tick(n)")
+    with always_macro_steps(tables=False):
+        result = check(text.replace("        now += 1\n", ""), deadlock=False)
+    assert (result.verdict, len(result.trace)) == ("violated", 2)
