@@ -103,6 +103,7 @@ nav:
       - reference/drive-protocol.md
       - reference/logs.md
       - reference/bindings.md
+      - reference/histories.md
       - reference/watch.md
       - reference/run-settings.md
       - reference/clusters.md

@@ -26,12 +26,20 @@ from pathlib import Path
 from typing import Unpack
 
 from spectrace.core.interface.errors import NoReplyError, UsageError, arguments
+from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.loading import LoadOptions, TlaKeywords, find_tla_options
-from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline, perf_counter
+from spectrace.core.interface.runtime import (
+    TimeLimitExceeded,
+    enforce_deadline,
+    parse_budget,
+    perf_counter,
+)
 from spectrace.core.interface.spec import Model
-from spectrace.histories.choice import choose_objects, make_subhistories
+from spectrace.histories.audit import audit_history
+from spectrace.histories.choice import choose_objects, decide_collections, make_subhistories
 from spectrace.histories.isolation_result import IsolationResult, check_isolation, parse_level
 from spectrace.histories.objects.clock import length_of
+from spectrace.histories.objects.decided import DecidedKey
 from spectrace.histories.objects.dropped_replies import (
     ReplyMeanings,
     find_absent_replies,
@@ -42,15 +50,16 @@ from spectrace.histories.objects.histories import read_history
 from spectrace.histories.objects.initial_values import InitialValues, Json
 from spectrace.histories.objects.linearize import LinearizationResult, Subhistory
 from spectrace.histories.objects.operations import History
-from spectrace.histories.objects.plain_register import AcceptedKey
 from spectrace.histories.objects.spec_object import SpecObject
 from spectrace.histories.result import MAX_STATES, HistoryResult
-from spectrace.logs.files.lines import Log
+from spectrace.logs.files.lines import Log, json_text
+from spectrace.logs.files.output import check_output
 
 # The limit on the configurations (an object's state with the set of linearized operations) in the
 # first search of each key, and its factor for each retry.
 FIRST_SEARCH_STATES = 5_000
 RETRY_FACTOR = 10
+MAX_EXPLAINED = 100
 STATES_PER_OPERATION = 4  # in addition, as even an easy history needs about two
 
 
@@ -70,6 +79,9 @@ def linearizable(
     null_reply: Sequence[str | int] = (),
     not_checked: Sequence[str] = (),
     strict: bool = False,
+    audit: bool | float | str = True,
+    explain: bool = False,
+    output: str | Path | None = None,
     **tla: Unpack[TlaKeywords],
 ) -> HistoryResult | IsolationResult:
     """Is a history of clients linearizable?
@@ -100,10 +112,14 @@ def linearizable(
     names = arguments.validate_paths(history=history)
     first_values = InitialValues.of_json(initial, any_initial)
     skew = _parse_uncertainty(uncertainty)
+    check_output(output, names)
+    budget = parse_budget(audit)
     level = parse_level(isolation)
     module = find_tla_options(object, LoadOptions(instance, **tla))
     if level and (object or instance):
         raise UsageError("--isolation takes neither --object nor --instance")
+    if level and (explain or output or (budget and budget.seconds)):
+        raise UsageError("--isolation finds no linearization for --audit, --explain or --output")
 
     started = perf_counter()
     deadline = None if seconds is None else started + seconds
@@ -112,18 +128,22 @@ def linearizable(
 
     def read(meanings: ReplyMeanings) -> History:
         with _before_search(deadline):
-            return read_history(logs, whole, skew, first_values.values, meanings)
+            return read_history(logs, whole, skew, first_values.values, meanings, not level)
 
     def check(reading: History) -> HistoryResult:
         parts: dict[str, Subhistory] = {}
-        accepted: dict[str, AcceptedKey] = {}
+        decided: dict[str, DecidedKey] = {}
         bound = max_states or arguments.MAX_COUNT
         with _before_search(deadline):
             objects = choose_objects(
-                reading, object, instance, whole, first_values, module, bound, accepted
+                reading, object, instance, whole, first_values, module, bound, decided
             )
             for obj, groups in objects:
-                parts |= make_subhistories(obj, groups, first_values)
+                decided.update(() if instance else decide_collections(obj, groups, first_values))
+                rest = {k: group for k, group in groups.items() if _is_searched(decided.get(k))}
+                parts |= make_subhistories(obj, rest, first_values)
+        if any(key.violation for key in decided.values()):
+            bound = min(bound, FIRST_SEARCH_STATES)
         results = {key: LinearizationResult("inconclusive", 0) for key in parts}
         interrupted = False
         try:
@@ -145,7 +165,7 @@ def linearizable(
             limit,
             first_values,
             interrupted,
-            accepted,
+            decided,
         )
         result.intended = not_checked
         return result
@@ -168,7 +188,18 @@ def linearizable(
             second = check(again)
         return _reconcile(result, second)
 
-    return _judge_absent_replies(judge, set(map(str, null_reply)))
+    result = _judge_absent_replies(judge, set(map(str, null_reply)))
+    if isinstance(result, HistoryResult) and result.verdict == "accept":
+        result.audit = audit_history(result, budget) if budget else None
+        result.explanation = result.list_order() if explain else None
+        if output is not None:
+            spec_files.write(Path(output), json_text(result.itf()) + "\n")
+    return result
+
+
+def _is_searched(key: DecidedKey | None) -> bool:
+    """A short rejected history is searched too, as that shows how far a linearization gets."""
+    return key is None or (key.violation is not None and len(key.operations) <= MAX_EXPLAINED)
 
 
 def _find_own_results(result: HistoryResult) -> set[tuple[str, str]]:
@@ -249,8 +280,11 @@ def _search(
         for key in undecided:
             linear = STATES_PER_OPERATION * len(parts[key].operations)
             # On timeout, the previous result stays.
-            results[key] = parts[key].search(min(bound + linear, max_states))
-            if results[key].verdict == "reject":
+            try:
+                results[key] = parts[key].search(min(bound + linear, max_states))
+            except MemoryError:  # under `ulimit -v`
+                results[key].lacks_memory = True
+            if results[key].verdict == "reject" or results[key].lacks_memory:
                 return
             # Only the explanation of a rejection needs the visited configurations.
             results[key].seen.clear()

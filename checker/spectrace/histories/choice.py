@@ -34,7 +34,10 @@ from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intende
 from spectrace.core.interface.spec import Model
 from spectrace.histories.objects import conventions, quick_search
 from spectrace.histories.objects.columns import have_types
+from spectrace.histories.objects.decided import CollectionCall, DecidedKey, NotLinearizable
+from spectrace.histories.objects.distinct_queue import linearize_queue
 from spectrace.histories.objects.fields import action_key, is_read, possible_actions
+from spectrace.histories.objects.growing_set import linearize_set
 from spectrace.histories.objects.history_values import are_transactions
 from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.histories.objects.json_values import format_key, format_value, identity_name
@@ -47,7 +50,7 @@ from spectrace.histories.objects.operations import (
     History,
     select_named,
 )
-from spectrace.histories.objects.plain_register import ACTIONS, AcceptedKey, PlainRegister
+from spectrace.histories.objects.plain_register import ACTIONS, PlainRegister
 from spectrace.histories.objects.queue import Queue, Stack, without_unobserved
 from spectrace.histories.objects.replies import resolve_outer_keys
 from spectrace.histories.objects.spec_object import SpecObject
@@ -60,6 +63,7 @@ from spectrace.logs.events.expressions import MISSING
 READ_TYPES = {"counter": int, "element_set": list}  # the type that a read of these objects returns
 STACK = "lifo_stack"
 CONTAINERS = {"fifo_queue": Queue, STACK: Stack}
+ALGORITHMS = {"element_set": linearize_set, "fifo_queue": linearize_queue}
 STACK_OPERATIONS = {"push", "pop", "peek", "top"}
 NAMED_LOCKS = "named_locks"  # a `mutex` for each argument
 
@@ -135,7 +139,7 @@ def choose_objects(
     initial: InitialValues,
     tla: TlaOptions | None,
     max_states: int,
-    accepted: dict[str, AcceptedKey],
+    accepted: dict[str, DecidedKey],
 ) -> list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]]:
     """Returns the objects, each with its operations by key, or by group of connected keys.
 
@@ -185,10 +189,8 @@ def choose_objects(
     if is_long and spec in tuple(ACTIONS) and not instance:
         register = PlainRegister(str(spec), initial)
         for k, group in groups.items():
-            # The result is the number of search states that it took to find a linearization. A key
-            # without one is left to the full search.
-            if configurations := register.search(group, max_states):
-                accepted[k] = AcceptedKey(group, configurations)
+            if found := register.search(group, max_states):
+                accepted[k] = found
         groups = {k: group for k, group in groups.items() if k not in accepted}
         remaining = set(map(id, chain.from_iterable(groups.values())))
         operations = [op for op in operations if id(op) in remaining] if remaining else []
@@ -279,6 +281,30 @@ def _find_object_by_names(operations: list[ClientOperation]) -> str:
     raise UsageError(
         f"{culprit.at.place}: no shipped object has {listed}{format_key(culprit.key)}", hint
     )
+
+
+def decide_collections(
+    obj: SpecObject | StoreObject, groups: dict[str, list[ClientOperation]], initial: InitialValues
+) -> Iterator[tuple[str, DecidedKey]]:
+    """Yields the keys of a shipped set or queue that need no search."""
+    if isinstance(obj, StoreObject) or obj.is_custom or obj.name not in ALGORITHMS:
+        return
+    for key, group in groups.items():
+        if initial.anything or initial.of(group[0].key) not in (MISSING, []):
+            continue
+        calls = []
+        for operation in group:
+            action, values = obj.read_call(operation)
+            item = values.get("x", MISSING)
+            calls.append(
+                CollectionCall(operation, action.name, item, values.get("result", MISSING))
+            )
+        try:
+            if (order := ALGORITHMS[obj.name](calls)) is not None:
+                operations = [call.operation for call in order]
+                yield key, DecidedKey(group, len(order), operations, object=obj, calls=order)
+        except NotLinearizable as violation:
+            yield key, DecidedKey(group, 0, [], violation, obj)
 
 
 def make_subhistories(

@@ -31,12 +31,15 @@ taken effect. Otherwise `ret` is later than everything.
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from itertools import accumulate
+from operator import itemgetter
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.reports import NotChecked, format_count, format_seconds
 from spectrace.histories.accounted import AccountedResult
 from spectrace.histories.objects import caveats
+from spectrace.histories.objects.decided import DecidedKey
 from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.histories.objects.json_values import VALUE_ROWS, format_key, format_value
 from spectrace.histories.objects.linearize import (
@@ -46,7 +49,7 @@ from spectrace.histories.objects.linearize import (
     steps,
 )
 from spectrace.histories.objects.operations import ClientOperation, History
-from spectrace.histories.objects.plain_register import AcceptedKey
+from spectrace.histories.objects.plain_register import format_call
 from spectrace.histories.objects.spec_object import (
     SpecObject,
 )
@@ -55,14 +58,18 @@ from spectrace.histories.objects.transactions import kind
 from spectrace.logs.api.text import Report, section
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.look_alikes import is_same
+from spectrace.logs.validation.audit import LogAudit
 
 if TYPE_CHECKING:
-    from spectrace.core.interface.diagrams import Timeline
+    from spectrace.core.interface.diagrams import OperationBar, Timeline
 
 MAX_STATES = 2_000_000  # the default limit on the configurations that the search of a key visits
 # A report shows this many of the last linearized operations, and of the concurrent ones.
 PREFIX_ROWS = 8
 CONCURRENT_ROWS = 6
+MAX_NAMED = 20  # lost elements
+MAX_WIDTH = 100  # of an operation in the text
+MAX_DRAWN_ACCEPTED = 500
 MAX_DRAWN = 40  # linearized operations that a diagram shows
 # The searches for `Witness.without` begin and end this many responses from the rejected one.
 RESPONSES_BEFORE = 40
@@ -86,6 +93,10 @@ class Witness:
     first: str | None = None  # a value that was read but never written: perhaps the initial one
     # reads of lists, perhaps much later ones, that leave no place for the pending appends
     reads: list[dict[str, Any]] = field(default_factory=list)
+    # for a set or queue: what is wrong, the operations that show it, and the elements that are lost
+    because: str | None = None
+    related: list[dict[str, Any]] = field(default_factory=list)
+    lost: list[str] = field(default_factory=list)
 
 
 class HistoryResult(AccountedResult):
@@ -102,7 +113,12 @@ class HistoryResult(AccountedResult):
         found: the result of each key, also of those that a quicker search has accepted.
         bad: the keys whose search has the verdict of the whole, unless that is "accept". The
             report is about the first.
+        audit: how much of an accepted linearization was replayed.
+        explanation: with `explain`, the operations of each key in the order of a linearization.
     """
+
+    audit: LogAudit | None = None
+    explanation: list[dict[str, Any]] | None = None
 
     def __init__(
         self,
@@ -114,19 +130,21 @@ class HistoryResult(AccountedResult):
         max_states: int | None = MAX_STATES,
         initial: InitialValues | None = None,
         interrupted: bool = False,
-        accepted: dict[str, AcceptedKey] | None = None,
+        accepted: dict[str, DecidedKey] | None = None,
     ) -> None:
         self.history = history
-        # `accepted` has the keys that a quicker search for plain registers has decided.
-        # `_all_parts` has these and `parts`, in the order of their first calls.
+        # `accepted` has the keys that were decided without the search, in either way.
+        # `all_parts` has these and `parts`, in the order of their first calls.
         self.parts = parts
         self.found = result
-        self._all_parts: dict[str, Subhistory | AcceptedKey] = {**parts}
+        self.all_parts: dict[str, Subhistory | DecidedKey] = {**parts}
         if accepted:
-            both = {**self._all_parts, **accepted}.items()
-            self._all_parts = dict(sorted(both, key=lambda item: _locate_first(item[1])))
+            both = {**self.all_parts, **accepted}.items()
+            self.all_parts = dict(sorted(both, key=lambda item: _locate_first(item[1])))
             for key, part in accepted.items():
-                self.found[key] = LinearizationResult("accept", part.configurations)
+                if key not in result or result[key].verdict != "reject":
+                    verdict = "reject" if part.violation else "accept"
+                    result[key] = LinearizationResult(verdict, part.configurations)
         self.seconds = seconds
         self.max_states = max_states
         self.initial = initial or InitialValues()
@@ -135,8 +153,9 @@ class HistoryResult(AccountedResult):
         deciding = [k for k, f in result.items() if f.verdict == self.verdict]
         self.bad = [] if self.verdict == "accept" else deciding
         # Parts may have different objects. The report uses that of the first bad key.
-        self.object: SpecObject | StoreObject = parts[self.bad[0]].object if self.bad else obj  # type: ignore[assignment]
-        self.names = ", ".join(dict.fromkeys(p.object.name for p in parts.values())) or obj.name  # type: ignore[attr-defined]
+        objects: dict[str, Any] = {key: part.object or obj for key, part in self.all_parts.items()}
+        self.object: SpecObject | StoreObject = objects[self.bad[0]] if self.bad else obj
+        self.names = ", ".join(dict.fromkeys(x.name for x in objects.values())) or obj.name
         self.witness = self._witness(self.bad[0]) if self.verdict == "reject" else None
         # A history that would pass with any results is not accepted.
         self.reason = caveats.why_vacuous(history) if self.verdict == "accept" else None
@@ -144,6 +163,8 @@ class HistoryResult(AccountedResult):
             self.verdict = "inconclusive"
         elif interrupted and self.verdict == "inconclusive":
             self.reason = "interrupted"
+        elif self.verdict == "inconclusive" and any(f.lacks_memory for f in result.values()):
+            self.reason = "the search needs more memory than there is"
         # `_settle` computes `warnings` and the list of what was not checked. It needs all keys of
         # the history, also those inside transactions (`spellings`), to notice unused initial
         # values. `doubts` are what an acceptance does not show, as when all operations overlap in
@@ -153,7 +174,7 @@ class HistoryResult(AccountedResult):
         doubts: list[NotChecked] = []
         if self.verdict == "accept":
             doubts += caveats.list_doubts(history)
-            doubts += caveats.list_unobserved([x.operations for x in self._all_parts.values()])
+            doubts += caveats.list_unobserved([x.operations for x in self.all_parts.values()])
         self._settle(keys, self.initial, doubts)
         if self.verdict == "reject":
             self.warnings += caveats.list_hints(history.operations)
@@ -162,10 +183,60 @@ class HistoryResult(AccountedResult):
     def verdict_exit(self) -> int:
         return Exit.INTERRUPTED if self.reason == "interrupted" else super().verdict_exit
 
+    # ── the linearization ──
+
+    def find_order(self, key: str) -> list[ClientOperation]:
+        """The linearization of an accepted key."""
+        part = self.all_parts[key]
+        if isinstance(part, DecidedKey):
+            return part.order
+        ((_, last),) = self.found[key].ends
+        return [part.operations[link.number] for link in part.order(steps(last))]
+
+    def list_order(self) -> list[dict[str, Any]]:
+        """The rows of all operations that have taken effect, in one order that respects time."""
+        timed = []
+        for key, part in self.all_parts.items():
+            order = self.find_order(key)
+            points = accumulate((operation.call for operation in order), max)
+            timed += [(point, part, operation) for point, operation in zip(points, order)]
+        rows = []
+        for _, part, operation in sorted(timed, key=itemgetter(0)):
+            row = self._describe(part, operation)
+            label = row["operation"] + format_key(operation.key)
+            rows.append({"label": label, "place": operation.at.place, "key": operation.key, **row})
+        return rows
+
+    def itf(self) -> dict[str, Any]:
+        """The linearization as an ITF trace, whose only variable is the place in the history."""
+        states = [{"#meta": {"index": 0}, "line": ""}]
+        for index, row in enumerate(self.list_order(), 1):
+            states.append({"#meta": {"index": index, "action": row["label"]}, "line": row["place"]})
+        meta = {"format": "ITF", "description": f"a linearization of {self.history.name}"}
+        return {"#meta": meta, "vars": ["line"], "states": states}
+
     # ── the witness ──
 
     def _witness(self, k: str) -> Witness:
         """Builds the witness for the rejected part with the key `k`."""
+        part = self.all_parts[k]
+        if isinstance(part, Subhistory):
+            return self._search_witness(k)
+        violation = part.violation
+        assert violation is not None and part.object is not None
+        row = self._describe(part, violation.operation)
+        witness = Witness(self._key(part), row, len(part.operations), 0, [], [], [], None, [])
+        if self.found[k].ends:
+            witness = self._search_witness(k)
+        items = list(map(part.object.value, violation.items))
+        witness.lost = items if violation.are_lost else []
+        more = f" and {len(items) - MAX_NAMED:,} more" if len(items) > MAX_NAMED else ""
+        witness.because = violation.because.format(", ".join(items[:MAX_NAMED]) + more)
+        related = [*violation.related[:CONCURRENT_ROWS], violation.operation]
+        witness.related = [self._describe(part, operation) for operation in related]
+        return witness
+
+    def _search_witness(self, k: str) -> Witness:
         part = self.parts[k]
         result = self.found[k]
         at = part.levels[result.level]
@@ -220,7 +291,7 @@ class HistoryResult(AccountedResult):
         ]
         return None if any(is_same(value, x) for x in written) else format_value(value)
 
-    def _key(self, part: Subhistory | AcceptedKey) -> Any:
+    def _key(self, part: Subhistory | DecidedKey) -> Any:
         """Returns the key of a part; for transactions, the list of its keys."""
         if isinstance(self.object, StoreObject):
             return self.object.key_values(part.operations)
@@ -266,14 +337,21 @@ class HistoryResult(AccountedResult):
         ]
 
     def _row(self, part: Subhistory, i: int) -> dict[str, Any]:
-        """Describes the operation `i` for the report.
+        return self._describe(part, part.operations[i])
+
+    def _describe(
+        self, part: Subhistory | DecidedKey, operation: ClientOperation
+    ) -> dict[str, Any]:
+        """Describes an operation for the report.
 
         "call" and "return" are line numbers; "return" is None if the outcome is unknown. "file" is
         there only if the history has several. `_witness` adds a "state" to the rows of the prefix.
         """
-        operation = part.operations[i]
         end = operation.done.number if operation.done and operation.known else None
-        shown = self.object.call(operation, part.classes[i])
+        if isinstance(part.object, SpecObject | StoreObject):
+            shown = part.object.call(operation, part.object.operation(operation))
+        else:
+            shown = format_call(operation)
         place = {"file": operation.at.file} if self.history.several else {}
         return {
             "operation": shown,
@@ -289,11 +367,11 @@ class HistoryResult(AccountedResult):
         return self.witness is not None
 
     def draw(self, form: str = "html") -> str:
-        """A diagram of the rejected operations: "html" or "svg"."""
+        """A diagram of the rejected operations, or of a linearization: "html" or "svg"."""
         from spectrace.core.interface.diagrams import Diagram, render_diagram, render_timeline
 
         report = self.report()
-        if self.witness is None:
+        if self.witness is None and not (self.verdict == "accept" and form in ("html", "svg")):
             return render_diagram(
                 Diagram(report.files, report.headline.plain, False, report.facts), form
             )
@@ -304,10 +382,47 @@ class HistoryResult(AccountedResult):
         return render_timeline(self._timeline(report), form)
 
     def _timeline(self, report: Report) -> Timeline:
-        """The operations around the one that cannot be linearized."""
-        from spectrace.core.interface.diagrams import OperationBar as Bar
+        """The end of the longest key's linearization, or the operations that prevent one."""
         from spectrace.core.interface.diagrams import Timeline
 
+        claim = report.headline.plain
+        if self.verdict == "accept":
+            key = max(self.all_parts, key=lambda k: len(self.all_parts[k].operations))
+            part = self.all_parts[key]
+            order = list(enumerate(self.find_order(key), 1))[-MAX_DRAWN_ACCEPTED:]
+            bars = [self._make_bar(part, operation, n) for n, operation in order]
+            drawn = f"drawn: the last {format_count(len(bars), 'operation')}"
+            facts = [*report.facts, drawn + format_key(self._key(part))]
+            return Timeline(report.files, claim, facts, bars, [])
+        part = self.all_parts[self.bad[0]]
+        before = ""
+        if isinstance(part, DecidedKey) and part.violation and not self.found[self.bad[0]].ends:
+            bars = [self._make_bar(part, x) for x in part.violation.related[:MAX_DRAWN]]
+            bars.append(self._make_bar(part, part.violation.operation, stuck=True))
+        else:
+            bars, before = self._draw_search()
+        claim = f"{report.place}: {claim}"
+        return Timeline(report.files, claim, report.facts, bars, report.body[1:], before)
+
+    def _make_bar(
+        self,
+        part: Subhistory | DecidedKey,
+        operation: ClientOperation,
+        position: int | None = None,
+        state: str = "",
+        stuck: bool = False,
+    ) -> OperationBar:
+        from spectrace.core.interface.diagrams import OperationBar
+
+        row = self._describe(part, operation)
+        # A response and a call at the same time are concurrent. Times are doubled and responses
+        # moved by one, so that their bars overlap.
+        end = 2 * operation.ret + 1 if operation.known else None
+        labels = f"process {operation.process}", row["operation"], _line_range(row)
+        return OperationBar(*labels, 2 * operation.call, end, position, state, stuck)
+
+    def _draw_search(self) -> tuple[list[OperationBar], str]:
+        """The operations around the one that cannot be linearized, and the state before them."""
         part = self.parts[self.bad[0]]
         result = self.found[self.bad[0]]
         at = part.levels[result.level]
@@ -325,22 +440,13 @@ class HistoryResult(AccountedResult):
         }
         bars = []
         for i in sorted(shown, key=lambda i: part.operations[i].call):
-            operation = part.operations[i]
-            row = self._row(part, i)
             stuck = i == at.number
             position, state = placed.get(i, (None, ""))
-            # A response and a call at the same time are concurrent. Times are doubled and responses
-            # moved by one, so that their bars overlap.
-            end = 2 * operation.ret + 1 if operation.known else None
-            labels = f"process {operation.process}", row["operation"], _line_range(row)
-            bars.append(
-                Bar(*labels, 2 * operation.call, end, None if stuck else position, state, stuck)
-            )
+            position = None if stuck else position
+            bars.append(self._make_bar(part, part.operations[i], position, state, stuck))
         # This is the state before the first drawn operation, if earlier ones are left out.
         before = self.object.state(order[-MAX_DRAWN - 1].state) if len(order) > MAX_DRAWN else ""
-        claim = f"{report.place}: {report.headline.plain}"
-
-        return Timeline(report.files, claim, report.facts, bars, report.body[1:], before)
+        return bars, before
 
     # ── JSON ──
 
@@ -361,7 +467,7 @@ class HistoryResult(AccountedResult):
                     "verdict": self.found[k].verdict,
                     "configurations": self.found[k].configurations,
                 }
-                for k, part in self._all_parts.items()
+                for k, part in self.all_parts.items()
             ],
             "reason": self.reason,
             "totals": self._count_totals(),
@@ -370,6 +476,8 @@ class HistoryResult(AccountedResult):
             "not_checked": self.not_checked_data(),
             "seconds": round(self.seconds, 3),
             "witness": dict(vars(self.witness)) if self.witness else None,
+            "audit": self.audit and self.audit._asdict(),
+            "explanation": self.explanation,
         }
 
     # ── text ──
@@ -385,20 +493,27 @@ class HistoryResult(AccountedResult):
             configurations = sum(found.configurations for found in self.found.values())
             size += f", {format_count(configurations, 'configuration')}"
         details.append(f"{size}, {format_seconds(self.seconds)}")
+        if audit := self.audit:
+            answered = format_count(audit.total_steps, "answered operation")
+            details.append(f"audited: {audit.steps:,} of {answered} replayed")
         report = self._make_report(self.names, self._claim(), details, verbose)
         if witness := self.witness:
-            report.place = (
-                f"{witness.operation.get('file', history.name)}:{witness.operation['return']}"
-            )
+            row = witness.operation
+            report.place = f"{row.get('file', history.name)}:{row['return'] or row['call']}"
             report.body = self._explain(witness, report.place)
+        elif self.explanation:
+            rows = [row | {"operation": row["label"]} for row in self.explanation]
+            report.body = section("a linearization:", _table(rows))
         return report
 
     def _claim(self) -> str:
         """Returns the headline of the report, which says what was found or which limit ended it."""
         if witness := self.witness:
-            operation = f"`{witness.operation['operation']}`{format_key(witness.key)}"
+            operation = f"`{_shorten(witness.operation['operation'])}`{format_key(witness.key)}"
             for read in witness.reads[:1]:
                 operation += f", given `{read['operation']}` of {_line_range(read)}"
+            if witness.lost and witness.related[-1] == witness.operation:
+                operation += f": {witness.because}"
             return f"cannot linearize {operation}"
         if self.verdict == "accept" or self.reason:
             return self.reason or "the history is linearizable"
@@ -425,8 +540,9 @@ class HistoryResult(AccountedResult):
             *section(
                 f"the operation that cannot be linearized against {self.object.name}:", rejected
             ),
+            *section(_format_cause(witness), _table(witness.related)),
             *section("reads that fix the order of the appends:", _table(witness.reads)),
-            *section("possible states of the object at that point:", [states]),
+            *section("possible states of the object at that point:", [states] if states else []),
             *section(f"{longest} operations; it ends with:", _table(witness.prefix)),
             *section("concurrent operations, still pending:", pending),
             *section("the search gets further without any one of:", blocking),
@@ -451,7 +567,7 @@ def _may_compute(other: ClientOperation, read: ClientOperation) -> bool:
     return not kind(other.f) and other.f != read.f and other.call < read.ret
 
 
-def _locate_first(part: Subhistory | AcceptedKey) -> tuple[int, int]:
+def _locate_first(part: Subhistory | DecidedKey) -> tuple[int, int]:
     """Returns the time and line of a part's first call, by which parts are sorted."""
     return part.operations[0].call, part.operations[0].at.number
 
@@ -476,12 +592,22 @@ def _line_range(r: dict[str, Any]) -> str:
     return f"{file}lines {r['call']}-{r['return']}"
 
 
+def _format_cause(witness: Witness) -> str:
+    return "".join(f"{_line_range(row)}: {witness.because}:" for row in witness.related[-1:])
+
+
+def _shorten(text: str) -> str:
+    half = MAX_WIDTH // 2
+    return text if len(text) <= MAX_WIDTH else f"{text[:half]} … {text[-half:]}"
+
+
 def _table(rows: list[dict[str, Any]]) -> list[str]:
     wide = min(60, max((len(r["operation"]) for r in rows), default=0))
     lead = max(map(len, map(_line_range, rows)), default=0)
     lines = []
     for r in rows:
         process = "" if r["process"] is None else f"process {r['process']!s:4} "
-        line = f"{_line_range(r):{lead}}  {process}{r['operation']:{wide}}  {r.get('state', '')}"
+        operation = _shorten(r["operation"])
+        line = f"{_line_range(r):{lead}}  {process}{operation:{wide}}  {r.get('state', '')}"
         lines.append(line.rstrip())
     return lines

@@ -108,7 +108,7 @@ def failure_from(error: BaseException) -> CommandFailure:
             # ctypes keeps only the text of an exception raised while it converts an argument.
             return CommandFailure(Exit.INTERRUPTED, "interrupted", "interrupted")
         case MemoryError():
-            hint = "--max-memory stops a check before that happens"
+            hint = "in `check` and `validate`, --max-memory stops the search before that happens"
             return CommandFailure(Exit.UNKNOWN, "memory", "out of memory", hint)
         case OSError():
             return _from_error(system_error(error))

@@ -8,6 +8,7 @@ to the library function `linearizable` (../api.py), which does the check.
 from __future__ import annotations
 
 from collections.abc import Iterable
+from pathlib import Path
 from typing import Any
 
 import msgspec
@@ -79,6 +80,9 @@ FLAGS = [
         "--isolation LEVEL",
         "Check transactions for serializable, snapshot-isolation or read-committed.",
     ),
+    Flag("--audit TIME", "How long the linearization is replayed: 10s, `full` or `off`."),
+    Flag("--explain", "Also print the order of the operations."),
+    Flag("--output -o FILE", "Write that order as an ITF trace.", kind=Path),
     *REPORT_FLAGS,
 ]
 
@@ -88,6 +92,6 @@ def command(printer: Printer, history: str, more: list[str] | None = None, **key
     """Is a history of clients linearizable?
 
     Exit codes: 0 accepted, 1 usage, a history that cannot be read, 14 rejected, 20 inconclusive: a
-    bound was hit, or no outcome or order is known.
+    bound was hit, or no outcome or order is known, 71 the audit contradicts an ACCEPT.
     """
     return printer.print(linearizable([history, *(more or ())], **keywords))

@@ -95,6 +95,7 @@ def read_history(
     uncertainty: float = 0.0,
     initial: Sequence[Any] = (),
     meanings: ReplyMeanings | None = None,
+    needs_times: bool = True,
 ) -> History:
     """Reads a history from one or more files. Raises UsageError.
 
@@ -102,10 +103,11 @@ def read_history(
     `uncertainty`: the maximum clock skew between clients, in seconds.
     `initial`: the values that the object holds at first.
     `meanings`: the replies that are results, although they look like failures.
+    `needs_times`: if not, the history may consist of responses alone.
     """
     logs = [logs] if isinstance(logs, Log) else logs
     try:
-        return _read(logs, whole, uncertainty, initial, meanings)
+        return _read(logs, whole, uncertainty, initial, meanings, needs_times)
     except RecursionError:
         raise UsageError(f"{', '.join(log.name for log in logs)}: nested too deeply") from None
 
@@ -116,6 +118,7 @@ def _read(
     uncertainty: float,
     initial: Sequence[Any],
     meanings: ReplyMeanings | None,
+    needs_times: bool,
 ) -> History:
     name = ", ".join(log.name for log in logs)
     history = History(name, [], several=len(logs) > 1)
@@ -159,7 +162,7 @@ def _read(
         history.time_fields = names
         spans = _read_complete(history, columns, names, clock)
     else:
-        spans = _read_events(history, columns, clock)
+        spans = _read_events(history, columns, clock, needs_times)
     # Interpret arguments, results and keys, which takes a view of the whole history.
     history.guesses += settle_columns(spans, history.fields - {*history.time_fields})
     read_values(spans, initial)
@@ -314,7 +317,9 @@ def _list_call_ids(history: History, events: Columns) -> list[Any]:
     return ids
 
 
-def _read_events(history: History, columns: Columns, clock: HistoryClock) -> list[TimedOperation]:
+def _read_events(
+    history: History, columns: Columns, clock: HistoryClock, needs_times: bool
+) -> list[TimedOperation]:
     """Reads a history in which a call and its response are separate lines.
 
     A call without a response keeps an unknown outcome.
@@ -334,7 +339,9 @@ def _read_events(history: History, columns: Columns, clock: HistoryClock) -> lis
         ids = list(map(key_of, ids))
     if history.several:
         ids = [(line.file, x) for line, x in zip(events.lines, ids, strict=True)]
-    calls = columns.select([x and kind in BEGIN for x, kind in zip(is_of_client, kinds)])
+    is_call = [x and kind in BEGIN for x, kind in zip(is_of_client, kinds)]
+    has_calls = needs_times or any(is_call)  # otherwise each response is its own call
+    calls = columns.select(is_call if has_calls else is_of_client)
     spans = list(map(TimedOperation, read_calls(calls, PROCESSES), repeat(0)))
 
     # Pair the responses with their calls. `spans` has the calls in the order of their lines.
@@ -344,10 +351,12 @@ def _read_events(history: History, columns: Columns, clock: HistoryClock) -> lis
     responses = []
     rows = zip(events.lines, compress(kinds, has_kind), positions, ids, strict=True)
     for line, kind, position, call_id in compress(rows, compress(is_of_client, has_kind)):
-        if kind in BEGIN:
+        if kind in BEGIN or not has_calls:
             pending[call_id] = span = next(uncalled)
             span.begin = position
-        elif call_id in pending:
+        if kind in BEGIN:
+            continue
+        if call_id in pending:
             span = pending.pop(call_id)
             if position < span.begin:
                 raise UsageError(

@@ -45,6 +45,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Protocol, runtime_checkable
 
+from spectrace.core.interface.runtime import available_memory, memory_in_use, report_bug
 from spectrace.histories.objects.operations import ClientOperation
 
 
@@ -86,6 +87,7 @@ class LinearizationResult:
     ends: list[tuple[int, OrderLink | None]] = field(default_factory=list)
     # the visited configurations: by level, and then by the state and `before` (see Row)
     seen: list[dict[tuple[int, int], list[Taken]]] = field(default_factory=list)
+    lacks_memory: bool = False  # it has stopped because it had taken half of the memory
 
 
 # Bit sets: pending operations that took effect; pending operations that are free (they may have
@@ -97,6 +99,7 @@ Taken = tuple[int, int, int]
 # successors by unanswered operations, which are computed only if the search backtracks to it.
 Row = tuple[int, Taken, int, OrderLink | None, int, bool]
 NO_UNANSWERED = -1
+MEMORY_INTERVAL = 1024  # configurations between two looks at the memory
 MAX_RETRY = 20_000  # limit on configurations in the extra searches that explain a rejection
 RETRY_LEVELS = 2_000  # MAX_RETRY is granted again for each so many levels, as bisection costs more
 
@@ -349,7 +352,9 @@ class Subhistory:
             if not _add_new(result.seen[level], taken, state, before):
                 continue
             result.configurations += 1
-            if result.configurations > limit:
+            if result.configurations % MEMORY_INTERVAL == 0:
+                result.lacks_memory = available_memory() < memory_in_use()
+            if result.configurations > limit or result.lacks_memory:
                 result.verdict = "inconclusive"
                 return result
             if level > result.level:
@@ -473,7 +478,8 @@ class Subhistory:
                     break
             else:
                 return ordered
-        raise AssertionError("an operation has no linearization point")
+        place = self.operations[links[-1].number].at.place
+        raise report_bug(place, "the search", "an operation has no linearization point", [])
 
     def _find_position(
         self, ordered: list[OrderLink], link: OrderLink, initial: int
@@ -483,15 +489,16 @@ class Subhistory:
         # An index is valid if the operation changes nothing there, or if the next one hides it.
         for j in range(len(ordered), -1, -1):
             # Stop where the next operation took effect before this one was called.
-            if self.since[link.number] > (ordered[j].open if j < len(ordered) else link.open):
+            level = ordered[j].open if j < len(ordered) else link.open
+            if self.since[link.number] > level:
                 break
             state = ordered[j - 1].state if j else initial
             after = self.object.after(state, c)
             if state in after:
-                return j, replace(link, state=state)
+                return j, replace(link, state=state, open=level)
             following = self.classes[ordered[j].number] if j < len(ordered) else None
             if after and following is not None and self.object.hides(following, c):
-                return j, replace(link, state=after[0])
+                return j, replace(link, state=after[0], open=level)
         return None
 
     def _unanswered_effects(self, state: int, before: int) -> list[tuple[int, list[int]]]:

@@ -8,8 +8,8 @@ state is the value itself, and the search is that of quick_search.py.
 It can only accept a key. On anything unusual, or if it finds no linearization, it gives up, and the
 full search with the spec decides. That leaves it free to guess, for example an initial value.
 
-An `Interval` is (time of the response, time of the call, is read-only, `Call`). A `cas` that has
-returned false becomes the action "differ", which only requires another value.
+An `Interval` is (time of the response, time of the call, is read-only, `Call`, operation). A
+`cas` that has returned false becomes the action "differ", which only requires another value.
 """
 
 from __future__ import annotations
@@ -19,8 +19,10 @@ from typing import Any
 
 from spectrace.histories.objects import results
 from spectrace.histories.objects.columns import have_types
+from spectrace.histories.objects.decided import DecidedKey
 from spectrace.histories.objects.fields import possible_actions
 from spectrace.histories.objects.initial_values import InitialValues
+from spectrace.histories.objects.json_values import value_text
 from spectrace.histories.objects.operations import NEVER, ClientOperation
 from spectrace.histories.objects.quick_search import Interval, find_order
 from spectrace.logs.events.expressions import MISSING
@@ -42,11 +44,10 @@ class PlainRegister:
     name: str
     initial: InitialValues
 
-    def search(self, operations: list[ClientOperation], limit: int) -> int | None:
+    def search(self, operations: list[ClientOperation], limit: int) -> DecidedKey | None:
         """Searches for a linearization of the operations on one key.
 
-        Returns the number of configurations that it took, or None if it gave up. Raises UsageError
-        for a result that is not understood.
+        Returns None if it gave up. Raises UsageError for a result that is not understood.
         """
         try:
             intervals = self._read(operations)
@@ -62,7 +63,8 @@ class PlainRegister:
         values = [state, *[call[1] for call in calls], *[call[2] for call in calls]]
         if not have_types(values, str, str if has_texts else int) or MISSING in set(values):
             return None
-        return find_order(_answer(intervals), state, _after_text if has_texts else _after, limit)
+        found = find_order(_answer(intervals), state, _after_text if has_texts else _after, limit)
+        return DecidedKey(operations, *found, initial=state) if found and found[0] else None
 
     def _read(self, operations: list[ClientOperation]) -> list[Interval]:
         """Returns the intervals of the operations, without unanswered reads. Raises _NotPlain.
@@ -90,16 +92,20 @@ class PlainRegister:
                 operation.parameters = ("v",)
             else:
                 raise _NotPlain
-            intervals.append((operation.ret, operation.call, call[0] in ("read", "differ"), call))
+            reads_only = call[0] in ("read", "differ")
+            intervals.append((operation.ret, operation.call, reads_only, call, operation))
         return intervals
 
 
-@dataclass
-class AcceptedKey:
-    """The operations on a key, for which a linearization was found."""
-
-    operations: list[ClientOperation]
-    configurations: int
+def format_call(operation: ClientOperation) -> str:
+    """An operation of a register, as its spec would show it."""
+    actions = possible_actions(operation.f)
+    if "read" in actions:
+        return f"{operation.title}() → {value_text(operation.answer)}"
+    if "cas" not in actions:
+        return f"{operation.title}({value_text(operation.given)})"
+    answer = f" → {value_text(results.succeeded(operation))}" if operation.known else ""
+    return f"{operation.title}({', '.join(map(value_text, operation.given))}){answer}"
 
 
 def _may_have_failed(operation: ClientOperation) -> bool:
@@ -117,11 +123,11 @@ def _answer(intervals: list[Interval]) -> list[Interval]:
     known = [interval for interval in intervals if interval[0] != NEVER]
     if len(known) == len(intervals):
         return known
-    written = {call[2] for *_, call in known}
-    read_at = {call[1]: end for end, _, _, call in reversed(known) if call[0] != "differ"}
-    for end, begin, _, call in intervals:
+    written = {call[2] for *_, call, _ in known}
+    read_at = {call[1]: end for end, _, _, call, _ in reversed(known) if call[0] != "differ"}
+    for end, begin, _, call, operation in intervals:
         if end == NEVER and call[2] not in written and read_at.get(call[2], -1) > begin:
-            known.append((read_at[call[2]], begin, False, call))
+            known.append((read_at[call[2]], begin, False, call, operation))
     return sorted(known, key=lambda interval: interval[1])
 
 

@@ -20,14 +20,15 @@ FIRST_BUDGET = 2_000
 BUDGET_PER_OPERATION = 20
 MAX_RETREAT = 2_000  # it also gives up if it has to go back by this many operations
 
-# An operation: (time of its response, time of its call, is read-only, what `after` takes).
-Interval = tuple[int, int, bool, Any]
+# An operation: (time of its response, time of its call, is read-only, what `after` takes, and
+# what stands for it in the result).
+Interval = tuple[int, int, bool, Any, Any]
 
 
 def find_order(
     operations: list[Interval], state: Any, after: Callable[[Any, Any], Sequence[Any]], limit: int
-) -> int | None:
-    """Searches for a linearization. Returns the number of configurations tried; None if it gave up.
+) -> tuple[int, list[Any]] | None:
+    """Returns the number of configurations tried and a linearization; None if it gave up.
 
     operations: in the order of their calls.
     after: returns the states after an operation, and none if it does not fit.
@@ -39,20 +40,22 @@ def find_order(
     responses = [operation[0] for operation in operations]
     called = furthest = 0
     pending: list[int] = []
-    # The configurations to go back to, as (called, pending, state).
-    alternatives: list[tuple[int, tuple[int, ...], Any]] = []
+    # The configurations to go back to, as (called, pending, state, the operation that leads there).
+    alternatives: list[tuple[int, tuple[int, ...], Any, int]] = []
+    order: list[int] = []
     seen = set()
     for configurations in range(limit):
         while called < count and (not pending or operations[called][1] < responses[pending[0]]):
             insort(pending, called, key=responses.__getitem__)
             called += 1
         if not pending:
-            return configurations
+            return configurations, [operations[index][4] for index in order]
         for index in pending:
-            _, _, reads_only, call = operations[index]
+            _, _, reads_only, call, _ = operations[index]
             # A read that fits loses nothing by coming first.
             if (reads_only or len(pending) == 1) and (states := after(state, call)):
                 pending.remove(index)
+                order.append(index)
                 state = states[0]
                 break
         else:
@@ -62,11 +65,12 @@ def find_order(
                 for position, index in reversed(list(enumerate(pending))):
                     for successor in after(state, operations[index][3]):
                         others = (*pending[:position], *pending[position + 1 :])
-                        alternatives.append((called, others, successor))
+                        alternatives.append((called, others, successor, index))
             if not alternatives or configurations > FIRST_BUDGET + BUDGET_PER_OPERATION * called:
                 return None
             furthest = max(furthest, called)
-            called, others, state = alternatives.pop()
+            called, others, state, index = alternatives.pop()
+            order[called - len(others) - 1 :] = [index]
             if furthest - called > MAX_RETREAT:
                 return None
             pending = list(others)

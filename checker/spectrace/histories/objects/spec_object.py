@@ -172,6 +172,10 @@ class SpecObject(CallReader):
     def _take_steps(self, state: State, action: Action, given: dict[str, Value]) -> Iterable[Step]:
         return self.machine.steps(state, action, given)
 
+    def interpret(self, state: State, action: Action, given: dict[str, Value]) -> Iterable[Step]:
+        """The steps of an operation according to the reference interpreter."""
+        return self._take_steps(state, action, given)
+
     def _number_or_other(self, s: State) -> int:
         """The number of a state, or of another one that behaves alike."""
         return self._number(s)

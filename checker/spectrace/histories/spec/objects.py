@@ -23,17 +23,20 @@ in ../objects/spec_calls.py.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
+from dataclasses import replace
+from functools import cached_property
 from typing import Any
 
 import msgspec
 
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.machine import Action, UnreadableValue
+from spectrace.core.interface.machine import Action, Step, UnreadableValue
 from spectrace.core.interface.spec import (
     Model,
+    SpecMachine,
     State,
     Value,
     expressions_of,
@@ -181,11 +184,26 @@ class TypedObject(SpecObject):
             assigned = {s.var for s in body if isinstance(s, ir.Assign) and not s.path}
             read = (e for s in statements(action.origin.body) for e in expressions_of(s))
             reads_state = any(any(reads_at(self.instance, e, frozenset())) for e in read)
-            is_unconditional = not any(isinstance(s, ir.Require | ir.Choose) for s in body)
+            is_unconditional = not any(
+                isinstance(s, ir.Require | ir.Choose) for s in statements(body)
+            )
             self.overwriting[action.name] = (
                 is_unconditional and not reads_state and assigned >= set(self.shown)
             )
         return self.overwriting[action.name]
+
+    def interpret(self, state: State, action: Action, given: dict[str, Value]) -> Iterable[Step]:
+        # The interpreter would try all values of each parameter, so the given ones become `let`s.
+        origin = action.origin
+        known = {name: t for name, t in origin.params if ir.base_name(name) in given}
+        lets = [ir.LetStmt(n, ir.Const(t, given[ir.base_name(n)])) for n, t in known.items()]
+        params = tuple((name, t) for name, t in origin.params if name not in known)
+        applied = replace(origin, params=params, body=(*lets, *origin.body))
+        return self._reference.steps(state, Action(action.name, (), {}, origin=applied), given)
+
+    @cached_property
+    def _reference(self) -> SpecMachine:
+        return SpecMachine(self.instance)
 
     # ── states ──
 
@@ -260,6 +278,12 @@ class TypedObject(SpecObject):
 
     def value(self, v: Value) -> str:
         """A value as the history writes it."""
+        if isinstance(v, frozenset):
+            return (
+                "{"
+                + ", ".join(sorted(map(self.value, v), key=lambda text: (len(text), text)))
+                + "}"
+            )
         shown = self.plain.value(v)
         if self.history.texts and isinstance(shown, list):  # pieces of a text
             shown = value_text("".join(str(msgspec.json.decode(piece)) for piece in shown))

@@ -45,6 +45,7 @@ from spectrace.logs.events.regex import limit_search_time
 from spectrace.logs.files import otlp
 from spectrace.logs.files.following import FollowedLog, is_stdin_ndjson
 from spectrace.logs.files.lines import Log, json_text
+from spectrace.logs.files.output import check_output
 from spectrace.logs.files.records import is_record
 from spectrace.logs.spec.itf import ItfValidation, is_itf
 from spectrace.logs.spec.keys.independence import check_sort
@@ -120,10 +121,7 @@ def validate(
     seconds = arguments.validate_seconds(time_limit=time_limit)
     names = arguments.validate_paths(traces=traces)
     budget = parse_budget(audit)
-    if output is not None and str(output) == "-":
-        raise UsageError("--output needs a file", "`--explain --json` prints the steps")
-    if output is not None and Path(output).resolve() in [Path(x).resolve() for x in names]:
-        raise UsageError(f"--output would overwrite the log {output}")
+    check_output(output, names)
     started = perf_counter()
     deadline = None if seconds is None else started + seconds
     Log.latest = None

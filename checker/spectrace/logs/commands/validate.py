@@ -67,7 +67,7 @@ def command(
     if coverage_html and is_stdout(coverage_html):
         raise UsageError("--coverage-html needs a file")
     if history:
-        for flag, keyword in {"--per": "per", "-D": "sizes", "--output": "output"}.items():
+        for flag, keyword in {"--per": "per", "-D": "sizes"}.items():
             if keyword in keywords:
                 raise UsageError(f"--history does not take {flag}")
         if follow or coverage or coverage_html or keywords.keys() & {"binding", "max_memory"}:

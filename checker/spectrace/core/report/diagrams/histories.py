@@ -1,4 +1,4 @@
-"""Draws a history of client operations that is not linearizable, as a timeline in HTML or SVG.
+"""Draws a history of client operations as a timeline in HTML or SVG.
 
 Each client has a row, in which an operation is a bar from its invocation to its response. A line
 joins the linearization points in the longest valid order that was found, and the operation that
@@ -81,7 +81,7 @@ class Timeline:
     """Further lines about the verdict."""
     operations: Sequence[OperationBar]
     why: Sequence[str]
-    """The lines that explain the failure."""
+    """The lines that explain the failure; none for a history that is linearizable."""
     before: str = ""
     """The state of the object before the first operation that is shown."""
 
@@ -191,7 +191,7 @@ def render_timeline_html(timeline: Timeline) -> str:
             timeline.title,
             timeline.facts,
             claim=timeline.claim,
-            is_failure=True,
+            is_failure=bool(timeline.why),
             reason=timeline.why,
         ),
         '<main tabindex="0"><div class="chart">',
@@ -210,7 +210,8 @@ def render_timeline_html(timeline: Timeline) -> str:
 def render_timeline_svg(timeline: Timeline) -> str:
     """Renders an image: the heading, the chart, and the reason."""
     chart = Chart(timeline)
-    pieces = [("b", timeline.title), ("x", timeline.claim), *(("d", f) for f in timeline.facts)]
+    claim = "x" if timeline.why else "b", timeline.claim
+    pieces = [("b", timeline.title), claim, *(("d", f) for f in timeline.facts)]
     heading = [[(css_class, escape_invisible(text))] for css_class, text in pieces]
     reason = [[("", escape_invisible(text))] for text in timeline.why]
     chart_top = LINE_HEIGHT * len(heading) + 30

@@ -12,7 +12,8 @@ function select(n) {
   operation.classList.add('on');
   scrollToOperation(operation);
   const caption = operation.querySelector('text').textContent;
-  $('now').textContent = `${current + 1} of ${last + 1}: ${caption}, then ${operation.dataset.state}`;
+  const state = operation.dataset.state && `, then ${operation.dataset.state}`;
+  $('now').textContent = `${current + 1} of ${last + 1}: ${caption}${state}`;
   $('back').disabled = current === 0;
   $('next').disabled = current === last;
 }

@@ -1,0 +1,132 @@
+"""Audits an accepted history: replays its linearization on the plain object.
+
+The search merges states, caches steps and skips operations that nobody can observe. The audit uses
+none of that. It takes the order that was found, and confirms that it has every answered operation
+once, respects real time, and gives the logged results. A spec runs in the reference interpreter, as
+far as the budget allows. The store of transactions, and the objects that have an algorithm of their
+own, are replayed in full by the few lines here.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Any
+
+from spectrace.core.interface.runtime import Budget, Meter, WorkLimitExceeded, report_bug
+from spectrace.histories.objects import results
+from spectrace.histories.objects.decided import CollectionCall, DecidedKey
+from spectrace.histories.objects.fields import possible_actions
+from spectrace.histories.objects.json_values import identity_name
+from spectrace.histories.objects.linearize import Subhistory
+from spectrace.histories.objects.operations import ClientOperation
+from spectrace.histories.objects.spec_object import SpecObject
+from spectrace.histories.objects.store import StoreObject
+from spectrace.histories.result import HistoryResult
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.validation.audit import LogAudit
+
+SECONDS_PER_OPERATION = 1e-4  # an estimate for the search, from which the budget follows
+UNITS_PER_OPERATION = 30
+
+
+def audit_history(result: HistoryResult, budget: Budget) -> LogAudit:
+    """Returns how many of the answered operations were replayed. Raises AuditError."""
+    operations = result.history.operations
+    replayed = 0
+    meter = Meter(budget.units(SECONDS_PER_OPERATION * len(operations)))
+    for key, part in result.all_parts.items():
+        order = result.find_order(key)
+        _check_order(part.operations, order)
+        with suppress(WorkLimitExceeded), meter.running():
+            for operation, fits in zip(order, _replay(result, part, order, meter), strict=True):
+                _require(fits, operation, "cannot have its result at its place in the order")
+                replayed += operation.known
+    total = len(operations) - result.history.unknown
+    return LogAudit(replayed, total, replayed == total, replayed == total, [])
+
+
+def _require(holds: bool, operation: ClientOperation, otherwise: str) -> None:
+    if not holds:
+        finding = f"`{operation.title}` {otherwise}"
+        raise report_bug(operation.at.place, "the search for a linearization", finding, [])
+
+
+def _check_order(operations: list[ClientOperation], order: list[ClientOperation]) -> None:
+    remaining = {id(operation): operation for operation in operations}
+    latest_call = -1
+    for operation in order:
+        if not remaining.pop(id(operation), None) or operation.ret < latest_call:
+            _require(False, operation, "is in the order twice, or too late")
+        if operation.call > latest_call:
+            latest_call = operation.call
+    for operation in remaining.values():
+        _require(not operation.known, operation, "is missing from the order")
+
+
+def _replay(
+    result: HistoryResult, part: Subhistory | DecidedKey, order: list[ClientOperation], meter: Meter
+) -> Iterator[bool]:
+    """Yields, for each operation, whether the object gives its result."""
+    if isinstance(part, DecidedKey):
+        if part.calls:
+            return _replay_collection(part.calls)
+        return _replay_register(order, part.initial, result.object.name == "append_register")
+    if isinstance(part.object, StoreObject):
+        return part.object.replay(order)
+    assert isinstance(part.object, SpecObject)
+    return _replay_spec(part.object, part.initial, order, meter)
+
+
+def _replay_spec(
+    obj: SpecObject, initial: list[int], order: list[ClientOperation], meter: Meter
+) -> Iterator[bool]:
+    states = [obj.states[s] for s in initial]
+    for operation in order:
+        meter.spend(UNITS_PER_OPERATION * len(states))
+        call = obj.read_call(operation)
+        after = [step.state for state in states for step in obj.interpret(state, *call)]
+        distinct = {tuple(s[n] for n in obj.shown): s for s in after if s is not None}
+        states = list(distinct.values())
+        yield bool(states)
+
+
+def _replay_collection(calls: list[CollectionCall]) -> Iterator[bool]:
+    elements = set[Any]()
+    queue = deque[Any]()
+    for _, action, item, logged in calls:
+        result: Any = MISSING
+        match action:
+            case "Add":
+                result = int(item not in elements)
+                elements.add(item)
+            case "Contains":
+                result = item in elements
+            case "Read":
+                result = elements
+            case "Enqueue":
+                queue.append(item)
+            case "Dequeue":
+                result = queue.popleft() if queue else None
+        yield logged is MISSING or logged == result
+
+
+def _replay_register(order: list[ClientOperation], value: Any, is_text: bool) -> Iterator[bool]:
+    def is_value(other: Any) -> bool:
+        if is_text:
+            return (other or "") == (value or "")
+        return other == value or identity_name(other) == identity_name(value)
+
+    for operation in order:
+        actions = possible_actions(operation.f)
+        if "read" in actions:
+            yield is_value(operation.answer)
+        elif "cas" in actions:
+            old, new = operation.given
+            yield not operation.known or results.succeeded(operation) == is_value(old)
+            value = new if is_value(old) else value
+        else:
+            appends = is_text and "append" in actions
+            value = (value or "") + (operation.given or "") if appends else operation.given
+            yield True
