@@ -387,12 +387,9 @@ class Search:
 
     def _write_stop(self, result: Result) -> int:
         assert result.stopped_by
-        # A search that was saved says "--resume FOLDER continues the search". TLC's flag is
-        # -recover.
-        flag, _, rest = result.message.partition(" ")
-        if flag != "--resume":
+        folder = result.saved_in
+        if folder is None:
             return self.session.write_stop(result.stopped_by, result.message)
-        folder = rest.removesuffix(" continues the search")
         self._write_checkpoint(folder)
         return self.session.write_stop(result.stopped_by, f"-recover {folder} continues it.")
 

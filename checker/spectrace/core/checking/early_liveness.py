@@ -163,7 +163,7 @@ class EarlyLiveness(Generic[C]):
         if not self.found:
             return conclusion
         remarks = ["found before the search was complete, so other properties may be violated too"]
-        if result.message.startswith("--resume"):
+        if result.saved_in:
             remarks.append(result.message)
         conclusion.result = result.with_(
             stopped_by=StopCause.EVENT, exhaustive=False, message="", advice="; ".join(remarks)

@@ -322,6 +322,8 @@ class Result(LazilyReported):
     """Has `--reduce` joined steps? Then `depth` counts these, and traces need not be shortest."""
     unreduced: list[str] = field(default_factory=list, repr=False)
     """What keeps `--reduce` from postponing each action, or from taking it at once."""
+    saved_in: str | None = None
+    """The folder from which a stopped search can be resumed."""
 
     def __str__(self) -> str:
         return super().__str__() if self.reporter else repr(self)

@@ -1,4 +1,4 @@
-"""Explores a small model for `spectrace graph`: a node for each state, an edge for each step.
+"""Explores a small model as a graph: a node for each state, an edge for each step.
 
 The first node shows its whole state, and the others their differences from it. Violations and
 deadlocks are marked, and so is a shortest path to one. In a large graph, states are merged if they

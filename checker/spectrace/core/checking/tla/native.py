@@ -143,7 +143,8 @@ class NativeModelSearch:
             # A forecast would take an unfinished level for a shrinking one.
             del result.levels[max(1, len(exploration.search.finished_levels)) :]
         if result.stopped_by not in (None, StopCause.EVENT) and outcome.resumable:
-            result.message = f"--resume {outcome.resumable} continues the search"
+            result.saved_in = str(outcome.resumable)
+            result.message = f"--resume {result.saved_in} continues the search"
         elif result.stopped_by == StopCause.MEMORY and (obstacle := exploration.disk_obstacle):
             result.message = f"{obstacle} needs all states in memory"
         result.threads = search.threads

@@ -279,7 +279,8 @@ class Exploration(NativeInstance):
             result.witnesses[predicates[index].name] = depth
             self._witness_ids[predicates[index].name] = state_id
         if outcome.stopped_by not in (None, StopCause.EVENT) and self._resumable_folder:
-            result.message = f"--resume {self._resumable_folder} continues the search"
+            result.saved_in = str(self._resumable_folder)
+            result.message = f"--resume {result.saved_in} continues the search"
         elif outcome.stopped_by == StopCause.MEMORY and self._graph_property:
             result.message = f"{self._graph_property} needs all states in memory"
         if outcome.events:

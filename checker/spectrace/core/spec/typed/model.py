@@ -210,6 +210,8 @@ class Assume(Node):
 
     expr: Expr
     text: str
+    default_of: str = ""
+    """The parameter, if the prover has added this to keep it at its default."""
 
 
 @dataclass(frozen=True)

@@ -24,8 +24,6 @@ from spectrace.core.interface.spec import (
 )
 from spectrace.proofs.smt.unbounded.theories.thresholds import COMPARISONS
 
-REMARK = ", its default"  # ends the text of such an assumption, and so identifies it
-
 
 def assume_default_thresholds(instance: Instance) -> Instance:
     """Returns the instance with an assumption for each threshold that has its default value."""
@@ -45,8 +43,8 @@ def assume_default_thresholds(instance: Instance) -> Instance:
         if name in thresholds and binder.evaluate_constant(default) == instance.sizes[name]:
             expr = ir.Apply(types.BOOL, "eq", (ir.Param(model.params[name].type, name), default))
             assert default.span is not None
-            text = f"{name} == {model.source.snippet(default.span)}{REMARK}"
-            assumptions.append(Assume(expr, text, span=model.params[name].span))
+            text = f"{name} == {model.source.snippet(default.span)}, its default"
+            assumptions.append(Assume(expr, text, name, span=model.params[name].span))
     if not assumptions:
         return instance
     return replace(instance, model=replace(model, assumes=(*model.assumes, *assumptions)))
@@ -77,7 +75,7 @@ def assume_sizes(instance: Instance, names: Iterable[str], remark: str = "") -> 
 
 def tied_parameters(model: Model) -> set[str]:
     """The parameters whose defaults the model assumes."""
-    return {a.text.partition(" ")[0] for a in model.assumes if a.text.endswith(REMARK)}
+    return {a.default_of for a in model.assumes if a.default_of}
 
 
 def _thresholds(model: Model) -> set[str]:
