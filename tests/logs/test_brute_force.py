@@ -50,6 +50,7 @@ class Case:
         self.lines = [line for line in self.by_place.values() if line["ev"] != "banner"]
         self.before = order_of(setup, files)
         self.answer: Any = validate(setup.spec.model, paths, parse_binding(setup.toml()))
+        assert self.answer.audit is None or self.answer.audit.complete
         self.strict = self.brute_force()
 
     def __str__(self) -> str:

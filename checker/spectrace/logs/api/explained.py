@@ -8,7 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.interface.diagrams import read_itf
+from spectrace.core.interface.diagrams import as_dict, read_itf
 from spectrace.core.interface.loading import LoadOptions
 from spectrace.core.interface.machine import Presenter, State
 from spectrace.logs.api.languages import choose_spec
@@ -30,6 +30,9 @@ def open_explanation(
     binding = read_instance(document, file)
     if binding is None or not document["states"]:
         return None
+    # Of several steps to a state, the explorer takes the one with its label, which has no place.
+    for meta in (as_dict(state.get("#meta")) for state in document["states"]):
+        meta["label"] = str(meta.get("label", "")).partition("  (")[0]
     chosen = choose_spec(spec, options)
     binding.sizes |= chosen.sizes
     with chosen.locating_errors():

@@ -354,7 +354,8 @@ def _draw_rejected(
         sender = diagram.steps[message.at - 1].event.process if message.at else None
         drawn = replace(drawn, message=replace(message, sender=sender))
         label += f" {message.text}"
-    return DrawnStep(f"{label}  ({event.origin})", drawn, wrong=True)
+    actor = f"{drawn.process}: " if drawn.process else ""
+    return DrawnStep(f"{actor}{label}  ({event.origin})", drawn, wrong=True)
 
 
 def _explain(diagnosis: Diagnosis) -> list[str]:
