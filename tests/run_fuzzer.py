@@ -27,6 +27,7 @@ def run(arguments: argparse.Namespace) -> int:
     from fuzz import pairs
     from fuzz.campaign import Campaign, warm_up
     from fuzz.composed.cases import COMPARISONS, sample_comparisons
+    from fuzz.nestings import find_shipped_nestings
 
     def select(seed: int) -> list[str]:
         if arguments.composed == ["all"]:
@@ -44,6 +45,10 @@ def run(arguments: argparse.Namespace) -> int:
             campaign.run_composed(range(first, end), arguments.cpu, select)
     except KeyboardInterrupt:
         print("interrupted")
+    if campaign.nestings:
+        shipped = find_shipped_nestings()
+        missing = sorted(shipped - campaign.nestings)
+        print(f"{len(missing)} of {len(shipped)} shipped nestings were not drawn:", *missing)
     if campaign.covered:
         print("\n".join(pairs.report(campaign.covered, arguments.reasons)))
     print(

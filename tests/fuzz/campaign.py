@@ -17,6 +17,7 @@ import spectrace
 from fuzz import pairs, thresholds
 from fuzz.cases import Case, Report
 from fuzz.composed.cases import ComposedCase
+from fuzz.nestings import Nesting, find_nestings
 from fuzz.shrinking import shrink
 from fuzz.tree import Switches
 from fuzz.trials import Trial
@@ -97,6 +98,7 @@ class Campaign:
     trials: Counter[str] = field(default_factory=Counter)
     findings: Counter[str] = field(default_factory=Counter)
     covered: set[pairs.Pair] = field(default_factory=set)
+    nestings: set[Nesting] = field(default_factory=set)  # of the composed specs that were compared
 
     def run(self, seeds: Iterable[int], cpu_budget: float) -> None:
         end = cpu_seconds() + cpu_budget
@@ -135,7 +137,7 @@ class Campaign:
 
     def _run_batch(self, seeds: range, select: Callable[[int], list]) -> None:
         try:
-            self.specs, self.trials, self.findings = _in_child(
+            self.specs, self.trials, self.findings, self.nestings = _in_child(
                 partial(self._compose, seeds, select)
             )
         except Died as died:
@@ -151,13 +153,15 @@ class Campaign:
             with tempfile.TemporaryDirectory() as folder:
                 self._compare(ComposedCase(seed, Path(folder), select(seed)))
             gc.freeze()
-        return self.specs, self.trials, self.findings
+        return self.specs, self.trials, self.findings, self.nestings
 
     def _compare(self, case: ComposedCase) -> None:
         self.specs += 1
         for trial in case.trials:
             report = case.run(trial)
             self.trials[trial.command] += bool(report.features)
+            if report.features and trial is case.trials[0]:
+                self.nestings |= find_nestings(case.expected.graph.spec)
             if report.kind:
                 self.findings[report.kind] += 1
                 if self.findings[report.kind] <= self.shrunk:

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from pathlib import Path
 
 from oracle import model as m
 from oracle.declarations import SHIPPED, read_spec
@@ -18,12 +17,14 @@ TRANSPARENT = ("brackets", "keyword", "entry", "generated")
 
 
 def find_shipped_nestings() -> set[Nesting]:
-    return {nesting for path in SHIPPED.rglob("*.spec") for nesting in find_nestings(path)}
+    return {
+        nesting for path in SHIPPED.rglob("*.spec") for nesting in find_nestings(read_spec(path))
+    }
 
 
-def find_nestings(path: Path) -> set[Nesting]:
+def find_nestings(spec: m.Spec) -> set[Nesting]:
     nestings = set()
-    for tree, scope in _list_trees(read_spec(path)):
+    for tree, scope in _list_trees(spec):
         for node in walk(tree):
             if outer := _name_operator(node, scope):
                 inner = (_name_operator(operand, scope) for operand in _list_operands(node[1:]))
@@ -36,7 +37,8 @@ def _list_trees(spec: m.Spec) -> Iterator[tuple[object, m.Scope]]:
     yield from ((action.body, action.scope) for action in spec.actions)
     yield from (([v.initial and v.initial[1:], v.condition], v.scope) for v in spec.variables)
     yield from ((process.restart, process.scope) for process in spec.processes.values())
-    yield [p.condition for p in spec.properties], spec.top
+    # The invariants of composed/sharpening.py are not drawn at random.
+    yield [p.condition for p in spec.properties if not p.name.startswith("Exact_")], spec.top
     yield list(spec.instances.values()), spec.top
     yield [list(abstract.top.settings.values()) for abstract in spec.abstract], spec.top
     for scope in (spec.top, *(process.scope for process in spec.processes.values())):

@@ -51,8 +51,7 @@ class Graph:
             initial = list_initial_states(spec)
         except Fault:
             raise Invalid("an initial value has an evaluation error") from None
-        for state in initial:
-            self._visit(state, 0)
+        self.excluded = [self._visit(state, 0) for state in initial].count(None)  # by the bound
         self.initial = range(len(self.states))
         while len(self.edges) < len(self.states) and not self.failures:
             for number in range(len(self.edges), len(self.states)):

@@ -183,6 +183,15 @@ class Action:
     counter: ProgramCounter | None = None
     continuation: list[Node] = field(default_factory=list)  # the stages that follow it
 
+    @property
+    def parameters(self) -> list[Field]:
+        return [*(self.counter.fields if self.counter else ()), *self.header.fields]
+
+    def is_quorum(self, parameter: Field) -> bool:
+        """Such a parameter counts as a choice, for fairness and in scenarios."""
+        t = parameter.type
+        return bool(t) and t[0] == "named" and isinstance(self.scope.resolve(t[1]), Quorum)
+
 
 class Property(NamedTuple):
     kind: str

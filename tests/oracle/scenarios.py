@@ -117,7 +117,7 @@ def _matches(pattern: Pattern, edge: Edge, env: Environment) -> bool:
         arguments = message.fields.values()
     elif action:
         names = [action.header.name, action.label]
-        fields = [*(action.counter.fields if action.counter else ()), *action.header.fields]
+        fields = [each for each in action.parameters if not action.is_quorum(each)]
     return (
         pattern.name in names
         and matches(env.evaluate_arguments(fields, pattern.arguments), arguments)

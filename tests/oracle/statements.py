@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from oracle import network
 from oracle.control import find_next
-from oracle.datatypes import fit, fits, make_record
+from oracle.datatypes import fit, make_record
 from oracle.expressions import Environment, State, evaluate_global
 from oracle.model import Actor, Spec, Variable
 from oracle.syntax import Node, walk
@@ -120,22 +120,33 @@ def _assign(target: Node, e: Node, env: Environment, outcome: Outcome) -> Outcom
     if variable in env.scope.spec.hidden:
         return outcome
     path = [env.evaluate(selector) for selector in selectors]
-    process = variable.scope.process
-    actor = process and env.actor
-    if env.is_outside(variable):
-        actor = Actor(process, None if process.single else path.pop(0))
-    key = (variable, actor)
-    ensure(key in env.state)
     ensure(env.names.get(variable) != path)  # a thread's own program counter
-    value = replace_part(env.state[key], path, env.evaluate(e))
-    outcome = outcome._replace(assigned=outcome.assigned | {variable})
-    declared = env.enter(variable.scope)
-    if fits(value, variable.type, declared):
-        return outcome._replace(state=env.state.updated(key, fit(value, variable.type, declared)))
-    ensure(not path or (len(path) == 1 and isinstance(value, Map)))
-    outcome = outcome._replace(state=env.state.updated(key, value), overflowed=True)
-    ensure(_is_cut_by(variable, outcome))
-    return outcome
+    value = replace_part(env.evaluate(target), path, env.evaluate(e))
+    process = variable.scope.process
+    if not env.is_outside(variable):
+        return _store(variable, {process and env.actor: value}, len(path), outcome)
+    if process.single:
+        return _store(variable, {Actor(process, None): value}, len(path), outcome)
+    values = {Actor(process, identity): own for identity, own in value.items()}
+    return _store(variable, values, len(path[1:]), outcome)
+
+
+def _store(variable: Variable, values: dict, depth: int, outcome: Outcome) -> Outcome:
+    """values: by actor. depth: the number of indices and fields in the target."""
+    state = Map(outcome.state)
+    overflows = False
+    for actor, value in values.items():
+        try:
+            state[variable, actor] = fit(
+                value, variable.type, Environment(variable.scope, actor=actor)
+            )
+        except Fault:
+            ensure(depth == 0 or (depth == 1 and isinstance(value, Map)))
+            state[variable, actor] = value
+            overflows = True
+    outcome = outcome._replace(state=state, assigned=outcome.assigned | {variable})
+    ensure(not overflows or _is_cut_by(variable, outcome))
+    return outcome._replace(overflowed=outcome.overflowed or overflows)
 
 
 def _reads_hidden(e: Node, env: Environment) -> bool:

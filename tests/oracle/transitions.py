@@ -41,7 +41,7 @@ class Event(NamedTuple):
     kind: str  # "action", "receive", "receive forged", or a kind of fault
     actor: Actor | None
     action: Action | None = None
-    arguments: tuple = ()  # the thread of `steps`, then the parameters or the fields
+    arguments: tuple = ()  # the thread of `steps`, then the fields or the parameters but quorums
     envelope: Envelope | None = None
 
 
@@ -107,7 +107,9 @@ def list_steps(spec: Spec, state: State) -> list[Step]:
     steps = []
     for action in spec.actions:
         for event, env in _list_events(action, state):
-            outcomes = run(action.body, env, Outcome(state, env.state))
+            quorums = [field.name for field in action.header.fields if action.is_quorum(field)]
+            choices = tuple((name, env.names[name]) for name in quorums)
+            outcomes = run(action.body, env, Outcome(state, env.state, choices))
             if action.counter:
                 outcomes = run_each(
                     [("advance", action.counter, action.continuation)], env, outcomes
@@ -147,8 +149,9 @@ def _list_events(action: Action, state: State) -> Iterator[tuple[Event, Environm
 def _list_parameters(action: Action, thread: tuple, env: Environment) -> Iterator[tuple]:
     fields = action.header.fields
     for values in product(*(list_values(field.type, env) for field in fields)):
-        event = Event("action", env.actor, action, (*thread, *values))
-        yield event, env.bind(zip([field.name for field in fields], values))
+        named = {field.name: value for field, value in zip(fields, values)}
+        plain = [named[field.name] for field in fields if not action.is_quorum(field)]
+        yield Event("action", env.actor, action, (*thread, *plain)), env.bind(named)
 
 
 def _list_receipts(handler: Action, thread: tuple, env: Environment) -> Iterator[tuple]:
@@ -174,8 +177,11 @@ def is_enabled(spec: Spec, state: State, name: str, pattern: Sequence) -> bool:
         _check_pattern(action, pattern)
         block = _keep_conditions(action)
         for event, env in _list_events(action, state):
-            is_named = event.actor and not event.actor.process.single
-            arguments = (event.actor.identity, *event.arguments) if is_named else event.arguments
+            arguments = event.arguments
+            if not event.envelope:
+                arguments = [env.names[field.name] for field in action.parameters]
+            if event.actor and not event.actor.process.single:
+                arguments = (event.actor.identity, *arguments)
             if event.kind != "receive forged" and matches(pattern, arguments):
                 outcomes += run(block, env, Outcome(state, env.state))
         if any(outcome.failed or outcome.overflowed for outcome in outcomes):
@@ -240,13 +246,17 @@ def _crash(spec: Spec, actor: Actor, start: Outcome) -> list[Outcome]:
     ]
     env = Environment(process.scope, actor=actor)
     outcomes = run_each(process.restart, env, outcomes)
-    nodes = process.scope.walk_calls(process.restart)
-    assigned = {scope.resolve(node[1]) for node, scope in nodes if node[0] == "assign"}
-    for counter in lost:
-        if isinstance(counter, ProgramCounter) and counter not in assigned:
+    counters = [variable for variable in lost if isinstance(variable, ProgramCounter)]
+    return [_start_over(counters, env, outcome) for outcome in outcomes]
+
+
+def _start_over(counters: list[ProgramCounter], env: Environment, outcome: Outcome) -> Outcome:
+    """A condition before the first step sees the effects of `on restart`."""
+    for counter in counters:
+        if counter not in outcome.assigned:
             for _, inside in _list_threads(counter, env):
-                outcomes = run_each([("advance", counter, counter.stages)], inside, outcomes)
-    return outcomes
+                (outcome,) = run([("advance", counter, counter.stages)], inside, outcome)
+    return outcome
 
 
 def _disturb_network(spec: Spec, state: State, kind: str, subject: str | None) -> Iterator[Step]:

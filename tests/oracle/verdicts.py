@@ -69,7 +69,7 @@ def check(spec: Spec, max_states: int = 1000, deadlock: bool = True) -> Expected
     if expected.safety:
         expected.verdicts.add(expected.safety)
     try:
-        for verdict in _check_behaviours(graph, bool(expected.counts["cut"])):
+        for verdict in _check_behaviours(graph, bool(expected.counts["cut"] or graph.excluded)):
             expected.verdicts.add(verdict)
     except Fault:
         expected.verdicts.add(("spec_fault", None))

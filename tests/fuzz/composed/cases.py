@@ -15,8 +15,10 @@ import spectrace
 from fuzz import thresholds
 from fuzz.cases import Report
 from fuzz.comparing import compare_check, compare_proof
+from fuzz.composed.scenarios import write_scenario
 from fuzz.composed.sharpening import write_invariants
-from fuzz.composed.specs import Composer, remove_unused
+from fuzz.composed.specs import remove_unused
+from fuzz.composed.themes import draw_theme
 from fuzz.product import Finding, Outcome, Workspace
 from fuzz.tree import Rendered, Switches
 from fuzz.trials import Trial
@@ -38,6 +40,7 @@ LOW_THRESHOLDS = {
     "spec.instantiate.folding.FOLD_LIMIT": 0,
     "spec.instantiate.bind.MAX_BUILD_COST": 0,
     "spec.instantiate.quorums.MAX_LISTED_IDENTITIES": 0,
+    "spec.instantiate.subsets.MAX_LISTED": 3,
     "spec.instantiate.binder.MAX_SHARED_HEIGHT": 2,
     "spec.instantiate.network.MASK_LIMIT": 16,
     "spec.instantiate.network.MAX_UNSIZED_SET": 2,
@@ -48,6 +51,9 @@ REFUSALS = [
     r"\[E30[123]\](?=.*bag).*(\{\}|set)",  # `{}` is a bag only where a bag is plainly expected
     r"is a part of `none`|\[E30\d\].*`\?`",  # such as `[][0][1]`, which has no type
     r"\[E303\](?=.*Req).*Ack",  # two different records are compared
+    "calls itself too often",  # a recursion on an `int` that reads the network
+    # `x + x` is taken for a number if x is an element of `{}`
+    r"(?s)\[E30\d\](?=.*(number|`int`))(?=.*(set|seq)).* [+-] ",
     "cannot determine whether",  # `enabled`, with a condition after a loop or a `send`
 ]
 # A sample makes the slow comparisons for one in so many seeds.
@@ -64,8 +70,9 @@ class ComposedCase:
         self.workspace = Workspace(folder)
         self.trials = [Trial(x, frozenset(), frozenset(), frozenset(), 0) for x in comparisons]
         rng = Random(f"composed {seed}")
+        self.theme = draw_theme(rng)
         while True:
-            self.spec = Composer(rng).compose()
+            self.spec = self.theme(rng).compose()
             with suppress(Invalid, TooLarge, Unspecified):
                 self._explore(frozenset())
                 if self._is_worthwhile(rng):
@@ -99,7 +106,11 @@ class ComposedCase:
         if rng.random() < 0.8 and graph.witnesses.get("Seen", 0) == 0:
             negation = "" if graph.witnesses else "not "
             text = text.replace("reachable Seen: ", f"invariant Seen: {negation}")
-        self._ask_oracle(self.text.with_text(text).with_declarations(*write_invariants(graph, rng)))
+        lines = write_invariants(graph, rng)
+        has_data = "message" in text or "choose" in text
+        if not graph.failures and rng.random() < (0.3 if has_data else 0.03):
+            lines += write_scenario(graph, rng)
+        self._ask_oracle(self.text.with_text(text).with_declarations(*lines))
 
     def run(self, trial: Trial, shrinking: Switches = frozenset()) -> Report:
         self.workspace.calls = []
@@ -139,6 +150,8 @@ class ComposedCase:
     def _draw_thresholds(self, comparison: str) -> thresholds.Values:
         """Some specs are instantiated like large ones."""
         rng = Random(f"{comparison} {self.seed}")
+        if self.theme.is_large and comparison != "default options":
+            return LOW_THRESHOLDS
         if comparison == "default options" or rng.random() < 0.7:
             return {}
         return {name: value for name, value in LOW_THRESHOLDS.items() if rng.random() < 0.5}

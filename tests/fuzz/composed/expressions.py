@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache
 from random import Random
@@ -14,6 +15,7 @@ from fuzz.composed.shapes import BOOL, INT, NODE, SLOT, Shape, draw_shape, subst
 from fuzz.tree import Line, Spec, resolve
 
 FORMULA = ("formula",)
+QUORUM, QUORUM_TEST = ("quorum",), ("test",)
 RANGES = ["-4..9"] * 5 + ["-1..3", "0..3", "0..top + 2", "int", "int"]
 # For the type of a parameter n: the end of a recursion on it, its next value, and its first.
 RECURSIONS = {
@@ -46,6 +48,7 @@ class Owner:
     identity: Shape | None = None
     variables: list[Name] = field(default_factory=list)
     ghosts: list[Name] = field(default_factory=list)
+    restart: list[Line] = field(default_factory=list)  # the end of its `on restart`
 
 
 @dataclass(frozen=True)
@@ -86,12 +89,14 @@ def _bracket(text: str) -> str:
 
 
 class Expressions:
-    def __init__(self, rng: Random, spec: Spec) -> None:
+    def __init__(self, rng: Random, spec: Spec, favourites: Sequence[Rule]) -> None:
         self.rng = rng
         self.spec = spec
         self.top = Owner(spec.declarations)
         self.records: dict[Shape, str] = {}
         self.definitions: list[Definition] = []
+        self.favourites = favourites
+        self.ranges = RANGES
         self.partial = self.chance(50)
 
     def chance(self, percent: float) -> bool:
@@ -105,7 +110,7 @@ class Expressions:
         inner = [self.write_type(part) for part in parts]
         match kind:
             case "int":
-                return self.rng.choice(RANGES)
+                return self.rng.choice(self.ranges)
             case "option":
                 return f"({inner[0]})?"
             case "pair":
@@ -140,6 +145,11 @@ class Expressions:
             if depth <= 0:
                 return self.draw(BOOL, scope, 1)
             return self._apply_one(rules.TEMPORAL, shape, scope, depth)
+        if shape == QUORUM_TEST:
+            candidates = rules.MEMBER_TESTS + (rules.QUORUM_TESTS if depth > 0 else [])
+            return self._apply_one(candidates, shape, scope, depth)
+        if shape == QUORUM:
+            return next(x.text for x in reversed(scope.bound) if x.shape == QUORUM)
         if scope.primes and self.chance(30):
             return self._prime(shape, replace(scope, primes=False), depth)
         if depth <= 0:
@@ -150,8 +160,9 @@ class Expressions:
             text = self._call_recursive(shape, scope, depth)
         else:
             candidates = _select_rules(shape, False, scope.exact, self.partial)
-            queries = [rule for rule in scope.queries if rule.shape == shape]
-            text = self._apply_one(candidates + queries, shape, scope, depth)
+            further = (*scope.queries, *self.favourites)
+            fitting = [rule for rule in further if unify(rule.shape, shape, {}) is not None]
+            text = self._apply_one(candidates + fitting, shape, scope, depth)
         return self.spec.simplifiable(text, self._draw_leaf(shape, scope))
 
     def _prime(self, shape: Shape, scope: Scope, depth: int) -> str:
@@ -187,7 +198,8 @@ class Expressions:
         fresh = {x: self.spec.fresh(x) for x in "xyz" if f"${x}" in rule.template}
         if rule.holes and self.chance(40):  # prefer the shapes of which there are variables
             pattern = self.rng.choice(rule.holes).shape
-            fitting = [unify(pattern, name.shape, known) for name in (*scope.state, *scope.bound)]
+            shapes = [x.shape for x in (*scope.state, *scope.bound) if x.shape != QUORUM]
+            fitting = [unify(pattern, shape, known) for shape in shapes]
             known = self.rng.choice([each for each in fitting if each] or [known])
         deepest = self.rng.randrange(len(rule.holes) or 1)  # a full tree would be slow to check
         texts = []

@@ -150,10 +150,7 @@ OPERATORS = parse_rules("""
     .4 bool = exists $x in `!seq option V`. not ($x == none or `bool, x: V`)
     .4 bool = `set Node` in Majority
     .3 bool = exists $x: Majority. `bool, x: set Node`
-    .3 bool = exists $x: Majority. forall $y in $x. `bool, y: Node`
-    .3 bool = forall $x: Majority. exists $y in $x. `bool, y: Node`
-    .3 bool = exists $x in Majority. $x subset `set Node`
-    .2 bool = forall $x: Majority. `bool` implies not (forall $y in $x. `bool, y: Node`)
+    .3 bool = exists $x in Majority. `test, x: quorum`
     .5 bool = `record T`.flag
     .5 bool = `!Item` in Req
     .5 bool = `!Item` in Ack and $1.ok
@@ -274,4 +271,25 @@ TEMPORAL = parse_rules("""
     1 formula = `formula` implies `formula`
     1 formula = forall $x: `@S`. `formula, x: S`
     1 formula = exists $x in `@S`. `formula, x: S`
+""")
+
+# A `test` is a condition on the innermost bound `quorum`.
+MEMBER_TESTS = parse_rules("""
+    3 test = forall $x in `quorum`. `bool, x: Node`
+    2 test = exists $x in `quorum`. `bool, x: Node`
+    2 test = `quorum` subset `set Node`
+    .5 test = `Node` in `quorum`
+    .3 test = `set Node` subset `quorum`
+""")
+QUORUM_TESTS = parse_rules("""
+    2 test = not `test`
+    3 test = `bool` and `test`
+    2 test = `test` and `bool`
+    2 test = `test` or `bool`
+    2 test = `test` implies `bool`
+    1 test = `test` and `test`
+    1 test = `test` if `bool` else `test`
+    1 test = `bool` if `test` else `bool`
+    2 test = exists $x in `set S`. `test, x: S`
+    1 test = forall $x: `@S`. `test, x: S`
 """)

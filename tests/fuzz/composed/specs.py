@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import re
 from collections import Counter
+from collections.abc import Sequence
 from dataclasses import replace
 from random import Random
+from types import MappingProxyType
 
 from fuzz.composed.expressions import FORMULA, Expressions, Name, Owner, Scope
 from fuzz.composed.rules import Rule, parse_rules
@@ -59,28 +61,39 @@ def remove_unused(text: str) -> str:
 
 
 class Composer:
+    """themes.py has subclasses that change these attributes, and some methods."""
+
+    percents = MappingProxyType(
+        {"processes": 35, "messages": 45, "faults": 20, "bound": 8, "step": 25, "reachable": 60}
+    )
+    identities: Sequence[Shape | None] = (NODE, NODE, NODE, SLOT, COLOUR, None, None)
+    favourites: Sequence[Rule] = ()  # further rules for expressions
+    is_large = False  # is it always instantiated with low thresholds?
+
     def __init__(self, rng: Random) -> None:
         self.rng = rng
         self.spec = Spec()
-        self.expressions = Expressions(rng, self.spec)
+        self.expressions = Expressions(rng, self.spec, self.favourites)
         self.statements = Statements(self.expressions)
         self.chance = self.expressions.chance
         self.top = self.expressions.top
         self.owners = [self.top]
         self.inputs: dict[Owner, list[Name]] = {}  # what its steps read, but do not assign
         self.queries: list[Rule] = []  # for properties
+        self.steps: list[Line] = []
+        self.observer = Scope(self.top)  # the scope of properties
         self.network = rng.choice(["set", "set", "bag", "fifo"])
-        self.is_temporal = self.chance(8)
+        self.is_temporal = self.chance(10)
 
     def compose(self) -> Spec:
         self.spec.add(*map(Line, [*PRELUDE.splitlines(), self.rng.choice(QUORUMS)]))
         self._add_item("Node = 2")
-        if self.chance(35):
+        if self._has("processes"):
             self._add_processes()
         for owner in self.owners:
             self._add_variables(owner)
-        if self.chance(15 if self.owners == [self.top] else 50):
-            self._add_messages()
+        if self._has("messages") and (self.owners != [self.top] or self.chance(40)):
+            self._add_network()
         for owner in self.owners:
             for _ in range(1 + self.chance(20)):
                 self._add_action(owner)
@@ -89,13 +102,14 @@ class Composer:
         self._add_properties()
         return self.spec
 
+    def _has(self, feature: str) -> bool:
+        return self.chance(self.percents[feature])
+
     def _add_item(self, text: str) -> None:
         self.spec.instance.body.append(Line(text))
 
     def _add_processes(self) -> None:
-        kinds = self.rng.choices(
-            [NODE, NODE, NODE, SLOT, COLOUR, None, None], k=1 + self.chance(20)
-        )
+        kinds = self.rng.choices(self.identities, k=1 + self.chance(20))
         self.owners = []
         for identity in dict.fromkeys(kinds):
             name = identity[0] if identity else "Server"
@@ -151,14 +165,16 @@ class Composer:
         counter = self.inputs[scope.owner][0].text
         body = [*first, Line(f"require {counter} < {turns}", keep=True)]
         block = Block(scope)
-        body += self.statements.draw_block(block, 1 + self.chance(35))
-        if head.startswith("action") and any(
-            x.sender is scope.owner for x in self.statements.messages
-        ):
-            body.append(self.statements.send(block))
+        body += self._draw_body(block)
+        if head.startswith("action"):
+            body += [self.statements.send(block, x) for x in self.statements.list_sendable(scope)]
         body.append(Line(f"{counter} += 1", keep=True))
         fairness = self.rng.choice(FAIRNESS) if self.is_temporal else ""
-        scope.owner.line.body.append(Line(fairness + head, body))
+        self.steps.append(Line(fairness + head, body))
+        scope.owner.line.body.append(self.steps[-1])
+
+    def _draw_body(self, block: Block) -> list[Line]:
+        return self.statements.draw_block(block, 1 + self.chance(35))
 
     def _add_action(self, owner: Owner) -> None:
         name = self.spec.fresh("A")
@@ -171,6 +187,9 @@ class Composer:
         scope = self._get_scope(owner).plus(*parameters)
         turns = 1 + (not owner.identity and self.chance(25))
         self._add_step(f"action {name}({fields})", scope, turns=turns)
+        if self.is_temporal and owner.name and name == "A1" and self.chance(50):
+            for target in (owner.name, name):
+                self._add_item((self.rng.choice(FAIRNESS) or "unfair ") + target)
         pattern = self._draw_pattern([owner.identity, *(x.shape for x in parameters)])
         self._add_query(self.rng.choice(["enabled {}", "enabled({})"]).format(name + pattern), 4)
 
@@ -181,13 +200,22 @@ class Composer:
     def _add_query(self, template: str, weight: float, shape: Shape = BOOL) -> None:
         self.queries += parse_rules(f"{weight} {write_shape(shape)} = {template}")
 
-    def _add_messages(self) -> None:
+    def _add_network(self) -> None:
         if self.owners == [self.top]:
             self.network = "set"
         self.spec.add(Line(f"network {self.network}" + " capacity 3" * self.chance(20)))
         self._add_query("in_flight", 3, INT)
+        self._add_message()
+        if self.network != "set" and self._has("faults"):
+            subject = self.rng.choice(["", "(M1)"])
+            self._add_item(f"fault {self.rng.choice(['loss', 'duplication'])}{subject} <= 1")
+
+    def _draw_fields(self) -> list[Name]:
+        return self.expressions.draw_parameters(2)
+
+    def _add_message(self) -> None:
         sender, receiver = self.rng.choices(self.owners, k=2)
-        fields = self.expressions.draw_parameters(2)
+        fields = self._draw_fields()
         addressed = bool(receiver.identity) and self.chance(60)
         message = Message(self.spec.fresh("M"), fields, sender, receiver, addressed)
         self.spec.add(Line(f"message {message.name}({self.expressions.write_fields(fields)})"))
@@ -200,8 +228,6 @@ class Composer:
         if receiver.name:
             self._add_handler(message)
         self.statements.messages.append(message)
-        if self.network != "set" and self.chance(20):
-            self._add_item(f"fault {self.rng.choice(['loss', 'duplication'])} <= 1")
 
     def _add_handler(self, message: Message) -> None:
         head = f"on {message.name}({', '.join(x.text for x in message.fields)})"
@@ -219,15 +245,18 @@ class Composer:
     def _add_faults(self, owner: Owner) -> None:
         shape = ("set", owner.identity) if owner.identity else BOOL
         self._add_query(f"byzantine({owner.name})", 20 if owner.identity else 5, shape)
-        if not self.chance(20):
+        if not self._has("faults"):
             return
         fields = [x.shape for message in self.statements.messages for x in message.fields]
-        kinds = ["crash", "crash", "stop"] + ["byzantine"] * all(x in SCALAR_KEYS for x in fields)
+        can_forge = bool(self.statements.messages) and all(x in SCALAR_KEYS for x in fields)
+        kinds = ["crash", "crash", "stop"] + ["byzantine"] * 3 * can_forge
         kind = self.rng.choice(kinds)
         self._add_item(f"fault {kind}({owner.name}) <= 1")
         if kind == "crash" and self.chance(60):
             block = Block(self._get_scope(owner), may_block=False)
-            owner.line.body.append(Line("on restart", self.statements.draw_block(block, 1)))
+            owner.line.body.append(
+                Line("on restart", self.statements.draw_block(block, 1) + owner.restart)
+            )
 
     # Properties. sharpening.py makes most of them hold, and adds the exact ones.
 
@@ -236,15 +265,15 @@ class Composer:
         hidden = ghosts[:1] if self.chance(40) and not self.is_temporal else []
         for ghost in hidden:
             self._add_item(f"hide {ghost.text}")
-        scope = self._observe(hidden)
+        scope = self.observer = self._observe(hidden)
         primed = replace(scope, primes=True)
         draw = self.statements.draw
         lines = [f"terminal: {draw(BOOL, scope, 1) if self.chance(4) else 'true'}"]
-        if self.chance(50):
+        if self._has("reachable"):
             lines.append(
                 f"reachable Seen: {self.expressions.draw(BOOL, scope, 2 + self.chance(30))}"
             )
-        if self.chance(20):
+        if self._has("step"):
             lines.append(f"step Change: {self.expressions.draw(BOOL, primed, 2)}")
         if self.is_temporal:
             formula = self.expressions.draw(FORMULA, scope, self.rng.randint(0, 2))
@@ -252,7 +281,7 @@ class Composer:
         if self.chance(2):
             lines.append(f"recoverable Back: {draw(BOOL, scope, 1)}")
         self.spec.properties = [*map(Line, lines)]
-        if self.chance(12):
+        if self._has("bound"):
             self._add_bound(primed if self.chance(30) else scope)
 
     def _observe(self, hidden: list[Name]) -> Scope:
@@ -268,6 +297,8 @@ class Composer:
             if scope.owner.name:
                 holes = [f"`{write_shape(x)}`" for x in (scope.owner.identity, *parameters) if x]
                 self._add_query(f"{name}({', '.join(holes)})", 15, shape)
+                if not holes:
+                    self._add_query(f"{scope.owner.name}.{name}", 15, shape)
         return Scope(self.top, tuple(names), queries=tuple(self.queries))
 
     def _add_bound(self, scope: Scope) -> None:

@@ -38,6 +38,7 @@ class Statements:
         self.rng = expressions.rng
         self.chance = expressions.chance
         self.fresh = expressions.spec.fresh
+        self.loop_weight = 4
         self.messages: list[Message] = []
 
     def draw(self, shape: Shape, scope: Scope, most: int = 3) -> str:
@@ -51,9 +52,9 @@ class Statements:
             self._choose: block.may_block,
             self._require: block.may_block,
             self._branch: 2 * may_nest,
-            self._loop: 4 * may_nest,
+            self._loop: self.loop_weight * may_nest,
             self._call: may_nest,
-            self.send: 2 * bool(self._list_sendable(block.scope)),
+            self.send: 2 * bool(self.list_sendable(block.scope)),
         }
         lines = []
         while length > 0:
@@ -135,11 +136,11 @@ class Statements:
         block.scope.owner.line.body.append(Line(head, body))
         return Line(f"{name}({', '.join(self.draw(x.shape, block.scope, 1) for x in parameters)})")
 
-    def _list_sendable(self, scope: Scope) -> list[Message]:
+    def list_sendable(self, scope: Scope) -> list[Message]:
         return [message for message in self.messages if message.sender is scope.owner]
 
-    def send(self, block: Block) -> Line:
-        message = self.rng.choice(self._list_sendable(block.scope))
+    def send(self, block: Block, message: Message | None = None) -> Line:
+        message = message or self.rng.choice(self.list_sendable(block.scope))
         arguments = ", ".join(self.draw(x.shape, block.scope, 1) for x in message.fields)
         text = f"send {message.name}({arguments})"
         if message.addressed:
@@ -201,7 +202,7 @@ class Statements:
                 lines.append(Line(f"{place} {sign} abs({value})"))
             else:
                 lines.append(Line(f"{place} {self.rng.choice(['+=', '-='])} {value}"))
-        if self._list_sendable(block.scope) and self.chance(20):
+        if self.list_sendable(block.scope) and self.chance(20):
             lines.append(self.send(block))
         return lines
 
