@@ -38,6 +38,7 @@ from collections.abc import Hashable, Iterator, Mapping, Sequence, Sized
 from functools import lru_cache
 from operator import itemgetter
 
+from spectrace.core.interface.machine import BUDGETED_FAULTS, draw_pause
 from spectrace.drivers.graph import TURN, AbstractInput, Plan, Situation
 from spectrace.drivers.models.cases import find_case
 from spectrace.drivers.models.machine import DrivenModel, Signature
@@ -69,7 +70,7 @@ class Walker:
     """Draws the steps of one walk: first a kind of step, then one of this kind.
 
     Half of the walks prefer some kinds and avoid others (Groce et al., *Swarm testing*, 2012).
-    That fills queues, and saves a budget of faults for later.
+    That fills queues. A pause before each fault spreads their budget over the walk.
     """
 
     def __init__(self, rng: random.Random, length: int) -> None:
@@ -78,6 +79,7 @@ class Walker:
         self.is_biased = rng.random() < 0.5
         self.turn_chance = rng.choice(TURN_CHANCES)
         self._weights: dict[Signature | None, float] = {}
+        self._pause_end: int | None = None  # as a value of `left`; None until it is drawn
 
     def __call__(self, situation: Situation, is_busy: bool) -> AbstractInput | None:
         if self.left <= 0:
@@ -85,7 +87,18 @@ class Walker:
         self.left -= 1
         if is_busy and (not situation.inputs or self.rng.random() < self.turn_chance):
             return TURN
-        return self.pick(situation) if situation.inputs else None
+        input = self.pick(situation) if situation.inputs else None
+        if input and is_fault(input):
+            self._pause_end = None
+        return input
+
+    def is_postponed(self, input: AbstractInput) -> bool:
+        """Is this a fault, during the pause before the next one?"""
+        if not is_fault(input):
+            return False
+        if self._pause_end is None:
+            self._pause_end = self.left - draw_pause(self.rng, self.left)
+        return self.left > self._pause_end
 
     def pick(self, situation: Situation) -> AbstractInput:
         group = self.pick_group(situation)
@@ -95,6 +108,12 @@ class Walker:
         groups = situation.groups
         if groups is None:
             groups = situation.groups = _group_by_signature(situation.inputs)
+        group = self._draw_group(groups)
+        if self.is_postponed(group[0]):
+            return self._draw_group([other for other in groups if not is_fault(other[0])] or groups)
+        return group
+
+    def _draw_group(self, groups: list[list[AbstractInput]]) -> list[AbstractInput]:
         draw = self.rng.random
         if not self.is_biased:
             return groups[int(draw() * len(groups))]
@@ -111,6 +130,10 @@ class Walker:
     def _draw_weight(self, signature: Signature | None) -> float:
         self._weights[signature] = self.rng.choice(WEIGHTS)
         return self._weights[signature]
+
+
+def is_fault(input: AbstractInput) -> bool:
+    return input.signature is not None and input.signature.kind in BUDGETED_FAULTS
 
 
 @lru_cache(maxsize=4096)  # many states offer the same inputs

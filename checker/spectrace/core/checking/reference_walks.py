@@ -23,6 +23,7 @@ from random import Random
 from typing import Protocol
 
 from spectrace.core.checking.walk_options import NO_START, WalkOptions
+from spectrace.core.engines.fault_pauses import BUDGETED_FAULTS, draw_pause
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.models.machine import ModelError, Property, State, StateMachine, Step
 from spectrace.core.models.search import Path
@@ -66,6 +67,9 @@ class RandomWalks:
         self.result = Result(Verdict.UNKNOWN, exhaustive=False, engine="python", fired=fired)
         self._weights = options.weights
         self._depth = options.depth
+        faults = {action.name for action in machine.actions if action.kind in BUDGETED_FAULTS}
+        self._paused = faults - options.weights.keys()
+        self._pause_end = 0  # the depth from which the walk may take its next fault
         # `result.fired` has these counts, except that it has 1 for an action that has only
         # stuttered.
         self._taken: Counter[str] = Counter()  # unlike `fired`, without stuttering actions
@@ -111,9 +115,12 @@ class RandomWalks:
         """Extends the last walk."""
         path = self.walks[-1]
         self.check_state(path)
+        self._pause_end = draw_pause(self.random, self._depth) if self._paused else 0
         while path.depth < self._depth and (step := self._choose_step(path)):
             self.walks[-1] = path = path.then(step)
             name = step.action.name
+            if name in self._paused:
+                self._pause_end = path.depth + draw_pause(self.random, self._depth - path.depth)
             self._taken[name] += 1
             self.result.fired[name] = self._taken[name]
             self.result.transitions += 1
@@ -137,6 +144,8 @@ class RandomWalks:
                 is_stuck = False
                 if self.check_step(path, step) and weights.get(step.action.name, 1.0):
                     by_action.setdefault(step.action.name, []).append(step)
+            if path.depth < self._pause_end and by_action.keys() - self._paused:
+                by_action = {name: x for name, x in by_action.items() if name not in self._paused}
             if by_action:
                 shares = [weights.get(name, 1.0) for name in by_action]
                 (chosen,) = self.random.choices(list(by_action.values()), shares)

@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from spectrace.core.base import graphs
 
     # Steps
+    from spectrace.core.engines.fault_pauses import BUDGETED_FAULTS, draw_pause
     from spectrace.core.engines.labels import StepLabel
     from spectrace.core.models.machine import (
         NEEDS_CHECK,

@@ -34,6 +34,7 @@ from spectrace.core.base.deadline import (
     memory_limit,
 )
 from spectrace.core.base.exits import StopCause
+from spectrace.core.engines.fault_pauses import BUDGETED_FAULTS
 from spectrace.core.engines.native.codegen.property_bits import (
     has_shared_bits,
     predicate_bits,
@@ -332,6 +333,11 @@ class WalkKernel(KernelArguments):
                 k.MAX_LEAST: NEVER,
             }
         )
+        faults = {a.name for a in walker.instance.actions if a.kind in BUDGETED_FAULTS}
+        if paused := faults - walker.weights.keys():
+            # With the least weight, a fault still comes where nothing else is enabled.
+            is_paused = [a.name in paused for a in walker.program.actions]
+            self.set({k.PAUSE_WEIGHTS: np.where(is_paused, 1, shares).astype(np.int64)})
         self.allocate({k.HALT: 1, k.ROW: self.words, k.BEFORE: self.words, k.EVENT: EVENT_WORDS})
         self.allocate(dict.fromkeys((k.STATS, k.SUMS, k.TAKEN, k.STATS_UNION), kernel.actions))
         self._allocate_successors(FIRST_CAP)

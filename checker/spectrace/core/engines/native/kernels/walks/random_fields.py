@@ -26,6 +26,7 @@ INITIALS = next(_index)  # their number
 DEPTH = next(_index)  # the most steps of a walk
 SEED = next(_index)
 WEIGHTS = next(_index)  # the address of a weight for each action
+PAUSE_WEIGHTS = next(_index)  # of the weights during a pause without faults; 0 if there are none
 HALT = next(_index)  # the address of the halt flag
 
 # buffers
@@ -42,6 +43,7 @@ SUMS = next(_index)  # for each action, the total weight and successors of the a
 WALK = next(_index)  # its number
 AT = next(_index)  # its steps so far; -1 if it has not begun
 RANDOM = next(_index)  # the state of the random generator
+PAUSE_END = next(_index)  # the step from which it may take its next fault
 UNREACHED = next(_index)  # the WATCH predicates that it has not reached
 RECORD = next(_index)  # where its states are stored; 0 if they are not
 

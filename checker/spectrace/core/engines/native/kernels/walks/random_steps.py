@@ -2,7 +2,8 @@
 
 First an action is chosen among those that can change the state, by weight, then one of its steps
 that do. So an action with many parameter values is not chosen more often. Walk number n depends
-only on the seed and n.
+only on the seed and n. Faults are always enabled, so their budget would be spent in the first
+steps. Hence a *pause* of random length comes before each.
 
 The array `walker` (random_fields.py) has the addresses of those functions, the buffers and the
 current walk, so a call can resume after Python has enlarged a buffer. A state is a *row* of words.
@@ -48,6 +49,16 @@ def record_reached(walker, hits):
     walker[fields.MAX_LEAST] = worst
 
 
+@called
+def begin_pause(walker):
+    """Draws a pause: none, or a random part of the rest of the walk, or of a quarter of that."""
+    drawn = mix_bits(np.uint64(walker[fields.RANDOM]) + GOLDEN)
+    walker[fields.RANDOM] = np.int64(drawn)
+    length = random_below(drawn >> HALF, min(walker[fields.DEPTH] - walker[fields.AT], 1 << 31))
+    scale = min(random_below(drawn & LOW, 4), 2)
+    walker[fields.PAUSE_END] = walker[fields.AT] + length * scale * scale // 4
+
+
 @inlined
 def choose(walker):
     """Chooses a random successor, counts its step, and returns its index.
@@ -58,7 +69,9 @@ def choose(walker):
     """
     actions = walker[fields.ACTIONS]
     stats = walker[fields.STATS]
-    weights = walker[fields.WEIGHTS]
+    pause_weights = walker[fields.PAUSE_WEIGHTS]
+    is_paused = walker[fields.AT] < walker[fields.PAUSE_END]
+    weights = pause_weights if is_paused else walker[fields.WEIGHTS]
     sums = walker[fields.SUMS]
     stats_union = walker[fields.STATS_UNION]
     # the sum of the weights in the upper half, of the successors in the lower one
@@ -79,6 +92,8 @@ def choose(walker):
     for i in range(actions):
         action += np.int64(get(sums, i) <= point)
     store(walker[fields.TAKEN], action, load(walker[fields.TAKEN], action) + 1)
+    if pause_weights and load(pause_weights, action) != load(walker[fields.WEIGHTS], action):
+        begin_pause(walker)  # only the weights of faults differ
     return np.int64(get(sums, action) & LOW) + random_below(drawn & LOW, get(stats, action) & LOW)
 
 
@@ -110,6 +125,8 @@ def run_walks(walker, last):
             )
             walker[fields.RANDOM] = np.int64(drawn)
             walker[fields.AT] = 0
+            if walker[fields.PAUSE_WEIGHTS]:
+                begin_pause(walker)
         if walker[fields.RECORD]:
             copy(row, walker[fields.RECORD] + 8 * words * walker[fields.AT], words)
         # The wanted predicates were false in the previous state, so CHECK evaluates only those that

@@ -1,25 +1,25 @@
-; made from 6edf4a4dda2f266af068727fe9159f92820e5449233b44a5eae3eb6fd97bf643
+; made from 80803daf0072fb1be06ec9ce23be8624513284c17bebf2bdca74d36e92e88d76
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = load i64, ptr %0, align 8
-  %5 = getelementptr i8, ptr %0, i64 112
+  %5 = getelementptr i8, ptr %0, i64 120
   %6 = load i64, ptr %5, align 8
-  %7 = getelementptr i8, ptr %0, i64 128
+  %7 = getelementptr i8, ptr %0, i64 136
   %8 = load i64, ptr %7, align 8
-  %9 = getelementptr i8, ptr %0, i64 160
+  %9 = getelementptr i8, ptr %0, i64 168
   %10 = load i64, ptr %9, align 8
-  %11 = getelementptr i8, ptr %0, i64 152
+  %11 = getelementptr i8, ptr %0, i64 160
   %12 = load i64, ptr %11, align 8
-  %13 = getelementptr i8, ptr %0, i64 104
+  %13 = getelementptr i8, ptr %0, i64 112
   %14 = load i64, ptr %13, align 8
   %15 = inttoptr i64 %14 to ptr
   %16 = load i64, ptr %15, align 8
   %17 = icmp eq i64 %16, 0
-  br i1 %17, label %18, label %433
+  br i1 %17, label %18, label %499
 18:
-  %19 = getelementptr i8, ptr %0, i64 184
-  %20 = getelementptr i8, ptr %0, i64 176
+  %19 = getelementptr i8, ptr %0, i64 192
+  %20 = getelementptr i8, ptr %0, i64 184
   %21 = getelementptr i8, ptr %0, i64 88
   %22 = getelementptr i8, ptr %0, i64 72
   %23 = shl nsw i64 %4, 3
@@ -29,507 +29,585 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %27 = icmp eq i64 %26, 0
   %28 = and i64 %4, 1
   %29 = icmp eq i64 %28, 0
-  %30 = getelementptr i8, ptr %0, i64 192
-  %31 = getelementptr i8, ptr %0, i64 208
-  %32 = getelementptr i8, ptr %0, i64 256
-  %33 = getelementptr i8, ptr %0, i64 40
-  %34 = getelementptr i8, ptr %0, i64 200
-  %35 = getelementptr i8, ptr %0, i64 24
-  %36 = getelementptr i8, ptr %0, i64 120
-  %37 = getelementptr i8, ptr %0, i64 16
-  %38 = getelementptr i8, ptr %0, i64 48
-  %39 = getelementptr i8, ptr %0, i64 248
-  %40 = getelementptr i8, ptr %0, i64 80
-  %41 = inttoptr i64 %10 to ptr
-  %42 = getelementptr i8, ptr %0, i64 8
-  %43 = getelementptr i8, ptr %0, i64 136
-  %44 = add i64 %10, 8
-  %45 = inttoptr i64 %44 to ptr
-  %46 = add i64 %10, 16
+  %30 = getelementptr i8, ptr %0, i64 200
+  %31 = getelementptr i8, ptr %0, i64 104
+  %32 = getelementptr i8, ptr %0, i64 80
+  %33 = getelementptr i8, ptr %0, i64 208
+  %34 = getelementptr i8, ptr %0, i64 224
+  %35 = getelementptr i8, ptr %0, i64 272
+  %36 = getelementptr i8, ptr %0, i64 40
+  %37 = getelementptr i8, ptr %0, i64 216
+  %38 = getelementptr i8, ptr %0, i64 24
+  %39 = getelementptr i8, ptr %0, i64 128
+  %40 = getelementptr i8, ptr %0, i64 16
+  %41 = getelementptr i8, ptr %0, i64 48
+  %42 = getelementptr i8, ptr %0, i64 264
+  %43 = inttoptr i64 %10 to ptr
+  %44 = getelementptr i8, ptr %0, i64 8
+  %45 = getelementptr i8, ptr %0, i64 144
+  %46 = add i64 %10, 8
   %47 = inttoptr i64 %46 to ptr
-  %48 = add i64 %10, 24
+  %48 = add i64 %10, 16
   %49 = inttoptr i64 %48 to ptr
-  %50 = getelementptr i8, ptr %0, i64 56
-  %51 = getelementptr i8, ptr %0, i64 32
-  %52 = getelementptr i8, ptr %0, i64 96
-  %53 = getelementptr i8, ptr %0, i64 168
-  %54 = getelementptr i8, ptr %0, i64 224
-  %55 = getelementptr i8, ptr %0, i64 216
-  %56 = getelementptr i8, ptr %0, i64 232
-  %57 = getelementptr i8, ptr %0, i64 240
-  %58 = load i64, ptr %19, align 8
-  br label %64
-59:
-  %60 = phi i64 [ 264, %224 ], [ 264, %219 ], [ 264, %203 ], [ 144, %209 ]
-  %61 = phi i64 [ %225, %224 ], [ %220, %219 ], [ %204, %203 ], [ %213, %209 ]
-  %62 = phi i64 [ 5, %224 ], [ 4, %219 ], [ 3, %203 ], [ 2, %209 ]
-  %63 = getelementptr i8, ptr %0, i64 %60
-  store i64 %61, ptr %63, align 8
-  br label %433
-64:
-  %65 = phi i64 [ %58, %18 ], [ %334, %333 ]
-  %66 = icmp slt i64 %65, 0
-  br i1 %66, label %67, label %89
-67:
-  %68 = load i64, ptr %20, align 8
-  %69 = icmp eq i64 %68, %2
-  br i1 %69, label %433, label %70
-70:
-  %71 = load i64, ptr %21, align 8
-  %72 = mul i64 %68, -7046029254386353131
-  %73 = add i64 %72, -7046029254386353131
-  %74 = add i64 %73, %71
-  %75 = lshr i64 %74, 32
-  %76 = xor i64 %75, %74
-  %77 = mul i64 %76, -2960836687051489901
-  %78 = lshr i64 %77, 32
-  %79 = xor i64 %78, %77
-  %80 = mul i64 %79, -2960836687051489901
-  %81 = lshr i64 %80, 32
-  %82 = xor i64 %81, %80
-  %83 = load i64, ptr %22, align 8
-  %84 = mul i64 %81, %83
-  %85 = lshr i64 %84, 32
-  %86 = load i64, ptr %24, align 8
-  %87 = mul nsw i64 %85, %23
-  %88 = add nsw i64 %87, %86
-  br i1 %25, label %342, label %353
-89:
-  %90 = phi i64 [ 0, %372 ], [ %65, %64 ]
-  %91 = load i64, ptr %31, align 8
-  %92 = icmp eq i64 %91, 0
-  br i1 %92, label %126, label %93
-93:
-  %94 = mul nsw i64 %90, %23
-  %95 = add nsw i64 %94, %91
-  br i1 %25, label %96, label %107
-96:
-  %97 = phi i64 [ %104, %96 ], [ 0, %93 ]
-  %98 = shl nsw i64 %97, 3
-  %99 = add nsw i64 %98, %6
-  %100 = add nsw i64 %98, %95
-  %101 = inttoptr i64 %99 to ptr
-  %102 = load <4 x i64>, ptr %101, align 8
-  %103 = inttoptr i64 %100 to ptr
-  store <4 x i64> %102, ptr %103, align 8
-  %104 = add nuw nsw i64 %97, 4
-  %105 = add nuw nsw i64 %97, 8
-  %106 = icmp sgt i64 %105, %4
-  br i1 %106, label %107, label %96
-107:
-  %108 = phi i64 [ 0, %93 ], [ %104, %96 ]
-  br i1 %27, label %117, label %109
-109:
-  %110 = shl nsw i64 %108, 3
-  %111 = add nsw i64 %110, %6
-  %112 = add nsw i64 %110, %95
-  %113 = inttoptr i64 %111 to ptr
-  %114 = load <2 x i64>, ptr %113, align 8
-  %115 = inttoptr i64 %112 to ptr
-  store <2 x i64> %114, ptr %115, align 8
-  %116 = add nsw i64 %108, 2
-  br label %117
-117:
-  %118 = phi i64 [ %116, %109 ], [ %108, %107 ]
-  br i1 %29, label %126, label %119
-119:
-  %120 = shl i64 %118, 3
-  %121 = add i64 %120, %6
-  %122 = inttoptr i64 %121 to ptr
-  %123 = load i64, ptr %122, align 8
-  %124 = add i64 %120, %95
-  %125 = inttoptr i64 %124 to ptr
-  store i64 %123, ptr %125, align 8
-  br label %126
-126:
-  %127 = load i64, ptr %19, align 8
-  %128 = icmp eq i64 %127, 0
-  br i1 %128, label %149, label %129
+  %50 = add i64 %10, 24
+  %51 = inttoptr i64 %50 to ptr
+  %52 = getelementptr i8, ptr %0, i64 56
+  %53 = getelementptr i8, ptr %0, i64 32
+  %54 = getelementptr i8, ptr %0, i64 96
+  %55 = getelementptr i8, ptr %0, i64 176
+  %56 = getelementptr i8, ptr %0, i64 240
+  %57 = getelementptr i8, ptr %0, i64 232
+  %58 = getelementptr i8, ptr %0, i64 248
+  %59 = getelementptr i8, ptr %0, i64 256
+  %60 = load i64, ptr %19, align 8
+  br label %66
+61:
+  %62 = phi i64 [ 280, %246 ], [ 280, %241 ], [ 280, %225 ], [ 152, %231 ]
+  %63 = phi i64 [ %247, %246 ], [ %242, %241 ], [ %226, %225 ], [ %235, %231 ]
+  %64 = phi i64 [ 5, %246 ], [ 4, %241 ], [ 3, %225 ], [ 2, %231 ]
+  %65 = getelementptr i8, ptr %0, i64 %62
+  store i64 %63, ptr %65, align 8
+  br label %499
+66:
+  %67 = phi i64 [ %60, %18 ], [ %404, %403 ]
+  %68 = icmp slt i64 %67, 0
+  br i1 %68, label %69, label %111
+69:
+  %70 = load i64, ptr %20, align 8
+  %71 = icmp eq i64 %70, %2
+  br i1 %71, label %499, label %72
+72:
+  %73 = load i64, ptr %21, align 8
+  %74 = mul i64 %70, -7046029254386353131
+  %75 = add i64 %74, -7046029254386353131
+  %76 = add i64 %75, %73
+  %77 = lshr i64 %76, 32
+  %78 = xor i64 %77, %76
+  %79 = mul i64 %78, -2960836687051489901
+  %80 = lshr i64 %79, 32
+  %81 = xor i64 %80, %79
+  %82 = mul i64 %81, -2960836687051489901
+  %83 = lshr i64 %82, 32
+  %84 = xor i64 %83, %82
+  %85 = load i64, ptr %22, align 8
+  %86 = mul i64 %83, %85
+  %87 = lshr i64 %86, 32
+  %88 = load i64, ptr %24, align 8
+  %89 = mul nsw i64 %87, %23
+  %90 = add nsw i64 %89, %88
+  br i1 %25, label %412, label %423
+91:
+  %92 = add i64 %84, -7046029254386353131
+  %93 = lshr i64 %92, 32
+  %94 = xor i64 %93, %92
+  %95 = mul i64 %94, -2960836687051489901
+  %96 = lshr i64 %95, 32
+  %97 = xor i64 %96, %95
+  %98 = mul i64 %97, -2960836687051489901
+  %99 = lshr i64 %98, 32
+  %100 = xor i64 %99, %98
+  store i64 %100, ptr %30, align 8
+  %101 = load i64, ptr %32, align 8
+  %102 = tail call i64 @llvm.smin.i64(i64 %101, i64 2147483648)
+  %103 = mul i64 %102, %99
+  %104 = lshr i64 %103, 32
+  %105 = lshr i64 %100, 30
+  %106 = and i64 %105, 3
+  %107 = tail call i64 @llvm.umin.i64(i64 %106, i64 2)
+  %108 = mul nuw nsw i64 %107, %107
+  %109 = mul nuw nsw i64 %108, %104
+  %110 = lshr i64 %109, 2
+  store i64 %110, ptr %33, align 8
+  br label %111
+111:
+  %112 = phi i64 [ 0, %91 ], [ 0, %442 ], [ %67, %66 ]
+  %113 = load i64, ptr %34, align 8
+  %114 = icmp eq i64 %113, 0
+  br i1 %114, label %148, label %115
+115:
+  %116 = mul nsw i64 %112, %23
+  %117 = add nsw i64 %116, %113
+  br i1 %25, label %118, label %129
+118:
+  %119 = phi i64 [ %126, %118 ], [ 0, %115 ]
+  %120 = shl nsw i64 %119, 3
+  %121 = add nsw i64 %120, %6
+  %122 = add nsw i64 %120, %117
+  %123 = inttoptr i64 %121 to ptr
+  %124 = load <4 x i64>, ptr %123, align 8
+  %125 = inttoptr i64 %122 to ptr
+  store <4 x i64> %124, ptr %125, align 8
+  %126 = add nuw nsw i64 %119, 4
+  %127 = add nuw nsw i64 %119, 8
+  %128 = icmp sgt i64 %127, %4
+  br i1 %128, label %129, label %118
 129:
-  %130 = load i64, ptr %32, align 8
-  %131 = icmp slt i64 %127, %130
-  %132 = load i64, ptr %33, align 8
-  br i1 %131, label %133, label %136
-133:
-  %134 = load i64, ptr %34, align 8
-  %135 = or i64 %134, %132
-  br label %136
-136:
-  %137 = phi i64 [ %135, %133 ], [ %132, %129 ]
-  %138 = load i64, ptr %35, align 8
-  %139 = load i64, ptr %36, align 8
-  %140 = inttoptr i64 %138 to ptr
-  %141 = tail call i64 %140(i64 %6, i64 %139)
-  %142 = and i64 %141, %137
-  %143 = icmp eq i64 %142, 0
-  br i1 %143, label %156, label %144
-144:
-  %145 = load i64, ptr %37, align 8
-  %146 = load i64, ptr %36, align 8
-  %147 = inttoptr i64 %145 to ptr
-  %148 = tail call i64 %147(i64 %6, i64 %146, i64 %142)
-  br label %156
-149:
-  %150 = load i64, ptr %38, align 8
-  store i64 %150, ptr %34, align 8
-  %151 = load i64, ptr %37, align 8
-  %152 = load i64, ptr %33, align 8
-  %153 = or i64 %152, %150
-  %154 = inttoptr i64 %151 to ptr
-  %155 = tail call i64 %154(i64 %6, i64 0, i64 %153)
-  br label %156
-156:
-  %157 = phi i64 [ %155, %149 ], [ %148, %144 ], [ 0, %136 ]
-  %158 = load i64, ptr %38, align 8
-  %159 = and i64 %158, %157
-  %160 = icmp eq i64 %159, 0
-  br i1 %160, label %199, label %161
-161:
-  %162 = load i64, ptr %34, align 8
-  %163 = xor i64 %159, -1
-  %164 = and i64 %162, %163
-  store i64 %164, ptr %34, align 8
-  br label %165
-165:
-  %166 = phi i64 [ %159, %161 ], [ %169, %178 ]
-  %167 = tail call i64 @llvm.cttz.i64(i64 %166, i1 true)
-  %168 = add nsw i64 %166, -1
-  %169 = and i64 %168, %166
-  %170 = load i64, ptr %39, align 8
-  %171 = shl nuw nsw i64 %167, 3
-  %172 = add i64 %171, %170
-  %173 = inttoptr i64 %172 to ptr
-  %174 = load i64, ptr %173, align 8
-  %175 = load i64, ptr %19, align 8
-  %176 = icmp sgt i64 %174, %175
-  br i1 %176, label %177, label %178
-177:
-  store i64 %175, ptr %173, align 8
+  %130 = phi i64 [ 0, %115 ], [ %126, %118 ]
+  br i1 %27, label %139, label %131
+131:
+  %132 = shl nsw i64 %130, 3
+  %133 = add nsw i64 %132, %6
+  %134 = add nsw i64 %132, %117
+  %135 = inttoptr i64 %133 to ptr
+  %136 = load <2 x i64>, ptr %135, align 8
+  %137 = inttoptr i64 %134 to ptr
+  store <2 x i64> %136, ptr %137, align 8
+  %138 = add nsw i64 %130, 2
+  br label %139
+139:
+  %140 = phi i64 [ %138, %131 ], [ %130, %129 ]
+  br i1 %29, label %148, label %141
+141:
+  %142 = shl i64 %140, 3
+  %143 = add i64 %142, %6
+  %144 = inttoptr i64 %143 to ptr
+  %145 = load i64, ptr %144, align 8
+  %146 = add i64 %142, %117
+  %147 = inttoptr i64 %146 to ptr
+  store i64 %145, ptr %147, align 8
+  br label %148
+148:
+  %149 = load i64, ptr %19, align 8
+  %150 = icmp eq i64 %149, 0
+  br i1 %150, label %171, label %151
+151:
+  %152 = load i64, ptr %35, align 8
+  %153 = icmp slt i64 %149, %152
+  %154 = load i64, ptr %36, align 8
+  br i1 %153, label %155, label %158
+155:
+  %156 = load i64, ptr %37, align 8
+  %157 = or i64 %156, %154
+  br label %158
+158:
+  %159 = phi i64 [ %157, %155 ], [ %154, %151 ]
+  %160 = load i64, ptr %38, align 8
+  %161 = load i64, ptr %39, align 8
+  %162 = inttoptr i64 %160 to ptr
+  %163 = tail call i64 %162(i64 %6, i64 %161)
+  %164 = and i64 %163, %159
+  %165 = icmp eq i64 %164, 0
+  br i1 %165, label %178, label %166
+166:
+  %167 = load i64, ptr %40, align 8
+  %168 = load i64, ptr %39, align 8
+  %169 = inttoptr i64 %167 to ptr
+  %170 = tail call i64 %169(i64 %6, i64 %168, i64 %164)
+  br label %178
+171:
+  %172 = load i64, ptr %41, align 8
+  store i64 %172, ptr %37, align 8
+  %173 = load i64, ptr %40, align 8
+  %174 = load i64, ptr %36, align 8
+  %175 = or i64 %174, %172
+  %176 = inttoptr i64 %173 to ptr
+  %177 = tail call i64 %176(i64 %6, i64 0, i64 %175)
   br label %178
 178:
-  %179 = icmp eq i64 %169, 0
-  br i1 %179, label %180, label %165
-180:
-  %181 = load i64, ptr %38, align 8
+  %179 = phi i64 [ %177, %171 ], [ %170, %166 ], [ 0, %158 ]
+  %180 = load i64, ptr %41, align 8
+  %181 = and i64 %180, %179
   %182 = icmp eq i64 %181, 0
-  br i1 %182, label %197, label %183
+  br i1 %182, label %221, label %183
 183:
-  %184 = load i64, ptr %39, align 8
-  br label %185
-185:
-  %186 = phi i64 [ %195, %185 ], [ 0, %183 ]
-  %187 = phi i64 [ %190, %185 ], [ %181, %183 ]
-  %188 = tail call i64 @llvm.cttz.i64(i64 %187, i1 true)
-  %189 = add nsw i64 %187, -1
-  %190 = and i64 %189, %187
-  %191 = shl nuw nsw i64 %188, 3
-  %192 = add i64 %191, %184
-  %193 = inttoptr i64 %192 to ptr
-  %194 = load i64, ptr %193, align 8
-  %195 = tail call i64 @llvm.smax.i64(i64 %194, i64 %186)
-  %196 = icmp eq i64 %190, 0
-  br i1 %196, label %197, label %185
-197:
-  %198 = phi i64 [ 0, %180 ], [ %195, %185 ]
-  store i64 %198, ptr %32, align 8
-  br label %199
+  %184 = load i64, ptr %37, align 8
+  %185 = xor i64 %181, -1
+  %186 = and i64 %184, %185
+  store i64 %186, ptr %37, align 8
+  br label %187
+187:
+  %188 = phi i64 [ %181, %183 ], [ %191, %200 ]
+  %189 = tail call i64 @llvm.cttz.i64(i64 %188, i1 true)
+  %190 = add nsw i64 %188, -1
+  %191 = and i64 %190, %188
+  %192 = load i64, ptr %42, align 8
+  %193 = shl nuw nsw i64 %189, 3
+  %194 = add i64 %193, %192
+  %195 = inttoptr i64 %194 to ptr
+  %196 = load i64, ptr %195, align 8
+  %197 = load i64, ptr %19, align 8
+  %198 = icmp sgt i64 %196, %197
+  br i1 %198, label %199, label %200
 199:
-  %200 = load i64, ptr %33, align 8
-  %201 = and i64 %200, %157
-  %202 = icmp eq i64 %201, 0
-  br i1 %202, label %205, label %203
-203:
-  %204 = tail call i64 @llvm.cttz.i64(i64 %201, i1 true)
-  br label %59
+  store i64 %197, ptr %195, align 8
+  br label %200
+200:
+  %201 = icmp eq i64 %191, 0
+  br i1 %201, label %202, label %187
+202:
+  %203 = load i64, ptr %41, align 8
+  %204 = icmp eq i64 %203, 0
+  br i1 %204, label %219, label %205
 205:
-  %206 = load i64, ptr %19, align 8
-  %207 = load i64, ptr %40, align 8
-  %208 = icmp eq i64 %206, %207
-  br i1 %208, label %335, label %209
-209:
-  store i64 0, ptr %41, align 8
-  %210 = load i64, ptr %42, align 8
-  %211 = load i64, ptr %43, align 8
-  %212 = inttoptr i64 %210 to ptr
-  %213 = tail call i64 %212(i64 %6, i64 %8, i64 %211, i64 %12, i64 %10)
-  %214 = load i64, ptr %43, align 8
-  %215 = icmp sgt i64 %213, %214
-  br i1 %215, label %59, label %216
-216:
-  %217 = load i64, ptr %45, align 8
-  %218 = icmp eq i64 %217, 0
-  br i1 %218, label %221, label %219
+  %206 = load i64, ptr %42, align 8
+  br label %207
+207:
+  %208 = phi i64 [ %217, %207 ], [ 0, %205 ]
+  %209 = phi i64 [ %212, %207 ], [ %203, %205 ]
+  %210 = tail call i64 @llvm.cttz.i64(i64 %209, i1 true)
+  %211 = add nsw i64 %209, -1
+  %212 = and i64 %211, %209
+  %213 = shl nuw nsw i64 %210, 3
+  %214 = add i64 %213, %206
+  %215 = inttoptr i64 %214 to ptr
+  %216 = load i64, ptr %215, align 8
+  %217 = tail call i64 @llvm.smax.i64(i64 %216, i64 %208)
+  %218 = icmp eq i64 %212, 0
+  br i1 %218, label %219, label %207
 219:
-  %220 = add nsw i64 %217, -1
-  br label %59
+  %220 = phi i64 [ 0, %202 ], [ %217, %207 ]
+  store i64 %220, ptr %35, align 8
+  br label %221
 221:
-  %222 = load i64, ptr %47, align 8
-  %223 = icmp eq i64 %222, 0
-  br i1 %223, label %226, label %224
-224:
-  %225 = tail call i64 @llvm.cttz.i64(i64 %222, i1 true)
-  br label %59
-226:
-  %227 = icmp eq i64 %213, 0
-  br i1 %227, label %228, label %237
-228:
-  %229 = load i64, ptr %41, align 8
-  %230 = icmp eq i64 %229, 0
-  br i1 %230, label %231, label %237
+  %222 = load i64, ptr %36, align 8
+  %223 = and i64 %222, %179
+  %224 = icmp eq i64 %223, 0
+  br i1 %224, label %227, label %225
+225:
+  %226 = tail call i64 @llvm.cttz.i64(i64 %223, i1 true)
+  br label %61
+227:
+  %228 = load i64, ptr %19, align 8
+  %229 = load i64, ptr %32, align 8
+  %230 = icmp eq i64 %228, %229
+  br i1 %230, label %405, label %231
 231:
-  %232 = load i64, ptr %49, align 8
-  %233 = icmp eq i64 %232, 0
-  br i1 %233, label %234, label %237
-234:
-  %235 = load i64, ptr %50, align 8
-  %236 = icmp eq i64 %235, 0
-  br i1 %236, label %237, label %433
-237:
-  %238 = load i64, ptr %51, align 8
-  %239 = load i64, ptr %11, align 8
-  %240 = load i64, ptr %52, align 8
-  %241 = load i64, ptr %53, align 8
-  %242 = load i64, ptr %54, align 8
-  %243 = icmp slt i64 %238, 1
-  br i1 %243, label %335, label %260
-244:
-  %245 = lshr i64 %283, 32
-  %246 = icmp eq i64 %245, 0
-  br i1 %246, label %335, label %247
-247:
-  %248 = load i64, ptr %30, align 8
-  %249 = add i64 %248, -7046029254386353131
-  %250 = lshr i64 %249, 32
-  %251 = xor i64 %250, %249
-  %252 = mul i64 %251, -2960836687051489901
-  %253 = lshr i64 %252, 32
-  %254 = xor i64 %253, %252
-  %255 = mul i64 %254, -2960836687051489901
-  %256 = lshr i64 %255, 32
-  %257 = xor i64 %256, %255
-  store i64 %257, ptr %30, align 8
-  %258 = mul nuw i64 %256, %245
-  %259 = or i64 %258, 4294967295
-  br label %285
-260:
-  %261 = phi i64 [ %283, %260 ], [ 0, %237 ]
-  %262 = phi i64 [ %263, %260 ], [ 0, %237 ]
-  %263 = add nuw nsw i64 %262, 1
-  %264 = shl i64 %262, 3
-  %265 = add i64 %264, %241
-  %266 = inttoptr i64 %265 to ptr
-  store i64 %261, ptr %266, align 8
-  %267 = add i64 %264, %242
-  %268 = inttoptr i64 %267 to ptr
-  %269 = load i64, ptr %268, align 8
-  %270 = add i64 %264, %239
-  %271 = inttoptr i64 %270 to ptr
-  %272 = load i64, ptr %271, align 8
-  %273 = or i64 %272, %269
-  store i64 %273, ptr %268, align 8
-  %274 = load i64, ptr %271, align 8
-  %275 = and i64 %274, 4294967295
-  %276 = add i64 %264, %240
-  %277 = inttoptr i64 %276 to ptr
-  %278 = load i64, ptr %277, align 8
-  %279 = sub nsw i64 0, %275
-  %280 = shl i64 %278, 32
-  %281 = and i64 %280, %279
-  %282 = add i64 %275, %261
-  %283 = add i64 %282, %281
-  %284 = icmp eq i64 %238, %263
-  br i1 %284, label %244, label %260
-285:
-  %286 = phi i64 [ %295, %285 ], [ -1, %247 ]
-  %287 = phi i64 [ %288, %285 ], [ 0, %247 ]
-  %288 = add nuw nsw i64 %287, 1
-  %289 = shl i64 %287, 3
-  %290 = add i64 %289, %241
-  %291 = inttoptr i64 %290 to ptr
-  %292 = load i64, ptr %291, align 8
-  %293 = icmp ule i64 %292, %259
-  %294 = zext i1 %293 to i64
-  %295 = add nsw i64 %286, %294
-  %296 = icmp eq i64 %238, %288
-  br i1 %296, label %373, label %285
+  store i64 0, ptr %43, align 8
+  %232 = load i64, ptr %44, align 8
+  %233 = load i64, ptr %45, align 8
+  %234 = inttoptr i64 %232 to ptr
+  %235 = tail call i64 %234(i64 %6, i64 %8, i64 %233, i64 %12, i64 %10)
+  %236 = load i64, ptr %45, align 8
+  %237 = icmp sgt i64 %235, %236
+  br i1 %237, label %61, label %238
+238:
+  %239 = load i64, ptr %47, align 8
+  %240 = icmp eq i64 %239, 0
+  br i1 %240, label %243, label %241
+241:
+  %242 = add nsw i64 %239, -1
+  br label %61
+243:
+  %244 = load i64, ptr %49, align 8
+  %245 = icmp eq i64 %244, 0
+  br i1 %245, label %248, label %246
+246:
+  %247 = tail call i64 @llvm.cttz.i64(i64 %244, i1 true)
+  br label %61
+248:
+  %249 = icmp eq i64 %235, 0
+  br i1 %249, label %250, label %259
+250:
+  %251 = load i64, ptr %43, align 8
+  %252 = icmp eq i64 %251, 0
+  br i1 %252, label %253, label %259
+253:
+  %254 = load i64, ptr %51, align 8
+  %255 = icmp eq i64 %254, 0
+  br i1 %255, label %256, label %259
+256:
+  %257 = load i64, ptr %52, align 8
+  %258 = icmp eq i64 %257, 0
+  br i1 %258, label %259, label %499
+259:
+  %260 = load i64, ptr %53, align 8
+  %261 = load i64, ptr %11, align 8
+  %262 = load i64, ptr %31, align 8
+  %263 = load i64, ptr %19, align 8
+  %264 = load i64, ptr %33, align 8
+  %265 = icmp slt i64 %263, %264
+  br i1 %265, label %268, label %266
+266:
+  %267 = load i64, ptr %54, align 8
+  br label %268
+268:
+  %269 = phi i64 [ %267, %266 ], [ %262, %259 ]
+  %270 = load i64, ptr %55, align 8
+  %271 = load i64, ptr %56, align 8
+  %272 = icmp slt i64 %260, 1
+  br i1 %272, label %405, label %330
+273:
+  %274 = lshr i64 %353, 32
+  %275 = icmp eq i64 %274, 0
+  br i1 %275, label %405, label %276
+276:
+  %277 = load i64, ptr %30, align 8
+  %278 = add i64 %277, -7046029254386353131
+  %279 = lshr i64 %278, 32
+  %280 = xor i64 %279, %278
+  %281 = mul i64 %280, -2960836687051489901
+  %282 = lshr i64 %281, 32
+  %283 = xor i64 %282, %281
+  %284 = mul i64 %283, -2960836687051489901
+  %285 = lshr i64 %284, 32
+  %286 = xor i64 %285, %284
+  store i64 %286, ptr %30, align 8
+  %287 = mul nuw i64 %285, %274
+  %288 = or i64 %287, 4294967295
+  br label %355
+289:
+  %290 = shl i64 %365, 3
+  %291 = load i64, ptr %57, align 8
+  %292 = add i64 %291, %290
+  %293 = inttoptr i64 %292 to ptr
+  %294 = load i64, ptr %293, align 8
+  %295 = add nsw i64 %294, 1
+  store i64 %295, ptr %293, align 8
+  %296 = icmp eq i64 %262, 0
+  br i1 %296, label %445, label %297
 297:
-  %298 = phi i64 [ %305, %297 ], [ 0, %373 ]
-  %299 = shl nsw i64 %298, 3
-  %300 = add nsw i64 %299, %6
-  %301 = add nsw i64 %299, %392
-  %302 = inttoptr i64 %300 to ptr
-  %303 = load <4 x i64>, ptr %302, align 8
-  %304 = inttoptr i64 %301 to ptr
-  store <4 x i64> %303, ptr %304, align 8
-  %305 = add nuw nsw i64 %298, 4
-  %306 = add nuw nsw i64 %298, 8
-  %307 = icmp sgt i64 %306, %4
-  br i1 %307, label %308, label %297
-308:
-  %309 = phi i64 [ 0, %373 ], [ %305, %297 ]
-  br i1 %27, label %318, label %310
-310:
-  %311 = shl nsw i64 %309, 3
-  %312 = add nsw i64 %311, %6
-  %313 = add nsw i64 %311, %392
-  %314 = inttoptr i64 %312 to ptr
-  %315 = load <2 x i64>, ptr %314, align 8
-  %316 = inttoptr i64 %313 to ptr
-  store <2 x i64> %315, ptr %316, align 8
-  %317 = add nsw i64 %309, 2
-  br label %318
-318:
-  %319 = phi i64 [ %317, %310 ], [ %309, %308 ]
-  br i1 %29, label %393, label %320
-320:
-  %321 = shl i64 %319, 3
-  %322 = add i64 %321, %6
-  %323 = inttoptr i64 %322 to ptr
-  %324 = load i64, ptr %323, align 8
-  %325 = add i64 %321, %392
-  %326 = inttoptr i64 %325 to ptr
-  store i64 %324, ptr %326, align 8
-  br label %393
-327:
-  store i64 %428, ptr %57, align 8
-  br label %328
-328:
-  %329 = load i64, ptr %13, align 8
-  %330 = inttoptr i64 %329 to ptr
-  %331 = load i64, ptr %330, align 8
-  %332 = icmp eq i64 %331, 0
-  br i1 %332, label %333, label %433
-333:
-  %334 = phi i64 [ %428, %328 ], [ -1, %335 ]
-  br label %64
-335:
-  store i64 -1, ptr %19, align 8
-  %336 = load i64, ptr %20, align 8
-  %337 = add nsw i64 %336, 1
-  store i64 %337, ptr %20, align 8
-  %338 = load i64, ptr %13, align 8
-  %339 = inttoptr i64 %338 to ptr
-  %340 = load i64, ptr %339, align 8
-  %341 = icmp eq i64 %340, 0
-  br i1 %341, label %333, label %433
-342:
-  %343 = phi i64 [ %350, %342 ], [ 0, %70 ]
-  %344 = shl nsw i64 %343, 3
-  %345 = add nsw i64 %344, %88
-  %346 = add nsw i64 %344, %6
-  %347 = inttoptr i64 %345 to ptr
-  %348 = load <4 x i64>, ptr %347, align 8
-  %349 = inttoptr i64 %346 to ptr
-  store <4 x i64> %348, ptr %349, align 8
-  %350 = add nuw nsw i64 %343, 4
-  %351 = add nuw nsw i64 %343, 8
-  %352 = icmp sgt i64 %351, %4
-  br i1 %352, label %353, label %342
-353:
-  %354 = phi i64 [ 0, %70 ], [ %350, %342 ]
-  br i1 %27, label %363, label %355
+  %298 = add i64 %290, %262
+  %299 = inttoptr i64 %298 to ptr
+  %300 = load i64, ptr %299, align 8
+  %301 = load i64, ptr %54, align 8
+  %302 = add i64 %301, %290
+  %303 = inttoptr i64 %302 to ptr
+  %304 = load i64, ptr %303, align 8
+  %305 = icmp eq i64 %300, %304
+  br i1 %305, label %445, label %306
+306:
+  %307 = load i64, ptr %30, align 8
+  %308 = add i64 %307, -7046029254386353131
+  %309 = lshr i64 %308, 32
+  %310 = xor i64 %309, %308
+  %311 = mul i64 %310, -2960836687051489901
+  %312 = lshr i64 %311, 32
+  %313 = xor i64 %312, %311
+  %314 = mul i64 %313, -2960836687051489901
+  %315 = lshr i64 %314, 32
+  %316 = xor i64 %315, %314
+  store i64 %316, ptr %30, align 8
+  %317 = load i64, ptr %32, align 8
+  %318 = load i64, ptr %19, align 8
+  %319 = sub nsw i64 %317, %318
+  %320 = tail call i64 @llvm.smin.i64(i64 %319, i64 2147483648)
+  %321 = mul i64 %315, %320
+  %322 = lshr i64 %321, 32
+  %323 = lshr i64 %316, 30
+  %324 = and i64 %323, 3
+  %325 = tail call i64 @llvm.umin.i64(i64 %324, i64 2)
+  %326 = mul nuw nsw i64 %325, %322
+  %327 = mul nuw nsw i64 %326, %325
+  %328 = lshr i64 %327, 2
+  %329 = add nsw i64 %328, %318
+  store i64 %329, ptr %33, align 8
+  br label %445
+330:
+  %331 = phi i64 [ %353, %330 ], [ 0, %268 ]
+  %332 = phi i64 [ %333, %330 ], [ 0, %268 ]
+  %333 = add nuw nsw i64 %332, 1
+  %334 = shl i64 %332, 3
+  %335 = add i64 %334, %270
+  %336 = inttoptr i64 %335 to ptr
+  store i64 %331, ptr %336, align 8
+  %337 = add i64 %334, %271
+  %338 = inttoptr i64 %337 to ptr
+  %339 = load i64, ptr %338, align 8
+  %340 = add i64 %334, %261
+  %341 = inttoptr i64 %340 to ptr
+  %342 = load i64, ptr %341, align 8
+  %343 = or i64 %342, %339
+  store i64 %343, ptr %338, align 8
+  %344 = load i64, ptr %341, align 8
+  %345 = and i64 %344, 4294967295
+  %346 = add i64 %334, %269
+  %347 = inttoptr i64 %346 to ptr
+  %348 = load i64, ptr %347, align 8
+  %349 = sub nsw i64 0, %345
+  %350 = shl i64 %348, 32
+  %351 = and i64 %350, %349
+  %352 = add i64 %345, %331
+  %353 = add i64 %352, %351
+  %354 = icmp eq i64 %260, %333
+  br i1 %354, label %273, label %330
 355:
-  %356 = shl nsw i64 %354, 3
-  %357 = add nsw i64 %356, %88
-  %358 = add nsw i64 %356, %6
-  %359 = inttoptr i64 %357 to ptr
-  %360 = load <2 x i64>, ptr %359, align 8
-  %361 = inttoptr i64 %358 to ptr
-  store <2 x i64> %360, ptr %361, align 8
-  %362 = add nsw i64 %354, 2
-  br label %363
-363:
-  %364 = phi i64 [ %362, %355 ], [ %354, %353 ]
-  br i1 %29, label %372, label %365
-365:
-  %366 = shl i64 %364, 3
-  %367 = add i64 %366, %88
-  %368 = inttoptr i64 %367 to ptr
-  %369 = load i64, ptr %368, align 8
-  %370 = add i64 %366, %6
-  %371 = inttoptr i64 %370 to ptr
-  store i64 %369, ptr %371, align 8
-  br label %372
-372:
-  store i64 %82, ptr %30, align 8
-  store i64 0, ptr %19, align 8
-  br label %89
-373:
-  %374 = shl i64 %295, 3
-  %375 = load i64, ptr %55, align 8
-  %376 = add i64 %375, %374
-  %377 = inttoptr i64 %376 to ptr
-  %378 = load i64, ptr %377, align 8
-  %379 = add nsw i64 %378, 1
-  store i64 %379, ptr %377, align 8
-  %380 = add i64 %374, %241
-  %381 = inttoptr i64 %380 to ptr
-  %382 = load i64, ptr %381, align 8
-  %383 = and i64 %382, 4294967295
-  %384 = and i64 %257, 4294967295
-  %385 = add i64 %374, %239
-  %386 = inttoptr i64 %385 to ptr
-  %387 = load i64, ptr %386, align 8
-  %388 = and i64 %387, 4294967295
-  %389 = mul nuw i64 %388, %384
-  %390 = lshr i64 %389, 32
-  %391 = add nuw nsw i64 %390, %383
-  %392 = load i64, ptr %36, align 8
-  br i1 %25, label %297, label %308
-393:
-  %394 = mul nsw i64 %391, %23
-  %395 = add nsw i64 %394, %8
-  br i1 %25, label %396, label %407
-396:
-  %397 = phi i64 [ %404, %396 ], [ 0, %393 ]
-  %398 = shl nsw i64 %397, 3
-  %399 = add nsw i64 %398, %395
-  %400 = add nsw i64 %398, %6
-  %401 = inttoptr i64 %399 to ptr
-  %402 = load <4 x i64>, ptr %401, align 8
-  %403 = inttoptr i64 %400 to ptr
-  store <4 x i64> %402, ptr %403, align 8
-  %404 = add nuw nsw i64 %397, 4
-  %405 = add nuw nsw i64 %397, 8
-  %406 = icmp sgt i64 %405, %4
-  br i1 %406, label %407, label %396
-407:
-  %408 = phi i64 [ 0, %393 ], [ %404, %396 ]
-  br i1 %27, label %417, label %409
-409:
-  %410 = shl nsw i64 %408, 3
-  %411 = add nsw i64 %410, %395
-  %412 = add nsw i64 %410, %6
-  %413 = inttoptr i64 %411 to ptr
-  %414 = load <2 x i64>, ptr %413, align 8
-  %415 = inttoptr i64 %412 to ptr
-  store <2 x i64> %414, ptr %415, align 8
-  %416 = add nsw i64 %408, 2
-  br label %417
-417:
-  %418 = phi i64 [ %416, %409 ], [ %408, %407 ]
-  br i1 %29, label %426, label %419
-419:
-  %420 = shl i64 %418, 3
-  %421 = add i64 %420, %395
-  %422 = inttoptr i64 %421 to ptr
-  %423 = load i64, ptr %422, align 8
-  %424 = add i64 %420, %6
-  %425 = inttoptr i64 %424 to ptr
-  store i64 %423, ptr %425, align 8
-  br label %426
-426:
-  %427 = load i64, ptr %19, align 8
-  %428 = add nsw i64 %427, 1
-  store i64 %428, ptr %19, align 8
-  %429 = load i64, ptr %56, align 8
-  %430 = add nsw i64 %429, 1
-  store i64 %430, ptr %56, align 8
-  %431 = load i64, ptr %57, align 8
-  %432 = icmp slt i64 %427, %431
-  br i1 %432, label %328, label %327
+  %356 = phi i64 [ %365, %355 ], [ -1, %276 ]
+  %357 = phi i64 [ %358, %355 ], [ 0, %276 ]
+  %358 = add nuw nsw i64 %357, 1
+  %359 = shl i64 %357, 3
+  %360 = add i64 %359, %270
+  %361 = inttoptr i64 %360 to ptr
+  %362 = load i64, ptr %361, align 8
+  %363 = icmp ule i64 %362, %288
+  %364 = zext i1 %363 to i64
+  %365 = add nsw i64 %356, %364
+  %366 = icmp eq i64 %260, %358
+  br i1 %366, label %289, label %355
+367:
+  %368 = phi i64 [ %375, %367 ], [ 0, %445 ]
+  %369 = shl nsw i64 %368, 3
+  %370 = add nsw i64 %369, %6
+  %371 = add nsw i64 %369, %458
+  %372 = inttoptr i64 %370 to ptr
+  %373 = load <4 x i64>, ptr %372, align 8
+  %374 = inttoptr i64 %371 to ptr
+  store <4 x i64> %373, ptr %374, align 8
+  %375 = add nuw nsw i64 %368, 4
+  %376 = add nuw nsw i64 %368, 8
+  %377 = icmp sgt i64 %376, %4
+  br i1 %377, label %378, label %367
+378:
+  %379 = phi i64 [ 0, %445 ], [ %375, %367 ]
+  br i1 %27, label %388, label %380
+380:
+  %381 = shl nsw i64 %379, 3
+  %382 = add nsw i64 %381, %6
+  %383 = add nsw i64 %381, %458
+  %384 = inttoptr i64 %382 to ptr
+  %385 = load <2 x i64>, ptr %384, align 8
+  %386 = inttoptr i64 %383 to ptr
+  store <2 x i64> %385, ptr %386, align 8
+  %387 = add nsw i64 %379, 2
+  br label %388
+388:
+  %389 = phi i64 [ %387, %380 ], [ %379, %378 ]
+  br i1 %29, label %459, label %390
+390:
+  %391 = shl i64 %389, 3
+  %392 = add i64 %391, %6
+  %393 = inttoptr i64 %392 to ptr
+  %394 = load i64, ptr %393, align 8
+  %395 = add i64 %391, %458
+  %396 = inttoptr i64 %395 to ptr
+  store i64 %394, ptr %396, align 8
+  br label %459
+397:
+  store i64 %494, ptr %59, align 8
+  br label %398
+398:
+  %399 = load i64, ptr %13, align 8
+  %400 = inttoptr i64 %399 to ptr
+  %401 = load i64, ptr %400, align 8
+  %402 = icmp eq i64 %401, 0
+  br i1 %402, label %403, label %499
+403:
+  %404 = phi i64 [ %494, %398 ], [ -1, %405 ]
+  br label %66
+405:
+  store i64 -1, ptr %19, align 8
+  %406 = load i64, ptr %20, align 8
+  %407 = add nsw i64 %406, 1
+  store i64 %407, ptr %20, align 8
+  %408 = load i64, ptr %13, align 8
+  %409 = inttoptr i64 %408 to ptr
+  %410 = load i64, ptr %409, align 8
+  %411 = icmp eq i64 %410, 0
+  br i1 %411, label %403, label %499
+412:
+  %413 = phi i64 [ %420, %412 ], [ 0, %72 ]
+  %414 = shl nsw i64 %413, 3
+  %415 = add nsw i64 %414, %90
+  %416 = add nsw i64 %414, %6
+  %417 = inttoptr i64 %415 to ptr
+  %418 = load <4 x i64>, ptr %417, align 8
+  %419 = inttoptr i64 %416 to ptr
+  store <4 x i64> %418, ptr %419, align 8
+  %420 = add nuw nsw i64 %413, 4
+  %421 = add nuw nsw i64 %413, 8
+  %422 = icmp sgt i64 %421, %4
+  br i1 %422, label %423, label %412
+423:
+  %424 = phi i64 [ 0, %72 ], [ %420, %412 ]
+  br i1 %27, label %433, label %425
+425:
+  %426 = shl nsw i64 %424, 3
+  %427 = add nsw i64 %426, %90
+  %428 = add nsw i64 %426, %6
+  %429 = inttoptr i64 %427 to ptr
+  %430 = load <2 x i64>, ptr %429, align 8
+  %431 = inttoptr i64 %428 to ptr
+  store <2 x i64> %430, ptr %431, align 8
+  %432 = add nsw i64 %424, 2
+  br label %433
 433:
-  %434 = phi i64 [ %62, %59 ], [ 1, %3 ], [ 1, %335 ], [ 6, %234 ], [ 1, %328 ], [ 0, %67 ]
-  ret i64 %434
+  %434 = phi i64 [ %432, %425 ], [ %424, %423 ]
+  br i1 %29, label %442, label %435
+435:
+  %436 = shl i64 %434, 3
+  %437 = add i64 %436, %90
+  %438 = inttoptr i64 %437 to ptr
+  %439 = load i64, ptr %438, align 8
+  %440 = add i64 %436, %6
+  %441 = inttoptr i64 %440 to ptr
+  store i64 %439, ptr %441, align 8
+  br label %442
+442:
+  store i64 %84, ptr %30, align 8
+  store i64 0, ptr %19, align 8
+  %443 = load i64, ptr %31, align 8
+  %444 = icmp eq i64 %443, 0
+  br i1 %444, label %111, label %91
+445:
+  %446 = add i64 %290, %270
+  %447 = inttoptr i64 %446 to ptr
+  %448 = load i64, ptr %447, align 8
+  %449 = and i64 %448, 4294967295
+  %450 = and i64 %286, 4294967295
+  %451 = add i64 %290, %261
+  %452 = inttoptr i64 %451 to ptr
+  %453 = load i64, ptr %452, align 8
+  %454 = and i64 %453, 4294967295
+  %455 = mul nuw i64 %454, %450
+  %456 = lshr i64 %455, 32
+  %457 = add nuw nsw i64 %456, %449
+  %458 = load i64, ptr %39, align 8
+  br i1 %25, label %367, label %378
+459:
+  %460 = mul nsw i64 %457, %23
+  %461 = add nsw i64 %460, %8
+  br i1 %25, label %462, label %473
+462:
+  %463 = phi i64 [ %470, %462 ], [ 0, %459 ]
+  %464 = shl nsw i64 %463, 3
+  %465 = add nsw i64 %464, %461
+  %466 = add nsw i64 %464, %6
+  %467 = inttoptr i64 %465 to ptr
+  %468 = load <4 x i64>, ptr %467, align 8
+  %469 = inttoptr i64 %466 to ptr
+  store <4 x i64> %468, ptr %469, align 8
+  %470 = add nuw nsw i64 %463, 4
+  %471 = add nuw nsw i64 %463, 8
+  %472 = icmp sgt i64 %471, %4
+  br i1 %472, label %473, label %462
+473:
+  %474 = phi i64 [ 0, %459 ], [ %470, %462 ]
+  br i1 %27, label %483, label %475
+475:
+  %476 = shl nsw i64 %474, 3
+  %477 = add nsw i64 %476, %461
+  %478 = add nsw i64 %476, %6
+  %479 = inttoptr i64 %477 to ptr
+  %480 = load <2 x i64>, ptr %479, align 8
+  %481 = inttoptr i64 %478 to ptr
+  store <2 x i64> %480, ptr %481, align 8
+  %482 = add nsw i64 %474, 2
+  br label %483
+483:
+  %484 = phi i64 [ %482, %475 ], [ %474, %473 ]
+  br i1 %29, label %492, label %485
+485:
+  %486 = shl i64 %484, 3
+  %487 = add i64 %486, %461
+  %488 = inttoptr i64 %487 to ptr
+  %489 = load i64, ptr %488, align 8
+  %490 = add i64 %486, %6
+  %491 = inttoptr i64 %490 to ptr
+  store i64 %489, ptr %491, align 8
+  br label %492
+492:
+  %493 = load i64, ptr %19, align 8
+  %494 = add nsw i64 %493, 1
+  store i64 %494, ptr %19, align 8
+  %495 = load i64, ptr %58, align 8
+  %496 = add nsw i64 %495, 1
+  store i64 %496, ptr %58, align 8
+  %497 = load i64, ptr %59, align 8
+  %498 = icmp slt i64 %493, %497
+  br i1 %498, label %398, label %397
+499:
+  %500 = phi i64 [ %64, %61 ], [ 1, %3 ], [ 1, %405 ], [ 6, %256 ], [ 1, %398 ], [ 0, %69 ]
+  ret i64 %500
 }
+declare i64 @llvm.smin.i64(i64, i64)
+declare i64 @llvm.umin.i64(i64, i64)
 declare i64 @llvm.smax.i64(i64, i64)
