@@ -14,6 +14,7 @@ from spectrace.core.report.display import Display
 from spectrace.core.spec.typed import types
 from spectrace.drivers.models.spec_shapes import TypedShape
 from spectrace.drivers.values import snapshot, to_json
+from spectrace.testing import Driver
 
 SPEC = """protocol shapes
 sort Node
@@ -117,3 +118,23 @@ def test_a_snapshot_copies_data_and_shares_other_objects():
     copied = snapshot(message)
     message["entries"][0].by.append(2)
     assert copied == {"entries": [Entry(1, [node])]}
+
+
+@pytest.mark.parametrize("language", ["spec", "tla"])
+def test_the_entry_that_differs_in_a_nested_map_is_named(language, tmp_path):
+    grid = "{i: {j: 0 for j in 0..1} for i in 0..1}"
+    declaration = f"var grid: map 0..1 -> map 0..1 -> 0..5 = {grid}"
+    (tmp_path / "G.spec").write_text(f"protocol G\n{declaration}\naction Next\n    grid := grid\n")
+    init = r"Init == grid = [i \in {0, 1} |-> [j \in {0, 1} |-> 0]]"
+    body = f"VARIABLE grid\n{init}\nNext == UNCHANGED grid"
+    (tmp_path / "G.tla").write_text(f"---- MODULE G ----\n{body}\n====\n")
+    (tmp_path / "G.cfg").write_text("INIT Init NEXT Next")
+
+    class Grid(Driver, spec=tmp_path / f"G.{language}"):
+        skip = ("Next",)
+
+        def observe(self):
+            return {"grid": {0: {0: 0, 1: 0}, 1: {0: 4, 1: 0}}}
+
+    failure = spectrace.drive(Grid, saved=False).failure
+    assert (failure.text, failure.expected, failure.actual) == ("`grid[1][0]` differs", "0", "4")

@@ -48,11 +48,11 @@ def test_a_driver_gets_early_and_late_crashes(spec):
 @pytest.mark.parametrize("engine", ["native", "python"])
 def test_simulate_crashes_late_unless_the_fault_has_a_weight(spec, engine):
     options = {"sizes": {"limit": 40}, "traces": 30, "depth": 60, "seed": 1, "engine": engine}
-    assert spectrace.simulate(spec, **options).property == "LosesLittle"
-    assert spectrace.simulate(spec, weights={"crash Meter": 1}, **options).property is None
+    assert spectrace.simulate(spec, **options).exit == 12
+    assert spectrace.simulate(spec, weights={"crash Meter": 1}, **options).exit == 0
 
 
 @pytest.mark.slow
 def test_a_swarm_crashes_late(spec):
-    options = {"sizes": {"limit": 40}, "traces": 200, "depth": 60, "seed": 1, "threads": 1}
-    assert spectrace.simulate(spec, swarm=True, **options).property == "LosesLittle"
+    options = {"sizes": {"limit": 40}, "traces": 20_000, "depth": 60, "seed": 1, "threads": 1}
+    assert spectrace.simulate(spec, swarm=True, **options).exit == 12

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
+from spectrace.testing import action
 
 ROOT = Path(__file__).parents[2]
 MIRROR = ROOT / "tests" / "support" / "mirror" / "mirror.spec"
@@ -148,6 +149,37 @@ def test_an_action_that_no_file_takes_is_listed(tmp_path):
 def test_mistakes(options, text, tmp_path):
     with pytest.raises(spectrace.UsageError, match=text):
         spectrace.drive(MIRROR, **{"write_tour": tmp_path, **options})
+
+
+@pytest.mark.parametrize("language", ["spec", "tla"])
+def test_walks_are_written_for_a_graph_that_is_too_large(shelves, language, tmp_path):
+    driver = type(
+        "Shelf", (shelves[language],), {"skip": (), "Look": action("Look")(lambda _: None)}
+    )
+    file = shelves["tla"]._target.spec
+    file = file if language == "tla" else file.with_name("shelf.spec")
+    options = {"write_tour": tmp_path, "max_transitions": 10, "steps": 25, "depth": 10}
+    with pytest.raises(spectrace.UsageError, match="more than 10 transitions") as refusal:
+        spectrace.drive(file, **options)
+    assert "--no-tour" in refusal.value.hint
+    written = spectrace.drive(file, tour=False, **options)
+    assert (written.steps, len(written.files), written.transitions) == (25, 3, None)
+    assert spectrace.drive(driver, replay=written.files[0]).reproduced
+
+
+@pytest.mark.parametrize(
+    ("limits", "text"),
+    [
+        ({"max_transitions": 50}, "more than 50 transitions"),
+        ({"max_transitions": 10**12, "time_limit": 0.05}, "time limit"),
+    ],
+)
+def test_the_limits_apply_within_one_state(limits, text, tmp_path):
+    body = "EXTENDS Naturals\nVARIABLE n\nInit == n = 0\nNext == \\E k \\in 1..90000000: n' = k"
+    (tmp_path / "Wide.tla").write_text(f"---- MODULE Wide ----\n{body}\n====\n")
+    (tmp_path / "Wide.cfg").write_text("INIT Init NEXT Next")
+    with pytest.raises(spectrace.UsageError, match=text):
+        spectrace.drive(tmp_path / "Wide.tla", write_tour=tmp_path / "out", **limits)
 
 
 def test_config_replaces_that_of_the_driver(shelves, tmp_path):

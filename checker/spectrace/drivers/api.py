@@ -126,13 +126,14 @@ def drive(
     options = DriveOptions(seed, steps, depth, tour, max_transitions, time_limit, shrink)
     if write_tour is not None:
         has_driver = isinstance(driver, type) or names_python_file(str(driver))
-        if has_driver or command or threads or replay is not None or not tour:
-            hint = "leave out the driver, the command, --replay, --threads and --no-tour"
+        if has_driver or command or threads or replay is not None:
+            hint = "leave out the driver, the command, --replay and --threads"
             raise UsageError("--write-tour takes only a spec, and runs no code", hint)
         with limit_loading(time_limit):
             spec = open_driven(driver, instance, sizes, _list_faults(faults), config=config)
         written = write_files(spec, Path(write_tour), options, started)
-        written.add_not_checked(*_list_idle_options({"steps": steps, "seed": seed}, "write_tour"))
+        unused = {"steps": steps, "seed": seed} if tour else {}
+        written.add_not_checked(*_list_idle_options(unused, "write_tour"))
         # Only a `.spec` file has a `source`. A TLA+ module declares its gaps in its configuration.
         where = DeclaredIn.INSTANCE if spec.source else DeclaredIn.CONFIGURATION
         written.declare_intended(spec.machine.intended, where)

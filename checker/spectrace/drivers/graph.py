@@ -30,7 +30,7 @@ from typing import Any
 from spectrace.core.interface.errors import UnsupportedError, UsageError
 from spectrace.core.interface.machine import Key, search_breadth_first
 from spectrace.drivers.methods import RESULT, DriverMethods
-from spectrace.drivers.models.machine import Label, Message, Signature
+from spectrace.drivers.models.machine import DrivenModel, Label, Message, Signature
 
 MAX_INITIAL_STATES = 100_000
 REFUSED_SUFFIX = ", which the spec refuses"  # ends the text of such an input
@@ -142,18 +142,24 @@ class Situation:
         return [input for input in self.inputs if input not in self.results]
 
 
+def list_starts(spec: DrivenModel, limit: int = MAX_INITIAL_STATES) -> list[Key]:
+    """Returns the initial states. Raises an error if there are none, or more than `limit`."""
+    starts = list(islice(search_breadth_first(spec.table.initial(), lambda _: ()), limit + 1))
+    if not starts:
+        raise UsageError(f"{spec.name} has no initial state")
+    if len(starts) > limit:
+        text = f"{spec.name} has more than {limit:,} initial states"
+        raise UnsupportedError(text, "drive a smaller instance")
+    return starts
+
+
 class InputGraph:
     """The nodes and situations that one run has met so far."""
 
     def __init__(self, methods: DriverMethods) -> None:
         self.spec = spec = methods.spec
         self.methods = methods
-        self.starts = list(dict.fromkeys(islice(spec.table.initial(), MAX_INITIAL_STATES + 1)))
-        if not self.starts:
-            raise UsageError(f"{spec.name} has no initial state")
-        if len(self.starts) > MAX_INITIAL_STATES:
-            text = f"{spec.name} has more than {MAX_INITIAL_STATES:,} initial states"
-            raise UnsupportedError(text, "drive a smaller instance")
+        self.starts = list_starts(spec)
         self.nodes: dict[Key, Node] = {}
         self.situations: dict[Hashable, Situation] = {}
         """The situations so far, except the `situation` that each node has for itself."""

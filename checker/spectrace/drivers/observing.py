@@ -23,6 +23,7 @@ from spectrace.drivers.models.shapes import Value
 from spectrace.drivers.values import fingerprint, is_blank, is_plain
 
 MAX_REMEMBERED = 100_000  # values of each variable
+MAX_WHOLE = 60  # characters of a value that is shown whole if a part of it differs
 _NEW = object()  # in place of the fingerprint of a value that has none yet
 
 
@@ -51,13 +52,16 @@ class Observer:
             for name in self.observed.keys() - self.changed:
                 self.observed[name][1].clear()  # a value that was no change may be one now
 
-    def compare(self, observation: Mapping[str, Any], key: Key, is_first: bool) -> Mismatch | None:
+    def compare(
+        self, observation: Mapping[str, Any], key: Key, is_first: bool, is_detailed: bool = False
+    ) -> Mismatch | None:
         """Returns the mismatch of the first variable that differs from the state `key`, or None.
 
         A value that cannot be converted is a mismatch if it is of the right kind, such as an
         unknown name of a process. Any other raises DriverError.
 
         is_first: no step was taken yet, so both are taken for the driver's fault.
+        is_detailed: name the entry that differs in a nested or long value. That is slow.
         """
         difference = None
         for name, given in observation.items():
@@ -75,11 +79,18 @@ class Observer:
                     raise DriverError(text, hint) from None
                 return Mismatch(text, variable.shape.show(expected), show_plain(given))
             if actual != expected:
-                shown = map(variable.shape.show, (expected, actual))
-                difference = difference or Mismatch(f"`{name}` differs", *shown)
+                difference = difference or self._describe(name, key, actual, is_detailed)
             else:
                 self.converted[name] = (given, expected, known is _NEW)
         return difference
+
+    def _describe(self, name: str, key: Key, actual: Value, is_detailed: bool) -> Mismatch:
+        variable = self.spec.variables[name]
+        shown = [variable.shape.show(value) for value in (variable.read(key), actual)]
+        for change in self.spec.list_differences(key, name, actual) if is_detailed else ():
+            if len(shown[0]) > MAX_WHOLE or change.path.count("[") > 1:
+                return Mismatch(f"`{change.path}` differs", change.old, change.new)
+        return Mismatch(f"`{name}` differs", *shown)
 
     def learn(self) -> int:
         """Takes the converted values of a step that was right. Returns how many are blank."""

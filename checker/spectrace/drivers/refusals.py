@@ -48,7 +48,8 @@ MAX_WAITING = 2  # calls that the code keeps at one time; each multiplies the ca
 RULES = {  # by the kind of a refused input
     "handler": "the code has to ignore such a message, or keep it until the spec accepts it",
     "request": "the code has to refuse such a request, or keep it until the spec takes it",
-    "action": "a timer that fires late has to change nothing",
+    "action": "a timer that fires late has to change nothing; if the code has cancelled it, the "
+    "driver's method has to test for that",
 }
 BUSY = "its node has another request and neither is `concurrent`"
 

@@ -118,7 +118,7 @@ def read_script(methods: DriverMethods, source: Any) -> Script:
         path = _find_path(spec, spec.presenter.read_trace(trace).states, trace.steps)
     if isinstance(source, Result) and source.verdict in ("violated", "deadlock"):
         return Script(path, source.property or "deadlock", source.exit)
-    found = list_violations(spec.machine, list(map(spec.table.state, _list_keys(path))))
+    found = list_violations(spec.machine, list(map(spec.table.state, list_keys(path))))
     if not found:
         return Script(path, None, Exit.OK)
     return Script(path, found[0].property, Exit.FAULT if found[0].is_fault else Exit.VIOLATED)
@@ -221,7 +221,7 @@ def _identify(step: Step) -> tuple[object, ...]:
     return action, step.process, step.choices, step.received
 
 
-def _list_keys(path: KeyPath) -> list[Key]:
+def list_keys(path: KeyPath) -> list[Key]:
     first, edges = path
     return [first, *(key for _, key in edges)]
 
@@ -251,7 +251,7 @@ def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:
     inputs: list[AbstractInput] = []
     # A request that only reads is no step of the path, so those of a record are inserted.
     reads = _list_recorded_reads(graph)
-    keys = _list_keys(script.path)
+    keys = list_keys(script.path)
     for position, (number, _) in enumerate(edges):
         inputs += reads.get(position, [])
         label, input = graph.classify(number)
@@ -288,5 +288,5 @@ def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:
     last = keys[-1]
     # Each link ends a path of the spec that explains what the code has done. The code may have gone
     # on by itself after the trace, so the last state may be anywhere on such a path.
-    has_arrived = any(last in _list_keys(link.path()) for link in behaviour.links)
+    has_arrived = any(last in list_keys(link.path()) for link in behaviour.links)
     return behaviour, has_arrived and not remaining and behaviour.error is None

@@ -98,7 +98,7 @@ class Stopwatch:
         self._seconds = seconds
         self._clock = started
         self.end_phase("start")
-        self._end = self._clock + (math.inf if limit is None else limit)
+        self.end = None if limit is None else self._clock + limit
 
     def end_phase(self, name: str) -> None:
         now = perf_counter()
@@ -106,7 +106,7 @@ class Stopwatch:
         self._clock = now
 
     def has_run_out(self) -> bool:
-        return perf_counter() > self._end
+        return self.end is not None and perf_counter() > self.end
 
 
 class Runner:

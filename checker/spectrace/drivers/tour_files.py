@@ -4,7 +4,7 @@ Each file is one path from an initial state, in ITF, the JSON format for traces 
 Quint. Together they take every transition, which makes them a *tour*. A path goes by a shortest way
 to a state with an untaken transition, and continues while further ones are near. The tour of a
 driver (strategies.py) does the same, but has to follow the choices of the code; here the files make
-them all.
+them all. For a graph that is too large for that, the files can be random walks instead.
 
 The files follow `quint run --mbt`: a state names the action that has led to it, and has an option
 for every argument of any action, its *picks*. After `Prepare(r1)`, the pick for its parameter is
@@ -18,6 +18,7 @@ if its step leaves the instance's bound. A `KeyPath` is a pair of the first key 
 from __future__ import annotations
 
 import json
+import random
 import re
 from collections import defaultdict
 from collections.abc import Iterator
@@ -30,14 +31,17 @@ from spectrace.core.interface.errors import StopCause, UsageError
 from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.machine import Key
 from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
+from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline
+from spectrace.drivers.graph import MAX_INITIAL_STATES, AbstractInput, Situation, list_starts
 from spectrace.drivers.models.machine import DrivenModel, KeyPath
 from spectrace.drivers.models.tla import DrivenTla
-from spectrace.drivers.replay import ACTION, PICKS, convert_units, encode_step
+from spectrace.drivers.replay import ACTION, PICKS, convert_units, encode_step, list_keys
 from spectrace.drivers.result import DriveResult
 from spectrace.drivers.runner import DriveOptions, Stopwatch
-from spectrace.drivers.strategies import MAX_NEARBY
+from spectrace.drivers.strategies import MAX_NEARBY, Walker
 
 NONE = {"tag": "None", "value": {"#tup": []}}
+OUT_OF_TIME = "the time limit was reached before the tour was planned"
 FILE_NAME = re.compile(r"tour_\d{6}\.itf\.json")
 
 Edge = tuple[int, Key]  # the number of a label, and the key of the next state
@@ -59,26 +63,69 @@ class WrittenTour(DriveResult):
         return {**super().data(), "files": list(map(str, self.files))}
 
 
+def _expand(spec: DrivenModel, key: Key, limit: int) -> list[Edge]:
+    """The edges of a state within the bound. Raises UsageError if it has more than `limit`."""
+    if spec.has_more_successors(key, limit):
+        text = f"{spec.title} has more than {limit:,} transitions from one state"
+        raise UsageError(text, "choose a smaller instance, or raise --max-transitions")
+    return [edge for edge in spec.table.expand(key) if not spec.table.labels[edge[0]].beyond]
+
+
+class RandomPaths:
+    """Random walks of `options.steps` steps in all. It has the members of a `Tour`."""
+
+    size = None
+
+    def __init__(self, spec: DrivenModel, options: DriveOptions) -> None:
+        self.spec = spec
+        self.options = options
+        self.edges: dict[Key, list[Edge]] = {}
+        self._paths: list[KeyPath] = []
+        rng = random.Random(options.seed)
+        starts = list_starts(spec)
+        left = options.steps
+        while left > 0:
+            first = rng.choice(starts)
+            edges = list(self._walk(first, Walker(rng, min(left, options.depth))))
+            self._paths.append((first, edges))
+            left -= max(1, len(edges))
+
+    def _walk(self, key: Key, walker: Walker) -> Iterator[Edge]:
+        spec = self.spec
+        while True:
+            if key not in self.edges:
+                self.edges[key] = _expand(spec, key, self.options.max_transitions)
+            inputs = {
+                AbstractInput(None, (), "", spec.find_signature(e[0])): e for e in self.edges[key]
+            }
+            chosen = walker(Situation((), tuple(inputs), False, {}), False)
+            if chosen is None:
+                return
+            yield inputs[chosen]
+            _, key = inputs[chosen]
+
+    def list_paths(self, depth: int) -> Iterator[KeyPath]:
+        return iter(self._paths)
+
+
 class Tour:
     """The whole graph of a spec within its bound. Raises UsageError if it is too large."""
 
     def __init__(self, spec: DrivenModel, max_transitions: int, stopwatch: Stopwatch) -> None:
-        table = spec.table
         self.edges: dict[Key, list[Edge]] = {}
         self.size = 0
+        queue = list_starts(spec, max(max_transitions, MAX_INITIAL_STATES))
         # For each state, the state and the label before it on a shortest way; None at the start.
-        self._parents: dict[Key, tuple[Key, int] | None] = dict.fromkeys(table.initial())
-        if not self._parents:
-            raise UsageError(f"{spec.name} has no initial state")
-        queue = list(self._parents)
+        self._parents: dict[Key, tuple[Key, int] | None] = dict.fromkeys(queue)
         for key in queue:
-            self.edges[key] = [e for e in table.expand(key) if not table.labels[e[0]].beyond]
+            self.edges[key] = _expand(spec, key, max_transitions)
             self.size += len(self.edges[key])
             if self.size > max_transitions:
                 text = f"{spec.title} has more than {max_transitions:,} transitions"
-                raise UsageError(text, "choose a smaller instance, or raise --max-transitions")
+                hint = "--no-tour writes random walks instead; or raise --max-transitions"
+                raise UsageError(text, hint)
             if stopwatch.has_run_out():
-                raise UsageError("the time limit was reached before the tour was planned")
+                raise UsageError(OUT_OF_TIME)
             for number, target in self.edges[key]:
                 if target not in self._parents:
                     self._parents[target] = key, number
@@ -130,7 +177,7 @@ class Tour:
 class TourEncoder:
     """Converts the paths of a tour to ITF. Each state and each step is encoded only once."""
 
-    def __init__(self, spec: DrivenModel, tour: Tour) -> None:
+    def __init__(self, spec: DrivenModel, tour: Tour | RandomPaths) -> None:
         numbers = {number for edges in tour.edges.values() for number, _ in edges}
         # For each label, this has the name of its action and its picks in ITF.
         steps = {number: encode_step(spec, number) for number in numbers}
@@ -211,12 +258,22 @@ def write_files(
     spec: DrivenModel, folder: Path, options: DriveOptions, started: float
 ) -> WrittenTour:
     """Replaces the tour in a folder, and returns what it covers. Raises UsageError."""
-    result = WrittenTour("done", spec.title, "the tour", 0, spec.coverage, folder=folder)
+    result = WrittenTour("done", spec.title, "the tour", options.seed, spec.coverage, folder=folder)
     stopwatch = Stopwatch(result.seconds, started, options.time_limit)
-    tour = Tour(spec, options.max_transitions, stopwatch)
-    encoder = TourEncoder(spec, tour)
+    try:
+        with enforce_deadline(stopwatch.end):  # a single state may take any time
+            tour = (
+                Tour(spec, options.max_transitions, stopwatch)
+                if options.tour
+                else RandomPaths(spec, options)
+            )
+            encoder = TourEncoder(spec, tour)
+    except TimeLimitExceeded:
+        raise UsageError(OUT_OF_TIME) from None
     _clear_folder(folder)
+    written: set[tuple[Key, int]] = set()  # each transition, as its source and its label
     for path in tour.list_paths(options.depth):
+        written.update(zip(list_keys(path), (number for number, _ in path[1])))
         result.behaviours += 1
         result.steps += len(path[1])
         result.files.append(folder / f"tour_{result.behaviours:06}.itf.json")
@@ -224,14 +281,10 @@ def write_files(
         if stopwatch.has_run_out():
             result.verdict, result.stopped_by = "inconclusive", StopCause.TIME
             break
-    # Count the edges that the files have, which are all unless the time ran out. `record` adds one
-    # to `spec.coverage`, and `taken` collects the signatures of their actions.
-    taken = set()
-    for key, edges in tour.edges.items():
-        for number, _ in set(edges).difference(tour.untaken[key]):
-            spec.record(key, number)
-            taken.add(spec.signatures[spec.table.labels[number].action])
-            result.transitions_taken += 1
+    for key, number in written:
+        spec.record(key, number)
+    taken = {spec.find_signature(number) for _, number in written}
+    result.transitions_taken = len(written)
     result.transitions = tour.size
     result.coverage = spec.coverage
     for signature in spec.actions:

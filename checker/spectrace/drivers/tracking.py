@@ -247,7 +247,9 @@ class Candidates:
             return
         if len(self.links) > 1:
             self._select_by_variables(observation)
-        elif mismatch := self.observer.compare(observation, self.links[0].node.key, self.is_first):
+        elif mismatch := self.observer.compare(
+            observation, self.links[0].node.key, self.is_first, is_detailed=True
+        ):
             raise mismatch
 
     def _compare_replies(self, session: Session) -> None:

@@ -50,6 +50,7 @@ if TYPE_CHECKING:
         Inspector,
         is_level,
         reads_history,
+        rehearse,
         silence,
     )
 

@@ -27,7 +27,11 @@ FLAGS = [
     Flag("--no-tour", "Do not take every transition after the walks."),
     Flag("--max-transitions N", "With more transitions, guided walks replace the tour.", least=0),
     Flag("--replay FILE", "Take only the steps of this trace, or record of `run`.", kind=Path),
-    Flag("--write-tour FOLDER", "Run no code, but write the tour as ITF files.", kind=Path),
+    Flag(
+        "--write-tour FOLDER",
+        "Only write the tour (or --no-tour: walks) as ITF files.",
+        kind=Path,
+    ),
     Flag("--threads N", "Let the calls of N threads overlap.", kind=int),
     Flag("--schedules N", "Schedules to try with --threads (default 2,000).", kind=int),
     Flag("--no-shrink", "Do not shorten a failure."),

@@ -28,7 +28,7 @@ from spectrace.core.interface.machine import (
 )
 from spectrace.core.interface.reports import NotChecked
 from spectrace.core.interface.search import Trace
-from spectrace.core.interface.spec import Rec, State
+from spectrace.core.interface.spec import Rec, State, StateChange
 from spectrace.drivers.models.shapes import Shape, Value
 
 KeyPath = tuple[Key, Sequence[tuple[int, Key]]]  # the start, then numbers of labels and targets
@@ -138,6 +138,13 @@ class DrivenModel(ABC):
     @abstractmethod
     def make_label(self, number: int) -> Label: ...
 
+    def find_signature(self, number: int) -> Signature:
+        return self.signatures[self.table.labels[number].action]
+
+    def has_more_successors(self, key: Key, limit: int) -> bool:
+        """Is a state known to have too many successors, without listing them all?"""
+        return False
+
     def list_omissions(self) -> Sequence[NotChecked]:
         """What the files supply, and the instance has left out."""
         return self.presenter.omissions
@@ -178,6 +185,13 @@ class DrivenModel(ABC):
     @abstractmethod
     def encode_arguments(self, label: Label) -> dict[str, Any]:
         """All that selects a step of an action, by name, as values of ITF."""
+
+    def list_differences(self, key: Key, name: str, actual: Value) -> list[StateChange]:
+        """The innermost entries in which the code's value of a variable differs from a state's."""
+        state = self.table.state(key)
+        with suppress(KeyError):  # the code gives only some entries of a map with a huge range
+            return self.presenter.list_changes(state, {**state, name: actual})
+        return []
 
     def describe_message(self, message: Message, with_sender: bool) -> str:
         return message.name

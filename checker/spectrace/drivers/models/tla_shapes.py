@@ -28,7 +28,7 @@ from spectrace.drivers.models.shapes import Record
 class Different:
     """A value of the code that is not the expected one."""
 
-    text: str
+    given: Any
 
 
 class TlaShape:
@@ -36,13 +36,15 @@ class TlaShape:
 
     def __init__(self, display: TlaDisplay, evaluator: Evaluator) -> None:
         self._display = display
-        self._reader = PlainReader(evaluator, is_strict=True)
+        self.reader = PlainReader(evaluator, is_strict=True)
 
     def show(self, value: Value) -> str:
-        return value.text if isinstance(value, Different) else self._display.value(value)
+        return (
+            show_plain(value.given) if isinstance(value, Different) else self._display.value(value)
+        )
 
     def from_plain(self, given: Any, like: Value = None) -> Value:
-        return like if self._reader.matches(given, like) else Different(show_plain(given))
+        return like if self.reader.matches(given, like) else Different(given)
 
     def to_plain(self, value: Value) -> Any:
         match value := expand(value):
