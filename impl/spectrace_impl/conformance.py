@@ -319,6 +319,22 @@ class FollowedService:
 
     # ── the history ──
 
+    def list_reply_types(self, name: str) -> list[types.Type | None]:
+        answers = [x for x in self.interface.requests[name].endings if x.status is Status.OK]
+        return [x.value.type if x.value else None for x in answers]
+
+    def is_in_history(self, name: str) -> bool:
+        return bool(self.interface.object and self.interface.requests[name].in_history)
+
+    def record(self, opened: OpenCalls, call: Call, ending: Ending | None) -> OpenCalls:
+        if ending and ending.status == "ok":
+            self._answered.add(call.name)
+        return replace(opened, past=self._extend_history(opened, call, ending, 0))
+
+    @property
+    def has_checked_history(self) -> bool:
+        return bool(self._linearizable)
+
     def _extend_history(
         self, opened: OpenCalls, call: Call, ending: Ending | None, position: int
     ) -> Any:
@@ -328,8 +344,7 @@ class FollowedService:
         start. An event is (call, ending, position), where the ending is None for a begin. It is
         checked against `interface.object`, the sequential object that the settings name, if any.
         """
-        is_operation = self.interface.object and self.interface.requests[call.name].in_history
-        if self._missing or not is_operation:
+        if self._missing or not self.is_in_history(call.name):
             return opened.past
         return opened.past, (Call(call.name, call.me, call.arguments, call.id), ending, position)
 
@@ -364,7 +379,7 @@ class FollowedService:
         violation, omissions = history.check()
         # The culprit is the pair (node, key) of the call whose reply was refuted.
         if history.culprit:
-            text = f"the replies follow the spec, but not its `object`: {violation}"
+            text = f"the replies contradict the settings' `object`: {violation}"
             return positions[history.culprit[1]], text
         self._omissions |= dict.fromkeys(omissions)
         self._linearizable.add(tuple(events))

@@ -81,7 +81,7 @@ def test_the_guide(tmp_path, monkeypatch):
     Path("test_lock.py").write_text(test + MORE_TESTS)
     output = run_pytest(tmp_path)
     assert "Blind: nothing is compared" in output
-    assert "1 failed, 4 passed" in output and "did you mean `owner`" in output
+    assert "1 failed, 5 passed" in output and "did you mean `owner`" in output
     assert "player.py" not in output
 
 

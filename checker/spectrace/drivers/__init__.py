@@ -5,6 +5,7 @@
 
 runner.py coordinates these. refusals.py adds the inputs that the spec disables, and serving.py the
 requests of clients. aio/ runs async code in virtual time, and process/ other programs.
+leading/ lets the code lead instead, and tests only the properties.
 tour_files.py writes behaviours for other test runners. Users import from `spectrace.testing`.
 
 The terms, for a queue whose `Take(worker)` chooses any job:

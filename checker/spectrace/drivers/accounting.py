@@ -63,8 +63,8 @@ def list_unused(result: DriveResult, player: Player, has_threads: bool) -> list[
     if isinstance(graph.spec, DrivenRecord):
         for entry in graph.spec.list_unrecorded_steps():
             account.supply(entry)
-    _enter_members(account, graph.methods)
-    _enter_requests(account, player, result.reproduced is not None)
+    enter_members(account, graph.methods)
+    enter_requests(account, player, result.reproduced is not None)
     _enter_comparisons(account, result, player)
     for entry in result.not_checked:  # an entry that the result has already says more
         account.use(entry.kind, entry.subject)
@@ -117,7 +117,7 @@ def _enter_refusals(
         account.supply(NotChecked(Unchecked.ACTION, f"late {name}", "never fired late", remedy))
 
 
-def _enter_requests(account: Account, player: Player, is_replay: bool) -> None:
+def enter_requests(account: Account, player: Player, is_replay: bool) -> None:
     """Supplies the requests of clients that were not made, not answered, or not compared."""
     methods = player.graph.methods
     # A request is a call by a client that the spec declares. `followed` has those for which the
@@ -142,7 +142,7 @@ def _enter_requests(account: Account, player: Player, is_replay: bool) -> None:
         account.supply(entry)
 
 
-def _enter_members(account: Account, methods: DriverMethods) -> None:
+def enter_members(account: Account, methods: DriverMethods) -> None:
     """Supplies the unused members of the driver: misspelt hooks, or undecorated methods."""
     driver = methods.driver
     classes = [cls for cls in driver.__mro__ if issubclass(cls, Driver) and cls is not Driver]

@@ -2,9 +2,9 @@
 
 The user's *driver*, a subclass of `Driver`, has a method for each step of the spec. This module
 checks the arguments, loads the spec and the driver, and connects the parts that __init__.py
-describes. It then starts one of four modes: a search for a failure, the replay of a trace,
-overlapping calls in threads, or `write_tour`, which only writes files. Finally, it adds what the
-run has not checked to the result.
+describes. It then starts one of five modes: a search for a failure, a simulation in which the code
+leads, the replay of a trace, overlapping calls in threads, or `write_tour`, which only writes
+files. Finally, it adds what the run has not checked to the result.
 
 A *behaviour* is one sequence of steps on a new instance of the driver. The search plays random ones
 (*walks*), and then a *tour*, which tries every step in every state. The parts are:
@@ -78,6 +78,7 @@ def drive(
     strict: bool = False,
     config: str | Path | None = None,
     write_tour: str | Path | None = None,
+    code_leads: bool = False,
 ) -> DriveResult:
     """Takes the steps of a spec in real code, and compares the two after each step.
 
@@ -123,6 +124,8 @@ def drive(
     arguments.check_numbers(1, depth=depth, schedules=schedules)
     arguments.check_numbers(2, arguments.MAX_THREADS, threads=threads)
     _check_threads(threads, schedules, command, replay)
+    if code_leads and (threads or replay is not None or write_tour is not None):
+        raise UsageError("`code_leads` cannot be combined with `threads`, `replay` or `write_tour`")
     options = DriveOptions(seed, steps, depth, tour, max_transitions, time_limit, shrink)
     if write_tour is not None:
         has_driver = isinstance(driver, type) or names_python_file(str(driver))
@@ -142,8 +145,8 @@ def drive(
     with open_driver(driver, warnings, command, step_timeout, echo) as driver:
         _check_driver(driver)
         with limit_loading(time_limit):
-            spec = _load_spec(driver, instance, sizes, faults, replay, config)
-        graph = InputGraph(DriverMethods(driver, spec, is_concurrent=bool(threads)))
+            spec = _load_spec(driver, instance, sizes, faults, replay, config, not code_leads)
+        graph = InputGraph(DriverMethods(driver, spec, bool(threads), code_leads))
         script = None if replay is None else read_script(graph.methods, replay)
         fixtures = _select_fixtures(driver, fixtures or {})
         store = None
@@ -151,9 +154,10 @@ def drive(
             # The sizes in the title and the scalar fixtures tell the runs of one driver apart.
             plain = {name: x for name, x in fixtures.items() if type(x) in SCALARS}
             folder = Path(DEFAULT_FOLDER if saved is True else saved)
-            store = FailureStore(folder, driver, spec, (spec.title, plain))
+            store = FailureStore(folder, driver, spec, (spec.title, plain), code_leads)
         runtime = Runtime(None if command else step_timeout)
-        player = Player(graph, runtime, fixtures)
+        player_type, runner_type = _choose_classes(code_leads)
+        player = player_type(graph, runtime, fixtures)
         with keeping_random_state():
             if threads:
                 require_posix("drive --threads")
@@ -161,7 +165,7 @@ def drive(
                 result: DriveResult = concurrent.search(store)
             else:
                 with runtime:
-                    runner = Runner(player, options, started)
+                    runner = runner_type(player, options, started)
                     result = runner.replay(script) if script else runner.search(store)
     # `result.scenario` is a failure as text for the spec. The remark goes on its first line.
     if result.scenario and spec.source and (sizes or faults):
@@ -176,10 +180,24 @@ def drive(
         result.add_not_checked(*_list_idle_options(idle, "threads" if threads else "replay"))
     else:
         result.add_not_checked(*_list_thread_settings(driver), warns=True)
-    if result.verdict in ("accept", "inconclusive") and result.stopped_by != StopCause.INTERRUPT:
+    if code_leads:
+        result.add_not_checked(
+            *_list_idle_options({"max_transitions": max_transitions}, "code_leads")
+        )
+    elif result.verdict in ("accept", "inconclusive") and result.stopped_by != StopCause.INTERRUPT:
         result.add_not_checked(*list_unused(result, player, bool(threads)))
     result.declare_intended([*graph.methods.intended, *spec.machine.intended])
     return result
+
+
+def _choose_classes(code_leads: bool) -> tuple[type[Player], type[Runner]]:
+    if not code_leads:
+        return Player, Runner
+    # They import the diagrams, which is slow.
+    from spectrace.drivers.leading.player import SimulationPlayer
+    from spectrace.drivers.leading.runner import SimulationRunner
+
+    return SimulationPlayer, SimulationRunner
 
 
 def _check_threads(threads: object, schedules: object, command: object, replay: object) -> None:
@@ -230,6 +248,7 @@ def _load_spec(
     faults: str | Sequence[str],
     replay: object,
     config: str | Path | None,
+    native: bool,
 ) -> DrivenModel:
     """Returns the spec for a run, from the first of these sources that applies:
 
@@ -248,7 +267,7 @@ def _load_spec(
     every_size = {**(target.sizes or {}), **(sizes or {})}
     if not config:  # a TLC configuration from the caller replaces the driver's instance
         instance = instance or target.instance
-    return open_driven(target.spec, instance, every_size, every_fault, config=config)
+    return open_driven(target.spec, instance, every_size, every_fault, native, config)
 
 
 def _list_faults(*given: str | Sequence[str]) -> list[str]:

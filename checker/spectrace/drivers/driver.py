@@ -64,7 +64,8 @@ def request(*names: Any) -> Any:
 def on(*messages: str) -> Callable[[F], F]:
     """Marks the method that delivers these messages: `def deliver(self, to, message)`.
 
-    It may also name `sender`, fields of the message, and choices of the handler.
+    It may also name `sender`, fields of the message, and choices of the handler. `@on("*")` is for
+    all messages.
     """
     if not messages or not all(isinstance(name, str) for name in messages):
         raise DriverError("`@on` needs the names of messages", 'for example `@on("Grant")`')
@@ -199,6 +200,7 @@ class Driver(AsyncControls):
     """The actions, messages and kinds of faults that the test never takes.
 
     With "refused" or "refused Vote", it gives a message or request only if the spec accepts it.
+    If the code leads, it may also have "timers" and properties.
     """
     late_timers: Sequence[str] = ()
     """The actions whose timers can still fire after the spec has disabled them."""
@@ -322,6 +324,7 @@ class Driver(AsyncControls):
 
     def param(self, name: str) -> Any:
         """The value of a parameter in the instance."""
+        self._session.spec.used_params.add(name)
         return self._look_up("parameter", name, self._session.spec.params)
 
     def _look_up(self, kind: str, name: str, known: Mapping[str, Any]) -> Any:

@@ -9,6 +9,7 @@ import traceback
 from collections.abc import Iterable
 
 from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.machine import Property
 from spectrace.core.interface.reports import printable
 
 
@@ -29,8 +30,21 @@ class Malfunction(Mismatch):
     """The code hangs or breaks down. Unlike a difference, that is wrong whatever the spec says."""
 
 
+class WrongStep(Mismatch):
+    """The code sends other messages or takes other steps than the spec, which may be harmless."""
+
+
+class PropertyViolation(Mismatch):
+    """An observed state violates a property, or gives it the evaluation error `fault`."""
+
+    def __init__(self, prop: Property, fault: str | None = None) -> None:
+        super().__init__(f"{prop.name} has no value: {fault}" if fault else f"{prop.name} is false")
+        self.property = prop
+        self.fault = fault
+
+
 class WrongHistory(Mismatch):
-    """Each reply is what the spec says, but together they contradict the settings' `object`."""
+    """Together, the replies contradict the settings' `object`."""
 
 
 class WrongTimeout(Mismatch):

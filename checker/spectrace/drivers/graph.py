@@ -219,7 +219,7 @@ class InputGraph:
             # The parameter `result` of such an action is what the code returns, so the text of the
             # input leaves it out.
             if signature in self.methods.returning:
-                text = _describe_call(label, given)
+                text = describe_call(label, given)
             else:
                 text = self.spec.describe(label, choices)
             self._inputs[key] = AbstractInput(label, choices, text, signature)
@@ -330,7 +330,7 @@ class InputGraph:
             node.outputs = node.due = node.offered = ()
 
 
-def _describe_call(label: Label, names: Sequence[str]) -> str:
+def describe_call(label: Label, names: Sequence[str]) -> str:
     """Returns the text of a step with only the arguments of these names."""
     arguments = ", ".join(label.values[name].shape.show(label.values[name].value) for name in names)
     call = f"{label.signature.name}({arguments})" if arguments else label.signature.name

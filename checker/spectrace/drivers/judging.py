@@ -74,11 +74,11 @@ class Judge:
     def judge_search(self) -> None:
         """Notes what a search has left untested. Raises DriverError if nothing was compared."""
         if not self.graph.taken:
-            self._doubt("has taken no step")
+            self.doubt("has taken no step")
         else:
             self._judge_extent()
         for name in self.player.calls.list_endless():
-            self._doubt(f"never finishes a call of `{name}`")
+            self.doubt(f"never finishes a call of `{name}`")
         self._judge_steps()
 
     def judge_replay(self) -> None:
@@ -89,7 +89,7 @@ class Judge:
             reason = "the trace has no step, so at most the initial state was compared"
             self.warn(Unchecked.STATES, "states", reason, "replay a longer one")
 
-    def _doubt(self, reason: str) -> None:
+    def doubt(self, reason: str) -> None:
         """Makes the verdict inconclusive. The first reason is the one that is reported."""
         if self.result.verdict != "inconclusive":
             self.result.verdict = "inconclusive"
@@ -119,7 +119,7 @@ class Judge:
         reason = f"the time limit has ended the test after {extent}"
         self.warn(Unchecked.STATES, "states", reason, "allow more time")
         if taken < FEW_TRANSITIONS:
-            self._doubt("has run out of time with next to nothing covered")
+            self.doubt("has run out of time with next to nothing covered")
 
     def _has_more_transitions(self, count: int) -> bool:
         """Has the spec more than `count` transitions? The counting stops there."""
@@ -128,8 +128,8 @@ class Judge:
         except Error:  # an evaluation error in a state that the test has not reached
             return True
 
-    def _judge_steps(self) -> None:
-        """Warns of unfinished calls, of errors in the background, and of too few comparisons."""
+    def judge_calls(self) -> None:
+        """Warns of unfinished calls, and of errors in the background."""
         player = self.player
         self.result.add_not_checked(*player.calls.list_unfinished(), warns=True)
         for name in player.runtime.background.list_endless():
@@ -137,6 +137,11 @@ class Judge:
             self.warn(Unchecked.RESULT, name, reason, "end it in `teardown`")
         # These are exceptions in the background that may not be the fault of the code.
         self.result.add_not_checked(*player.runtime.background.list_doubts())
+
+    def _judge_steps(self) -> None:
+        """Warns of what `judge_calls` finds, and of too few comparisons."""
+        player = self.player
+        self.judge_calls()
         if self.result.verdict != "inconclusive":
             self._judge_comparisons()
         for name, (actual, expected) in player.evidence.ignored_results.items():

@@ -48,6 +48,8 @@ MESSAGE = "#message"
 SENDER = "#sender"
 REPLY = "#reply"
 REFUSED = "refused"  # in `skip`, alone or before the name of a message or a request
+TIMERS = "timers"  # in `skip`, if the code leads
+ALL_MESSAGES = "*"  # in `@on`
 RESULT = "result"  # the parameter of an action that stands for what its call returns
 
 
@@ -67,13 +69,19 @@ class DriverMethods:
     """The roles of a spec's steps for one class of driver. Raises DriverError.
 
     is_concurrent: calls overlap, so no method can be told its `result`.
+    code_leads: steps need no methods, and `@on` may name messages that only the code has.
     """
 
     def __init__(
-        self, driver: type[Driver], spec: DrivenModel, is_concurrent: bool = False
+        self,
+        driver: type[Driver],
+        spec: DrivenModel,
+        is_concurrent: bool = False,
+        code_leads: bool = False,
     ) -> None:
         self.driver = driver
         self.spec = spec
+        self.code_leads = code_leads
         self.outputs = self.select("outputs", [s for s in spec.actions if s.kind in WRITTEN])
         self.requests = self._open_requests(is_concurrent)
         """The clients' requests for which the driver has methods; None if there are none."""
@@ -84,7 +92,8 @@ class DriverMethods:
         # (refusals.py). "refused" in `skip` turns that off for all, and "refused Grant" for one.
         guarded = [s for s in spec.actions if s.kind == "handler"] + self._requests
         refused = {f"{REFUSED} {s.name}" for s in guarded}
-        self.skipped = self.select("skip", spec.actions, also={*FAULTS, REFUSED, *refused})
+        others = {*FAULTS, REFUSED, *refused, TIMERS, *(p.name for p in spec.machine.properties)}
+        self.skipped = self.select("skip", spec.actions, also=others)
         self.unrefused = {s for s in guarded if {REFUSED, f"{REFUSED} {s.name}"} & {*driver.skip}}
         """The handlers and requests that get only what the spec accepts."""
         actions = [s for s in spec.actions if s.kind == "action"]
@@ -143,6 +152,43 @@ class DriverMethods:
 
     def has_method(self, signature: Signature) -> bool:
         return _key(signature) in self._bindings
+
+    def is_called(self, signature: Signature) -> bool:
+        """If the code leads: does the test take this action or fault where it is enabled?"""
+        if signature.is_switched_off or signature in self.skipped | self.outputs | self.requested:
+            return False
+        has_method = self.has_method(signature) or self.driver.perform is not Driver.perform
+        return signature.kind in FAULT_HOOKS or (signature.kind == "action" and has_method)
+
+    def list_handlers(self) -> set[str]:
+        """The names of the methods for messages."""
+        return {x.method for (kind, _, _), x in self._bindings.items() if kind == "handler"}
+
+    def bind_message(self, step: Input) -> str | None:
+        """If the code leads: finds the method that `dispatch` will call for a message.
+
+        That is the one for its name, or if the spec lacks that name, its receiver's only one.
+        """
+        key = (step.kind, step.action, step.process)
+        binding = self._bindings.get(key) or self._bindings.get((step.kind, step.action, None))
+        if binding is None:
+            every = {k: x for k, x in self._bindings.items() if k[0] == "handler"}
+            own = [x for k, x in every.items() if k[2] in (step.process, None)] or [*every.values()]
+            if len({x.method for x in own}) == 1 and key not in map(_key, self.spec.actions):
+                binding = own[0]
+            elif self.driver.perform is not Driver.perform:
+                return None
+            else:
+                hint = f'name it in `@on`, or let one method take all with `@on("{ALL_MESSAGES}")`'
+                raise self._error(f"there is no method for `{step.action}`", hint)
+        sources = {*binding.positional, *binding.named.values()} - {ACTOR, MESSAGE, SENDER}
+        if lacking := sorted(sources - step.arguments.keys()):
+            text = (
+                f"`{binding.method}` takes `{lacking[0]}`, which the code's message does not give"
+            )
+            raise self._error(text, "take `message` instead, or define `translate`")
+        self._bindings[key] = binding
+        return binding.method
 
     def _list_names(self, attribute: str) -> list[str]:
         names = getattr(self.driver, attribute)
@@ -217,6 +263,10 @@ class DriverMethods:
         candidates = [s for s in (*self.spec.actions, *self._requests) if s.kind == kind]
         if found := find_signatures(name, candidates):
             return found
+        if kind == "handler" and name == ALL_MESSAGES and candidates:
+            return candidates
+        if kind == "handler" and self.code_leads:
+            return [Signature(kind, name, has_identity=True)]
         what = "action" if kind == "action" else "handler for"
         hint = suggest(name, [s.name for s in candidates])
         if others := find_signatures(name, [s for s in self.spec.actions if s.kind in WRITTEN]):
@@ -228,7 +278,7 @@ class DriverMethods:
         others = self.outputs | self.skipped | self.requested
         wanted = [s for s in self.spec.actions if s not in others and not s.is_switched_off]
         missing = [s for s in wanted if s.kind in WRITTEN and _key(s) not in self._bindings]
-        if missing:
+        if missing and not self.code_leads:
             names = ", ".join(dict.fromkeys(f"`{s.name}`" for s in missing))
             first = missing[0]
             hint = (

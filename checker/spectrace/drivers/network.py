@@ -26,11 +26,12 @@ from spectrace.core.interface.machine import (
     show_plain,
     split_tagged,
 )
-from spectrace.drivers.errors import DriverError, Mismatch, suggest
+from spectrace.drivers.errors import DriverError, Mismatch, WrongStep, suggest
 from spectrace.drivers.models.machine import DrivenModel, Label, Message, MessageKind
 from spectrace.drivers.models.shapes import Record, Value
 from spectrace.drivers.values import snapshot
 
+UNTRANSLATED = "; with --code-leads, they need no translation"
 EVERYONE = object()  # the receiver of a broadcast
 
 
@@ -122,8 +123,10 @@ class Mailbox:
             # A value of the right kind that the spec does not have, such as an unknown name, is a
             # mistake of the code. A value of another kind is one that the driver has not converted.
             if error.has_shape:
-                raise Mismatch(text) from None
-            raise DriverError(text, "`translate(self, message)` can convert messages") from None
+                raise WrongStep(text) from None
+            raise DriverError(
+                text, "`translate(self, message)` can convert messages" + UNTRANSLATED
+            ) from None
 
     def _list_addresses(self, kind: MessageKind, to: Any, sender: Any) -> list[tuple[Value, ...]]:
         """Returns the values that follow the fields, for each copy of a message.
@@ -151,9 +154,10 @@ class Mailbox:
             return DriverError(
                 text,
                 f'a message is a dict with its name under "{TYPE}", a tuple that begins with its '
-                "name, or an object whose class has that name; `translate` can convert others",
+                "name, or an object whose class has that name; `translate` can convert others"
+                + UNTRANSLATED,
             )
-        return Mismatch(f"{text} ({suggest(name, self.spec.messages)})")
+        return WrongStep(f"{text} ({suggest(name, self.spec.messages)})")
 
     # comparison
 
@@ -224,7 +228,7 @@ class Mailbox:
         elif spec.network != "fifo":
             wanted.sort()
             actual.sort()
-        return Mismatch(text, ", ".join(wanted) or "nothing", ", ".join(actual) or "nothing")
+        return WrongStep(text, ", ".join(wanted) or "nothing", ", ".join(actual) or "nothing")
 
     # delivery
 

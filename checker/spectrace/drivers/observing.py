@@ -65,7 +65,7 @@ class Observer:
         """
         difference = None
         for name, given in observation.items():
-            variable, accepted = self.observed.get(name) or self._add_variable(name)
+            variable, accepted = self.observed.get(name) or self.add_variable(name)
             expected = variable.read(key)
             known = accepted.get(expected, _NEW)
             if known is given or (known is not _NEW and known == fingerprint(given)):
@@ -121,7 +121,7 @@ class Observer:
         except ConversionError:
             return True
 
-    def _add_variable(self, name: object) -> tuple[Variable, dict[Value, Any]]:
+    def add_variable(self, name: object) -> tuple[Variable, dict[Value, Any]]:
         variables = {n: v for n, v in self.spec.variables.items() if not v.is_hidden}
         if not isinstance(name, str) or name not in variables:
             text = f"`observe` returns {name!r}, but {self.spec.name} has no such variable"

@@ -34,6 +34,7 @@ import asyncio
 import inspect
 import random
 import sys
+from abc import ABC, abstractmethod
 from collections.abc import Callable, Hashable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -181,9 +182,19 @@ class Player:
         fires_timers: let time pass after the last step, and compare only replies then.
         Raises DriverError and other errors of spectrace.
         """
-        self.behaviours += 1
-        run = _Run(self, plan, fires_timers)
+        run = _ComparedRun(self, plan, fires_timers)
         was_uncertain = self.evidence.was_uncertain
+        self.play_run(run, choose)
+        # `was_uncertain` warns that an input was left out, because only some candidates allowed it.
+        # A behaviour with refused inputs must not set it: the other behaviours take those steps.
+        if self.offers_refused:
+            self.evidence.was_uncertain = was_uncertain
+        elif self.is_covering and run.behaviour.error is None:
+            run.candidates.mark_transitions()
+        return run.behaviour
+
+    def play_run(self, run: Run, choose: Chooser) -> Behaviour:
+        self.behaviours += 1
         try:
             run.play(choose)
         except DriverError as error:
@@ -194,12 +205,6 @@ class Player:
         except SpecSideError as carrier:
             assert carrier.__cause__
             raise carrier.__cause__ from None
-        # `was_uncertain` warns that an input was left out, because only some candidates allowed it.
-        # A behaviour with refused inputs must not set it: the other behaviours take those steps.
-        if self.offers_refused:
-            self.evidence.was_uncertain = was_uncertain
-        elif self.is_covering and run.behaviour.error is None:
-            run.candidates.mark_transitions()
         return run.behaviour
 
     def find_late_failure(self) -> Behaviour | None:
@@ -232,13 +237,13 @@ class Player:
         return [graph.node(wanted), *(node for node in group if node.key != wanted)]
 
 
-class _Run:
-    """The state of one behaviour while it is played."""
+class Run(ABC):
+    """One behaviour while it is played: the life of its driver, and its first error."""
 
     driver: Driver
     session: Session
 
-    def __init__(self, player: Player, plan: Plan, fires_timers: bool) -> None:
+    def __init__(self, player: Player, plan: Plan, fires_timers: bool = False) -> None:
         self.player = player
         self.fires_timers = fires_timers
         self.graph = graph = player.graph
@@ -246,18 +251,14 @@ class _Run:
         self.inputs: list[AbstractInput] = []
         self.behaviour = Behaviour(Plan(plan.start, plan.seed, self.inputs))
         self.start = graph.starts[plan.start]
-        tracking = ServingCandidates if graph.methods.requests else Candidates
-        self.candidates = tracking(graph, player.observer, player.evidence, graph.node(self.start))
         self.waiting: list[WaitingCall] = []  # the calls of async steps that have not ended
-        # The same candidates, if the driver makes the requests of clients.
-        self.serving = self.candidates if isinstance(self.candidates, ServingCandidates) else None
-        # The messages and timers that may still come as refused inputs, if those are offered.
-        self.past = Outstanding()
-        # The tasks of async methods that got their `result` as an argument, with their steps.
-        self.given_results: dict[asyncio.Future[Any], Label] = {}
-        self.observes = graph.methods.driver.observe is not Driver.observe
-        # The numbers, from 1, of the steps after which `observe` has returned no value.
-        self.blind_steps: set[int] = set()
+
+    @abstractmethod
+    def _make_mailbox(self) -> Mailbox: ...
+
+    @abstractmethod
+    def _run(self, choose: Chooser) -> None:
+        """Sets the code up, and takes inputs until the chooser has none."""
 
     def play(self, choose: Chooser) -> None:
         self._play_on_new_driver(choose)
@@ -277,29 +278,24 @@ class _Run:
         # `_set_up` calls `__init__` later, when the driver has its session and the runtime is
         # active.
         self.driver = driver = methods.driver.__new__(methods.driver)
-        mailbox = Mailbox(self.graph.spec, driver.translate, methods.ignored_messages)
+        mailbox = self._make_mailbox()
         self.session = Session(self.graph.spec, self.start, mailbox, methods.dispatch)
         driver._session = self.session
         with self.runtime.behaviour(driver):
             self.runtime.scope.behaviour = self.behaviour
             try:
                 self._catch_failure(self._run, choose)
-                if self.serving and self.player.checks_history and self.behaviour.error is None:
-                    self._catch_failure(self.serving.check_history)
             finally:
-                self.behaviour.links = self.candidates.links
-                self._count_steps()
                 if methods.driver.teardown is not Driver.teardown:
                     self._catch_failure(self._tear_down)
                 elif self.waiting:
                     self._abandon_calls()
 
-    def _count_steps(self) -> None:
-        steps = range(1, len(self.behaviour.situations))
-        evidence = self.player.evidence
-        evidence.steps += len(steps)
-        if self.observes:
-            evidence.observed_steps += len(steps) - len(self.blind_steps.intersection(steps))
+    def _set_up(self) -> None:
+        driver = self.driver
+        if type(driver).__init__ is not object.__init__:
+            self.runtime.evaluate(type(driver).__init__, driver)
+        self.runtime.evaluate(partial(driver.setup, **self.player.fixtures))
 
     def _tear_down(self) -> None:
         self._abandon_calls()
@@ -330,7 +326,64 @@ class _Run:
             elif isinstance(error, KeyboardInterrupt):  # nothing else in `teardown` hides a failure
                 raise
 
+    def _follow_task(
+        self, task: asyncio.Future[Any], input: AbstractInput, before: Situation
+    ) -> None:
+        if self.runtime.is_being_cancelled(task):
+            self.player.calls.cancelled_at_once.add(input.name)
+        elif task.done():
+            self.player.calls.ended[input] += 1
+        else:
+            # INCARNATION is the current life of the process, between two crashes, as `act_as` has
+            # set it. The call stops counting as waiting if that life ends.
+            self.waiting.append(WaitingCall(task, input, before, INCARNATION.get()))
+
+    def _hand_request(self, label: Label, step: Input) -> None:
+        methods = self.graph.methods
+        if methods.has_method(label.signature):
+            self.runtime.step(methods.dispatch, self.driver, step)
+        else:
+            self.runtime.step(self.driver.perform, step)
+
+
+class _ComparedRun(Run):
+    """A behaviour whose steps are those of the spec."""
+
+    def __init__(self, player: Player, plan: Plan, fires_timers: bool) -> None:
+        super().__init__(player, plan, fires_timers)
+        graph = player.graph
+        tracking = ServingCandidates if graph.methods.requests else Candidates
+        self.candidates = tracking(graph, player.observer, player.evidence, graph.node(self.start))
+        # The same candidates, if the driver makes the requests of clients.
+        self.serving = self.candidates if isinstance(self.candidates, ServingCandidates) else None
+        # The messages and timers that may still come as refused inputs, if those are offered.
+        self.past = Outstanding()
+        # The tasks of async methods that got their `result` as an argument, with their steps.
+        self.given_results: dict[asyncio.Future[Any], Label] = {}
+        self.observes = graph.methods.driver.observe is not Driver.observe
+        # The numbers, from 1, of the steps after which `observe` has returned no value.
+        self.blind_steps: set[int] = set()
+
+    def _make_mailbox(self) -> Mailbox:
+        return Mailbox(self.graph.spec, self.driver.translate, self.graph.methods.ignored_messages)
+
     def _run(self, choose: Chooser) -> None:
+        try:
+            self._catch_failure(self._take_inputs, choose)
+            if self.serving and self.player.checks_history and self.behaviour.error is None:
+                self.serving.check_history()
+        finally:
+            self.behaviour.links = self.candidates.links
+            self._count_steps()
+
+    def _count_steps(self) -> None:
+        steps = range(1, len(self.behaviour.situations))
+        evidence = self.player.evidence
+        evidence.steps += len(steps)
+        if self.observes:
+            evidence.observed_steps += len(steps) - len(self.blind_steps.intersection(steps))
+
+    def _take_inputs(self, choose: Chooser) -> None:
         """Sets the code up, takes inputs until the chooser has none, and waits for what is due."""
         runtime = self.runtime
         driver = self.driver
@@ -393,10 +446,7 @@ class _Run:
             self.serving.check_timeouts(self.session, observed, self.runtime.idle)
 
     def _set_up(self) -> None:
-        driver = self.driver
-        if type(driver).__init__ is not object.__init__:
-            self.runtime.evaluate(type(driver).__init__, driver)
-        self.runtime.evaluate(partial(driver.setup, **self.player.fixtures))
+        super()._set_up()
         starts = self.player.list_starts(self.start, self.session.dictated)
         self.behaviour.starts = starts
         self.candidates.begin(starts)
@@ -445,16 +495,8 @@ class _Run:
             input.call = self.graph.methods.find_constant_call(step)
             task = self.runtime.step(self.driver.perform, step)
         # The task of a refused input is not followed: it may wait for ever for the right moment.
-        if task is None or input.is_refused:
-            return
-        if self.runtime.is_being_cancelled(task):
-            self.player.calls.cancelled_at_once.add(input.name)
-        elif task.done():
-            self.player.calls.ended[input] += 1
-        else:
-            # INCARNATION is the current life of the process, between two crashes, as `act_as` has
-            # set it. The call stops counting as waiting if that life ends.
-            self.waiting.append(WaitingCall(task, input, before, INCARNATION.get()))
+        if task is not None and not input.is_refused:
+            self._follow_task(task, input, before)
 
     def _make_request(self, input: AbstractInput, label: Label) -> None:
         """Passes a request to the driver.
@@ -467,10 +509,7 @@ class _Run:
         # `candidates.take` has just appended this request to `made`. Its index identifies its
         # reply.
         step.reply = Reply(len(self.serving.made) - 1, self.session.replies)
-        if methods.has_method(label.signature):
-            self.runtime.step(methods.dispatch, self.driver, step)
-        else:
-            self.runtime.step(self.driver.perform, step)
+        self._hand_request(label, step)
 
     def _await_replies(self, serving: ServingCandidates, owed: set[Hashable]) -> None:
         """Lets time pass after the last step, until the calls with these ids have their replies."""

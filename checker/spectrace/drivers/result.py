@@ -36,7 +36,7 @@ from spectrace.core.interface.reports import (
     to_lines,
 )
 from spectrace.core.interface.search import Trace
-from spectrace.drivers.errors import Mismatch, describe_exception
+from spectrace.drivers.errors import Mismatch, WrongStep, describe_exception
 from spectrace.drivers.graph import REFUSED_SUFFIX
 
 # The folders whose frames a traceback leaves out.
@@ -54,6 +54,9 @@ PHASES = {
     "refused": "the inputs that the spec refuses",
     "schedules": "a random schedule",
 }
+CODE_LEADS_HINT = (
+    "if this is harmless, test only the properties: --code-leads, or `code_leads=True`"
+)
 MAX_PASSED_STEPS = 20  # a longer replay that passes shows its steps only with --verbose
 COLOURS = {"accept": text.GOOD, "inconclusive": text.DOUBT}  # the other verdicts are BAD
 
@@ -377,6 +380,9 @@ class DriveResult(CommandResult):
 
     def _format_failure(self, failure: Failure) -> list[str]:
         lines = ["", *failure.lines()]
+        is_extra_step = failure.expected is not None and failure.remark  # one that the spec refuses
+        if isinstance(failure.error, WrongStep) or is_extra_step:
+            lines += ["", CODE_LEADS_HINT]
         if failure.traceback:
             lines += ["", *failure.traceback.splitlines()]
         if self.report and self.inputs not in ([], self.report.labels):

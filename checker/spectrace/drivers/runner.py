@@ -112,13 +112,15 @@ class Stopwatch:
 class Runner:
     """One run of a driver. `started`: when the caller began to load the spec."""
 
+    result_type = DriveResult
+
     def __init__(self, player: Player, options: DriveOptions, started: float) -> None:
         self.player = player
         self.graph = player.graph
         self.options = options
         spec = self.graph.spec
         driver = self.graph.methods.driver.__name__
-        self.result = DriveResult("accept", spec.title, driver, options.seed, spec.coverage)
+        self.result = self.result_type("accept", spec.title, driver, options.seed, spec.coverage)
         self._stopwatch = Stopwatch(self.result.seconds, started, options.time_limit)
 
     def search(self, store: FailureStore | None) -> DriveResult:
@@ -132,8 +134,7 @@ class Runner:
         if failure:
             self._report(self._shrink(failure, store))
         elif result.stopped_by != StopCause.INTERRUPT:
-            self._probe_timers()
-            Judge(result, self.player).judge_search()
+            self._judge_pass()
         if store:
             result.saved_in = store.file
             result.warnings += store.warnings
@@ -163,6 +164,10 @@ class Runner:
                 break
         background.wait()
         return player.find_late_failure()
+
+    def _judge_pass(self) -> None:
+        self._probe_timers()
+        Judge(self.result, self.player).judge_search()
 
     def _probe_timers(self) -> None:
         """Looks whether timers that no step has fired hide a wrong or lost reply, or an exception.

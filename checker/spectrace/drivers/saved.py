@@ -70,13 +70,21 @@ class FailureStore:
     A file that cannot be read or written is reported in `warnings`, and ends no test.
 
     settings: what tells this test from others with the same driver, besides its name in pytest.
+    code_leads: such failures have other steps, and hence a file of their own.
     """
 
-    def __init__(self, folder: Path, driver: type, spec: DrivenModel, settings: object) -> None:
+    def __init__(
+        self,
+        folder: Path,
+        driver: type,
+        spec: DrivenModel,
+        settings: object,
+        code_leads: bool = False,
+    ) -> None:
         name = re.sub(r"[^A-Za-z0-9_]", "_", driver.__name__)[:60]
         identity = (driver.__module__, driver.__qualname__, spec.name, spec.instance_name)
         self._folder = folder.absolute()
-        self._stem = f"{name}-{_digest(identity)}"
+        self._stem = f"{name}-{_digest(identity)}" + ("-code-leads" if code_leads else "")
         self._test = _digest((os.environ.get("PYTEST_CURRENT_TEST"), settings))
         # The failure that this run has added, and that its shrunk form is to replace.
         self._provisional: SavedFailure | None = None

@@ -32,6 +32,7 @@ from itertools import combinations
 
 from spectrace.core.interface.errors import Error
 from spectrace.core.interface.runtime import perf_counter
+from spectrace.drivers.errors import PropertyViolation
 from spectrace.drivers.graph import AbstractInput, Plan, Situation
 from spectrace.drivers.player import Behaviour, Chooser, Player, list_pytest_outcomes
 from spectrace.drivers.strategies import MIN_COST, Walker
@@ -101,9 +102,11 @@ class Shrinker:
     def _is_better(self, behaviour: Behaviour | None) -> bool:
         """Returns whether a behaviour is a shorter failure, and if so makes it `best`.
 
-        Its error need not be the same as the original one.
+        Its error need not be the same as the original one, but a violated property stays.
         """
         if behaviour is None or behaviour.error is None:
+            return False
+        if _name_property(behaviour) != _name_property(self.best):
             return False
         if len(behaviour.plan.inputs) >= len(self._inputs):
             return False
@@ -241,7 +244,7 @@ class _SimilarWalker(Walker):
     def pick(self, situation: Situation) -> AbstractInput:
         while self.prefix:
             input = self.prefix.pop()
-            if input in situation.inputs:
+            if situation.offers(input, is_busy=False):
                 return input
         # Up to four inputs are drawn, until one is of a kind that occurs in the failure.
         for _ in range(4):
@@ -249,6 +252,10 @@ class _SimilarWalker(Walker):
             if input.signature in self.known:
                 break
         return input
+
+
+def _name_property(failure: Behaviour) -> str | None:
+    return failure.error.property.name if isinstance(failure.error, PropertyViolation) else None
 
 
 def _follow(inputs: Sequence[AbstractInput], is_lenient: bool) -> Chooser:

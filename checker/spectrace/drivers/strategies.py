@@ -333,7 +333,7 @@ class Strategies:
 
     def play_guided_walks(self, steps: int) -> Iterator[Behaviour]:
         """Walks that prefer what is new or rare. Most go on from a feature of another walk."""
-        corpus = _Corpus(self.graph.spec)
+        corpus = Corpus(self.graph.spec)
         rng = self.rng
         while steps > 0:
             plan = self._draw_start()
@@ -367,7 +367,7 @@ def _find_nearby(start: Situation) -> list[AbstractInput]:
     return []
 
 
-class _Corpus:
+class Corpus:
     """How often the guided walks have met each feature, and the shortest way to it."""
 
     def __init__(self, spec: DrivenModel) -> None:
@@ -427,7 +427,7 @@ class _GuidedWalker(Walker):
         self,
         rng: random.Random,
         length: int,
-        corpus: _Corpus,
+        corpus: Corpus,
         prefix: Sequence[AbstractInput],
         seeks_cases: bool,
     ) -> None:

@@ -45,7 +45,7 @@ from spectrace.core.interface.machine import (
     show_plain,
 )
 from spectrace.drivers.driver import Session
-from spectrace.drivers.errors import Mismatch
+from spectrace.drivers.errors import Mismatch, WrongStep
 from spectrace.drivers.evidence import Evidence
 from spectrace.drivers.graph import AbstractInput, Edge, InputGraph, Node, Receipt, Situation
 from spectrace.drivers.methods import RESULT
@@ -320,7 +320,7 @@ class Candidates:
         given = dict(reported.name_arguments(signature))
         if why := spec.explain_disabled(node.key, signature, given):
             text += f": {why}"
-        return Mismatch(text, " or ".join(enabled) or "no step by itself", str(reported))
+        return WrongStep(text, " or ".join(enabled) or "no step by itself", str(reported))
 
     def _compare_messages(self, mailbox: Mailbox) -> None:
         """Keeps the candidates that have sent what the code has, and moves that into the
@@ -449,4 +449,4 @@ def _combine(differences: Sequence[Mismatch]) -> Mismatch:
     text = first.text
     if any(difference.text != text for difference in differences):
         text += ", and no other outcome that the spec allows fits either"
-    return Mismatch(text, " or ".join(allowed), first.actual)
+    return type(first)(text, " or ".join(allowed), first.actual)

@@ -133,6 +133,18 @@ class Service(Protocol):
         fits: says whether the reply's value is that of an ending. shown: that value, for messages.
         """
 
+    def list_reply_types(self, name: str) -> list[Type]:
+        """The types of the answers to a request, with None for one without a value."""
+
+    def is_in_history(self, name: str) -> bool:
+        """Does the settings' `object` judge the replies to a request?"""
+
+    def record(self, opened: OpenCalls, call: Call, ending: Ending | None) -> OpenCalls:
+        """Adds the begin or the end of a call to the history alone, whatever the spec does."""
+
+    @property
+    def has_checked_history(self) -> bool: ...
+
     def check_history(self, opened: OpenCalls) -> tuple[int, str] | None:
         """Checks that the clients' history is linearizable for the `object` that the settings name.
 

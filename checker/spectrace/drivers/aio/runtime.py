@@ -117,6 +117,11 @@ class Runtime:
     def has_timers(self) -> bool:
         return self._loop.next_timer() is not None
 
+    def list_timers(self) -> list[tuple[asyncio.TimerHandle, Hashable]]:
+        """The pending timers, each with its process or None."""
+        owners = [(x, x.context.get(INCARNATION)) for x in self._loop.timers if not x.cancelled()]
+        return [(timer, owner and owner.process) for timer, owner in owners]
+
     def is_being_cancelled(self, task: asyncio.Future[Any]) -> bool:
         """Has a cancellation ended a task, or is one on its way to it?"""
         if task.done():

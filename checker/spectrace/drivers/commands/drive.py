@@ -22,6 +22,7 @@ from spectrace.drivers.runner import REPORTS_INTERRUPT
 FLAGS = [
     Flag("SPEC", "A spec to drive COMMAND with, or a Python driver: FILE.py[:CLASS].", "driver"),
     Flag("COMMAND", "After `--`: a program that speaks the protocol.", kind=list[str]),
+    Flag("--code-leads", "Run the code's own messages and timers, and test only the properties."),
     Flag("--steps N", "Total length of the random walks.", least=0),
     Flag("--depth D", "Maximum length of a walk.", least=1),
     Flag("--no-tour", "Do not take every transition after the walks."),
@@ -50,6 +51,9 @@ FLAGS = [
 @derive_flags(drive, FLAGS)
 def command(printer: Printer, **keywords: Any) -> int:
     """Test code by taking the steps of a spec in it.
+
+    That is model-based testing. With --code-leads it is deterministic simulation testing: the code
+    takes its own steps, and the spec's properties judge them.
 
     `spectrace drive driver.py` runs a Python driver. `spectrace drive SPEC -- COMMAND` drives a
     program in any language: see `spectrace docs drive-protocol`. Exit code 14 means that the code

@@ -14,11 +14,29 @@ from functools import cached_property
 
 from spectrace.core.interface.errors import Error
 from spectrace.core.interface.machine import Key, read_run_table
-from spectrace.core.interface.spec import SpecMachine, Value, bind
-from spectrace.drivers.models.machine import Label
+from spectrace.core.interface.spec import Instance, SpecMachine, Value, bind
+from spectrace.drivers.models.machine import DrivenModel, Label
 from spectrace.drivers.models.receivers import Receivers
 
 MARGIN = 16  # by which a bound is raised, after it is doubled
+
+
+def list_unbounded(spec: DrivenModel) -> set[str]:
+    """The parameters that the settings declare to be only bounds."""
+    sizes = read_run_table(spec.source, "sizes")
+    return {n for n, x in spec.params.items() if sizes.get(n) == "unbounded" and type(x) is int}
+
+
+def raise_sizes(instance: Instance, names: set[str], margin: int) -> Instance | None:
+    """The instance with these parameters doubled and raised by `margin`, if there is one."""
+    raised = {name: 2 * instance.sizes[name] + margin for name in names}
+    # `bind` needs the model as it is written, with any ghost variables that the instance hides.
+    model = instance.unhidden or instance.model
+    name = instance.name if instance.name in model.instances else None
+    try:
+        return bind(model, name, {**instance.sizes, **raised}) if raised else None
+    except Error:  # an assumption rules these sizes out, so they are more than bounds
+        return None
 
 
 class ModelBounds:
@@ -32,19 +50,8 @@ class ModelBounds:
     @cached_property
     def _larger(self) -> SpecMachine | None:
         """The spec with each unbounded parameter raised; None if there is no such instance."""
-        instance = self.spec.instance
-        sizes = read_run_table(instance.model.source.name, "sizes")
-        bounds = {n: x for n, x in self.spec.params.items() if sizes.get(n) == "unbounded"}
-        raised = {name: 2 * x + MARGIN for name, x in bounds.items() if type(x) is int}
-        if not raised:
-            return None
-        # `bind` needs the model as it is written, with any ghost variables that the instance hides.
-        model = instance.unhidden or instance.model
-        name = self.spec.selection.get("instance")
-        try:
-            return SpecMachine(bind(model, name, {**instance.sizes, **raised}))
-        except Error:  # an assumption rules these sizes out, so they are more than bounds
-            return None
+        raised = raise_sizes(self.spec.instance, list_unbounded(self.spec), MARGIN)
+        return SpecMachine(raised) if raised else None
 
     def disable(self, label: Label, action: str, arguments: Mapping[str, Value], key: Key) -> bool:
         """Is it only a bound that disables this action of the label's process, in the state `key`?

@@ -134,6 +134,7 @@ class DrivenModel(ABC):
         self.name, self.instance_name = presenter.names
         self.title = presenter.title_with_sizes  # which tell the tests of one driver apart
         self.signatures = signatures
+        self.used_params: set[str] = set()  # those that the driver has read
 
     @abstractmethod
     def make_label(self, number: int) -> Label: ...

@@ -10,6 +10,8 @@ from spectrace.core.interface.loading import LoadOptions, bind_within, find_tla_
 from spectrace.core.interface.runtime import Limits
 from spectrace.core.interface.spec import Instance
 from spectrace.drivers.models.machine import DrivenModel
+from spectrace.drivers.models.observed import ObservedModel
+from spectrace.drivers.models.observed_spec import ObservedSpec
 from spectrace.drivers.models.spec import DrivenSpec
 
 
@@ -31,6 +33,14 @@ def open_driven(
         return DrivenTla(tla)
     bound, _ = bind_within(spec, instance, sizes, Limits(), faults)
     return DrivenSpec(bound, native)
+
+
+def open_observed(spec: DrivenModel) -> ObservedModel:
+    if isinstance(spec, DrivenSpec):
+        return ObservedSpec(spec, spec.instance)
+    from spectrace.drivers.models.observed_tla import ObservedTla  # slow to import
+
+    return ObservedTla(spec)
 
 
 def open_origin(source: object) -> DrivenModel | None:

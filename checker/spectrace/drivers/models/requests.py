@@ -10,14 +10,25 @@ the action. `assign_steps` finds them, and ../serving.py follows the calls until
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
 from itertools import product
 from math import prod
 from typing import Any
 
 from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.errors import UnsupportedError
-from spectrace.core.interface.machine import Call, ConversionError, Ending, Key, Service, Value
+from spectrace.core.interface.machine import (
+    Call,
+    ConversionError,
+    Ending,
+    Key,
+    OpenCalls,
+    Service,
+    Value,
+    show_plain,
+)
 from spectrace.core.interface.spec import types
+from spectrace.drivers.errors import Mismatch
 from spectrace.drivers.models.bounds import ModelBounds
 from spectrace.drivers.models.machine import Argument, DrivenModel, Label, Signature
 from spectrace.drivers.models.receivers import Receivers
@@ -92,7 +103,7 @@ class DrivenRequests:
             # Of the node's steps of that action, the call causes those with the parameters it
             # gives.
             known = self.service.find_parameters(call, state) if own else None
-            if known is not None and (caused := [e for e in own if _has_values(e[0], known)]):
+            if known is not None and (caused := [e for e in own if has_values(e[0], known)]):
                 yield label, tuple(caused)
 
     def is_beyond_model(self, label: Label, key: Key) -> bool:
@@ -112,6 +123,24 @@ class DrivenRequests:
         known = self.service.find_parameters(call, self.spec.table.state(key))
         return None if known is None else {"self": call.me, **known}
 
+    def read_reply(self, name: str, status: str, given: Any) -> Ending:
+        """Converts a reply to a request. Raises Mismatch if the settings have none of its type."""
+        allowed = self.service.list_reply_types(name) if status == "ok" else [None]
+        for t in allowed:
+            if t is None and (given is None or status != "ok"):
+                return Ending(status)
+            with suppress(ConversionError):
+                if t is not None and given is not ...:
+                    return Ending(status, t, self.spec.find_shape(t).from_plain(given))
+        wanted = " or ".join(types.show(t) if t else "no value" for t in allowed)
+        raise Mismatch(f"`{name}` is answered with {show_plain(given)}, but its reply has {wanted}")
+
+    def record(
+        self, history: OpenCalls, label: Label, number: int, ending: Ending | None = None
+    ) -> OpenCalls:
+        """Adds the begin of a call to a history, or with an `ending` its end."""
+        return self.service.record(history, self.calls[label]._replace(id=number), ending)
+
     def has_value(self, given: Any, ending: Ending) -> bool:
         """Is this value of the code that of `ending`, a reply that the spec allows?"""
         if ending.type is None or given is ...:
@@ -122,5 +151,5 @@ class DrivenRequests:
             return False
 
 
-def _has_values(label: Label, known: dict[str, Value]) -> bool:
+def has_values(label: Label, known: dict[str, Value]) -> bool:
     return all(known.get(name, x.value) == x.value for name, x in label.values.items())

@@ -42,7 +42,7 @@ class DrivenTla(DrivenModel):
         self._display = presenter.display
         self.evaluator = machine.evaluator
         self._order = machine.evaluator.order
-        self._shape = shape = TlaShape(self._display, machine.evaluator)
+        self.shape = shape = TlaShape(self._display, machine.evaluator)
         self._coverage = ActionCoverage(self.title, machine.model.actions)
         self.selection = {"config": str(options.config)} if options.config else {}
         self.messages = {}
@@ -57,7 +57,7 @@ class DrivenTla(DrivenModel):
 
     def make_label(self, number: int) -> Label:
         found = self.table.labels[number]
-        values = {name: Argument(value, self._shape) for name, value in found.choices}
+        values = {name: Argument(value, self.shape) for name, value in found.choices}
         return Label(number, self.actions[found.action], values, is_beyond=found.beyond)
 
     @with_deep_stack
@@ -86,7 +86,7 @@ class DrivenTla(DrivenModel):
 
     def list_differences(self, key: Key, name: str, actual: Value) -> list[StateChange]:
         with suppress(ConversionError):
-            value = self._shape.reader.convert(actual.given, self.variables[name].read(key))
+            value = self.shape.reader.convert(actual.given, self.variables[name].read(key))
             return super().list_differences(key, name, value)
         return []
 

@@ -244,7 +244,7 @@ class ProgramDriver(Driver):
         request = {
             "op": "reset",
             "sorts": {name: to_json(self.sort(name)) for name in self.spec.sorts},
-            "params": {name: to_json(self.param(name)) for name in self.spec.params},
+            "params": {name: to_json(value) for name, value in self.spec.params.items()},
             "initial": {name: to_json(self.initial[name]) for name in self._list_dictated()},
         }
         self._take_report(self.program.reset(request))

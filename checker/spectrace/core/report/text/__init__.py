@@ -22,7 +22,14 @@ from spectrace.core.report.text.instances import (
 )
 from spectrace.core.report.text.styles import BAD, BOLD, COLOURS, COLUMNS, DIM, DOUBT, GOOD, Lines
 from spectrace.core.report.text.terminal import Printer, ProgressLine
-from spectrace.core.report.text.traces import format_frames, format_state, format_trace
+from spectrace.core.report.text.traces import (
+    format_changes,
+    format_frames,
+    format_state,
+    format_trace,
+    format_values,
+    lay_out_trace,
+)
 from spectrace.core.report.text.verdicts import (
     STOPS,
     describe_walks,
@@ -59,6 +66,7 @@ __all__ = [
     "format_blocked",
     "format_bound",
     "format_bytes",
+    "format_changes",
     "format_claim",
     "format_conditions",
     "format_count",
@@ -78,10 +86,12 @@ __all__ = [
     "format_title",
     "format_trace",
     "format_unknown",
+    "format_values",
     "format_view",
     "format_walk_failure",
     "format_warnings",
     "format_witnesses",
+    "lay_out_trace",
     "make_title",
     "symmetric_sorts",
     "unreached_properties",

@@ -1,0 +1,197 @@
+"""Evaluates the spec's properties in the states that the driver observes.
+
+A property is evaluated only where all the variables that it reads are observed, and only when one
+of them has changed. The monitor also keeps what a pass has to admit: a property that was left out
+after some step, or whose variables never changed, and a value that no type has room for.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from typing import Any
+
+from spectrace.core.interface.machine import (
+    NEEDS_CHECK,
+    ConversionError,
+    ModelError,
+    Property,
+    State,
+    Value,
+)
+from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
+from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
+from spectrace.drivers.accounting import DECLARE
+from spectrace.drivers.errors import DriverError, Mismatch, PropertyViolation
+from spectrace.drivers.leading.events import Process
+from spectrace.drivers.models.opening import open_observed
+from spectrace.drivers.observing import MAX_WHOLE, Observer
+from spectrace.drivers.values import fingerprint
+
+PROPERTY_UNITS = 200_000  # the most work for one evaluation
+
+
+class Monitor:
+    """Follows the behaviours of one run, each from `begin`. skip: the properties to leave out."""
+
+    def __init__(self, observer: Observer, skip: Collection[str]) -> None:
+        self.spec = observer.spec
+        self.observer = observer
+        self.base = self.model = open_observed(self.spec)
+        self.tested: set[str] = set()
+        """The properties that have held after a change of their variables."""
+        self._skip = skip
+        self.reads = self.base.property_reads
+        self._reached: set[str] = set()
+        self._gaps: dict[str, str] = {}  # why a property was not evaluated after some step
+        self._too_costly: set[Property] = set()
+        self._oversized: dict[str, str] = {}  # a value of a variable that its type lacks
+
+    def begin(self, start: State, dictated: Collection[str]) -> None:
+        self.model = self.base.larger
+        self.known = self.model.pad(self.base.list_known(start, dictated))
+        self.state: State = {}
+        self.states: list[State] = []
+        self._prints: dict[str, object] = {}
+        self._fits = True
+        self._stuttered: set[int] = set()  # step properties that hold while nothing changes
+
+    # ── states ──
+
+    def add(
+        self, observation: Mapping[str, Any], network: State, stopped: Collection[Process]
+    ) -> None:
+        """Appends the state that the driver has observed. Raises Mismatch and DriverError."""
+        model = self.model
+        state = self.known | network
+        for name, messages in network.items():
+            if messages is not self.state.get(name):
+                self._make_room(name, messages)
+        for name, given in observation.items():
+            mark = fingerprint(given)
+            if name in self.state and self._prints.get(name, ...) == mark:
+                state[name] = self.state[name]
+            elif (value := self._read(name, given, stopped)) is not ...:
+                state |= self.model.pad({name: value})
+                self._prints[name] = mark
+        if self.model is not model:
+            state = self.model.pad(state)
+            self.known = self.model.pad(self.known)
+            self.states[-1:] = map(self.model.pad, self.states[-1:])
+        self.observer.compared |= observation.keys() & state.keys()
+        self.state = state
+        self.states.append(state)
+
+    def _read(self, name: str, given: Any, stopped: Collection[Process]) -> Value:
+        """Converts a value, and enlarges the model to fit. A `...` in it gives `...`."""
+        variable, _ = self.observer.observed.get(name) or self.observer.add_variable(name)
+        # As in the spec, a stopped process keeps its variables.
+        for _, identity in stopped if name in self.state and isinstance(given, dict) else ():
+            if given.get(identity) is ...:
+                given = {**given, identity: variable.shape.to_plain(self.state[name])[identity]}
+        try:
+            value = self.base.read(name, given)
+        except ConversionError as error:
+            if error.given is ...:
+                return ...
+            kind = Mismatch if self.states and error.has_shape else DriverError
+            raise kind(f"`observe`: {error.describe(name)}") from None
+        self._make_room(name, value)
+        return value
+
+    def _make_room(self, name: str, value: Value) -> None:
+        if fitting := self.model.find_fitting(name, value):
+            self.model = fitting
+            return
+        self._fits = False
+        if name not in self._oversized:
+            self._oversized[name] = truncate(self.model.presenter.format_value(value), MAX_WHOLE)
+
+    # ── properties ──
+
+    def check(self) -> None:
+        """Raises PropertyViolation if the last state, or the step to it, violates a property."""
+        state = self.state
+        before = self.states[-2] if len(self.states) > 1 else None
+        new = state.keys() - (before or {}).keys()
+        self.changed = changed = {n for n in state.keys() - new if before and before[n] != state[n]}
+        self.observer.changed |= changed
+        for number, prop in enumerate(self.model.presenter.machine.properties):
+            reads = self.reads[number]
+            is_wanted = prop.is_required(before is None) or prop.kind == "reachable"
+            if not is_wanted or prop.kind == "lemma" or prop.name in (*self._skip, *self._reached):
+                continue
+            is_step = prop.kind == "step"
+            if missing := [n for n in reads if n not in state or (is_step and n in new)]:
+                names = ", ".join(f"`{name}`" for name in missing)
+                self._gaps.setdefault(
+                    prop.name, f"it reads {names}, which the driver does not show"
+                )
+                self._stuttered.discard(number)
+            elif not changed.isdisjoint(reads):
+                self._stuttered.discard(number)
+                if self._evaluate(prop, before) and prop.kind != "reachable":
+                    self.tested.add(prop.name)
+            elif number not in self._stuttered if is_step else before is None or new & {*reads}:
+                self._stuttered.add(number)
+                self._evaluate(prop, before)
+
+    def _evaluate(self, prop: Property, before: State | None) -> bool:
+        """Returns whether a property could be evaluated. Raises PropertyViolation."""
+        if prop in self._too_costly:
+            return False
+        initial = self.model.initial  # for the variables that the property does not read
+        try:
+            with Meter(PROPERTY_UNITS).running():
+                holds = prop.holds(
+                    None if before is None else initial | before,
+                    initial | self.state,
+                    len(self.states),
+                )
+        except WorkLimitExceeded:
+            self._too_costly.add(prop)
+            self._gaps[prop.name] = "too costly to evaluate in every state of this run"
+            return False
+        except (ModelError, LookupError) as error:
+            if isinstance(error, ModelError) and self._fits and not error.is_limit:
+                raise PropertyViolation(prop, error.message) from None
+            self._gaps[prop.name] = "it has no value in a state beyond the instance's sizes"
+            return False
+        if prop.kind != "reachable" and not holds:
+            raise PropertyViolation(prop)
+        if prop.kind == "reachable" and holds:
+            self._reached.add(prop.name)
+        return True
+
+    def list_unchecked(self) -> Iterator[NotChecked]:
+        machine = self.spec.machine
+        for prop in (*machine.properties, *machine.refinements):
+            if reason := self._explain_gap(prop):
+                remedy = f"observe more, take more steps, or {DECLARE}"
+                # A lemma serves the proof about the spec's own steps.
+                is_intended = prop.name in self._skip or prop.kind == "lemma"
+                yield NotChecked(
+                    Unchecked.PROPERTY, prop.name, reason, remedy, prop.place, is_intended
+                )
+        for name, place in machine.liveness.items():
+            yield NotChecked(Unchecked.PROPERTY, name, NEEDS_CHECK, DECLARE, place)
+        for name, shown in self._oversized.items():
+            reason = f"`{name}` leaves its type with {shown}, which a property may overlook"
+            remedy = 'correct the code, or make the size larger or "unbounded" in the `.run.toml`'
+            yield NotChecked(Unchecked.VARIABLE, name, reason, remedy, warning=reason)
+        yield from self.base.list_limits()
+
+    def _explain_gap(self, prop: Property) -> str | None:
+        if prop.name in self._skip:
+            return "in `skip`"
+        if prop.kind in ("lemma", "refinement"):
+            return f"a {prop.kind} is about the steps of the spec"
+        if prop.name in self._reached:
+            return None
+        if prop.name in self._gaps:
+            return self._gaps[prop.name] + (" at times" if prop.name in self.tested else "")
+        if prop.kind == "reachable":
+            return "the code has never reached it"
+        is_tested = prop.name in self.tested or prop.kind == "initial"
+        return (
+            None if is_tested else "nothing that it reads has changed, so no step could violate it"
+        )

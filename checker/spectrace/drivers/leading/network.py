@@ -1,0 +1,191 @@
+"""The simulated network: it holds the code's messages as they are, and offers their delivery.
+
+It behaves like the spec's. A bag delivers each message once, in any order. A fifo network keeps the
+order between two processes. A set network may also deliver a message again. The name of a message
+only selects its receivers and the driver's method, so the spec need not know it.
+
+A property can ask a set network what was `sent`. That is known as long as all messages translate.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Hashable, Iterator
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from spectrace.core.interface.machine import (
+    ConversionError,
+    State,
+    convert_fields,
+    find_name,
+    show_plain,
+    split_tagged,
+)
+from spectrace.drivers.aio.loop import INCARNATION
+from spectrace.drivers.errors import DriverError, Mismatch
+from spectrace.drivers.leading.events import Envelope, Event, Process
+from spectrace.drivers.methods import DriverMethods
+from spectrace.drivers.models.machine import Label, Message, Signature
+from spectrace.drivers.network import EVERYONE, Mailbox
+from spectrace.drivers.values import snapshot
+
+DELIVERY = Signature("handler", "delivery")
+REDELIVERY = Signature("handler", "redelivery")
+TEXTS = {
+    "delivery": "{to} receives {message}",
+    "redelivery": "{to} again receives {message}",
+    "loss": "the network loses {message} to {to}",
+    "duplication": "the network duplicates {message} to {to}",
+}
+
+
+class SimulatedNetwork(Mailbox):
+    """The messages of one behaviour. reads: the variables that properties read."""
+
+    def __init__(
+        self, methods: DriverMethods, translate: Callable[[Any], Any], reads: set[str]
+    ) -> None:
+        super().__init__(methods.spec, translate, ())
+        self.methods = methods
+        roles = dict.fromkeys(s.process for s in self.spec.actions if s.process)
+        self.processes = [Process(kind, x) for kind in roles for x in self.spec.sorts[kind]]
+        self._pending: list[Envelope] = []
+        self._redeliveries: list[Event] = []
+        self._events: dict[tuple[Envelope, Signature, int], Event] = {}
+        kinds = self.spec.messages
+        channels = {kind.channel for kind in kinds.values() if self.spec.network == "set"}
+        channels -= {kinds[name].channel for name in methods.ignored_messages}
+        self.variables: State = dict.fromkeys(sorted(channels & reads), frozenset())
+        """The spec's variables for the messages that were ever sent."""
+        self.begin_step(0, None)
+
+    def begin_step(self, number: int, tag: Hashable) -> None:
+        self.sent: list[Envelope] = []
+        self._step = number, tag
+        self._counts = Counter[Hashable]()
+
+    # ── sending ──
+
+    def _post(self, to: Any, message: Any, sender: Any) -> None:
+        name, fields = self._read(message)
+        if sender is None and (running := INCARNATION.get()):
+            sender = running.process
+        origin = self.find_process(sender)
+        if self.variables:
+            self._remember(to, message, sender)
+        content = snapshot(message)
+        for receiver in self._list_receivers(to, name):
+            envelope = self._number(Envelope(name, content, fields, origin, receiver, *self._step))
+            self.sent.append(envelope)
+            self._pending.append(envelope)
+
+    def _remember(self, to: Any, message: Any, sender: Any) -> None:
+        try:
+            super()._post(to, message, sender)
+        except (DriverError, Mismatch):  # it may stand for any message of the spec
+            self.variables = {}
+        for name, values, _ in self.outbox:
+            kind = self.spec.messages[name]
+            if kind.sender and sender is None:
+                self.variables.pop(kind.channel, None)
+            elif kind.channel in self.variables:
+                self.variables[kind.channel] |= {Message(name, values)}
+        self.outbox.clear()
+
+    def _number(self, envelope: Envelope) -> Envelope:
+        self._counts[envelope.name, str(envelope.receiver)] += 1
+        envelope.number = self._counts[envelope.name, str(envelope.receiver)]
+        return envelope
+
+    def _read(self, message: Any) -> tuple[str, dict[str, Any]]:
+        """The name of a message and the spec's fields of it, as far as it has any."""
+        name = None
+        with suppress(ConversionError):
+            name, parts = split_tagged(self.translate(message) or message, self.spec.messages)
+            if isinstance(name, str) and (kind := self.spec.messages.get(name)):
+                shapes = kind.fields
+                values = convert_fields(name, {n: x.from_plain for n, x in shapes.items()}, parts)
+                return name, {n: shapes[n].to_plain(x) for n, x in zip(shapes, values)}
+        is_word = isinstance(name, str) and name.replace("-", "_").isidentifier()
+        return str(name) if is_word else "a message", {}
+
+    def find_process(self, address: Any) -> Process | None:
+        if address is None:
+            return None
+        return next((x for x in self.processes if _is_at(x, address)), Process(None, address))
+
+    def _list_receivers(self, to: Any, name: str) -> list[Process]:
+        is_broadcast = to is EVERYONE or to is None
+        if not self.processes:
+            if is_broadcast:
+                raise DriverError("the spec has no processes to broadcast to", "send to each one")
+            return [Process(None, to)]
+        handlers = [s for s in self.spec.actions if s.kind == "handler" and s.name == name]
+        kinds = {s.process for s in handlers}
+        if name in self.spec.messages and not handlers:
+            return []
+        found = [x for x in self.processes if is_broadcast or _is_at(x, to)]
+        if not found:  # the code may call a single process anything
+            found = [x for x in self.processes if x.kind == x.identity and x.kind in (kinds or x)]
+            if len(found) != 1:
+                hint = (
+                    f"pass one of {', '.join(repr(x.identity) for x in self.processes)} to `send`"
+                )
+                raise DriverError(f"the code sends to {show_plain(to)}, which is no process", hint)
+        # Several kinds of process may share an identity.
+        found = [x for x in found if x.kind in kinds] or [*{x.identity: x for x in found}.values()]
+        left_out = {s.process for s in handlers if s in self.methods.skipped | self.methods.outputs}
+        return [x for x in found if x.kind not in left_out]
+
+    # ── delivery ──
+
+    def list_deliveries(self) -> Iterator[Event]:
+        earlier: dict[Process, set[Process | None]] = {}  # the senders, by receiver
+        for envelope in self._pending:
+            senders = earlier.setdefault(envelope.receiver, set())
+            # An unknown sender may be any.
+            is_behind = senders & {envelope.sender, None} if envelope.sender else senders
+            if not (is_behind and self.spec.network == "fifo"):
+                yield self._find_event(envelope, DELIVERY)
+            senders.add(envelope.sender)
+        yield from self._redeliveries
+
+    def list_faults(self, position: int) -> list[Event]:
+        """The events of a fault of the spec, which is named like "loss" or "loss of Vote"."""
+        target = self.spec.machine.actions[position].name.partition(" of ")[2]
+        signature = self.spec.signatures[position]
+        return [
+            self._find_event(x, signature, position)
+            for x in self._pending
+            if target in ("", x.name)
+        ]
+
+    def _find_event(self, envelope: Envelope, signature: Signature, position: int = -1) -> Event:
+        if event := self._events.get((envelope, signature, position)):
+            return event
+        # Saved failures have this text, so it leaves out the contents, which may differ each time.
+        message = envelope.name + (f" #{envelope.number}" if envelope.number > 1 else "")
+        message += f" from {envelope.sender}" if envelope.sender else ""
+        to = envelope.receiver
+        text = TEXTS[signature.name].format(to=to, message=message)
+        text += f", sent in step {envelope.step}"
+        key = signature, envelope.cause, envelope.name, to, envelope.number
+        label = Label(-1, signature, {}, to.identity)
+        event = Event(label, (), text, signature, key=key, envelope=envelope, position=position)
+        return self._events.setdefault((envelope, signature, position), event)
+
+    def apply(self, envelope: Envelope, signature: Signature) -> None:
+        """Changes the network by the delivery, loss or duplication of a message."""
+        if signature.kind == "duplication":
+            copy = self._number(replace(envelope, step=self._step[0], cause=self._step[1]))
+            self._pending.insert(self._pending.index(envelope) + 1, copy)
+        elif signature is not REDELIVERY:
+            self._pending.remove(envelope)
+            if self.spec.network == "set" and "duplication" not in self.methods.driver.skip:
+                self._redeliveries.append(self._find_event(envelope, REDELIVERY))
+
+
+def _is_at(process: Process, address: Any) -> bool:
+    return find_name(address, [str(process.identity)]) is not None

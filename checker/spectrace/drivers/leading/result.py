@@ -1,0 +1,169 @@
+"""The result of a simulation. Its trace has the code's own messages and the observed variables."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from spectrace.core.interface.diagrams import (
+    Diagram,
+    DrawnStep,
+    TakenMessage,
+    TraceEvent,
+    mark_failure,
+    render_diagram,
+)
+from spectrace.core.interface.machine import TYPE, Property, State, show_plain
+from spectrace.core.interface.reports import STOPS, Text, Unchecked, format_count, text
+from spectrace.core.interface.search import Step, Trace
+from spectrace.drivers.leading.events import Envelope, Event
+from spectrace.drivers.leading.player import SimulatedBehaviour
+from spectrace.drivers.models.observed import ObservedModel
+from spectrace.drivers.result import DriveResult
+
+
+@dataclass(repr=False)
+class SimulationResult(DriveResult):
+    """The result of `drive` with `code_leads`. `violation` is the property that has failed."""
+
+    properties: list[str] = field(default_factory=list)
+    """The properties that were tested."""
+    events: dict[str, int] = field(default_factory=dict)
+    """The number of steps of each kind."""
+
+    @property
+    def never_taken(self) -> list[str]:
+        return [entry.subject for entry in self.not_checked if entry.kind is Unchecked.ACTION]
+
+    def _format_claim(self) -> str:
+        if self.verdict == "reject":
+            what = f"violates {self.violation}" if self.violation else "fails"
+            return f"REJECT: {self.driver} {what} after {format_count(len(self.inputs), 'step')}"
+        if self.verdict == "accept":
+            steps = format_count(self.steps, "step")
+            return f"ACCEPT: {self.driver} violates no tested property in {steps}"
+        return super()._format_claim()
+
+    def _describe_transitions(self) -> str:
+        stop = f"; stopped by {STOPS[self.stopped_by]}" if self.stopped_by else ""
+        return f"the code has led: properties were tested, and not conformance to the spec{stop}"
+
+    def _describe_comparisons(self) -> Iterator[str]:
+        yield f"tested: {', '.join(self.properties) or 'no property'}"
+        yield f"observed: {', '.join(self._list_compared()) or 'nothing'}"
+
+    def _describe_coverage(self) -> Iterator[str]:
+        yield "taken: " + ", ".join(f"{name} {count:,}" for name, count in self.events.items())
+
+    def data(self) -> dict[str, Any]:
+        own = {"code_leads": True, "properties": self.properties, "events": self.events}
+        return {**super().data(), **own, "coverage": None}
+
+    def draw(self, form: str = "html") -> str:
+        if self.report or form != "html":
+            return super().draw(form)
+        facts = [*self._list_details(verbose=False), *self.format_not_checked(False)]
+        return render_diagram(Diagram(self.title, self._format_claim(), facts=facts), form)
+
+
+class ObservedTrace:
+    """A behaviour in the forms in which it is shown: a `ShownTrace`. names: what was observed."""
+
+    def __init__(
+        self, behaviour: SimulatedBehaviour, model: ObservedModel, names: set[str]
+    ) -> None:
+        self._behaviour = behaviour
+        self._presenter = model.presenter
+        self._names = names
+        self.labels = [input.text for input in behaviour.plan.inputs]
+        # The presenter needs whole states. What a step has not shown keeps its value.
+        self._states: list[State] = []
+        state = model.initial
+        for observed in [*behaviour.states, {}][: len(behaviour.effects)]:
+            state = state | model.pad(observed)
+            self._states.append(state)
+        self._steps = [self._draw_step(number) for number in range(1, len(self._states))]
+
+    def _draw_step(self, number: int) -> DrawnStep:
+        input = self._behaviour.plan.inputs[number - 1]
+        process, envelopes, _ = self._behaviour.effects[number]
+        name, message = input.name, None
+        if isinstance(input, Event) and (taken := input.envelope):
+            sender = str(taken.sender) if taken.sender else None
+            name = taken.name
+            message = TakenMessage(_show(taken), sender, str(taken.receiver), taken.step or None)
+        kind = input.signature.kind if input.signature else "action"
+        actor = str(process) if process and kind not in ("loss", "duplication") else None
+        sent = tuple((_show(envelope), str(envelope.receiver)) for envelope in envelopes)
+        receivers: dict[str, list[str]] = {}
+        for shown, receiver in sent:
+            receivers.setdefault(shown, []).append(receiver)
+        sends = tuple(f"{shown} to {', '.join(names)}" for shown, names in receivers.items())
+        changes = tuple(self._presenter.list_changes(*self._states[number - 1 : number + 1]))
+        return DrawnStep(input.text, TraceEvent(actor, kind, name, message, sent), changes, sends)
+
+    def _select(self, state: State) -> State:
+        return {name: value for name, value in state.items() if name in self._names}
+
+    def _make_trace(self, states: list[State]) -> Trace:
+        pairs = zip((step.event for step in self._steps), states[1:])
+        steps = (Step(x.name, x.kind, None, (), None, (), state, x.process) for x, state in pairs)
+        return Trace(
+            states[0],
+            tuple(steps),
+            drawer=lambda _, form: render_diagram(self.diagram(title=self._presenter.title), form),
+        )
+
+    def trace(self) -> Trace:
+        return self._make_trace([self._select(self._presenter.name_state(x)) for x in self._states])
+
+    def explain(self, prop: Property) -> list[str]:
+        trace = self._make_trace(list(map(self._presenter.export_state, self._states)))
+        reason = self._presenter.explain(prop, trace)
+        return [line.plain for line in text.format_reason(reason)] if reason else []
+
+    def _format_first(self) -> list[tuple[str, str]]:
+        return self._presenter.format_state(self._states[0], self._names) if self._names else []
+
+    def lines(self, head: str = "initially") -> text.Lines:
+        steps = []
+        for step, effects in zip(self._steps, self._behaviour.effects[1:]):
+            lines = [*(Text(f"sends {x}") for x in step.sends), *map(Text, effects.replies)]
+            lines += text.format_changes(step.changes) if step.changes else []
+            steps.append((step.label, lines))
+        first = [Text(head, text.BOLD), *text.format_values(self._format_first())]
+        return text.lay_out_trace(first, steps, None)
+
+    def data(self) -> Any:
+        first, *states = (self._select(self._presenter.encode_state(x)) for x in self._states)
+        steps = [
+            {"label": x.label, "sent": x.sends, "state": s} for x, s in zip(self._steps, states)
+        ]
+        return {"initial": first, "steps": steps}
+
+    def itf(self) -> dict[str, Any]:
+        traces = (Trace(self._presenter.export_state(state)) for state in self._states)
+        states = [self._select(self._presenter.show(x).itf()["states"][0]) for x in traces]
+        return {"#meta": {"format": "ITF"}, "vars": sorted(self._names), "states": states}
+
+    def diagram(self, **fields: Any) -> Diagram:
+        cells = self._presenter.show(Trace(self._presenter.export_state(self._states[0]))).diagram(
+            title=""
+        )
+        first = [
+            x for x in cells.first if any(re.match(rf"{re.escape(n)}\b", x[0]) for n in self._names)
+        ]
+        return replace(cells, first=first, steps=mark_failure(self._steps), **fields)
+
+
+def _show(envelope: Envelope) -> str:
+    content = envelope.content
+    fields = content if isinstance(content, dict) else getattr(content, "__dict__", None)
+    if not fields:
+        return show_plain(content)
+    shown = ", ".join(
+        f"{key} = {show_plain(x)}" for key, x in fields.items() if (key, x) != (TYPE, envelope.name)
+    )
+    return f"{envelope.name}({shown})" if shown else envelope.name

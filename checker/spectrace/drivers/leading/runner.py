@@ -1,0 +1,138 @@
+"""Coordinates a run in which the code leads: saved failures, then walks, and the verdict."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Iterator
+from dataclasses import replace
+
+from spectrace.core.interface.reports import Account, NotChecked, Unchecked
+from spectrace.drivers.accounting import DECLARE, enter_members, enter_requests
+from spectrace.drivers.assertions import has_assertions
+from spectrace.drivers.errors import PropertyViolation, WrongHistory
+from spectrace.drivers.judging import FEW_TRANSITIONS, Judge
+from spectrace.drivers.leading.events import Event
+from spectrace.drivers.leading.network import DELIVERY
+from spectrace.drivers.leading.player import SimulatedBehaviour, SimulationPlayer
+from spectrace.drivers.leading.result import ObservedTrace, SimulationResult
+from spectrace.drivers.leading.walks import play_walks
+from spectrace.drivers.player import Behaviour
+from spectrace.drivers.result import describe_failure
+from spectrace.drivers.runner import Phase, Runner
+from spectrace.drivers.saved import FailureStore
+
+LINEARIZABLE = "Linearizable"
+
+
+class SimulationRunner(Runner):
+    player: SimulationPlayer
+    result: SimulationResult
+    result_type = SimulationResult
+
+    def _list_phases(self, store: FailureStore | None) -> Iterator[Phase]:
+        if store:
+            yield "saved", store.replay(self.player)
+        options = self.options
+        rng = random.Random(options.seed)
+        for name in ("walks", "guided") if options.tour else ("walks",):
+            yield name, play_walks(self.player, rng, options.steps, options.depth, name == "guided")
+
+    def _add_counts(self) -> None:
+        super()._add_counts()
+        result = self.result
+        names = dict.fromkeys(prop.name for prop in self.graph.spec.machine.properties)
+        result.properties = [name for name in names if name in self.player.monitor.tested]
+        if (requests := self.graph.methods.requests) and requests.service.has_checked_history:
+            result.properties.append(LINEARIZABLE)
+        for signature, count in self.player.counts.most_common():
+            result.events[signature.name] = result.events.get(signature.name, 0) + count
+
+    def _report(self, behaviour: Behaviour) -> None:
+        assert isinstance(behaviour, SimulatedBehaviour) and behaviour.error is not None
+        result = self.result
+        error = behaviour.error
+        model = behaviour.model or self.player.monitor.base
+        result.report = trace = ObservedTrace(behaviour, model, self.player.observer.compared)
+        result.verdict = "reject"
+        result.inputs = trace.labels
+        failure = describe_failure(error, None)
+        if isinstance(error, PropertyViolation):
+            result.violation = error.property.name
+            why = "" if error.fault else "\n".join(trace.explain(error.property))
+            failure = replace(failure, text=why or error.text, place=error.property.place)
+        elif isinstance(error, WrongHistory):
+            result.violation = LINEARIZABLE
+        remarks = dict.fromkeys(
+            f"the spec may forbid `{x.name}` here: its guard reads `{name}`, which is not observed"
+            for x in behaviour.plan.inputs
+            if isinstance(x, Event)
+            for name in sorted(x.unobserved)
+        )
+        result.failure = replace(failure, remark="\n".join(remarks))
+
+    def _judge_pass(self) -> None:
+        result = self.result
+        driver = self.graph.methods.driver
+        judge = Judge(result, self.player)
+        if not result.steps:
+            judge.doubt("has taken no step")
+        if result.stopped_by and result.steps < FEW_TRANSITIONS:
+            judge.doubt("has run out of time with next to nothing covered")
+        if not (result.properties or driver.checks_itself):
+            reason = "no property was tested, so only an exception can fail this test"
+            remedy = "observe what an invariant reads, or set `checks_itself = True`"
+            judge.warn(Unchecked.STATES, "changes", reason, remedy)
+            if driver.checks_itself is False or not has_assertions(driver):
+                judge.doubt("has shown nothing that a property could judge")
+        judge.judge_calls()
+        account = Account()
+        enter_members(account, self.graph.methods)
+        enter_requests(account, self.player, is_replay=False)
+        result.add_not_checked(
+            *self.player.monitor.list_unchecked(), *self.graph.spec.list_omissions()
+        )
+        result.add_not_checked(
+            *self._list_untaken(), *self._list_unjudged(), *account.list_unused()
+        )
+
+    def _list_untaken(self) -> Iterator[NotChecked]:
+        methods = self.graph.methods
+        player = self.player
+        remedy = f"let the driver and the instance allow it, or {DECLARE}"
+        covered = player.counts.keys() | methods.outputs | methods.requested
+        for step in self.graph.spec.actions:
+            if step in methods.skipped:
+                yield NotChecked(Unchecked.ACTION, step.name, "in `skip`", remedy, intended=True)
+            elif not (step in covered or step.is_switched_off or step.kind == "handler"):
+                reason = (
+                    "never taken" if methods.is_called(step) else "the driver has no method for it"
+                )
+                yield NotChecked(Unchecked.ACTION, step.name, reason, remedy)
+        for name in sorted(s.name for s in methods.unrefused if s.kind == "handler"):
+            reason = "it is in `skip`, but the simulated network holds no message back"
+            yield NotChecked(Unchecked.CONFIGURATION, f"refused {name}", reason, DECLARE)
+        if any(action.kind == "byzantine" for action in self.graph.spec.machine.actions):
+            yield NotChecked(Unchecked.ACTION, "byzantine", "no message is forged", DECLARE)
+        unused = player.handlers - player.used_handlers
+        for name in sorted(
+            unused if player.counts[DELIVERY] else unused or self.graph.spec.messages
+        ):
+            yield NotChecked(Unchecked.ACTION, name, "no such message was delivered", remedy)
+        if player.has_held_time:
+            reason = (
+                "after a crash or stop, time stood still for a timer that belongs to no process"
+            )
+            remedy = "in `setup`, start each process inside `with self.running_as(process):`"
+            yield NotChecked(Unchecked.CLOCK, "timers", reason, remedy)
+
+    def _list_unjudged(self) -> Iterator[NotChecked]:
+        requests = self.graph.methods.requests
+        for name in requests.service.requests if requests else ():
+            if requests and not requests.service.is_in_history(name):
+                reason = "no `object` of the settings judges its replies"
+                yield NotChecked(
+                    Unchecked.RESULT, f"request {name}", reason, f"name one, or {DECLARE}"
+                )
+        for name in sorted(self.player.runtime.steps_with_values):
+            reason = "what its method returns is not compared"
+            yield NotChecked(Unchecked.RESULT, name, reason, f"assert it, or {DECLARE}")

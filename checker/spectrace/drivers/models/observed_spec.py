@@ -1,0 +1,264 @@
+"""Implements `ObservedModel` (observed.py) for an instance of a `.spec` file.
+
+An action is enabled if its body can run up to its last `require` or `choose`. In a partial state,
+reading an unobserved variable raises KeyError. A guard that does so counts as true, an `if` takes
+both branches, and an assignment makes its own variable unobserved. So with only `role` observed,
+`require role == leader and queue != []` enables its action on every leader.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
+from functools import cached_property
+from itertools import product
+from math import prod
+from typing import Any
+
+from spectrace.core.interface.errors import Error
+from spectrace.core.interface.machine import (
+    ConversionError,
+    Converter,
+    PlainReader,
+    State,
+    Value,
+)
+from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.spec import (
+    MESSAGE_FAULTS,
+    Env,
+    EvaluationError,
+    EvaluationScope,
+    Instance,
+    Map,
+    Sparse,
+    assigned_variables,
+    conjuncts,
+    evaluate,
+    execute,
+    expressions_of,
+    ir,
+    present_instance,
+    reads,
+    sort_elements,
+    statements,
+    types,
+    used_sizes,
+    walk_with_definitions,
+)
+from spectrace.drivers.models.bounds import list_unbounded, raise_sizes
+from spectrace.drivers.models.machine import Argument
+from spectrace.drivers.models.observed import Enabled, ObservedModel
+from spectrace.drivers.models.spec import DrivenSpec
+
+MAX_RAISES = 10  # each about doubles the unbounded parameters
+MAX_ARGUMENTS = 200  # with more combinations, an action keeps those of the smaller instance
+
+Body = tuple[ir.Stmt, ...]
+
+
+class _StateReader(PlainReader):
+    """Lets a map over numbers have any keys, since the code does not know the instance's range."""
+
+    is_strict = True
+
+    def of(self, t: types.Type) -> Converter:
+        if isinstance(t, types.MapOf) and isinstance(t.key, types.Int):
+            t = types.MapOf(types.Int(t.key.lo, 1 << 64), t.val)
+        return super().of(t)
+
+    def complete_sparse(self, t: types.MapOf, given: Any, entries: dict[Value, Value]) -> Map:
+        return Map(entries)
+
+
+class ObservedSpec(ObservedModel):
+    """The driver's instance, or a larger one that follows the `smaller` ones."""
+
+    def __init__(
+        self, spec: DrivenSpec, instance: Instance, smaller: tuple[Instance, ...] = ()
+    ) -> None:
+        self.spec = spec
+        self.presenter = presenter = present_instance(instance)
+        self.instance = instance = presenter.instance
+        self.initial = next(presenter.machine.initial_states())
+        self._instances = (*smaller, instance)
+        self.property_reads = [sorted(self._collect_reads(x.expr)) for x in instance.properties]
+        reader = _StateReader(presenter.display)
+        self._converters = {name: reader.of(instance.vars[name].type) for name in spec.variables}
+
+    # ── states ──
+
+    def read(self, name: str, given: Any) -> Value:
+        value = self._converters[name](given)
+        if self.instance.vars[name].keyed and set(value) != set(self.initial[name]):
+            raise ConversionError(given, "a dict with one entry for each process", has_shape=True)
+        return value
+
+    @cached_property
+    def larger(self) -> ObservedSpec:
+        # A parameter that the driver has read may be a size of the code, too.
+        names = list_unbounded(self.spec) - self.spec.used_params
+        if len(self._instances) <= MAX_RAISES and (raised := raise_sizes(self.instance, names, 2)):
+            with suppress(Error):
+                larger = ObservedSpec(self.spec, raised, self._instances)
+                if larger.property_reads == self.property_reads:  # messages may move
+                    return larger
+        return self
+
+    def find_fitting(self, name: str, value: Value) -> ObservedModel | None:
+        t = self.instance.vars[name].type
+        if types.is_member(value, t) and _has_valid_keys(value, t):
+            return self
+        is_growing = self.larger.instance.vars[name].type != t
+        return self.larger.find_fitting(name, value) if is_growing else None
+
+    def pad(self, state: State) -> State:
+        return {name: _pad(value, self.initial.get(name)) for name, value in state.items()}
+
+    def _collect_reads(self, e: ir.Expr) -> frozenset[str]:
+        nodes = walk_with_definitions(self.instance.model, e)
+        return reads(e) | {
+            self.instance.messages[x.message].var for x in nodes if isinstance(x, ir.Sent)
+        }
+
+    @cached_property
+    def _assigned(self) -> set[str]:
+        return assigned_variables(s for action in self.instance.actions for s in action.body)
+
+    def list_known(self, start: State, dictated: Collection[str]) -> State:
+        known = {}
+        for name, var in self.instance.vars.items():
+            is_fixed = name in dictated or not (var.choice or reads(var.init))
+            is_constant = not var.hidden and name not in self._assigned
+            if var.hidden == "fault" and var.choice:  # no process of the code is Byzantine
+                known[name] = frozenset[Value]()
+            elif var.hidden in ("fault", "bound") or (is_fixed and is_constant):
+                known[name] = start[name]
+        return known
+
+    def count_fault(self, position: int, arguments: State, known: State) -> State:
+        scope = EvaluationScope(self.instance, known)
+        for s in statements(self.instance.actions[position].body):
+            if isinstance(s, ir.Assign) and self.instance.vars[s.var].hidden == "fault":
+                return execute(s, arguments, scope).state
+        return known
+
+    def list_limits(self) -> Iterator[NotChecked]:
+        model = self.instance.model
+        bodies = tuple(s for action in model.actions if not action.receive for s in action.body)
+        guards = tuple(s.cond for s in statements(bodies) if isinstance(s, ir.Require))
+        in_guards = used_sizes(guards, dict(model.defs))
+        in_types = used_sizes(tuple(var.cell for var in model.vars.values()))
+        counts = used_sizes(tuple(process.identities for process in model.processes.values()))
+        suspects = (in_guards & in_types) - counts - self.spec.used_params
+        for name in sorted((suspects | list_unbounded(self.spec)) & self.spec.params.keys()):
+            # With 0, a parameter switches something off.
+            if 0 != self.spec.params[name] == self.larger.instance.sizes[name]:
+                reason = "guards keep to this parameter, so it may have limited the run"
+                remedy = 'if it only bounds the model, raise it with -D or make it "unbounded"'
+                yield NotChecked(Unchecked.CONFIGURATION, name, reason, remedy)
+
+    # ── guards ──
+
+    def _find_guards(self, position: int) -> Body:
+        """The start of an action, from the larger instance, so that no bound disables it."""
+        action = self.larger.instance.actions[position]
+        if action.kind in MESSAGE_FAULTS:  # the test of its budget
+            return (next(s for s in action.body if isinstance(s, ir.Require)),)
+        return _cut_after_guards(action.body)
+
+    def list_guard_reads(self, position: int) -> list[str]:
+        body = self._find_guards(position)
+        expressions = (e for s in statements(body) for e in expressions_of(s))
+        return sorted(assigned_variables(body).union(*map(self._collect_reads, expressions)))
+
+    def list_enabled(
+        self, position: int, state: State, choices: Collection[str]
+    ) -> Iterator[Enabled]:
+        for instance in reversed(self._instances):
+            params = dict(instance.actions[position].params)
+            if prod(map(types.card, params.values())) <= MAX_ARGUMENTS:
+                break
+        body = self._find_guards(position)
+        # The unique names of parameters may differ between instances.
+        type_of = dict(self.larger.instance.actions[position].params)
+        type_of |= {s.name: s.type for s in statements(body) if isinstance(s, ir.Choose)}
+        shapes = {name: self.spec.find_shape(t) for name, t in type_of.items()}
+        scope = EvaluationScope(self.larger.instance, self.larger.pad(state))
+        for values in product(*map(types.values, params.values())):
+            for env, unobserved in _run(body, dict(zip(type_of, values)), scope, frozenset()):
+                named = {ir.base_name(n): Argument(env[n], shapes[n]) for n in shapes if n in env}
+                yield Enabled(named, unobserved)
+                if not choices:
+                    break
+
+
+def _cut_after_guards(body: Body) -> Body:
+    while body and not any(isinstance(s, ir.Require | ir.Choose) for s in statements(body[-1:])):
+        body = body[:-1]
+    return body
+
+
+def _run(
+    body: Body, env: Env, scope: EvaluationScope, unobserved: frozenset[str]
+) -> Iterator[tuple[Env, frozenset[str]]]:
+    """Yields the bound names, and what the guards could not read, for each way through a body."""
+
+    def try_evaluating(e: ir.Expr, default: Value) -> Value:
+        nonlocal unobserved
+        try:
+            return evaluate(e, env, scope)
+        except KeyError as missing:
+            assert scope.instance
+            unobserved |= scope.instance.vars.keys() & set(missing.args)
+            return default
+
+    with suppress(EvaluationError):  # a guard without a value disables the action
+        for after, s in enumerate(body, 1):
+            match s:
+                case ir.Require() if not all(try_evaluating(e, True) for e in conjuncts(s.cond)):
+                    return
+                case ir.LetStmt() if (value := try_evaluating(s.value, ...)) is not ...:
+                    env = {**env, s.name: value}
+                case ir.Assign() | ir.ForAll():
+                    scope = _try_executing(s, env, scope)
+                case ir.IfStmt():
+                    truth = try_evaluating(s.cond, None)
+                    for branch in {True: [s.then], False: [s.orelse]}.get(
+                        truth, [s.then, s.orelse]
+                    ):
+                        yield from _run(
+                            _cut_after_guards(branch + body[after:]), env, scope, unobserved
+                        )
+                    return
+                case ir.Choose():
+                    domain = try_evaluating(s.domain, None)
+                    if domain is None and types.card(s.type) > MAX_ARGUMENTS:
+                        continue
+                    rest = (ir.Require(s.where), *body[after:])
+                    for x in types.values(s.type) if domain is None else sort_elements(domain):
+                        yield from _run(rest, {**env, s.name: x}, scope, unobserved)
+                    return
+        yield env, unobserved
+
+
+def _try_executing(s: ir.Assign | ir.ForAll, env: Env, scope: EvaluationScope) -> EvaluationScope:
+    with suppress(KeyError, EvaluationError):
+        return execute(s, env, scope)
+    lost = assigned_variables([s])
+    return EvaluationScope(scope.instance, {n: x for n, x in scope.state.items() if n not in lost})
+
+
+def _has_valid_keys(value: Value, t: types.Type) -> bool:
+    if not isinstance(t, types.MapOf):
+        return True
+    return all(types.is_member(k, t.key) and _has_valid_keys(x, t.val) for k, x in value.items())
+
+
+def _pad(value: Value, initial: Value) -> Value:
+    if type(value) is not Map or not isinstance(initial, Mapping):
+        return value
+    if isinstance(initial, Sparse):
+        return Sparse(initial.rest, {key: _pad(x, initial.rest) for key, x in value.items()})
+    padded = {key: _pad(x, initial.get(key)) for key, x in value.items()}
+    return Map({**dict(initial.items()), **padded})

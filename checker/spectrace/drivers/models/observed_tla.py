@@ -1,0 +1,132 @@
+r"""Implements `ObservedModel` (observed.py) for a TLA+ module.
+
+The guards of an action are the formulas without primes on the ways from `Next` through it. In
+`\E n \in Node : up[n] /\ Send(n)`, they are `up[n]` and those of `Send`. A formula counts as true
+if it has primes, or reads a variable that is not observed.
+"""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
+from itertools import islice
+from typing import Any
+
+from spectrace.core.interface.errors import Error
+from spectrace.core.interface.machine import State, Value
+from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
+from spectrace.core.interface.tla import (
+    EvaluationError,
+    Kind,
+    Level,
+    PlainReader,
+    Term,
+    Variable,
+    list_subactions,
+    rehearse,
+)
+from spectrace.drivers.models.machine import Argument, DrivenModel
+from spectrace.drivers.models.observed import Enabled, ObservedModel
+from spectrace.drivers.models.tla import DrivenTla
+
+SAMPLE_STEPS = 60  # of the walk that looks for examples of values
+SAMPLE_UNITS = 50_000  # the work that it may take
+
+Env = dict[Term, Value]
+
+
+class ObservedTla(ObservedModel):
+    def __init__(self, spec: DrivenModel) -> None:
+        assert isinstance(spec, DrivenTla)
+        self.spec = spec
+        self.presenter = spec.presenter
+        self.initial = spec.table.state(next(spec.table.initial()))
+        terms = (prop.origin.term for prop in spec.machine.properties)
+        self.property_reads = [sorted(_name_variables(term.free)) for term in terms]
+        self._evaluator = spec.evaluator
+        self._reader = PlainReader(spec.evaluator)
+        self._samples = self._find_samples()
+
+    def _find_samples(self) -> State:
+        """A large value of each variable, which shows where a list of the code stands for a set."""
+        table = self.spec.table
+        rng = random.Random(0)
+        keys = [table.key(self.initial)]
+        with (
+            suppress(Error, WorkLimitExceeded),
+            Meter(SAMPLE_UNITS).running(),
+            rehearse(self._evaluator),
+        ):
+            while len(keys) < SAMPLE_STEPS and (edges := table.expand(keys[-1])):
+                keys.append(rng.choice(edges)[1])
+        return {
+            n: max(map(read, keys), key=lambda x: len(repr(x))) for n, read in table.readers.items()
+        }
+
+    def read(self, name: str, given: Any) -> Value:
+        return self._reader.convert(given, self._samples[name])
+
+    def list_guard_reads(self, position: int) -> list[str]:
+        return list(self.initial)
+
+    def list_enabled(
+        self, position: int, state: State, choices: Collection[str]
+    ) -> Iterator[Enabled]:
+        evaluator = self._evaluator
+        signature = self.spec.signatures[position]
+        env = evaluator.make_environment(tuple(map(state.get, self.initial)), None, None)
+        assert evaluator.model.next
+        for values, unobserved in self._solve(
+            [evaluator.model.next], env, signature.name, frozenset()
+        ):
+            if values is not None and None not in values:
+                arguments = (Argument(value, self.spec.shape) for value in values)
+                yield Enabled(dict(zip(signature.parameters, arguments)), unobserved)
+
+    def _solve(
+        self, terms: Sequence[Term], env: Env, name: str, unobserved: frozenset[str]
+    ) -> Iterator[tuple[list[Value] | None, frozenset[str]]]:
+        """Yields the ways to satisfy a conjunction. Each has the arguments of the action `name`,
+        or None if it does not pass that, and the variables that its guards could not read."""
+
+        def try_evaluating(term: Term) -> Value:
+            nonlocal unobserved
+            if term.level is Level.ACTION:
+                return None
+            if missing := term.free - env.keys():
+                unobserved |= _name_variables(missing)
+                return None
+            return self._evaluator.evaluate(term, bound=env)
+
+        if not terms:
+            yield None, unobserved
+            return
+        term, *rest = terms
+        parts = [part for _, part in list_subactions(term)]
+        ways = [(parts, env)]
+        with suppress(EvaluationError):  # a guard without a value disables the action
+            if term.kind is Kind.ACTION:
+                if term.data == name:
+                    for _, unread in islice(self._solve([*parts, *rest], env, name, unobserved), 1):
+                        yield list(map(try_evaluating, term.operands[1:])), unread
+                return
+            if term.level is not Level.ACTION and (truth := try_evaluating(term)) is not None:
+                ways = [([], env)] if truth else []
+            elif term.kind is Kind.OR:
+                ways = [([part], env) for part in parts]
+            elif term.kind in (Kind.IF, Kind.IMPLIES):
+                ways = [(parts[:1], env), (parts[1:], env)]
+                if (truth := try_evaluating(term.operands[0])) is not None:
+                    del ways[bool(truth)]
+            elif (
+                term.kind is Kind.EXISTS
+                and (domain := try_evaluating(term.operands[0])) is not None
+            ):
+                ways = [(parts, {**env, term.data: x}) for x in self._evaluator.elements(domain)]
+            for chosen, inner in ways:
+                yield from self._solve([*chosen, *rest], inner, name, unobserved)
+
+
+def _name_variables(terms: Collection[Term]) -> set[str]:
+    return {term.data.name for term in terms if isinstance(term.data, Variable)}

@@ -1,0 +1,281 @@
+"""`drive --code-leads`: the code's own messages, timers and requests, judged by properties."""
+
+import asyncio
+import json
+import sys
+import uuid
+from pathlib import Path
+
+import pytest
+from called import REPO
+from mirror_code import Mirror
+from raft_code import Peers
+
+import spectrace
+from spectrace.testing import Driver, DriverError, action, on, request
+
+RELAY = """protocol relay
+param most: int = 2
+param alarm: int = 1000
+network bag
+message Item(n: 0..most)
+single process Source
+    durable made: 0..most = 0
+    action Make
+        require made < most
+        made += 1
+        send Item(made)
+single process Sink
+    durable got: 0..most = 0
+    on Item(n)
+        got := max(got, n)
+invariant Behind: got <= made
+invariant Quiet: got < alarm
+step Grows: got' >= got
+instance one: bound made <= 1
+"""
+RELAY_TLA = r"""---- MODULE Relay ----
+EXTENDS Naturals
+VARIABLES made, got
+Init == made = 0 /\ got = 0
+Make == made < got + 3 /\ made' = made + 1 /\ UNCHANGED got
+Take == \E n \in got..made: got' = n /\ UNCHANGED made
+Next == Make \/ Take
+Behind == got <= made /\ made <= got + 3
+Grows == [][got' >= got]_got
+Small == made <= 1
+====
+"""
+MIRROR = REPO / "tests/support/mirror/mirror.spec"
+
+
+class Relay(Driver):
+    def setup(self):
+        self.made = self.got = 0
+        self.seen = []
+
+    @action
+    def Make(self):
+        self.made += 1
+        self.network.send("Sink", f"{self.made} <b>{uuid.uuid4()}")
+
+    @on("*")
+    def deliver(self, to, message):
+        self.seen.append(int(message.split()[0]))
+        self.got = max(self.seen)
+
+    def observe(self):
+        return {"made": self.made, "got": self.got}
+
+
+def overwrite(self, to, message):
+    self.got = int(message.split()[0])
+
+
+@pytest.fixture
+def lead(tmp_path):
+    """Drives a subclass of `Relay` with these members."""
+    (tmp_path / "relay.run.toml").write_text('[sizes]\nmost = "unbounded"\n')
+    (tmp_path / "Relay.tla").write_text(RELAY_TLA)
+    config = "INIT Init NEXT Next INVARIANT Behind PROPERTY Grows CONSTRAINT Small"
+    (tmp_path / "Relay.cfg").write_text(config)
+
+    def drive(members=(), file="relay.spec", text=RELAY, **options):
+        (tmp_path / "relay.spec").write_text(text)
+        driver = type("Relay", (Relay,), dict(members), spec=tmp_path / file)
+        defaults = {"saved": False, "steps": 150, "shrink": False, "code_leads": True}
+        return spectrace.drive(driver, **defaults | options)
+
+    return drive
+
+
+def list_gaps(result):
+    return {entry.subject: entry.reason for entry in result.not_checked if not entry.intended}
+
+
+@pytest.mark.parametrize("file", ["relay.spec", "Relay.tla"])
+def test_right_code_passes_with_messages_of_its_own(lead, file):
+    result = lead({"outputs": ["Take"] if file.endswith("tla") else []}, file, strict=True)
+    assert result.exit == 0 and {"Behind", "Grows"} <= set(result.properties), result
+    assert "not conformance" in str(result) and "not conformance" in result.draw()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("file", ["relay.spec", "Relay.tla"])
+def test_a_violation_is_shrunk_saved_and_drawn(lead, file, tmp_path):
+    members = {"deliver": overwrite, "skip": ["Behind"]}
+    result = lead(members, file, shrink=True, saved=tmp_path)
+    assert (result.exit, result.violation, len(result.inputs)) == (14, "Grows", 4), result
+    assert [state["got"] for state in result.trace.states] == [0, 0, 0, 2, 1]
+    assert "&lt;b&gt;" in result.draw() and "Sink" in result.trace.draw("mermaid")
+    assert json.loads(json.dumps(result.data()))["trace"]["steps"][-1]["state"]["got"] == 1
+    assert result.report.itf()["states"][-1]["got"] == {"#bigint": "1"}
+    again = lead(members, file, saved=tmp_path, seed=5)
+    assert (again.found_by, again.inputs) == ("saved", result.inputs)
+
+
+@pytest.mark.mostly_slow(every=3)
+@pytest.mark.parametrize(
+    ("network", "faults", "expected"),
+    [
+        ("fifo", "", set()),
+        ("fifo", "loss <= 1", {"skips"}),
+        ("fifo", "duplication <= 1", {"repeats"}),
+        ("bag", "", {"skips", "reorders"}),
+        ("set", "", {"skips", "reorders", "repeats"}),
+    ],
+)
+def test_the_network_is_that_of_the_instance(lead, network, faults, expected):
+    found = set()
+
+    def teardown(self):
+        skipped = max(self.seen, default=0) - len(set(self.seen))
+        repeated = len(self.seen) - len(set(self.seen))
+        facts = {"skips": skipped, "repeats": repeated, "reorders": self.seen != sorted(self.seen)}
+        found.update(fact for fact in facts if facts[fact])
+        assert not faults or skipped + repeated <= 1
+
+    text = RELAY.replace("network bag", f"network {network}")
+    assert lead({"teardown": teardown}, text=text, faults=faults, steps=400, depth=30).exit == 0
+    assert found == expected
+
+
+def test_only_a_parameter_that_is_not_unbounded_limits_the_run(lead, tmp_path):
+    text = RELAY.replace("got < alarm", "forall n: 0..most. n == 12 implies got < n")
+    assert lead(text=text).violation == "Quiet"
+    (tmp_path / "relay.run.toml").unlink()
+    assert "may have limited the run" in list_gaps(lead(text=text))["most"]
+    doubled = lead({"observe": lambda self: {"made": 9 * self.made, "got": 0}})
+    assert "leaves its type" in list_gaps(doubled)["made"]
+
+
+def test_a_map_over_an_unbounded_range_needs_only_its_used_entries(lead):
+    text = RELAY + "ghost has: map 0..most -> bool = {n: false for n in 0..most}\n"
+    text += "invariant Few: forall n: 0..most. has[n] implies n < 9\n"
+    result = lead({"observe": lambda self: {"has": dict.fromkeys(self.seen, True)}}, text=text)
+    assert result.violation == "Few" and "its guard reads `made`" in str(result)
+
+
+def test_sent_is_known_if_the_messages_translate(lead):
+    text = RELAY.replace("network bag", "network set") + "invariant One: not sent Item(2)\n"
+    assert "does not show" in list_gaps(lead(text=text))["One"]
+    members = {"translate": lambda self, message: ("Item", int(message.split()[0]))}
+    assert lead(members, text=text).violation == "One"
+
+
+@pytest.mark.parametrize("file", ["relay.spec", "Relay.tla"])
+def test_what_could_not_fail_is_listed(lead, file):
+    partial = lead({"observe": lambda self: {"got": self.got, "made": ...}}, file, strict=True)
+    assert partial.exit == 20 and "reads `made`" in list_gaps(partial)["Behind"]
+    frozen = lead({"observe": lambda self: {"got": 0, "made": 0}}, file)
+    assert frozen.verdict == "inconclusive" and "no step could" in list_gaps(frozen)["Behind"]
+
+
+@pytest.mark.parametrize("member", ["setup", "deliver", "observe", "teardown"])
+def test_an_exception_fails(lead, member):
+    async def fail(self, *args):
+        raise ArithmeticError("planted")
+
+    result = lead({member: fail})
+    assert result.exit == 14 and "planted" in str(result) and "planted" in result.draw()
+
+
+@pytest.mark.parametrize("owner", ["Source", None])
+def test_timers_fire_but_not_those_of_a_crashed_process(lead, owner):
+    async def tick(self, life):
+        while True:
+            await asyncio.sleep(1)
+            assert life is self.life
+            self.Make()
+
+    def restart(self, process):
+        self.life = object()
+        self.spawn(tick(self, self.life))
+
+    def setup(self):
+        Relay.setup(self)
+        with self.running_as(owner):
+            self.restart("Source")
+
+    members = {"setup": setup, "restart": restart, "skip": ["Make"]}
+    result = lead(members, faults="crash(Source) <= 2", depth=40)
+    assert result.verdict == "accept" and {"timer", "crash", "delivery"} <= set(result.events)
+    assert ("timers" in list_gaps(result)) == (owner is None)
+
+
+def test_a_stopped_process_gets_nothing(lead):
+    result = lead({"stop": lambda self, _: delattr(self, "seen")}, faults="stop(Sink)", depth=20)
+    assert result.verdict == "accept" and result.events["stop"]
+
+
+def test_a_late_timer_fires_once_after_its_guard_has_become_false(lead):
+    text = RELAY.replace("made < most", "is_open").replace(
+        "durable made", "var is_open: bool = true\n    durable made"
+    )
+
+    def make(self):
+        assert self.got == 0
+        Relay.Make(self)
+
+    members = {"Make": make, "observe": lambda self: {"got": self.got, "is_open": not self.got}}
+    assert lead(members, text=text).exit == 0
+    assert lead({**members, "late_timers": ["Make"]}, text=text).exit == 14
+
+
+def test_mistakes(lead):
+    with pytest.raises(DriverError, match="'nowhere', which is no process"):
+        lead({"Make": lambda self: self.network.send("nowhere", b"")})
+    with pytest.raises(DriverError, match="takes `n`"):
+        lead({"deliver": lambda self, n: None})
+    with pytest.raises(spectrace.UsageError, match="cannot be combined"):
+        lead(threads=2)
+
+
+def test_a_difference_in_messages_names_the_option(lead):
+    assert "--code-leads" in str(lead(code_leads=False))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("bug", [None, "dirty_read", "early_reply", "two_replies"])
+def test_requests_are_judged_by_their_object(bug):
+    class Served(Driver, spec=MIRROR):
+        def setup(self):
+            self.code = Mirror(self.network.send, "refuse", bug)
+
+        @request
+        def write(self, v, reply):
+            self.code.write(v, reply)
+
+        @request
+        def read(self, reply):
+            self.code.read(reply)
+
+        @request
+        def get(self, reply):
+            self.code.get(reply)
+
+        @on("Copy", "Copied")
+        def deliver(self, to, message):
+            self.code.handle(message)
+
+    result = spectrace.drive(Served, code_leads=True, steps=400, saved=False, shrink=False)
+    assert result.exit == (14 if bug else 0), result
+    assert (result.violation == "Linearizable") == (bug in ("dirty_read", "early_reply"))
+    assert bug or result.properties == ["Linearizable"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("bug", "exit"), [("none", 0), ("early_reply", 14)])
+def test_a_program_leads(bug, exit):
+    command = [sys.executable, Path(__file__).with_name("mirror_code.py"), bug]
+    options = {"code_leads": True, "steps": 300, "saved": False, "shrink": False, "strict": True}
+    assert spectrace.drive(MIRROR, command=command, **options).exit == exit
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("bug", [None, "truncates", "any_log"])
+def test_another_raft_under_the_shipped_properties(bug):
+    driver = type("Peers", (Peers,), {"_bug": bug})
+    options = {"steps": 20_000 if bug else 1000, "saved": False, "shrink": False, "strict": True}
+    result = spectrace.drive(driver, code_leads=True, **options)
+    assert result.violation if bug else result.exit == 0, result
