@@ -53,6 +53,7 @@ class Subject:
     sizes: dict[str, int]
     drive: list[dict[str, Any]]
     longer_drive: list[dict[str, Any]]
+    code_leads: dict[str, Any]
 
     @property
     def file(self) -> Path:
@@ -100,6 +101,7 @@ def drive(subject: Subject, source: str, options: Mapping[str, Any], seconds: fl
             step_timeout=STEP_TIMEOUT,
             saved=False,
             shrink=False,
+            code_leads=options.get("code_leads", False),
         )
         if result.failure:
             detail = f"{result.found_by}, step {result.steps}: {result.failure.text}"

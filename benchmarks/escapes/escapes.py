@@ -4,7 +4,7 @@
 
 A mutant gets the checks of subjects.toml until one rejects it; the original must pass them all.
 survivors.toml has the class of each other mutant. Only those that it calls missed, or does not
-list, get the longer runs.
+list, get the longer runs. Independently of that, each mutant gets one run of `drive --code-leads`.
 
 Every outcome is appended to RESULTS.ndjson, and a second run goes on from there. So use a new file
 after a change to spectrace, a driver or a binding.
@@ -34,6 +34,7 @@ ORIGINAL_SECONDS = 600  # it has to finish every run, even on a slow machine
 ORIGINAL = "original"
 REJECTED = ("drive: differs", "drive: raises", "validate")
 EXCUSED = ("equivalent", "switched off", "outside, named")
+CODE_LEADS = ("code leads: violates", "code leads: raises")
 ESCAPED = ("outside, not named", "missed", "unlabelled")
 
 Outcomes = list[tuple[str, Outcome]]  # each with its command
@@ -74,6 +75,13 @@ class Results:
             if self.outcomes[key].verdict == "reject":
                 break
         return outcomes
+
+    def let_lead(self, subject: Subject, name: str, make_source: Callable[[], str]) -> Outcome:
+        options = {**subject.code_leads, "code_leads": True}
+        key = (subject.name, name, "drive", str(options))
+        if key not in self.outcomes:
+            self._add(key, checks.drive(subject, make_source(), options, CPU_SECONDS))
+        return self.outcomes[key]
 
     def _add(self, key: tuple[str, ...], outcome: Outcome) -> None:
         self.outcomes[key] = outcome
@@ -125,15 +133,24 @@ def count_classes(
     return counts
 
 
+def count_code_leads(subject: Subject, mutants: Sequence[Mutant], results: Results) -> Counter[str]:
+    original = results.let_lead(subject, ORIGINAL, subject.read_source)
+    if original.verdict != "accept":
+        sys.exit(f"{subject.name} does not pass `drive --code-leads` unchanged: {original}")
+    outcomes = [results.let_lead(subject, x.name, x.make_source) for x in mutants]
+    return Counter(CODE_LEADS[x.has_raised] for x in outcomes if x.verdict == "reject")
+
+
 def print_table(rows: Mapping[str, Counter[str]]) -> None:
-    columns = (*REJECTED, *EXCUSED, *ESCAPED)
+    columns = (*REJECTED, *EXCUSED, *ESCAPED, *CODE_LEADS)
     print("\n| sample | mutants |", " | ".join(columns), "| rejected |")
     print("|---|" + "--:|" * (len(columns) + 2))
     for title, counts in rows.items():
         rejected = sum(counts[column] for column in REJECTED)
         escaped = sum(counts[column] for column in ESCAPED)
+        total = counts.total() - sum(counts[column] for column in CODE_LEADS)
         cells = " | ".join(str(counts[column]) for column in columns)
-        print(f"| {title} | {counts.total()} | {cells} | {rejected} of {rejected + escaped} |")
+        print(f"| {title} | {total} | {cells} | {rejected} of {rejected + escaped} |")
 
 
 def read_table(name: str) -> dict[str, dict]:
@@ -149,6 +166,7 @@ def main() -> None:
     parser.add_argument("--mutants", type=int, help="of each subject, in both halves together")
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--quick", action="store_true", help="without the longer runs")
+    parser.add_argument("--code-leads", action="store_true", help="only those columns")
     args = parser.parse_args()
     if os.environ.get("PYTHONHASHSEED") != "0":  # the libraries iterate over sets of names
         os.execve(sys.executable, sys.orig_argv, {**os.environ, "PYTHONHASHSEED": "0"})
@@ -157,12 +175,19 @@ def main() -> None:
     rows = {}
     for name in args.subject or subjects:
         subject = Subject(name, **subjects[name])
-        check_original(subject, results, args.quick)
         mutants = list_mutants(subject.read_source(), subject.functions, subject.left_out)
-        print(f"{name}: the original passes, and has {len(mutants)} possible mutants")
         sample = draw_halves(mutants, args.mutants or subject.mutants, args.seed)[args.half]
-        rows[f"{name}, {args.half}"] = count_classes(subject, sample, results, args.quick)
-    print_table(rows)
+        if not args.code_leads:
+            check_original(subject, results, args.quick)
+            print(f"{name}: the original passes, and has {len(mutants)} possible mutants")
+        counts = count_code_leads(subject, sample, results)
+        if args.code_leads:
+            print(f"{name}: {len(sample)} mutants, {dict(counts)}")
+        else:
+            counts += count_classes(subject, sample, results, args.quick)
+            rows[f"{name}, {args.half}"] = counts
+    if rows:
+        print_table(rows)
 
 
 if __name__ == "__main__":
