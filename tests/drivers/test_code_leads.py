@@ -222,6 +222,12 @@ def test_a_late_timer_fires_once_after_its_guard_has_become_false(lead):
     assert lead({**members, "late_timers": ["Make"]}, text=text).exit == 14
 
 
+def test_nothing_to_cancel_fails_only_where_the_guard_is_known_to_hold(lead):
+    members = {"Make": lambda self: self.cancel("worker")}
+    assert lead(members).verdict == "reject"
+    assert lead({**members, "observe": lambda self: {"got": 0}}).verdict == "inconclusive"
+
+
 def test_mistakes(lead):
     with pytest.raises(DriverError, match="'nowhere', which is no process"):
         lead({"Make": lambda self: self.network.send("nowhere", b"")})

@@ -30,6 +30,10 @@ class Malfunction(Mismatch):
     """The code hangs or breaks down. Unlike a difference, that is wrong whatever the spec says."""
 
 
+class NothingWaits(Mismatch):
+    """The code has no such call, task or timer as the driver wants to release, cancel or fire."""
+
+
 class WrongStep(Mismatch):
     """The code sends other messages or takes other steps than the spec, which may be harmless."""
 

@@ -17,7 +17,7 @@ from typing import Any, TypeVar
 from spectrace.drivers.aio.clock import virtual_time
 from spectrace.drivers.aio.gates import Gates, HeldCall
 from spectrace.drivers.aio.loop import INCARNATION, VirtualLoop
-from spectrace.drivers.errors import DriverError, Malfunction, Mismatch
+from spectrace.drivers.errors import DriverError, Malfunction, NothingWaits
 
 T = TypeVar("T")
 
@@ -68,7 +68,7 @@ class Scheduler:
         self.settle(max_turns)
         end = loop.next_timer() if seconds is None else loop.now + seconds
         if end is None:
-            raise Mismatch("time passes until the next timer, but the code has set none")
+            raise NothingWaits("time passes until the next timer, but the code has set none")
         while (when := loop.next_timer()) is not None and when < end:
             loop.now = max(loop.now, when)
             self.settle(max_turns)
@@ -142,7 +142,7 @@ class AsyncControls:
         """
         tasks = self._scheduler.find_tasks(name)
         if not tasks:
-            raise Mismatch(f"there is no task ({', '.join(map(repr, name))}) to cancel")
+            raise NothingWaits(f"there is no task ({', '.join(map(repr, name))}) to cancel")
         for task in tasks:
             task.cancel()
 

@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from spectrace.drivers.aio.loop import INCARNATION, Incarnation
-from spectrace.drivers.errors import DriverError, Mismatch
+from spectrace.drivers.errors import DriverError, NothingWaits
 
 
 @dataclass(frozen=True, eq=False)
@@ -118,10 +118,10 @@ class Gates:
         return any(call.is_waiting for call in self._calls)
 
     def oldest(self, name: str, first_args: tuple[Any, ...]) -> HeldCall:
-        """The oldest matching call in which the code waits. Raises Mismatch if there is none."""
+        """The oldest matching call in which the code waits. Raises NothingWaits."""
         matching = self.held(name, first_args)
         if not matching:
             wanted = ", ".join(map(repr, first_args))
             waiting = ", ".join(map(str, self._calls)) or "no gated call"
-            raise Mismatch(f"the code does not wait in {name}({wanted}); it waits in {waiting}")
+            raise NothingWaits(f"the code does not wait in {name}({wanted}); it waits in {waiting}")
         return matching[0]

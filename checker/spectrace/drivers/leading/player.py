@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping
+from contextlib import nullcontext, suppress
 from dataclasses import dataclass, field, replace
 from functools import cache, lru_cache
 from typing import Any, NamedTuple
@@ -19,7 +20,7 @@ from typing import Any, NamedTuple
 from spectrace.core.interface.machine import BUDGETED_FAULTS, OpenCalls, State, show_plain
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.driver import Input, Reply
-from spectrace.drivers.errors import DriverError, Mismatch, WrongHistory
+from spectrace.drivers.errors import DriverError, Mismatch, NothingWaits, WrongHistory
 from spectrace.drivers.graph import TURN, AbstractInput, InputGraph, Plan, describe_call
 from spectrace.drivers.leading.events import Envelope, Event, Offer, Process
 from spectrace.drivers.leading.monitor import Monitor
@@ -219,7 +220,9 @@ class _SimulatedRun(Run):
             self.runtime.fire_next_timer()
         else:
             self._begin_step(taken, taken.tag, _find_process(event))
-            self._perform(event, offer)
+            # Where the guard could not be tested, this error shows that it was false.
+            with suppress(NothingWaits) if event.unobserved else nullcontext():
+                self._perform(event, offer)
 
     def _begin_step(self, input: AbstractInput, tag: Hashable, process: Process | None) -> None:
         self.inputs.append(input)
