@@ -429,6 +429,9 @@ class Attempt:
                 result.doubt = "the proof needs an assumption that the module does not make"
             elif unencoded := ", ".join(translated.proof.unencoded):
                 result.doubt = f"{result.restore_names(unencoded)} is not proved to be defined"
+        skips_choices = self.request.opened.model.skips_choices
+        if skips_choices and isinstance(translated, Inductive) and result.cti:
+            translated.proof.reachability = Reachability(None, why_not="`Gen` or `Guess` is used")
         # Without an initial state, every invariant would hold vacuously. The `Meter` limits the
         # evaluator's work; if that runs out or the evaluation fails, there is no doubt.
         with suppress(EvaluationError, WorkLimitExceeded), Meter(SEARCH_UNITS).running():
