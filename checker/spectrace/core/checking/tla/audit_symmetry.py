@@ -31,6 +31,7 @@ from spectrace.core.tla.semantics.terms import Location, Term
 from spectrace.core.tla.semantics.values import State
 
 UNITS_PER_VARIABLE = 10  # the work of permuting a state, which the evaluator does not count
+INFERRED_TURNS = 24  # the most permutations for a state, if `--reduce` has proved the symmetry
 
 Difference = tuple[str, Location | None]
 """What differs between two states, and where the spec tells them apart."""
@@ -71,7 +72,7 @@ class SymmetryAudit:
         """Yields all pairs. Every state gets one permutation before any gets a second."""
         group = self._canonicalizer.permutations
         group = Random(0).sample(group, len(group))
-        for turn in range(len(group)):
+        for turn in range(min(len(group), INFERRED_TURNS) if self._model.swaps else len(group)):
             visited = []
             for position, (state, level) in enumerate(states, turn):
                 visited.append((state, level))
