@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import tomllib
 from contextlib import suppress
 
 import pytest
@@ -21,7 +22,7 @@ from spectrace.core.spec.typed.uses import walk_with_definitions
 from spectrace.proofs.any_size import prepare
 from spectrace.proofs.export_api import export_smt2
 from spectrace.proofs.loading import load_for_proof
-from spectrace.proofs.proof import Settings
+from spectrace.proofs.proof import Settings, find_switches
 from spectrace.proofs.smt.plan import POSSIBLE, Query
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 from spectrace.proofs.smt.unbounded.theories.defaults import (
@@ -61,6 +62,30 @@ def test_the_record_names_what_the_specs_declare():
         assert sorted(proof.any) == sorted({*model.sorts, *numbers} - tied)
 
 
+@pytest.mark.slow
+def test_the_proofs_have_the_switches_of_the_clusters():
+    compared = set()
+    for proof in PROOFS:
+        path = shipped_specs()[proof.spec].with_suffix(".run.toml")
+        if path.exists():
+            sizes = tomllib.loads(path.read_text(encoding="utf-8")).get("sizes", {})
+            running = find_switches(spectrace.bind(proof.spec))
+            running |= {name: value for name, value in sizes.items() if name in running}
+            assert (
+                find_switches(spectrace.bind(proof.spec, proof.instance)) | proof.switches
+                == running
+            )
+            assert sizes.keys() <= {*running, *proof.any}, proof.spec
+            compared.add(proof.spec)
+    assert {"raft", "multi_paxos", "zab"} <= compared
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("spec", ["raft", "multi_paxos"])
+def test_a_large_instance_is_proved(spec):
+    assert spectrace.prove(spec, jobs=1, timeout=TIMEOUT).verdict == "holds"
+
+
 def test_every_shipped_lemma_file_is_in_the_record():
     with_lemmas = {name for name, path in shipped_specs().items() if lemma_file(path).exists()}
     assert with_lemmas <= {proof.spec for proof in PROOFS}
@@ -72,6 +97,7 @@ def test_the_proof_goes_through(proof):
     result = spectrace.prove(
         proof.spec,
         proof.instance,
+        proof.switches,
         unbounded=True,
         faults=proof.faults,
         find_lemmas=proof.find_lemmas,
@@ -86,7 +112,7 @@ def test_cvc5_confirms_the_proof(proof):
     model = load_with_lemmas(proof.spec)
     if proof.faults:
         model = with_faults(model, proof.instance, proof.faults)
-    files = export_smt2(model, proof.instance, unbounded=True, seconds=3600)
+    files = export_smt2(model, proof.instance, proof.switches, unbounded=True, seconds=3600)
     assert [name for name, text in files.items() if not cvc5_confirms(text)] == []
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import tomllib
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from spectrace.core.base.spec_files import HERE
 
@@ -26,6 +26,8 @@ class ShippedProof:
     """Whether cvc5 confirms every exported obligation."""
     seconds: float
     """Roughly the CPU time of the proof."""
+    switches: dict[str, bool | str] = field(default_factory=dict)
+    """The bool and enum parameters that differ from those of the instance."""
     find_lemmas: bool = False
     """Whether the proof needs `--find-lemmas`."""
     faults: str = ""
