@@ -176,8 +176,8 @@ def excluded(u: Unbounded, e: Event, thorough: bool = False) -> str | None:
         said = [*before, *(_literal(*j) for j in expected.values()), *w.guards]
         if e.after is not None:
             said += c.equals_state(w.state, w.net, e.after)
-            said += [_literal(u._afterwards(n, w), t) for n, t in _of_step(e)]
-            said += [negation(u._afterwards(n, w)) for n in falsified]
+            said += [_literal(u.afterwards(n, w), t) for n, t in _of_step(e)]
+            said += [negation(u.afterwards(n, w)) for n in falsified]
         if c.possible(said):
             return None
     for name, (f, true) in expected.items():

@@ -39,6 +39,10 @@ NOT_FOR_ANY_SIZE = "not part of a proof for any size"
 NOT_AUDITED = "the audit reached no step of it"
 RAISE_AUDIT = "raise --audit, or list it as `not_checked`"
 USE_CHECK = "use `spectrace check`, and list it as `not_checked`"
+TOO_LARGE = "the solver does not decide this for so large an instance"
+FULL_NETWORK = NotChecked(
+    Unchecked.CONFIGURATION, "network", "its capacity is not proved to suffice", USE_CHECK
+)
 IMPOSSIBLE = "cannot happen where the lemmas and invariants hold"
 
 
@@ -66,9 +70,8 @@ def list_omissions(proof: Proof, audit: ProofAudit | None) -> Iterator[NotChecke
     for name in proof.unencoded:
         reason = "not proved free of evaluation errors, for lack of an encoding"
         yield NotChecked(Unchecked.PROPERTY, name, reason, USE_CHECK)
-    if proof.scope is not None and instance.model.limited:
-        reason = "its capacity is not proved to suffice"
-        yield NotChecked(Unchecked.CONFIGURATION, "network", reason, USE_CHECK)
+    if proof.is_general and instance.model.limited:
+        yield FULL_NETWORK
     # The audit of an encoding for any size should have checked a real step of each action.
     if audit and audit.encoding and not audit.encoding.is_empty:
         reached = {*audit.encoding.actions, *proof.impossible}

@@ -58,10 +58,11 @@ from spectrace.proofs.smt.plan import (
     name_actions,
 )
 from spectrace.proofs.smt.terms import TooLarge
+from spectrace.proofs.smt.unbounded.concrete import Concrete
 from spectrace.proofs.smt.unbounded.encoding import initial_value_name
 from spectrace.proofs.smt.unbounded.induction import Unbounded, encode
 from spectrace.proofs.smt.unbounded.small import Small
-from spectrace.proofs.smt.unbounded.theories.defaults import assume_default_thresholds
+from spectrace.proofs.smt.unbounded.theories.defaults import assume_default_thresholds, assume_sizes
 
 TIMEOUT = 10.0  # seconds for one attempt at a query
 # An undecided query may yet be proved. So during `solve`, a search at the configured size gets only
@@ -275,15 +276,20 @@ def _check_initial_values(instance: Instance, settings: Settings) -> None:
 def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
     """A proof without answers yet, and its encoding. Raises NotEncodable."""
     instance = assume_default_thresholds(instance)
+    if settings.fixes_sizes:
+        instance = assume_sizes(instance, open_sizes(instance))
     settings = replace(settings, timeout=settings.timeout or TIMEOUT, deadlock=False)
     decl = instance.model.instances.get(instance.name, InstanceDecl(instance.name))
     encoded = encode(instance.model, decl, find_switches(instance))
-    # `good` has the formula of each lemma and invariant, whose weight is the length of its text.
-    weights = {name: len(formula.pos.sexpr()) for name, formula in encoded.good.items()}
-    encoded.small = Small(instance, encoded.steps, weights, settings.end, settings.narrow)
     encoded.end = settings.end
     proof = Proof(instance, settings, encoded.plan, name_actions(encoded.steps), [])
     proof.encoding = encoded
-    proof.scope = tuple(encoded.scope())
     proof.unencoded = tuple(encoded.unencoded)
+    if settings.fixes_sizes:
+        encoded.last_axioms.extend(Concrete(encoded.theory, instance).facts)
+        return proof, encoded
+    # `good` has the formula of each lemma and invariant, whose weight is the length of its text.
+    weights = {name: len(formula.pos.sexpr()) for name, formula in encoded.good.items()}
+    encoded.small = Small(instance, encoded.steps, weights, settings.end, settings.narrow)
+    proof.scope = tuple(encoded.scope())
     return proof, encoded

@@ -20,7 +20,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
+from math import inf
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal, Unpack
 
@@ -61,6 +62,7 @@ from spectrace.core.interface.search import (
     capacities_of,
     explore_with_widening,
     parse_budget,
+    with_unlimited_capacities,
 )
 from spectrace.core.interface.spec import Instance, Model, SpecReport, types
 from spectrace.proofs.confirmation import require_cvc5
@@ -85,6 +87,8 @@ if TYPE_CHECKING:
 
 # With --unbounded: tried in turn for sorts and parameters that have no value.
 FALLBACK_SIZES = (2, 1, 3, 0)
+FINITE_SECONDS = 4.0  # for a first try of the Boolean encoding, if it is probably too slow
+CANNOT_REPRESENT = "the solver cannot represent this instance"
 
 
 @arguments.validate_arguments
@@ -296,6 +300,37 @@ def _run_method(
 def _check_bounded(
     options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
 ) -> Bounded:
+    from spectrace.proofs.smt.terms import TooLarge
+
+    end = options.end
+    if options.timeout is not None:
+        end = min(end or inf, perf_counter() + options.timeout)
+    try:
+        return _check_finite(options, instance, progress)
+    except TooLarge as error:
+        from spectrace.proofs.smt.unbounded.fixed.unrolling import check_fixed
+
+        instance = with_unlimited_capacities(instance)
+        with _refusing_as(error):
+            result = check_fixed(instance, options.depth, end, progress)
+        return Bounded(options, SpecReport(instance, result, False).explain(), is_general=True)
+
+
+@contextmanager
+def _refusing_as(too_large: Exception) -> Iterator[None]:
+    """Raises UnsupportedError if the encoding for any size refuses a large instance too."""
+    from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
+
+    try:
+        yield
+    except NotEncodable as error:
+        text = f"{CANNOT_REPRESENT}: {too_large}; and at such sizes it does not take {error.text}"
+        raise UnsupportedError(text, error.hint or "`spectrace check` explores it") from error
+
+
+def _check_finite(
+    options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
+) -> Bounded:
     from spectrace.proofs.smt.bmc import check
 
     if capacities_of(instance):  # unused capacity slows the solver down, so find tight sizes first
@@ -314,6 +349,51 @@ def _check_bounded(
 
 
 def _prove_instance(
+    options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
+) -> Inductive:
+    """Proves one instance, with the encoding for any size if the Boolean one is too large."""
+    from spectrace.proofs.large_instance import FixedSizeAttempt, has_large_properties
+    from spectrace.proofs.smt.terms import TooLarge
+    from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
+
+    @cache
+    def prove_generally() -> Inductive:
+        settings = replace(settings_of(options), fixes_sizes=True)
+        return Inductive(options, FixedSizeAttempt(instance, settings).finish(settings.end))
+
+    if options.method != "induction" or options.find_lemmas:
+        return _prove_finite(options, instance, progress)
+    try:
+        if has_large_properties(instance):
+            if result := _try_finite(options, instance):
+                return result
+            with suppress(NotEncodable):
+                result = prove_generally()
+                if result.verdict is not Verdict.UNKNOWN or result.proof.stopped:
+                    return result
+        return _prove_finite(options, instance, progress)
+    except TooLarge as error:
+        with _refusing_as(error):
+            return prove_generally()
+
+
+def _try_finite(options: ProveArguments, instance: Instance) -> Inductive | None:
+    """Returns the result of the Boolean encoding, which covers deadlocks, if it is quick."""
+    from spectrace.proofs.induction import EncodingTimeout
+
+    seconds = min(FINITE_SECONDS, (options.time_limit or inf) / 4)
+    with suppress(EncodingTimeout, TimeLimitExceeded):
+        result = _prove_finite(
+            replace(options, started=perf_counter(), time_limit=seconds), instance, None
+        )
+        if result.proof.interrupted or not result.proof.stopped:
+            return replace(result, options=options)
+        if result.proof.status("refuted"):  # its counterexample needs more time
+            return _prove_finite(options, instance, None)
+    return None
+
+
+def _prove_finite(
     options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
 ) -> Inductive:
     """Proves one instance by induction, with capacities from a trial search.
@@ -380,7 +460,7 @@ def _retry_with_defaults(
     warnings = [f"{name} is kept at its default, since {reason}" for name in names]
     options = replace(failed.options, warnings=(*failed.options.warnings, *warnings))
     with suppress(EncodingTimeout):
-        kept = defaults.assume_sizes(instance, names, defaults.REMARK)
+        kept = defaults.assume_sizes(instance, names, are_defaults=True)
         result = _prove_any_size(options, kept, progress)
         return result if result.verdict is Verdict.HOLDS else failed
     return failed
@@ -430,7 +510,7 @@ def reporting_refusals(instance: Instance) -> Iterator[None]:
         raise UnsupportedError(message, hint) from error
     except TooLarge as error:
         raise UnsupportedError(
-            f"the solver cannot represent this instance: {error}",
+            f"{CANNOT_REPRESENT}: {error}",
             "`spectrace check` explores it; "
             "`--unbounded` takes numbers and collections of any size",
         ) from error
@@ -469,7 +549,8 @@ def _claim_of_bmc(bounded: Bounded, requested: Instance) -> Claim | None:
 
     result = bounded.report.result
     # The second argument estimates the solver's queries, which set the audit's default budget.
-    claim = Claim(requested, (result.depth + 1) * len(requested.actions), bounded.options.deadlock)
+    claim = Claim(requested, (result.depth + 1) * len(requested.actions), bounded.report.deadlock)
+    claim = replace(claim, ignores_capacities=bounded.is_general)
     if result.verdict is Verdict.HOLDS:
         return claim
     # A search that ended at its depth or at the state constraint makes a claim up to that depth.
@@ -492,7 +573,7 @@ def _claim_of_proof(result: Inductive, requested: Instance) -> Claim | None:
     queries = len(result.proof.answered)
     if result.lemma_search:
         queries += result.lemma_search.statistics.counterexamples
-    if result.proof.scope is not None:
+    if result.is_general:
         assumes = result.proof.instance.model.assumes
         requested = replace(requested, model=replace(requested.model, assumes=assumes))
         return Claim(

@@ -83,6 +83,8 @@ class Claim:
     """How many queries the solver has answered."""
     deadlock: bool = False
     any_size: bool = False
+    ignores_capacities: bool = False
+    """Is a full network no violation, although the claim is about one instance?"""
     unencoded: tuple[str, ...] = ()
     """The expressions for which a proof for any size does not exclude errors."""
     max_depth: int | None = None
@@ -191,8 +193,9 @@ class ClaimSearch(ReferenceSearch):
     def __init__(self, instance: Instance, claim: Claim, units: float) -> None:
         meter = Meter(units)
         # A proof for any size says that it ignores the capacity of the network.
-        model = make_audited(instance, claim.deadlock, claim.any_size)
-        if claim.any_size:  # its numbers have no limit, but those of the interpreter do
+        is_general = claim.any_size or claim.ignores_capacities
+        model = make_audited(instance, claim.deadlock, is_general)
+        if is_general:  # its numbers have no limit, but those of the interpreter do
             limits = (ir.ErrorKind.NETWORK_FULL, ir.ErrorKind.OVERFLOW)
             model = model._replace(excuses=lambda error: error.cause.kind in limits)
         super().__init__(model, meter, claim.max_depth)

@@ -40,6 +40,9 @@ def format_claim(report: SpecReport) -> str:
         return _format_coverage(report)
     if report.result.verdict is Verdict.UNKNOWN and report.result.stopped_by:
         return _format_unknown(report.instance, report.result)
+    if report.result.verdict is Verdict.UNKNOWN and report.result.depth >= 0:
+        steps = format_count(report.result.depth, "step")
+        return f"no counterexample of up to {steps}; {report.result.message}"
     return report.format_claim()
 
 

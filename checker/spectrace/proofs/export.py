@@ -55,7 +55,7 @@ def build_query_files(
     seconds: the time for all answers, if the settings have no deadline.
     answered: the answers of an earlier proof of the instance. They save time, but change no query.
     """
-    if unbounded:
+    if unbounded or settings.fixes_sizes:
         return _export_any_size(instance, settings, seconds, wording, answered)
     return _export_instance(instance, settings, seconds, wording)
 
@@ -126,7 +126,8 @@ def _export_any_size(
     proof.answered += answered
     encoded.end = proof.settings.end
     run_stage(proof, "solve", lambda: ask_all(proof, encoded.ask, attempts=ATTEMPTS))
-    title = wording.title or [f"{instance.model.name}, any sizes"]
+    sizes = f"instance {instance.name}" if settings.fixes_sizes else "any sizes"
+    title = wording.title or [f"{instance.model.name}, {sizes}"]
     queries = _list_needed(proof)
     build = partial(
         build_files, title, queries, proof.actions, encoded.export_cases, rename=wording.rename

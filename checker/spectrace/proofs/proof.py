@@ -44,6 +44,8 @@ class Settings:
     """How many additional bytes may be used."""
     finds_dead_actions: bool = True
     """Whether to ask if each action can be enabled."""
+    fixes_sizes: bool = False
+    """Whether the encoding for any size is used for one instance (large_instance.py)."""
     is_translated: bool = False
     """Whether the spec stands for a TLA+ module, in whose language found lemmas are written."""
     narrow: Callable[[Instance], Instance] | None = None
@@ -146,6 +148,11 @@ class Proof:
             for a in self.answered
             if a.query.kind == p.IMPLIED and a.status == "proved"
         )
+
+    @property
+    def is_general(self) -> bool:
+        """Is the encoding that for any size, which knows neither deadlocks nor capacities?"""
+        return self.scope is not None or self.settings.fixes_sizes
 
     @property
     def switches(self) -> dict[str, Any]:

@@ -157,6 +157,8 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
     if proof.scope is None:
         if conditions := text.format_conditions(proof.instance):
             yield conditions
+        if proof.is_general and proof.verdict is Verdict.UNKNOWN:
+            yield "this instance is too large to show a state; --unbounded tries smaller ones"
     else:
         if proof.switches:
             yield _format_switches(proof, verbose)
@@ -199,7 +201,7 @@ def _fits(detail: str) -> bool:
 def _format_proved(proof: Proof, verbose: bool) -> str:
     properties = [*proof.plan.invariants, *proof.plan.steps]
     parts = [join_properties(properties, verbose)] if properties else []
-    ignores_overflow = proof.scope is not None and proof.instance.model.limited
+    ignores_overflow = proof.is_general and proof.instance.model.limited
     parts.append("no spec fault except network overflow" if ignores_overflow else "no spec fault")
     if proof.plan.deadlock:
         parts.append("no deadlock")

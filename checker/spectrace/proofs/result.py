@@ -132,6 +132,8 @@ class Bounded(ProofResult):
     """The verdict and the counterexample, in the form that `check` uses."""
     audit: ProofAudit | None = None
     """What the reference interpreter has confirmed."""
+    is_general: bool = False
+    """Whether the instance was so large that only invariants, steps and errors were checked."""
 
     @property
     def verdict(self) -> Verdict:  # type: ignore[override]
@@ -146,8 +148,15 @@ class Bounded(ProofResult):
         return self.report.instance
 
     def _list_omissions(self) -> Iterator[NotChecked]:
-        searched = [prop.name for prop in self._instance.properties]
-        yield from account.list_unproved(self._instance, searched, self.options.deadlock)
+        instance = self._instance
+        searched = [
+            x.name for x in instance.properties if x.kind != "reachable" or not self.is_general
+        ]
+        yield from account.list_unproved(instance, searched, self.options.deadlock)
+        if self.is_general and self.options.deadlock and account.may_deadlock(instance):
+            yield account.describe_deadlock(account.TOO_LARGE)
+        if self.is_general and instance.model.limited:
+            yield account.FULL_NETWORK
 
     def mark_interrupted(self) -> None:
         self.report.result = self.report.result.with_(
@@ -198,6 +207,7 @@ class Inductive(ProofResult):
     confirmation: Confirmation | None = None
     """With `cvc5`, which queries of a finished proof that solver has confirmed."""
 
+    is_general = property(attrgetter("proof.is_general"))
     found = property(attrgetter("lemma_search"))  # the former name
 
     @property
@@ -217,7 +227,9 @@ class Inductive(ProofResult):
         asked = (*plan.lemmas, *plan.invariants, *plan.steps)
         yield from account.list_unproved(self._instance, asked, self.options.deadlock)
         if self.options.deadlock and not plan.deadlock and account.may_deadlock(self._instance):
-            yield account.describe_deadlock(account.NOT_FOR_ANY_SIZE)
+            yield account.describe_deadlock(
+                account.NOT_FOR_ANY_SIZE if self.options.unbounded else account.TOO_LARGE
+            )
         yield from account.list_omissions(self.proof, self.audit)
         yield from self.confirmation.list_gaps() if self.confirmation else ()
 

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING
 from spectrace.core.base.errors import UnsupportedError
 from spectrace.core.engines.results import Limits
 from spectrace.core.interface.errors import StopCause
+from spectrace.core.interface.spec import free_names, ir, statements, types
 from spectrace.core.sizing.exploring import explore_with
 from spectrace.core.sizing.widening import Capacities, capacities_of, measure_usage, rebind
 from spectrace.core.spec.typed.capacities import LOWER_PREFIX, Capacity
@@ -25,14 +26,16 @@ if TYPE_CHECKING:
     from spectrace.core.spec.typed.instance import Instance
 
 MAX_MASK_BITS = 4096  # up to this many possible elements, the solver encodes a set as one bit each
+RANGES = ("all", "span", "range")
 SIZING_LIMITS = Limits(max_states=20_000, time_limit=3.0)
 
 
 def with_trial_capacities(instance: Instance) -> tuple[Instance, bool]:
     """Gives an instance the capacities that a short search needs.
 
-    Also returns whether they are known to suffice for all reachable states.
+    Also returns whether they are known to suffice for all reachable states. Raises TooLarge.
     """
+    _check_choices(instance)
     masks: dict[str, int] = {}
     for variable in instance.vars.values():
         masks |= {capacity.name: MAX_MASK_BITS for capacity in _find_masks(variable.type)}
@@ -50,6 +53,22 @@ def with_trial_capacities(instance: Instance) -> tuple[Instance, bool]:
         needed, _ = measure_usage(exploration, result)
         return _shrink_capacities(exploration.instance, needed)
     return instance, False
+
+
+def _check_choices(instance: Instance) -> None:
+    """Refuses a choice among very many numbers at once, as a search takes long for each state."""
+    from spectrace.proofs.smt.terms import check_cases
+
+    for action in instance.actions:
+        choices = (s for s in statements(action.body) if isinstance(s, ir.Choose))
+        constant = [
+            s.type
+            for s in choices
+            if not free_names(s.domain) and getattr(s.domain, "op", "") in RANGES
+        ]
+        for t in (*dict(action.params).values(), *constant):
+            if isinstance(t, types.Int):
+                check_cases(card(t), "numbers to choose from")
 
 
 def _find_masks(t: Type) -> Iterator[Capacity]:

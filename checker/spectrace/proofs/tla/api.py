@@ -68,7 +68,7 @@ from spectrace.core.interface.tla import (
     TlaReport,
     silence,
 )
-from spectrace.proofs.account import describe_ignored, list_audit_gaps
+from spectrace.proofs.account import TOO_LARGE, describe_deadlock, describe_ignored, list_audit_gaps
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.export import Wording, build_proof_files, confirm_proof
 from spectrace.proofs.induction import FIRST_TIMEOUT, EncodingTimeout, encoding_in_time, run_stage
@@ -80,6 +80,7 @@ from spectrace.proofs.proof import Proof, Reachability, Settings
 from spectrace.proofs.reachability import examine_counterexample
 from spectrace.proofs.refutation import CtiSearch
 from spectrace.proofs.result import Bounded, Inductive
+from spectrace.proofs.sampling import leaves
 from spectrace.proofs.smt.cti import Cti
 from spectrace.proofs.smt.plan import FAULT, START, ProofPlan
 from spectrace.proofs.tla import account, lemma_module
@@ -111,6 +112,7 @@ from spectrace.proofs.tla.theorem import quote, state_theorem
 from spectrace.proofs.tla.tlc_check import write_check
 from spectrace.proofs.tla.translation.bounds import TOP
 from spectrace.proofs.tla.translation.forms import Untranslatable
+from spectrace.proofs.tla.translation.infinite import GREATEST_INTEGER
 from spectrace.proofs.tla.translation.spec import Translation
 from spectrace.proofs.tla.witnesses import Witnesses
 
@@ -136,6 +138,8 @@ class Request:
     """The expressions given with `--invariant`."""
     options: ProveArguments
     progress: Callable[[Progress], None] | None = None
+    limits_choices: bool = False
+    """For a bounded check: are `Nat` and `Int` taken as the integers of TLC in a choice?"""
 
 
 def open_request(tla: TlaOptions, invariants: Sequence[str], options: ProveArguments) -> Request:
@@ -191,7 +195,11 @@ class Attempt:
         pairs = {x: read_intersection(x.term, problem.families) for x in problem.assumptions}
         others = [clause for clause, pair in pairs.items() if not pair]
         guesses = problem.type_invariants if guess_ranges else ()
-        problem = replace(problem, abstracts_bags=abstract_bags and problem.unbounded)
+        problem = replace(
+            problem,
+            abstracts_bags=abstract_bags and problem.unbounded,
+            limits_choices=request.limits_choices,
+        )
         self.translation = Translation(
             replace(problem, assumptions=others, type_invariants=guesses)
         )
@@ -221,6 +229,10 @@ class Attempt:
         used += [clause for clause in others if clause.term in problem.frozen.values()]
         orders = [guess.text for guess in self.guesses if guess.condition]
         self.theorem = state_theorem(self.bridge, used, problem.assumptions, orders)
+        if request.limits_choices:
+            self.theorem.conditions.append(
+                f"no choice from Nat or Int beyond ±{GREATEST_INTEGER:,}"
+            )
         self.witnesses = Witnesses(request.opened.module, self.theorem, constants)
         self.weakest: Proof | None = None
         """The proof that did without some guesses, if one did."""
@@ -256,6 +268,9 @@ class Attempt:
             raise UnsupportedError(restore(error.text), error.hint) from None
         assert isinstance(translated, Inductive | Bounded)
         result = self._make_result(translated, options)
+        if translated.is_general and self.bridge.deadlock:
+            self.bridge.deadlock = False
+            result.omissions.append(describe_deadlock(TOO_LARGE))
         self._print_lemmas(result)
         self._replay(result)
         return result
@@ -314,7 +329,12 @@ class Attempt:
         result.cti = None
         try:
             if is_from_start:
-                confirmed = confirm(self.bridge, report.instance, report.result.trace.states, True)
+                trace = report.result.trace
+                bridge = self.bridge
+                if translated.is_general and not self.request.options.unbounded:
+                    values = leaves((*trace.states, *(step.choices for step in trace.steps)))
+                    bridge = replace(bridge, choices={0, *(x for x in values if type(x) is int)})
+                confirmed = confirm(bridge, report.instance, trace.states, True)
                 result.counterexample = make_report(confirmed)
             else:
                 confirmed = self._confirm_step(result, report.instance, report.result.trace)
@@ -773,6 +793,8 @@ def prove_module(request: Request, prover: Prover, budget: Budget | None) -> Tla
         first = translate(request)
         attempt, result = _prove(first, prover)
     except Untranslatable as error:
+        if request.options.method == "bmc" and not request.limits_choices:
+            return prove_module(replace(request, limits_choices=True), prover, budget)
         raise _refuse(request, error) from None
     except EncodingTimeout:
         if first and request.options.unbounded and (refuted := first.refute_unencoded()):

@@ -336,10 +336,13 @@ class _Comparison:
         """
         state = self._draw_counts(self.decoder.state(typed))
         self._compare_properties(None, typed)
-        steps = list(self.machine.steps(typed))
+        steps = []
+        for outcome in self.machine.steps(typed):  # there may be billions
+            self.meter.spend(UNITS_PER_VALUE * len(typed))
+            steps.append(outcome)
         if any(step.error for step in steps):
             return {}
-        self.meter.spend(UNITS_PER_VALUE * (len(steps) + 1) * len(typed))
+        self.meter.spend(UNITS_PER_VALUE * len(typed))
         successors = {self.decoder.state(step.state): step.state for step in steps if step.state}
         # The translation takes a step that violates an ACTION_CONSTRAINT, but sets the variable
         # with this name, and stops there. The name is "" without such a constraint.

@@ -67,7 +67,12 @@ from spectrace.proofs.tla.constants import Constants
 from spectrace.proofs.tla.translation import forms
 from spectrace.proofs.tla.translation.bags import to_bag
 from spectrace.proofs.tla.translation.bounds import TOP
-from spectrace.proofs.tla.translation.infinite import limit_numbers, list_quantifiers
+from spectrace.proofs.tla.translation.infinite import (
+    GREATEST_INTEGER,
+    limit_numbers,
+    list_quantifiers,
+    restrict_choices,
+)
 from spectrace.proofs.tla.translation.spec import Translation
 
 TypedState = Mapping[str, Any]
@@ -97,6 +102,8 @@ class Bridge:
     translation: Translation
     deadlock: bool
     """Is a deadlock a violation?"""
+    choices: set[int] | None = None
+    """If given, the evaluator chooses only these numbers from a range that is too large to list."""
 
 
 def with_configured_families(bridge: Bridge, model: TypedModel) -> TypedModel:
@@ -196,6 +203,8 @@ class TlaInstance:
         self.has_exact_ranges = bridge.translation.has_exact_ranges
         self.forget_counts = bridge.translation.forget_counts
         quoting = Evaluator(constants.module.model)
+        known = frozenset(x for x in bridge.choices or () if abs(x) <= GREATEST_INTEGER)
+        self._choices = quote_value(known, quoting, None) if known else None
         self._terms = {forms.symbol(x): quote_value(v, quoting, None) for x, v in symbols.items()}
         terms = {name: self.fill_in(term) for name, term in constants.terms.items()}
         # A constant whose symbol has no value here keeps its configured one.
@@ -218,6 +227,8 @@ class TlaInstance:
         `target` is the kind of variable to which the term gives values, as in `x' \in Nat`:
         VARIABLE in the initial predicate, and NEXT in an action.
         """
+        if target and self._choices:
+            return restrict_choices(term, target, self._choices)
         if TOP not in self.symbols:
             return term
         return limit_numbers(term, number(self.symbols[TOP]), self.has_exact_ranges, target)

@@ -225,7 +225,7 @@ class TlaProof(CommandResult):
         return Text.assemble((f"{word}:", text.COLOURS.get(self.verdict, text.BAD)), " ", claim)
 
     def _list_scope(self) -> Iterator[str]:
-        deadlock = self.translated.options.deadlock
+        deadlock = self.translated.options.deadlock and not self.translated.is_general
         verb = "proved" if self.verdict is Verdict.HOLDS else "to prove"
         yield f"{verb}: {', '.join(self.theorem.properties)}{'; no deadlock' * deadlock}"
         yield from self.theorem.list_scope()
@@ -363,7 +363,7 @@ class TlaProof(CommandResult):
             "cti": self._cti_data(),
             "unbounded": options.unbounded,
             "within_bound": bool(self.theorem.constraints),
-            "deadlock_checked": options.deadlock,
+            "deadlock_checked": options.deadlock and not self.translated.is_general,
             "theorem": asdict(self.theorem),
             "scope": [*self._list_scope(), *format_groups(self.not_checked)],
             "not_checked": self.not_checked_data(),

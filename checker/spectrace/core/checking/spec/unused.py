@@ -36,7 +36,7 @@ from spectrace.core.sizing.exploring import explore_with
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.instantiate.switches import find_disabled_actions
 from spectrace.core.spec.lower.packing import read
-from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import Model
 from spectrace.core.spec.typed.traversal import expressions_of, free_names, reads, statements
@@ -292,6 +292,9 @@ def _reads(instance: Instance, e: ir.Expr, fields: dict[str, Node]) -> set[Node]
     """
     nodes: set[Node] = {(v,) for v in reads(e)} | {fields[n] for n in free_names(e) if n in fields}
     for x in subexpressions(e):
+        match x:  # `sent` as a collection takes the messages from the network's variable
+            case ir.Apply(op="field", args=(ir.Expr(type=types.Record(name=message)),)):
+                nodes.add((message, x.attr))
         # A test for a sent message reads the fields for which it gives a value, and not the others.
         if isinstance(x, ir.Sent):
             declared = instance.messages[x.message].payload.fields

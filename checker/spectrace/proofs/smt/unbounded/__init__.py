@@ -9,5 +9,7 @@ step, and possibly more. So what is impossible in it is impossible at every size
 - steps.py runs actions symbolically, with writing.py, loops.py and removal.py.
 - encoding.py builds the queries. induction.py answers them, with small.py, matching.py and solving/
   where the solver does not succeed alone.
+- messages.py and copies.py have the formulas about the network.
+- fixed/ uses all this for the bounded check of one large instance.
 - consistency.py tests the encoding against real steps of a small instance.
 """

@@ -105,11 +105,10 @@ class Encoding:
         self.model = _add_receiver_fields(model)
         self.decl = decl
         self.numbers = numbers
-        self.theory = Theory(self.model, params, numbers)
+        self.theory = self._make_theory(params)
         self.symbols = Symbols(self.theory, names.VARIABLE)
         self.steps = list_steps(self.model, self.decl)
         self.theory.declare_faults(self.decl)
-        self.theory.relations.counted = find_counted(self.model, decl)
         self.props = {prop.name: prop for prop in self.model.properties}
 
         # An arbitrary state, from which the induction step starts.
@@ -147,7 +146,15 @@ class Encoding:
         self.assumed = list(self._assumptions()) if self.numbers else []
         self.assumed += list_least_sizes(self.theory)
 
-        # Encode every query now, so that NotEncodable is not raised in the middle of the proof.
+        self._encode_queries()
+
+    def _make_theory(self, params: dict[str, Any]) -> Theory:
+        theory = Theory(self.model, params, self.numbers)
+        theory.relations.counted = find_counted(self.model, self.decl)
+        return theory
+
+    def _encode_queries(self) -> None:
+        """Encodes every query now, so that NotEncodable is not raised in the middle of a proof."""
         implied = [self.plan.implied(name, frozenset()) for name in self.plan.maybe_implied]
         for query in (*implied, *self.plan.rest(frozenset())):
             list(self.cases(query))
@@ -344,7 +351,7 @@ class Encoding:
                     # A path needs no case for an invariant or lemma if it changes nothing that this
                     # reads.
                     if self.footprints.may_falsify(self._target(query), step, path):
-                        goal = self._afterwards(query.target or "", path)
+                        goal = self.afterwards(query.target or "", path)
                         yield [*hypothesis, *path.guards, negation(goal)]
             case p.FAULT:
                 for path in self.paths[query.action or 0].failing:
@@ -355,7 +362,7 @@ class Encoding:
                 for path in self.paths[query.action or 0].completed:
                     yield [*hypothesis, *path.guards]
 
-    def _afterwards(self, name: str, path: ActionPath) -> Formula:
+    def afterwards(self, name: str, path: ActionPath) -> Formula:
         """A property in the state after a step, or a step property of that step. Memoised."""
         key = (name, id(path))
         if key not in self._afterwards_cache:

@@ -63,6 +63,7 @@ class SymbolicStep(ir.Node):
     action: Action | None = None
     process: str | None = None
     messages: tuple[str, ...] = ()
+    budget: ir.Expr | None = None  # how often an instance allows this fault
 
 
 def list_steps(model: Model, decl: InstanceDecl) -> list[SymbolicStep]:
@@ -78,13 +79,21 @@ def list_steps(model: Model, decl: InstanceDecl) -> list[SymbolicStep]:
         if fault.kind in ("crash", "stop"):
             result.append(
                 SymbolicStep(
-                    f"{fault.kind} {fault.target}", fault.kind, None, fault.target, span=fault.span
+                    f"{fault.kind} {fault.target}",
+                    fault.kind,
+                    None,
+                    fault.target,
+                    (),
+                    fault.budget,
+                    span=fault.span,
                 )
             )
         elif fault.kind in ("loss", "duplication"):
             name = f"{fault.kind} of {fault.target}" if fault.target else fault.kind
             messages = (fault.target,) if fault.target else tuple(model.messages)
-            result.append(SymbolicStep(name, fault.kind, None, None, messages, span=fault.span))
+            result.append(
+                SymbolicStep(name, fault.kind, None, None, messages, fault.budget, span=fault.span)
+            )
         else:
             assert fault.kind == "byzantine" and fault.target
             result += [

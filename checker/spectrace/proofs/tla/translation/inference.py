@@ -37,6 +37,7 @@ from spectrace.proofs.tla.translation.forms import (
     COMPARISONS,
     QUANTIFIERS,
     Untranslatable,
+    find_symbols,
     locating,
     operator,
     select,
@@ -231,6 +232,10 @@ class Inference(t.Lattice):
                 return self.range(ZERO, divisor.plus(ONE, -1))
             case "+" | "-" | "*" | "\\div" | "%" | "-." | "Cardinality" | "Len" | "SumFunction":
                 return INT
+            case "^" if not term.free and not find_symbols([term]):  # it was not folded
+                raise Untranslatable(
+                    "this power is undefined or overflows: TLC's integers have 32 bits"
+                )
             case "Nat" | "Int":
                 return t.set_of(INT)
             case "..":

@@ -18,7 +18,7 @@ an exact claim need not follow from limited hypotheses.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from functools import cache
 from typing import NamedTuple
 
@@ -26,6 +26,8 @@ from spectrace.core.interface.tla import Kind, Term, conjuncts, make, number, wi
 from spectrace.proofs.tla.translation import forms
 from spectrace.proofs.tla.translation.forms import QUANTIFIERS, Untranslatable, operator
 
+GREATEST_INTEGER = 2**31 - 1  # of TLC, and so of the evaluator that replays counterexamples
+MAX_LISTED = 64  # numbers of a range, among which a replay chooses
 ALL = slice(None)
 FIRST = slice(1)
 LATER = slice(1, None)
@@ -64,6 +66,46 @@ def limit_numbers(formula: Term, top: Term, is_exact: bool, target: Kind | None 
         return with_operands(term, operands)
 
     return limit_assignments(forms.rewrite(formula, limit_quantifier))
+
+
+def _change_choices(term: Term, target: Kind, change: Callable[[Term], Term]) -> Term:
+    r"""Changes the sets of numbers from which Init or Next chooses, by `\E` or `x' \in`."""
+
+    def change_set(collection: Term) -> Term:
+        if operator(collection) in ("..", "Nat", "Int"):
+            return change(collection)
+        parts = list(collection.operands)
+        if part := GROWING.get(collection.kind):
+            parts[part] = map(change_set, parts[part])
+        return with_operands(collection, parts)
+
+    operands = list(term.operands)
+    if term.kind is Kind.IN and operands[0].kind is target:
+        operands[1] = change_set(operands[1])
+    elif part := ASSIGNING.get(term.kind):
+        operands[part] = [_change_choices(x, target, change) for x in operands[part]]
+    if term.kind is Kind.EXISTS:
+        operands[0] = change_set(operands[0])
+    return with_operands(term, operands)
+
+
+def limit_choices(formula: Term, target: Kind) -> Term:
+    """Lets Init or Next choose from the integers of TLC, in place of `Nat` and `Int`."""
+    return _change_choices(formula, target, lambda x: _limit_set(x, number(GREATEST_INTEGER)))
+
+
+def restrict_choices(formula: Term, target: Kind, known: Term) -> Term:
+    """Lets Init or Next choose only known numbers from a large range. That adds no step."""
+
+    def restrict(numbers: Term) -> Term:
+        few = forms.binder(Kind.FILTER, known, lambda x: forms.is_in(x, numbers))
+        if not numbers.operands:
+            return few
+        low, high = numbers.operands
+        is_short = forms.call("<", high, forms.call("+", low, number(MAX_LISTED)))
+        return make(Kind.IF, is_short, numbers, few)
+
+    return _change_choices(formula, target, restrict)
 
 
 def can_be_exact(hypotheses: Iterable[Term]) -> bool:

@@ -63,7 +63,12 @@ from spectrace.proofs.tla.translation.declarations import Declarations, Variant
 from spectrace.proofs.tla.translation.forms import Untranslatable, locating, symbol
 from spectrace.proofs.tla.translation.formulas import Writer
 from spectrace.proofs.tla.translation.inference import Inference
-from spectrace.proofs.tla.translation.infinite import can_be_exact, check_nesting, limit_numbers
+from spectrace.proofs.tla.translation.infinite import (
+    can_be_exact,
+    check_nesting,
+    limit_choices,
+    limit_numbers,
+)
 from spectrace.proofs.tla.translation.paths import Path, split_paths
 from spectrace.proofs.tla.translation.rewriting import Rewriter
 from spectrace.proofs.tla.translation.statements import (
@@ -113,6 +118,8 @@ class Problem:
     naturals: Collection[str] = ()
     """The numbers that are configured as natural ones."""
     abstracts_bags: bool = False
+    limits_choices: bool = False
+    """Do Init and Next choose only the integers of TLC from `Nat` and `Int`?"""
 
 
 @dataclass(eq=False)
@@ -238,7 +245,11 @@ class Translation:
         formula = self._rewriter.rewrite(formula)
         self.rewritten.append(formula)
         if not self.problem.unbounded:
-            return formula
+            return (
+                limit_choices(formula, target)
+                if target and self.problem.limits_choices
+                else formula
+            )
         check_nesting(formula, truth)
         return limit_numbers(formula, symbol(TOP), self.has_exact_ranges, target)
 

@@ -18,6 +18,8 @@ VARIABLE = "var "
 BYZANTINE = "byzantine "
 REMAINDER = "some remainder"
 PRODUCT = "some product"
+BOX = "collection "
+RIGID = (BYZANTINE, BOX)  # begin the symbols that all states of a behaviour share
 SIGNS = {"add": "+", "sub": "-", "mul": "*"}
 
 
@@ -79,7 +81,7 @@ def some(family: str) -> str:
 
 
 def box(n: int) -> str:
-    return f"collection {n}"
+    return f"{BOX}{n}"
 
 
 def counted(n: int) -> str:

@@ -79,6 +79,8 @@ def _product(name: str, parts: tuple[Alternative, ...]) -> Alternative:
 class Sorts:
     """The sorts of a model. With `numbers`, ranges are encoded as integers."""
 
+    has_fixed_sizes = False  # see ../fixed/
+
     def __init__(self, numbers: bool = False) -> None:
         self.numbers = numbers
         self.enums: dict[types.Enum, tuple[Any, dict[str, Any]]] = {}  # sort and members

@@ -146,6 +146,8 @@ class Symbols:
             for condition, tag, scalars in theory.decompose(elem, element):
                 related = theory.with_terms(scalars, partial(apply, tag, key_terms))
                 is_member = either(is_member, both(condition, related))
+            if theory.has_fixed_sizes and not self.functions:  # so its elements can be listed
+                return both(theory.fits(elem, element), is_member)
             return is_member
 
         if theory.numbers:

@@ -62,14 +62,19 @@ def find_untried_defaults(instance: Instance, failing: Instance) -> list[str]:
     ]
 
 
-def assume_sizes(instance: Instance, names: Iterable[str], remark: str = "") -> Instance:
+def assume_sizes(instance: Instance, names: Iterable[str], are_defaults: bool = False) -> Instance:
     """Returns the instance with the assumptions that these sorts and numbers keep their sizes."""
     model = instance.model
     assumes = list(model.assumes)
     for name in names:
         size = ir.Size(types.INT, name) if name in model.sorts else ir.Param(types.INT, name)
         expr = ir.Apply(types.BOOL, "eq", (size, ir.Const(types.INT, instance.sizes[name])))
-        assumes.append(Assume(expr, f"{name} == {instance.sizes[name]}{remark}"))
+        text = f"{name} == {instance.sizes[name]}"
+        assumes.append(
+            Assume(expr, f"{text}, its default", default_of=name)
+            if are_defaults
+            else Assume(expr, text)
+        )
     return replace(instance, model=replace(model, assumes=tuple(assumes)))
 
 

@@ -11,6 +11,7 @@ each range is a sort with only an order (../terms/sorts.py), all of whose elemen
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any
 
 import z3
@@ -124,6 +125,12 @@ class Parameters(ValueOperations):
         """
         possible, value = self.narrow(t, x)
         return FALSE if is_false(possible) else both(possible, self.fits(t, value))
+
+    def add_listed(
+        self, t: types.Type, selects: Callable[[Value], Formula], weight: Callable[[Value], Value]
+    ) -> Term | None:
+        """Returns a sum with a term for each selected value, if fixed sizes make these few."""
+        return None
 
     def all_values(self, t: types.Type) -> Members:
         """The set of all values of a type."""

@@ -160,6 +160,8 @@ class Sums:
             return Numeral(0)
         if (values := listed_values(theory, elem)) is not None:
             return add_up(theory, values, selects, weight)
+        if total := theory.add_listed(elem, selects, weight):
+            return total
         if not (types.is_scalar(elem) and (is_bounded or is_finite(theory, elem))):
             raise NotEncodable(
                 f"a sum over values of type {types.show(elem)}",

@@ -88,6 +88,8 @@ def compare_size(here: Evaluator, e: ir.Apply, env: Env) -> Formula | None:
         by_elements := _by_elements(theory, partial(theory.at_least, members), condition)
     ) is not None:
         return by_elements
+    if theory.has_fixed_sizes:
+        return None
     # A condition such as `2 * len(s) <= len(Node)` is the negation of one about quorums.
     if (answer := _by_quorums(theory, members, condition, e)) is None:
         if (opposite := _by_quorums(theory, members, z3.Not(condition), e)) is None:

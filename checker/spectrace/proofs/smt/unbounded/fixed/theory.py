@@ -1,0 +1,136 @@
+"""The encoding for any size, with the sizes of one instance.
+
+Sorts and families of quorums become enums. Sizes and sums are added up term by term where the
+elements can be listed, since a solver finds no models of their axioms.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+import z3
+
+from spectrace.core.interface.spec import Binder, Instance, InstanceDecl, Model, ir, types
+from spectrace.proofs.smt.terms import check_cases
+from spectrace.proofs.smt.unbounded.encoding import Encoding
+from spectrace.proofs.smt.unbounded.fixed.listing import expand, list_instances
+from spectrace.proofs.smt.unbounded.terms import names
+from spectrace.proofs.smt.unbounded.terms.arithmetic import PRODUCT
+from spectrace.proofs.smt.unbounded.terms.formula import FALSE, TRUE, Formula, any_of, both, lift
+from spectrace.proofs.smt.unbounded.terms.sequences import position
+from spectrace.proofs.smt.unbounded.terms.shapes import Members, Multiset, Numeral, Term, Value
+from spectrace.proofs.smt.unbounded.theories.quorums import Quorums
+from spectrace.proofs.smt.unbounded.theories.theory import Theory
+
+
+class FixedTheory(Theory):
+    """The theory of one instance."""
+
+    has_fixed_sizes = True
+
+    def __init__(self, model: Model, instance: Instance) -> None:
+        super().__init__(model, {name: instance.sizes[name] for name in model.params}, True)
+        self.binder = Binder(instance.model, instance.sizes)
+        self.quorums = _ListedQuorums(self)
+
+    def list_constants(self, name: str, count: int) -> list[Any]:
+        """Returns the members of an enum of this name and size."""
+        t = types.Enum(name, tuple(map(str, range(count))))
+        return self.finite_values(self.sort(t)) or []
+
+    def list_identities(self, sort: str) -> list[Any]:
+        return self.list_constants(sort, self.binder.sizes[sort])
+
+    def sort(self, t: types.Type) -> Any:
+        return (
+            self.list_identities(t.name)[0].sort() if isinstance(t, types.Sort) else super().sort(t)
+        )
+
+    def _limit(self, bound: Any) -> Any:
+        limit = super()._limit(bound)
+        return self.binder.evaluate_constant(bound) if z3.is_expr(limit) else limit
+
+    def simplify(self, formula: Any) -> Any:
+        """Returns a formula with the real sizes and products, and with few quantifiers."""
+        sizes = [(z3.Int(names.size(x)), z3.IntVal(self.binder.sizes[x])) for x in self.model.sorts]
+        times = z3.Var(0, z3.IntSort()) * z3.Var(1, z3.IntSort())
+        return expand(z3.substitute_funs(z3.substitute(formula, *sizes), (PRODUCT, times)))
+
+    def size(self, collection: Members) -> Value:
+        weight = collection.count if isinstance(collection, Multiset) else lambda _: Numeral(1)
+        return self.add_listed(collection.elem, collection.has, weight) or super().size(collection)
+
+    def add_listed(
+        self, t: types.Type, selects: Callable[[Value], Formula], weight: Callable[[Value], Value]
+    ) -> Term | None:
+        terms = [z3.IntVal(0)]
+        for xs, value in self.bound_values(t):
+            is_selected = self.simplify(selects(value).pos)
+            if not isinstance(amount := position(self, weight(value)), Term):
+                return None
+            if (
+                summands := list_instances(xs, is_selected, z3.If(is_selected, amount.term, 0))
+            ) is None:
+                return None
+            terms += summands
+        return Term(z3.Sum(terms))
+
+
+class _ListedQuorums(Quorums):
+    """The declared families, with their real quorums in place of axioms."""
+
+    theory: FixedTheory
+
+    def __init__(self, theory: FixedTheory) -> None:
+        super().__init__(theory, theory.byzantine)
+        self.listed = {}
+        for name, family in theory.model.quorums.items():
+            check_cases(2 ** theory.binder.sizes[family.sort], "possible quorums")
+            call = ir.Call(theory.model.defs[name].body.type, name)
+            self.listed[name] = sorted(map(sorted, theory.binder.evaluate_constant(call)))
+
+    def _list_constants(self, name: str) -> list[Any]:
+        return self.theory.list_constants(name, len(self.listed[name]) or 1)
+
+    def sort(self, name: str) -> Any:
+        return self._list_constants(name)[0].sort()
+
+    def nonempty(self, name: str) -> Formula:
+        return TRUE if self.listed[name] else FALSE
+
+    def members(self, name: str, quorum: Any) -> Members:
+        theory = self.theory
+        identities = theory.list_identities(theory.model.quorums[name].sort)
+
+        def has(x: Value) -> Formula:
+            return any_of(
+                both(lift(quorum == constant), theory.equals_term(x, identities[member.index]))
+                for constant, members in zip(
+                    self._list_constants(name), self.listed[name], strict=False
+                )
+                for member in members
+            )
+
+        return Members(self.families[name].member, has)
+
+
+class FixedEncoding(Encoding):
+    """The states and steps of one instance. Raises NotEncodable and TooLarge."""
+
+    theory: FixedTheory
+
+    def __init__(self, instance: Instance) -> None:
+        self.instance = instance
+        decl = instance.model.instances.get(instance.name, InstanceDecl(instance.name))
+        super().__init__(instance.model, decl, {}, numbers=True)
+
+    def _make_theory(self, params: dict[str, Any]) -> Theory:
+        theory = FixedTheory(self.model, self.instance)
+        theory.relations.counted = (
+            [] if self.model.network.kind == "set" else [*self.model.messages]
+        )
+        return theory
+
+    def _encode_queries(self) -> None:
+        """Does nothing, as there is no induction."""

@@ -1,0 +1,113 @@
+"""Instances that are too large for the Boolean encoding: bounded checks and induction."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+import pytest
+from message_specs import write_message_spec
+from open_specs import write
+from sized_specs import write_sized
+from tiers import chunks
+
+import spectrace
+from spectrace.core.base.source import Source
+from spectrace.core.interface.runtime import perf_counter
+from spectrace.core.interface.search import with_unlimited_capacities
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.ir import ErrorKind
+from spectrace.proofs.smt.terms import TooLarge
+from spectrace.proofs.smt.unbounded.fixed.unrolling import check_fixed
+from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
+
+DEPOT = """protocol depot
+sort Truck
+param room: int
+type Weight = 0..room
+var load: map Truck -> Weight = {t: 0 for t in Truck}
+action Load(t: Truck, weight: Weight)
+    require load[t] + weight <= room
+    load[t] += weight
+instance large: Truck = 2, room = 4000000
+"""
+METER = r"""---- MODULE Meter ----
+EXTENDS Integers
+VARIABLES used, bills
+Init == used = 0 /\ bills = {}
+Use == \E n \in AMOUNTS : n <= 600000 /\ used' = used + n /\ UNCHANGED bills
+Bill == \E day \in 1..9000 : bills' = bills \cup {<<day, used>>} /\ UNCHANGED used
+Next == Use \/ Bill
+Cheap == \A b \in bills : b[2] # 1000001
+====
+"""
+DEPTH = 3
+
+
+def load(text):
+    return load_model(Source("large.spec", text))
+
+
+def test_a_bounded_check_finds_large_numbers():
+    model = load(DEPOT + "invariant Light: sum(load[t] for t in Truck) != 7654321\n")
+    result = spectrace.prove(model, method="bmc")
+    assert (result.verdict, len(result.trace.steps)) == ("violated", 2)
+    short = spectrace.prove(model, method="bmc", depth=1)
+    assert "no counterexample of up to 1 step" in str(short)
+    assert [entry.subject for entry in short.not_checked if entry.kind != "audit"] == ["deadlock"]
+
+
+@pytest.mark.slow
+def test_induction_uses_the_sizes_and_lists_deadlocks():
+    claim = "invariant Few: forall a, b, c: Truck. load[a] <= 4000000 and (a == b or b == c or a == c)\n"
+    result = spectrace.prove(load(DEPOT + claim), jobs=1)
+    assert result.verdict == "holds" and not result.data()["unbounded"]
+    assert "deadlock" in [entry.subject for entry in result.not_checked]
+    for sizes in ({"room": 4000001}, {"Truck": 3}):
+        assert spectrace.prove(load(DEPOT + claim), sizes=sizes, jobs=1).verdict == "violated"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("amounts", ["1..900000", "Nat"])
+def test_a_counterexample_with_large_numbers_is_replayed_in_tla(tmp_path, amounts):
+    (tmp_path / "Meter.tla").write_text(METER.replace("AMOUNTS", amounts))
+    (tmp_path / "Meter.cfg").write_text("INIT Init NEXT Next INVARIANT Cheap")
+    result = spectrace.prove(tmp_path / "Meter.tla", method="bmc")
+    assert (result.verdict, len(result.trace)) == ("violated", 3)
+    short = spectrace.prove(tmp_path / "Meter.tla", method="bmc", depth=2)
+    assert "no counterexample of up to 2 steps" in str(short)
+    assert not short.data()["deadlock_checked"]
+
+
+def compare_with_search(text, size):
+    """Returns whether the bounded check has decided the instance."""
+    model = load(text)
+    sizes = dict.fromkeys(model.sorts, size)
+    searched = spectrace.check(
+        model, sizes=sizes, engine="python", deadlock=False, audit=False, max_states=150
+    )
+    instance = with_unlimited_capacities(spectrace.bind(model, sizes=sizes))
+    result = check_fixed(instance, DEPTH, perf_counter() + 10)
+    claims = {None, *(prop.name for prop in model.properties)}
+    if searched.trace is not None and searched.property in claims:
+        if searched.error_kind is not ErrorKind.NETWORK_FULL:
+            # An error in a step property counts for the state before that step.
+            assert result.depth < len(searched.trace.steps) + (searched.verdict == "spec_fault"), (
+                text
+            )
+            assert result.trace is None or len(result.trace.steps) >= len(searched.trace.steps), (
+                text
+            )
+    elif searched.verdict == "holds":
+        assert result.trace is None, text
+    return result.trace is not None or result.depth == DEPTH
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(12))
+def test_random_specs_agree_with_the_search(chunk):
+    decided = 0
+    for seed in range(3 * chunk, 3 * chunk + 3):
+        for text in (write_message_spec(seed), write(seed).text, write_sized(seed).text):
+            with suppress(spectrace.SpecErrors, spectrace.BindError, NotEncodable, TooLarge):
+                decided += compare_with_search(text, 1 + seed % 3)
+    assert decided >= 3
