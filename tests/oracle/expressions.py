@@ -165,7 +165,10 @@ class Environment(NamedTuple):
             return [self]
         (names, domain, condition), *rest = generators
         environments = []
-        for element in list_elements(self.evaluate(domain)):
+        messages = self.list_sent(domain)
+        for element in list_elements(
+            self.evaluate(domain) if messages is None else frozenset(messages)
+        ):
             env = self.bind(zip(names, element if len(names) > 1 else [element], strict=True))
             if condition is None or env.evaluate(condition):
                 environments += env.bind_each(rest)
@@ -228,6 +231,8 @@ class Environment(NamedTuple):
                 return self._apply(definition, arguments)
             case m.RecordType() as t, _, _:
                 return make_record(t, self.evaluate_arguments(t.fields, arguments), self)
+            case _, ("name", "len"), [e] if (messages := self.list_sent(e)) is not None:
+                return len(messages)
             case _, ("name", "byzantine"), [("name", process)]:
                 return self._byzantine(process)
             case _, ("name", "enabled"), [("name", action)]:
@@ -306,15 +311,27 @@ class Environment(NamedTuple):
             return (e[0], base, e[2])
         return None
 
-    def _sent(self, name: str, arguments: list[Node], to: Node | None, sender: Node | None):
+    def _sent(self, *pattern):
+        return bool(self.list_sent(("sent", *pattern)))
+
+    def list_sent(self, e: Node) -> list | None:
+        """The messages that a `sent` matches, with their copies; None for other expressions."""
+        if e[0] == "brackets":
+            return self.list_sent(e[1])
+        if e[0] == "prime":
+            return self.at(self.after).list_sent(e[1])
+        if e[0] != "sent":
+            return None
+        _, name, arguments, to, sender = e
         pattern = self.evaluate_arguments(self.scope.spec.messages[name].fields, arguments)
         ends = [self.evaluate(e) if e else ANY for e in (to, sender)]
-        return any(
-            envelope.message.name == name
+        return [
+            envelope.message
+            for envelope in list_envelopes(self.state)
+            if envelope.message.name == name
             and matches(pattern, envelope.message.fields.values())
             and envelope.has_ends(*ends)
-            for envelope in list_envelopes(self.state)
-        )
+        ]
 
     def _enabled(self, name: str, arguments: list[Node]):
         from oracle.transitions import is_enabled  # steps and expressions define each other

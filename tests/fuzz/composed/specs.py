@@ -225,6 +225,10 @@ class Composer:
         if sender.identity and self.chance(30):
             text += f" from `{sender.name}`"
         self._add_query(text, 20)
+        self._add_query(f"len({text})", 10, INT)
+        for field in fields[:1]:
+            other = f"for y_ in sent {message.name} if y_.{field.text} != x_.{field.text}"
+            self._add_query(f"(exists x_ in {text}. sum(1 {other}) == 0)", 10)
         if receiver.name:
             self._add_handler(message)
         self.statements.messages.append(message)
