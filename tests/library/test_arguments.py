@@ -103,7 +103,6 @@ MESSAGES: dict[str, Callable[[], Any]] = {
     "is it from another spec": lambda: s.explorer("die_hard", start=s.explorer(LOCK).trace),
     'data["states"]=None': lambda: s.explorer(LOCK).replay({}),
     "cannot write /": lambda: s.simulate(LOCK, traces=2, depth=0, engine="python").save("/"),
-    "this is the text of a spec": lambda: s.load("protocol p\nvar x: bool = true\n"),
     "to=3: it takes a string, a path or an open file": lambda: s.EventLog("n1", 3),
     "it takes the header": lambda: s.EventLog("n1", os.devnull).step(
         "receive", received={"term": 1}
@@ -156,7 +155,7 @@ def test_faults_as_a_list() -> None:
 
 LONG = "x" * 300
 OS_ERRORS: dict[str, tuple[Callable[[], Any], int]] = {
-    "the text of a spec": (lambda: s.check(f"protocol {LONG}\n"), errno.ENAMETOOLONG),
+    "the text of a spec": (lambda: s.check(f"---- MODULE {LONG} ----\n===="), errno.ENAMETOOLONG),
     "spec": (lambda: s.load(LONG), errno.ENAMETOOLONG),
     "test": (lambda: s.test(LONG), errno.ENAMETOOLONG),
     "log": (lambda: s.validate(LOCK, LONG), errno.ENAMETOOLONG),
@@ -177,7 +176,7 @@ def test_an_os_error_is_both_a_usage_error_and_an_oserror(case: str) -> None:
 
 
 def test_the_command_line_says_the_same(capsys: pytest.CaptureFixture[str]) -> None:
-    assert command_line(["check", f"protocol {LONG}\n"]) == 1
+    assert command_line(["check", f"\n---- MODULE {LONG} ----\n===="]) == 1
     assert "this is the text of a spec" in capsys.readouterr().err
 
 
@@ -202,3 +201,17 @@ def test_a_huge_limit_is_no_limit(huge):
         for depth in (1000, huge)
     )
     assert long.verdict == "violated" and long.traces == short.traces
+
+
+def test_a_spec_may_be_given_as_indented_text() -> None:
+    text = """
+        protocol p
+        var x: 0..1 = 0
+        action Flip
+            x := 1-x
+        invariant Zero: x == 0
+    """
+    assert s.check(text, engine="python").property == "Zero"
+    assert str(s.fmt(text)).startswith("would change <text>")
+    with pytest.raises(s.SpecErrors, match="<text>:6"):
+        s.load(text.replace("x == 0", "y == 0"))

@@ -115,3 +115,9 @@ def test_reports_get_no_named_values(tmp_path, monkeypatch):
         assert answer.verdict == "violated" and answer.lines() and answer.data() and answer.html()
     assert answers[0].trace.draw("mermaid") and answers[1].save(tmp_path / "walk.itf.json")
     assert len(spectrace.explorer(spec, start=answers[0].trace)) == 2
+
+
+def test_an_identity_has_the_attribute_by_which_pandas_shows_it_whole() -> None:
+    (node, _) = spectrace.check(SPEC, engine="python").trace.states[0]["seen"]
+    assert hasattr(node, "__next__") and not hasattr(type(node), "__next__")
+    assert not hasattr(node, "other")

@@ -111,3 +111,17 @@ def test_a_name_that_has_room_is_not_cut(lanes: int, name: str, expected: list[s
     diagram = Diagram("", processes=processes, steps=steps)
     row = DiagramLayout(diagram, screen_width=880).rows[1]
     assert ["".join(text for _, text in line) for line in row.caption] == expected
+
+
+def test_a_map_belongs_to_its_single_process() -> None:
+    spec = """
+        protocol store
+        sort Key
+        single process Server
+            var present: map Key -> bool = {k: false for k in Key}
+            action Put(k: Key)
+                present[k] := true
+        instance small: Key = 2
+    """
+    diagram = diagram_of(spec, None, "Server: Put(Key1)")
+    assert diagram.owner("present[Key1]") == ("Server", "present[Key1]")

@@ -58,10 +58,10 @@ def fmt(
         source = spec_files.read(name)
         text = files[name] = format_text(source)
         if text != source.text:
-            changed.append(name)
+            changed.append(source.name if spec_files.is_text(name) else name)
         if file:
             spec_files.write(file, text, verbatim=True)
-        elif write and not output and name != "-" and text != source.text:
+        elif write and not output and spec_files.has_file(name) and text != source.text:
             spec_files.write(spec_files.find(name), text, verbatim=True)
     checked = not (write or output)
     verb = "would change" if checked else "changed"
@@ -69,8 +69,8 @@ def fmt(
     text = "".join(files.values())
     if output:
         message = [] if file else None
-    elif write and "-" in files:  # standard input has no file to change
-        text = files["-"]
+    elif write and (texts := [files[name] for name in files if not spec_files.has_file(name)]):
+        text = "".join(texts)  # there is no file to change
         message = None
     verdict = "unformatted" if checked and changed else "done"
     return Formatted(

@@ -53,7 +53,7 @@ def show(
     if output and not form:
         raise UsageError("-o is for --as", "for example --as html")
     path = None
-    if isinstance(spec, str | Path) and str(spec) != "-":
+    if isinstance(spec, str | Path) and spec_files.has_file(str(spec)):
         path = spec_files.find(str(spec))
     if form and path is not None:
         diagram = hooks.draw_record(path)

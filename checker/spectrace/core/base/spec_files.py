@@ -52,7 +52,7 @@ SKIPPED_FOLDERS = ("node_modules", "site-packages", "__pycache__")
 # a folder with one of these is a virtual or conda environment
 ENVIRONMENT_MARKERS = ("pyvenv.cfg", "conda-meta")
 TEXT_FOR_PATH = (
-    "this is the text of a spec, not the name of its file",
+    "this is the text of a spec, but a file is needed here",
     "write the text to a file, and pass its path",
 )
 INPUT_OBSERVERS: list[Callable[[Path], None]] = []  # see `note_inputs`
@@ -152,9 +152,9 @@ def find(spec: str) -> Path:
             return path
     except OSError as error:
         raise (
-            system_error(error, *TEXT_FOR_PATH) if _is_text(spec) else system_error(error)
+            system_error(error, *TEXT_FOR_PATH) if is_text(spec) else system_error(error)
         ) from None
-    if _is_text(spec):
+    if is_text(spec):
         raise UsageError(*TEXT_FOR_PATH)
     if path.is_symlink() and not path.exists():
         text = f"{spec} is a link to {path.readlink()}, which is not there"
@@ -170,9 +170,14 @@ def find(spec: str) -> Path:
     raise UsageError(text, _suggest_spec(spec, path, shipped)) from not_a_file(spec)
 
 
-def _is_text(spec: str) -> bool:
+def is_text(spec: object) -> bool:
     """Is this the text of a spec rather than a name?"""
-    return "\n" in spec and SPEC_BEGINNING.match(spec) is not None
+    return isinstance(spec, str) and "\n" in spec.strip() and not os.path.lexists(spec)
+
+
+def has_file(spec: str) -> bool:
+    """Is SPEC a name, and neither standard input nor the text itself?"""
+    return spec != "-" and not is_text(spec)
 
 
 def find_abstract_spec(of: str, name: str) -> Path | None:
@@ -258,7 +263,7 @@ def specs_to_test(specs: list[str]) -> SpecSelection:
             selection.specs += map(str, ours)
             selection.others += others
         else:
-            if spec != "-":
+            if has_file(spec):
                 find(spec)
             selection.specs.append(spec)
     by_file: dict[str, str] = {}
@@ -272,7 +277,7 @@ def specs_to_test(specs: list[str]) -> SpecSelection:
 
 def _identity(spec: str, shipped: dict[str, Path]) -> str:
     """A key that is equal for two names of the same file."""
-    if spec == "-":
+    if not has_file(spec):
         return spec
     if spec in shipped and not os.path.isfile(spec):
         return os.path.realpath(shipped[spec])
@@ -326,6 +331,10 @@ def read(spec: str) -> Source:
         if find_piped_module():
             raise UsageError("this command does not work for TLA+", TLA_COMMANDS)
         return Source("<stdin>", _decode_spec(_read_stream(sys.stdin), "standard input"))
+    if is_text(spec) and not find_module_name(spec):
+        from textwrap import dedent
+
+        return Source("<text>", dedent(spec))
     path = find(spec)
     if is_tla(path):
         raise UsageError(f"this command does not work for TLA+, such as {spec}", TLA_COMMANDS)

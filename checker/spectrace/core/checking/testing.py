@@ -30,7 +30,7 @@ from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded,
 from spectrace.core.base.errors import AuditError, Diagnostic, SpecErrors, UsageError
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
-from spectrace.core.base.spec_files import is_tla
+from spectrace.core.base.spec_files import has_file, is_tla
 from spectrace.core.base.stops import STOPS, format_bugs
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.checking.auditing.budget import Budget
@@ -153,7 +153,7 @@ def load_tests(
 ) -> list[ModelTest] | Case:
     """The instances of a spec, or a case that says why it has none. Raises UsageError for `ray`."""
     loader = choose_loader(spec, loading if is_tla(spec) else LoadOptions(), ray=ray)
-    case = Case(spec, "", "FAIL", file="" if spec == "-" else spec)
+    case = Case(spec, "", "FAIL", file=spec if has_file(spec) else "")
     try:
         with loading_within(limits, find_end(limits)):
             tests = loader.list_tests()

@@ -11,14 +11,27 @@ linear search, and a trace must pass through `strip_names` before an engine sees
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.engines.results import State, Step, Trace
 from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
 
 
-class NamedId(Id):
+class ShownWhole:
+    """A tuple that pandas displays by its `str`, as it does all that have a `__next__`.
+
+    The class must not have that attribute, or Python would take the tuple for an iterator.
+    """
+
+    if not TYPE_CHECKING:
+
+        def __getattr__(self, name: str) -> None:
+            if name != "__next__":
+                object.__getattribute__(self, name)  # raises the usual error
+
+
+class NamedId(Id, ShownWhole):
     """An identity that is equal to its name, also as a key or an element."""
 
     given = ""  # the name that the instance gives it
@@ -40,7 +53,7 @@ class NamedId(Id):
         return not self == other
 
 
-class NamedRec(Rec):
+class NamedRec(Rec, ShownWhole):
     """A record or message whose fields can be read by name: `m.term` or `m["term"]`."""
 
     def __repr__(self) -> str:

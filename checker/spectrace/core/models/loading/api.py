@@ -24,7 +24,7 @@ MAX_SORT_SIZE = 1 << 20  # maximum size of a sort: the engines enumerate its ide
 
 @arguments.validate_arguments
 def load(spec: str | Path) -> Model:
-    """Reads a spec: the path of a file, or the name of a shipped protocol.
+    """Reads a spec: its text, the path of a file, or the name of a shipped protocol.
 
         spectrace.load("paxos").instances
 

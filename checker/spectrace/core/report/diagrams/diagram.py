@@ -136,8 +136,8 @@ class Diagram:
         variable, bracket, rest = path.partition("[")
         kind = self.owners.get(variable, "")
         actors = dict.fromkeys([*self.processes, *self.lanes])
-        # A variable without keys can only belong to a single actor, which is named like its kind.
-        if not bracket:
+        # A single process is named like its kind, and no key selects it.
+        if kind in actors or not bracket:
             return (kind if kind in actors else ""), path
         # An actor's name may be its kind and its key, as in "Node 1", or just the key.
         prefix = f"{kind} " if kind else ""
