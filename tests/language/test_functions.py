@@ -116,3 +116,34 @@ invariant I: shift..{last} in Most and 0..{last} + shift not in Most and {{shift
 terminal: true
 """
     assert spectrace.check(load(text), engine="python").verdict == "holds"
+
+
+@pytest.mark.parametrize("largest", [100, 255])  # the words have bits to spare, or none
+def test_slices_across_words(largest: int) -> None:
+    spec = f"""
+        protocol slices
+        var q: seq[0..{largest}, 20] = {[largest - i for i in range(20)]}
+        var skipped: 0..20 = 0
+        action Cut(a: 0..20, b: 0..20)
+            require a <= b and b <= len(q)
+            q := q[a:b] + []
+            skipped += a
+        invariant Kept: forall i in range(len(q)). q[i] == {largest} - skipped - i
+    """
+    result = spectrace.check(spec, engine="native", threads=1)
+    assert (result.verdict, result.distinct_states) == ("holds", 21 * 22 // 2)
+
+
+def test_a_recursive_call_after_the_check_of_a_step_property() -> None:
+    spec = """
+        protocol calls
+        def total(n: 0..9): 0..45 = 0 if n == 0 else n + total(n - 1)
+        var x: 0..9 = 0
+        action Go
+            choose d in {1, 2}
+            require total(x) < 30
+            x += d
+        step Grows: x' > x
+        terminal: true
+    """
+    assert spectrace.check(spec, engine="native", threads=1).distinct_states == 10

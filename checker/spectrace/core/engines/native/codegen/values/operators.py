@@ -210,10 +210,45 @@ def _merge_slots(gen: Emitter, op: str, t: types.Set, a: Val, b: Val) -> Val:
 def _copy_elements(
     gen: Emitter, source: Val, target: Val, count: Num, source_start: Num = 0, target_start: Num = 0
 ) -> None:
+    """Copies elements to a target that is zero from `target_start` on."""
     fn = gen.fn
+    if target_start == 0 and _have_same_words(source.type, target.type):
+        _copy_by_words(gen, source, target, count, source_start)
+        return
     with fn.loop(count) as (i, _, _):
         position = fn.add(target_start, i)
         set_element(gen, target, position, get_element(gen, source, fn.add(source_start, i)))
+
+
+def _have_same_words(a: types.Type, b: types.Type) -> bool:
+    """Do both keep the same elements in words of their own, several to a word?"""
+    x, y = layout(a).array, layout(b).array
+    if not (x and y and layout(a).wide and layout(b).wide):
+        return False
+    return x.elem == y.elem and x.per == y.per > 1 and x.slot.shift == y.slot.shift == 0 < x.bits
+
+
+def _copy_by_words(gen: Emitter, source: Val, target: Val, count: Num, start: Num) -> None:
+    """Makes each word of the target from two neighbouring words of the source."""
+    fn = gen.fn
+    old, new = layout(source.type).array, layout(target.type).array
+    assert old and new
+    read = fn.word(get_address(gen, source), old.slot.word)
+    written = fn.word(get_address(gen, target), new.slot.word)
+    first = fn.bin("udiv", start, old.per)
+    skipped = fn.sub(start, fn.mul(first, old.per))
+    kept = fn.sub(old.per, skipped)
+    with fn.loop(count) as (i, _, done):
+        left = fn.sub(count, fn.mul(i, old.per))
+        fn.continue_if(fn.icmp("slt", 0, left), done)
+        taken = fn.select(fn.icmp("ult", left, old.per), left, old.per)
+        at = fn.add(first, i)
+        word = fn.variable(fn.lshr(fn.load(read, at), fn.mul(skipped, old.bits)))
+        with fn.only_if(fn.icmp("ult", kept, taken)):
+            upper = fn.shl(fn.load(read, fn.add(at, 1)), fn.mul(kept, old.bits))
+            fn.store(fn.or_(fn.load(word), upper), word)
+        mask = fn.lshr(-1, fn.sub(WORD, fn.mul(taken, old.bits)))
+        fn.store(fn.and_(fn.load(word), mask), written, i)
 
 
 def _get_packed_elements(gen: Emitter, sequence: Val) -> Num:
