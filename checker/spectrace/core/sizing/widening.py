@@ -26,7 +26,7 @@ usually the place of the type in the source, and an `int` has a capacity for eac
 
 The lower end is negative, so sizes are compared by `abs`. `model.capacities` has those that differ
 from the first guess, and with DEFAULT_KEY in it they are practically unlimited. The depth to which
-a recursive definition is unfolded is a capacity too (`Instance.depths`).
+a recursive definition calls itself is a capacity too (`Instance.depths`).
 
 A `Result` has two such dicts. `needed` has the largest sizes in the stored states. `growing` has
 those that were still growing when a limit ended the search; after an overflow in an initial value
@@ -39,6 +39,7 @@ import json
 import re
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
+from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -76,6 +77,7 @@ Capacities = Mapping[str, int]
 Explore = Callable[["Instance", Limits, bool], Result]
 
 MAX_ELEMENTS = 1 << 14  # a collection that needs more elements is taken to be unbounded
+MAX_OVERFLOWS = 200  # of the steps from one state; any need that they miss shows in the next round
 MAX_MAGNITUDE = 1 << 62  # likewise for the magnitude of a number
 # limits of the first search, whose generous capacities are only a guess
 TRIAL = Limits(max_states=1 << 15, max_memory=1 << 28)
@@ -110,8 +112,9 @@ def needed_capacities(instance: Instance, result: Result) -> dict[str, int]:
     # The reference evaluator repeats the steps from the last state, and its errors tell the sizes.
     # If that finds none, all capacities are doubled.
     if result.trace is not None:  # else not even the initial states fit
-        for error in _find_errors(instance, result.trace.states[-1]):
-            for name, size in (error.needs or {}).items():
+        needs = filter(None, (e.needs for e in _find_errors(instance, result.trace.states[-1])))
+        for need in islice(needs, MAX_OVERFLOWS):
+            for name, size in need.items():
                 needed[name] = max(size, needed.get(name, size), key=abs)
     return needed or {name: 2 * n + 1 for name, n in capacities_of(instance).items()}
 

@@ -37,7 +37,7 @@ from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.instantiate.accumulators import least_type
 from spectrace.core.spec.instantiate.enabling import enabling_condition
-from spectrace.core.spec.instantiate.folding import fold_constant
+from spectrace.core.spec.instantiate.folding import fold_constant, is_all
 from spectrace.core.spec.instantiate.hiding import hidden_ghost_error
 from spectrace.core.spec.instantiate.matching import MatchingMessages
 from spectrace.core.spec.instantiate.quorums import count_quorums
@@ -57,7 +57,7 @@ from spectrace.core.spec.typed.capacities import (
 )
 from spectrace.core.spec.typed.instance import MessageType
 from spectrace.core.spec.typed.model import Def, Model, VarDecl
-from spectrace.core.spec.typed.operators.table import FALSE, TRUE, apply, fresh_name, number
+from spectrace.core.spec.typed.operators.table import FALSE, TRUE, apply, both, fresh_name, number
 from spectrace.core.spec.typed.subtyping import (
     TypeMismatch,
     card_of,
@@ -69,9 +69,11 @@ from spectrace.core.spec.typed.subtyping import (
 )
 from spectrace.core.spec.typed.traversal import (
     LEAVES,
+    is_local,
     map_parts,
     parts,
     rewrite,
+    subst,
 )
 from spectrace.core.spec.typed.values import Bag, Value
 
@@ -510,6 +512,7 @@ class Binder:
                     env[s.name] = v.type
                     out.append(replace(s, value=v))
                 case ir.Choose():
+                    s = self._without_huge_domain(s)
                     d = self.expr(s.domain, env)
                     if _is_untyped_empty(d):
                         # There is nothing to choose, so the step is disabled here, and the
@@ -539,6 +542,25 @@ class Binder:
                 case _:
                     raise AssertionError(s)
         return tuple(out)
+
+    def _without_huge_domain(self, s: ir.Choose) -> ir.Choose:
+        """Rewrites `choose n in Name - used` to `choose n in Name where n not in used`.
+
+        A running node can then try one name after another, although it could not list them all.
+        """
+        chosen = ir.Local(s.type, s.name)
+        match s.domain:
+            case ir.Apply(op="diff", args=(whole, excluded)):
+                is_excluded = ir.Apply(types.BOOL, "member", (chosen, excluded))
+                test: ir.Expr = ir.Apply(types.BOOL, "not", (is_excluded,))
+            case ir.SetOf(name=name, domain=whole) if is_local(s.domain.body, name):
+                test = subst(s.domain.where, {name: chosen})
+            case _:
+                return s
+        tested = self._without_huge_domain(replace(s, domain=whole, where=both(test, s.where)))
+        if is_all(tested.domain) and types.is_scalar(t := self.type(elem(tested.domain))):
+            return tested if card_of(t) > types.MAX_DENSE_KEYS else s
+        return s
 
     def _assign(self, s: ir.Assign, env: dict[str, types.Type]) -> ir.Assign:
         """Binds an assignment, and converts the value to the type at the end of its path.

@@ -36,6 +36,12 @@ from spectrace.core.engines.native.codegen.costs import (
     estimate_step_property_cost,
 )
 from spectrace.core.engines.native.codegen.differences import StateDiff
+from spectrace.core.engines.native.codegen.drawing import (
+    draw_each,
+    find_drawn_choices,
+    guards_first,
+    offer_rarely,
+)
 from spectrace.core.engines.native.codegen.events import (
     STEP_COUNT,
     SiteNumbers,
@@ -80,6 +86,7 @@ class ActionOptions:
     is_initial: bool = False  # the statements build the initial states
     has_memo: bool = False  # the function has the parameter `%memo`
     walking: bool = False  # for random walks: successors that equal their source are dropped
+    forges: bool = False  # it is a step of a Byzantine process
 
 
 class ActionEmitter:
@@ -107,6 +114,7 @@ class ActionEmitter:
         self.sites = sites
         self.options = replace(options, steps=find_affected(options.steps, body))
         self._count = gen.fn.alloca()  # the number of successors so far
+        self._drawn = find_drawn_choices(body) if options.walking else []
         self._writable = False  # `gen.row` is the copy in the output buffer, which may be changed
         self._written_by_others: dict[str, set[str]] = {}  # see `_get_other_writes`
         # A long loop leaves the function in this way if the search is halted, or at `must_stop`.
@@ -125,8 +133,12 @@ class ActionEmitter:
             self.gen.tables = repeats.open_tables(self.gen, self.body, "%src")
         fn.store("%count", self._count)
         end = fn.fresh("end")
-        self._emit_block(self.body, {}, end, lambda _: self._finish_successor())
+        self._emit_block(
+            guards_first(self.body, self._drawn), {}, end, lambda _: self._finish_successor()
+        )
         fn.label(end)
+        if self._drawn and self.options.forges:
+            offer_rarely(self.gen, self._count)
         self._return_count()
 
     def _return_count(self) -> None:
@@ -227,10 +239,13 @@ class ActionEmitter:
             self._use_row(row, writable=False)
             self._emit_block(rest, {**env, s.name: load_if_small(gen, element)}, more, then)
 
-        # The size of the loop's body decides whether the loop is unrolled (costs.py).
-        cost = 2 + self._estimate_rest(rest)
-        iterations = gen.module.iterations.bound_block(rest)
-        gen.for_each(s.domain, env, visit, cost, ACTION_BUDGET, iterations)
+        if s in self._drawn:
+            draw_each(gen, s.domain, env, visit, self._count)
+        else:
+            # The size of the loop's body decides whether the loop is unrolled (costs.py).
+            cost = 2 + self._estimate_rest(rest)
+            iterations = gen.module.iterations.bound_block(rest)
+            gen.for_each(s.domain, env, visit, cost, ACTION_BUDGET, iterations)
         self._use_row(row, writable=False)
         self.fn.jump(backtrack)
 
@@ -455,6 +470,7 @@ class ActionEmitter:
         gen.next_row = successor
         gen.state_known = True
         emit_step_checks(gen, self.sites, self.options.steps)
+        gen.next_row = "%src"  # later code passes it to functions, where `successor` is not defined
         gen.tables = tables
         gen.row = successor
         gen.state_known = False

@@ -42,6 +42,7 @@ from spectrace.core.engines.native.codegen.costs import (
     estimate_step_property_cost,
 )
 from spectrace.core.engines.native.codegen.events import (
+    SEED,
     STEP_COUNT,
     SiteNumbers,
     emit_step_checks,
@@ -209,6 +210,7 @@ class ProgramCompiler:
             redundant_filters=self.redundant_filters,
             has_memo=has_memo,
             walking=self.walking,
+            forges=self.program.actions[i].name.startswith("byzantine "),
         )
         self._add_statements(f"act{i}", body, options)
 
@@ -258,8 +260,10 @@ class ProgramCompiler:
         self, fn: FunctionBuilder, names: list[str], has_memo: bool, drops_self_loops: bool
     ) -> _Totals:
         """Emits a call of each of these action functions, and returns the running totals."""
-        event = fn.alloca(EVENT_WORDS)
+        event = fn.alloca(SEED + 1)
         fn.zero(event, EVENT_WORDS)
+        if self.walking:
+            fn.store(fn.lshr(fn.load("%result", NO_DEADLOCK), 1), event, SEED)
         totals = _Totals(event, rows=[0], steps=[0], cut=[0])
         for name in names:
             arguments = f"ptr %src, ptr %out, i64 %cap, i64 {totals.rows[-1]}, ptr {event}"

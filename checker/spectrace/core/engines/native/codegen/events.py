@@ -22,6 +22,7 @@ from spectrace.core.engines.native.codegen.llvm.emit import FunctionBuilder
 from spectrace.core.engines.native.kernels.event_fields import (
     CUT,
     ERROR_SITE,
+    EVENT_WORDS,
     NO_DEADLOCK,
     VIOLATED,
 )
@@ -30,6 +31,9 @@ from spectrace.core.spec.typed import ir
 
 # In `%event`, the word NO_DEADLOCK counts the steps instead, including dropped self-loops.
 STEP_COUNT = NO_DEADLOCK
+# A walk puts a seed for drawing.py into NO_DEADLOCK of `%result`, where other callers leave 0 or 1.
+# Without its lowest bit, it goes into this further word of `%event`.
+SEED = EVENT_WORDS
 
 SiteNumbers = dict[ErrorSite, int]
 

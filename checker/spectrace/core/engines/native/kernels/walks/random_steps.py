@@ -152,6 +152,7 @@ def run_walks(walker, last):
             walker[fields.WALK] += 1
             continue
         store(event, CUT, 0)  # the other words are still 0, or are always written
+        store(event, NO_DEADLOCK, walker[fields.RANDOM])  # the seed of ../../codegen/drawing.py
         n = call_at(walker[fields.EXPAND], row, out, walker[fields.CAP], stats, event)
         if n > walker[fields.CAP]:
             walker[fields.NEED] = n

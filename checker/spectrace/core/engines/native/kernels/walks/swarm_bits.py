@@ -48,6 +48,8 @@ def expand_bits(walker, row):
     counts = walker[fields.COUNTS]
     for word in range(events.EVENT_WORDS):
         store(event, word, 0)
+    if not walker[fields.PATH]:  # shortening a path needs all successors, and a walk only some
+        store(event, events.NO_DEADLOCK, walker[fields.RANDOM])
     n = call_at(
         walker[fields.SUCCESSORS], row, walker[fields.OUT], walker[fields.CAP], counts, event
     )

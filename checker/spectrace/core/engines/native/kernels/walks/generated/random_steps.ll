@@ -1,4 +1,4 @@
-; made from 80803daf0072fb1be06ec9ce23be8624513284c17bebf2bdca74d36e92e88d76
+; made from 61eb18221ceac6cf95eda402442edd64d5a4924d186e8ea6e0ddf6574b06ef03
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
@@ -16,7 +16,7 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %15 = inttoptr i64 %14 to ptr
   %16 = load i64, ptr %15, align 8
   %17 = icmp eq i64 %16, 0
-  br i1 %17, label %18, label %499
+  br i1 %17, label %18, label %500
 18:
   %19 = getelementptr i8, ptr %0, i64 192
   %20 = getelementptr i8, ptr %0, i64 184
@@ -43,13 +43,13 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %41 = getelementptr i8, ptr %0, i64 48
   %42 = getelementptr i8, ptr %0, i64 264
   %43 = inttoptr i64 %10 to ptr
-  %44 = getelementptr i8, ptr %0, i64 8
-  %45 = getelementptr i8, ptr %0, i64 144
-  %46 = add i64 %10, 8
-  %47 = inttoptr i64 %46 to ptr
-  %48 = add i64 %10, 16
+  %44 = add i64 %10, 24
+  %45 = inttoptr i64 %44 to ptr
+  %46 = getelementptr i8, ptr %0, i64 8
+  %47 = getelementptr i8, ptr %0, i64 144
+  %48 = add i64 %10, 8
   %49 = inttoptr i64 %48 to ptr
-  %50 = add i64 %10, 24
+  %50 = add i64 %10, 16
   %51 = inttoptr i64 %50 to ptr
   %52 = getelementptr i8, ptr %0, i64 56
   %53 = getelementptr i8, ptr %0, i64 32
@@ -62,20 +62,20 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %60 = load i64, ptr %19, align 8
   br label %66
 61:
-  %62 = phi i64 [ 280, %246 ], [ 280, %241 ], [ 280, %225 ], [ 152, %231 ]
-  %63 = phi i64 [ %247, %246 ], [ %242, %241 ], [ %226, %225 ], [ %235, %231 ]
-  %64 = phi i64 [ 5, %246 ], [ 4, %241 ], [ 3, %225 ], [ 2, %231 ]
+  %62 = phi i64 [ 280, %247 ], [ 280, %242 ], [ 280, %225 ], [ 152, %231 ]
+  %63 = phi i64 [ %248, %247 ], [ %243, %242 ], [ %226, %225 ], [ %236, %231 ]
+  %64 = phi i64 [ 5, %247 ], [ 4, %242 ], [ 3, %225 ], [ 2, %231 ]
   %65 = getelementptr i8, ptr %0, i64 %62
   store i64 %63, ptr %65, align 8
-  br label %499
+  br label %500
 66:
-  %67 = phi i64 [ %60, %18 ], [ %404, %403 ]
+  %67 = phi i64 [ %60, %18 ], [ %405, %404 ]
   %68 = icmp slt i64 %67, 0
   br i1 %68, label %69, label %111
 69:
   %70 = load i64, ptr %20, align 8
   %71 = icmp eq i64 %70, %2
-  br i1 %71, label %499, label %72
+  br i1 %71, label %500, label %72
 72:
   %73 = load i64, ptr %21, align 8
   %74 = mul i64 %70, -7046029254386353131
@@ -95,7 +95,7 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %88 = load i64, ptr %24, align 8
   %89 = mul nsw i64 %87, %23
   %90 = add nsw i64 %89, %88
-  br i1 %25, label %412, label %423
+  br i1 %25, label %413, label %424
 91:
   %92 = add i64 %84, -7046029254386353131
   %93 = lshr i64 %92, 32
@@ -120,7 +120,7 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   store i64 %110, ptr %33, align 8
   br label %111
 111:
-  %112 = phi i64 [ 0, %91 ], [ 0, %442 ], [ %67, %66 ]
+  %112 = phi i64 [ 0, %91 ], [ 0, %443 ], [ %67, %66 ]
   %113 = load i64, ptr %34, align 8
   %114 = icmp eq i64 %113, 0
   br i1 %114, label %148, label %115
@@ -270,343 +270,345 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %228 = load i64, ptr %19, align 8
   %229 = load i64, ptr %32, align 8
   %230 = icmp eq i64 %228, %229
-  br i1 %230, label %405, label %231
+  br i1 %230, label %406, label %231
 231:
   store i64 0, ptr %43, align 8
-  %232 = load i64, ptr %44, align 8
-  %233 = load i64, ptr %45, align 8
-  %234 = inttoptr i64 %232 to ptr
-  %235 = tail call i64 %234(i64 %6, i64 %8, i64 %233, i64 %12, i64 %10)
-  %236 = load i64, ptr %45, align 8
-  %237 = icmp sgt i64 %235, %236
-  br i1 %237, label %61, label %238
-238:
-  %239 = load i64, ptr %47, align 8
-  %240 = icmp eq i64 %239, 0
-  br i1 %240, label %243, label %241
-241:
-  %242 = add nsw i64 %239, -1
+  %232 = load i64, ptr %30, align 8
+  store i64 %232, ptr %45, align 8
+  %233 = load i64, ptr %46, align 8
+  %234 = load i64, ptr %47, align 8
+  %235 = inttoptr i64 %233 to ptr
+  %236 = tail call i64 %235(i64 %6, i64 %8, i64 %234, i64 %12, i64 %10)
+  %237 = load i64, ptr %47, align 8
+  %238 = icmp sgt i64 %236, %237
+  br i1 %238, label %61, label %239
+239:
+  %240 = load i64, ptr %49, align 8
+  %241 = icmp eq i64 %240, 0
+  br i1 %241, label %244, label %242
+242:
+  %243 = add nsw i64 %240, -1
   br label %61
-243:
-  %244 = load i64, ptr %49, align 8
-  %245 = icmp eq i64 %244, 0
-  br i1 %245, label %248, label %246
-246:
-  %247 = tail call i64 @llvm.cttz.i64(i64 %244, i1 true)
+244:
+  %245 = load i64, ptr %51, align 8
+  %246 = icmp eq i64 %245, 0
+  br i1 %246, label %249, label %247
+247:
+  %248 = tail call i64 @llvm.cttz.i64(i64 %245, i1 true)
   br label %61
-248:
-  %249 = icmp eq i64 %235, 0
-  br i1 %249, label %250, label %259
-250:
-  %251 = load i64, ptr %43, align 8
-  %252 = icmp eq i64 %251, 0
-  br i1 %252, label %253, label %259
-253:
-  %254 = load i64, ptr %51, align 8
-  %255 = icmp eq i64 %254, 0
-  br i1 %255, label %256, label %259
-256:
-  %257 = load i64, ptr %52, align 8
-  %258 = icmp eq i64 %257, 0
-  br i1 %258, label %259, label %499
-259:
-  %260 = load i64, ptr %53, align 8
-  %261 = load i64, ptr %11, align 8
-  %262 = load i64, ptr %31, align 8
-  %263 = load i64, ptr %19, align 8
-  %264 = load i64, ptr %33, align 8
-  %265 = icmp slt i64 %263, %264
-  br i1 %265, label %268, label %266
-266:
-  %267 = load i64, ptr %54, align 8
-  br label %268
-268:
-  %269 = phi i64 [ %267, %266 ], [ %262, %259 ]
-  %270 = load i64, ptr %55, align 8
-  %271 = load i64, ptr %56, align 8
-  %272 = icmp slt i64 %260, 1
-  br i1 %272, label %405, label %330
-273:
-  %274 = lshr i64 %353, 32
-  %275 = icmp eq i64 %274, 0
-  br i1 %275, label %405, label %276
-276:
-  %277 = load i64, ptr %30, align 8
-  %278 = add i64 %277, -7046029254386353131
-  %279 = lshr i64 %278, 32
-  %280 = xor i64 %279, %278
-  %281 = mul i64 %280, -2960836687051489901
-  %282 = lshr i64 %281, 32
-  %283 = xor i64 %282, %281
-  %284 = mul i64 %283, -2960836687051489901
-  %285 = lshr i64 %284, 32
-  %286 = xor i64 %285, %284
-  store i64 %286, ptr %30, align 8
-  %287 = mul nuw i64 %285, %274
-  %288 = or i64 %287, 4294967295
-  br label %355
-289:
-  %290 = shl i64 %365, 3
-  %291 = load i64, ptr %57, align 8
-  %292 = add i64 %291, %290
-  %293 = inttoptr i64 %292 to ptr
-  %294 = load i64, ptr %293, align 8
-  %295 = add nsw i64 %294, 1
-  store i64 %295, ptr %293, align 8
-  %296 = icmp eq i64 %262, 0
-  br i1 %296, label %445, label %297
-297:
-  %298 = add i64 %290, %262
-  %299 = inttoptr i64 %298 to ptr
-  %300 = load i64, ptr %299, align 8
-  %301 = load i64, ptr %54, align 8
-  %302 = add i64 %301, %290
-  %303 = inttoptr i64 %302 to ptr
-  %304 = load i64, ptr %303, align 8
-  %305 = icmp eq i64 %300, %304
-  br i1 %305, label %445, label %306
-306:
-  %307 = load i64, ptr %30, align 8
-  %308 = add i64 %307, -7046029254386353131
-  %309 = lshr i64 %308, 32
-  %310 = xor i64 %309, %308
-  %311 = mul i64 %310, -2960836687051489901
-  %312 = lshr i64 %311, 32
-  %313 = xor i64 %312, %311
-  %314 = mul i64 %313, -2960836687051489901
-  %315 = lshr i64 %314, 32
-  %316 = xor i64 %315, %314
-  store i64 %316, ptr %30, align 8
-  %317 = load i64, ptr %32, align 8
-  %318 = load i64, ptr %19, align 8
-  %319 = sub nsw i64 %317, %318
-  %320 = tail call i64 @llvm.smin.i64(i64 %319, i64 2147483648)
-  %321 = mul i64 %315, %320
-  %322 = lshr i64 %321, 32
-  %323 = lshr i64 %316, 30
-  %324 = and i64 %323, 3
-  %325 = tail call i64 @llvm.umin.i64(i64 %324, i64 2)
-  %326 = mul nuw nsw i64 %325, %322
-  %327 = mul nuw nsw i64 %326, %325
-  %328 = lshr i64 %327, 2
-  %329 = add nsw i64 %328, %318
-  store i64 %329, ptr %33, align 8
-  br label %445
-330:
-  %331 = phi i64 [ %353, %330 ], [ 0, %268 ]
-  %332 = phi i64 [ %333, %330 ], [ 0, %268 ]
-  %333 = add nuw nsw i64 %332, 1
-  %334 = shl i64 %332, 3
-  %335 = add i64 %334, %270
-  %336 = inttoptr i64 %335 to ptr
-  store i64 %331, ptr %336, align 8
-  %337 = add i64 %334, %271
-  %338 = inttoptr i64 %337 to ptr
-  %339 = load i64, ptr %338, align 8
-  %340 = add i64 %334, %261
-  %341 = inttoptr i64 %340 to ptr
-  %342 = load i64, ptr %341, align 8
-  %343 = or i64 %342, %339
-  store i64 %343, ptr %338, align 8
-  %344 = load i64, ptr %341, align 8
-  %345 = and i64 %344, 4294967295
-  %346 = add i64 %334, %269
-  %347 = inttoptr i64 %346 to ptr
-  %348 = load i64, ptr %347, align 8
-  %349 = sub nsw i64 0, %345
-  %350 = shl i64 %348, 32
-  %351 = and i64 %350, %349
-  %352 = add i64 %345, %331
-  %353 = add i64 %352, %351
-  %354 = icmp eq i64 %260, %333
-  br i1 %354, label %273, label %330
-355:
-  %356 = phi i64 [ %365, %355 ], [ -1, %276 ]
-  %357 = phi i64 [ %358, %355 ], [ 0, %276 ]
-  %358 = add nuw nsw i64 %357, 1
-  %359 = shl i64 %357, 3
-  %360 = add i64 %359, %270
-  %361 = inttoptr i64 %360 to ptr
-  %362 = load i64, ptr %361, align 8
-  %363 = icmp ule i64 %362, %288
-  %364 = zext i1 %363 to i64
-  %365 = add nsw i64 %356, %364
-  %366 = icmp eq i64 %260, %358
-  br i1 %366, label %289, label %355
-367:
-  %368 = phi i64 [ %375, %367 ], [ 0, %445 ]
-  %369 = shl nsw i64 %368, 3
-  %370 = add nsw i64 %369, %6
-  %371 = add nsw i64 %369, %458
-  %372 = inttoptr i64 %370 to ptr
-  %373 = load <4 x i64>, ptr %372, align 8
-  %374 = inttoptr i64 %371 to ptr
-  store <4 x i64> %373, ptr %374, align 8
-  %375 = add nuw nsw i64 %368, 4
-  %376 = add nuw nsw i64 %368, 8
-  %377 = icmp sgt i64 %376, %4
-  br i1 %377, label %378, label %367
-378:
-  %379 = phi i64 [ 0, %445 ], [ %375, %367 ]
-  br i1 %27, label %388, label %380
-380:
-  %381 = shl nsw i64 %379, 3
-  %382 = add nsw i64 %381, %6
-  %383 = add nsw i64 %381, %458
-  %384 = inttoptr i64 %382 to ptr
-  %385 = load <2 x i64>, ptr %384, align 8
-  %386 = inttoptr i64 %383 to ptr
-  store <2 x i64> %385, ptr %386, align 8
-  %387 = add nsw i64 %379, 2
-  br label %388
-388:
-  %389 = phi i64 [ %387, %380 ], [ %379, %378 ]
-  br i1 %29, label %459, label %390
-390:
-  %391 = shl i64 %389, 3
-  %392 = add i64 %391, %6
-  %393 = inttoptr i64 %392 to ptr
-  %394 = load i64, ptr %393, align 8
-  %395 = add i64 %391, %458
-  %396 = inttoptr i64 %395 to ptr
-  store i64 %394, ptr %396, align 8
-  br label %459
-397:
-  store i64 %494, ptr %59, align 8
-  br label %398
+249:
+  %250 = icmp eq i64 %236, 0
+  br i1 %250, label %251, label %260
+251:
+  %252 = load i64, ptr %43, align 8
+  %253 = icmp eq i64 %252, 0
+  br i1 %253, label %254, label %260
+254:
+  %255 = load i64, ptr %45, align 8
+  %256 = icmp eq i64 %255, 0
+  br i1 %256, label %257, label %260
+257:
+  %258 = load i64, ptr %52, align 8
+  %259 = icmp eq i64 %258, 0
+  br i1 %259, label %260, label %500
+260:
+  %261 = load i64, ptr %53, align 8
+  %262 = load i64, ptr %11, align 8
+  %263 = load i64, ptr %31, align 8
+  %264 = load i64, ptr %19, align 8
+  %265 = load i64, ptr %33, align 8
+  %266 = icmp slt i64 %264, %265
+  br i1 %266, label %269, label %267
+267:
+  %268 = load i64, ptr %54, align 8
+  br label %269
+269:
+  %270 = phi i64 [ %268, %267 ], [ %263, %260 ]
+  %271 = load i64, ptr %55, align 8
+  %272 = load i64, ptr %56, align 8
+  %273 = icmp slt i64 %261, 1
+  br i1 %273, label %406, label %331
+274:
+  %275 = lshr i64 %354, 32
+  %276 = icmp eq i64 %275, 0
+  br i1 %276, label %406, label %277
+277:
+  %278 = load i64, ptr %30, align 8
+  %279 = add i64 %278, -7046029254386353131
+  %280 = lshr i64 %279, 32
+  %281 = xor i64 %280, %279
+  %282 = mul i64 %281, -2960836687051489901
+  %283 = lshr i64 %282, 32
+  %284 = xor i64 %283, %282
+  %285 = mul i64 %284, -2960836687051489901
+  %286 = lshr i64 %285, 32
+  %287 = xor i64 %286, %285
+  store i64 %287, ptr %30, align 8
+  %288 = mul nuw i64 %286, %275
+  %289 = or i64 %288, 4294967295
+  br label %356
+290:
+  %291 = shl i64 %366, 3
+  %292 = load i64, ptr %57, align 8
+  %293 = add i64 %292, %291
+  %294 = inttoptr i64 %293 to ptr
+  %295 = load i64, ptr %294, align 8
+  %296 = add nsw i64 %295, 1
+  store i64 %296, ptr %294, align 8
+  %297 = icmp eq i64 %263, 0
+  br i1 %297, label %446, label %298
+298:
+  %299 = add i64 %291, %263
+  %300 = inttoptr i64 %299 to ptr
+  %301 = load i64, ptr %300, align 8
+  %302 = load i64, ptr %54, align 8
+  %303 = add i64 %302, %291
+  %304 = inttoptr i64 %303 to ptr
+  %305 = load i64, ptr %304, align 8
+  %306 = icmp eq i64 %301, %305
+  br i1 %306, label %446, label %307
+307:
+  %308 = load i64, ptr %30, align 8
+  %309 = add i64 %308, -7046029254386353131
+  %310 = lshr i64 %309, 32
+  %311 = xor i64 %310, %309
+  %312 = mul i64 %311, -2960836687051489901
+  %313 = lshr i64 %312, 32
+  %314 = xor i64 %313, %312
+  %315 = mul i64 %314, -2960836687051489901
+  %316 = lshr i64 %315, 32
+  %317 = xor i64 %316, %315
+  store i64 %317, ptr %30, align 8
+  %318 = load i64, ptr %32, align 8
+  %319 = load i64, ptr %19, align 8
+  %320 = sub nsw i64 %318, %319
+  %321 = tail call i64 @llvm.smin.i64(i64 %320, i64 2147483648)
+  %322 = mul i64 %316, %321
+  %323 = lshr i64 %322, 32
+  %324 = lshr i64 %317, 30
+  %325 = and i64 %324, 3
+  %326 = tail call i64 @llvm.umin.i64(i64 %325, i64 2)
+  %327 = mul nuw nsw i64 %326, %323
+  %328 = mul nuw nsw i64 %327, %326
+  %329 = lshr i64 %328, 2
+  %330 = add nsw i64 %329, %319
+  store i64 %330, ptr %33, align 8
+  br label %446
+331:
+  %332 = phi i64 [ %354, %331 ], [ 0, %269 ]
+  %333 = phi i64 [ %334, %331 ], [ 0, %269 ]
+  %334 = add nuw nsw i64 %333, 1
+  %335 = shl i64 %333, 3
+  %336 = add i64 %335, %271
+  %337 = inttoptr i64 %336 to ptr
+  store i64 %332, ptr %337, align 8
+  %338 = add i64 %335, %272
+  %339 = inttoptr i64 %338 to ptr
+  %340 = load i64, ptr %339, align 8
+  %341 = add i64 %335, %262
+  %342 = inttoptr i64 %341 to ptr
+  %343 = load i64, ptr %342, align 8
+  %344 = or i64 %343, %340
+  store i64 %344, ptr %339, align 8
+  %345 = load i64, ptr %342, align 8
+  %346 = and i64 %345, 4294967295
+  %347 = add i64 %335, %270
+  %348 = inttoptr i64 %347 to ptr
+  %349 = load i64, ptr %348, align 8
+  %350 = sub nsw i64 0, %346
+  %351 = shl i64 %349, 32
+  %352 = and i64 %351, %350
+  %353 = add i64 %346, %332
+  %354 = add i64 %353, %352
+  %355 = icmp eq i64 %261, %334
+  br i1 %355, label %274, label %331
+356:
+  %357 = phi i64 [ %366, %356 ], [ -1, %277 ]
+  %358 = phi i64 [ %359, %356 ], [ 0, %277 ]
+  %359 = add nuw nsw i64 %358, 1
+  %360 = shl i64 %358, 3
+  %361 = add i64 %360, %271
+  %362 = inttoptr i64 %361 to ptr
+  %363 = load i64, ptr %362, align 8
+  %364 = icmp ule i64 %363, %289
+  %365 = zext i1 %364 to i64
+  %366 = add nsw i64 %357, %365
+  %367 = icmp eq i64 %261, %359
+  br i1 %367, label %290, label %356
+368:
+  %369 = phi i64 [ %376, %368 ], [ 0, %446 ]
+  %370 = shl nsw i64 %369, 3
+  %371 = add nsw i64 %370, %6
+  %372 = add nsw i64 %370, %459
+  %373 = inttoptr i64 %371 to ptr
+  %374 = load <4 x i64>, ptr %373, align 8
+  %375 = inttoptr i64 %372 to ptr
+  store <4 x i64> %374, ptr %375, align 8
+  %376 = add nuw nsw i64 %369, 4
+  %377 = add nuw nsw i64 %369, 8
+  %378 = icmp sgt i64 %377, %4
+  br i1 %378, label %379, label %368
+379:
+  %380 = phi i64 [ 0, %446 ], [ %376, %368 ]
+  br i1 %27, label %389, label %381
+381:
+  %382 = shl nsw i64 %380, 3
+  %383 = add nsw i64 %382, %6
+  %384 = add nsw i64 %382, %459
+  %385 = inttoptr i64 %383 to ptr
+  %386 = load <2 x i64>, ptr %385, align 8
+  %387 = inttoptr i64 %384 to ptr
+  store <2 x i64> %386, ptr %387, align 8
+  %388 = add nsw i64 %380, 2
+  br label %389
+389:
+  %390 = phi i64 [ %388, %381 ], [ %380, %379 ]
+  br i1 %29, label %460, label %391
+391:
+  %392 = shl i64 %390, 3
+  %393 = add i64 %392, %6
+  %394 = inttoptr i64 %393 to ptr
+  %395 = load i64, ptr %394, align 8
+  %396 = add i64 %392, %459
+  %397 = inttoptr i64 %396 to ptr
+  store i64 %395, ptr %397, align 8
+  br label %460
 398:
-  %399 = load i64, ptr %13, align 8
-  %400 = inttoptr i64 %399 to ptr
-  %401 = load i64, ptr %400, align 8
-  %402 = icmp eq i64 %401, 0
-  br i1 %402, label %403, label %499
-403:
-  %404 = phi i64 [ %494, %398 ], [ -1, %405 ]
+  store i64 %495, ptr %59, align 8
+  br label %399
+399:
+  %400 = load i64, ptr %13, align 8
+  %401 = inttoptr i64 %400 to ptr
+  %402 = load i64, ptr %401, align 8
+  %403 = icmp eq i64 %402, 0
+  br i1 %403, label %404, label %500
+404:
+  %405 = phi i64 [ %495, %399 ], [ -1, %406 ]
   br label %66
-405:
+406:
   store i64 -1, ptr %19, align 8
-  %406 = load i64, ptr %20, align 8
-  %407 = add nsw i64 %406, 1
-  store i64 %407, ptr %20, align 8
-  %408 = load i64, ptr %13, align 8
-  %409 = inttoptr i64 %408 to ptr
-  %410 = load i64, ptr %409, align 8
-  %411 = icmp eq i64 %410, 0
-  br i1 %411, label %403, label %499
-412:
-  %413 = phi i64 [ %420, %412 ], [ 0, %72 ]
-  %414 = shl nsw i64 %413, 3
-  %415 = add nsw i64 %414, %90
-  %416 = add nsw i64 %414, %6
-  %417 = inttoptr i64 %415 to ptr
-  %418 = load <4 x i64>, ptr %417, align 8
-  %419 = inttoptr i64 %416 to ptr
-  store <4 x i64> %418, ptr %419, align 8
-  %420 = add nuw nsw i64 %413, 4
-  %421 = add nuw nsw i64 %413, 8
-  %422 = icmp sgt i64 %421, %4
-  br i1 %422, label %423, label %412
-423:
-  %424 = phi i64 [ 0, %72 ], [ %420, %412 ]
-  br i1 %27, label %433, label %425
-425:
-  %426 = shl nsw i64 %424, 3
-  %427 = add nsw i64 %426, %90
-  %428 = add nsw i64 %426, %6
-  %429 = inttoptr i64 %427 to ptr
-  %430 = load <2 x i64>, ptr %429, align 8
-  %431 = inttoptr i64 %428 to ptr
-  store <2 x i64> %430, ptr %431, align 8
-  %432 = add nsw i64 %424, 2
-  br label %433
-433:
-  %434 = phi i64 [ %432, %425 ], [ %424, %423 ]
-  br i1 %29, label %442, label %435
-435:
-  %436 = shl i64 %434, 3
-  %437 = add i64 %436, %90
-  %438 = inttoptr i64 %437 to ptr
-  %439 = load i64, ptr %438, align 8
-  %440 = add i64 %436, %6
-  %441 = inttoptr i64 %440 to ptr
-  store i64 %439, ptr %441, align 8
-  br label %442
-442:
+  %407 = load i64, ptr %20, align 8
+  %408 = add nsw i64 %407, 1
+  store i64 %408, ptr %20, align 8
+  %409 = load i64, ptr %13, align 8
+  %410 = inttoptr i64 %409 to ptr
+  %411 = load i64, ptr %410, align 8
+  %412 = icmp eq i64 %411, 0
+  br i1 %412, label %404, label %500
+413:
+  %414 = phi i64 [ %421, %413 ], [ 0, %72 ]
+  %415 = shl nsw i64 %414, 3
+  %416 = add nsw i64 %415, %90
+  %417 = add nsw i64 %415, %6
+  %418 = inttoptr i64 %416 to ptr
+  %419 = load <4 x i64>, ptr %418, align 8
+  %420 = inttoptr i64 %417 to ptr
+  store <4 x i64> %419, ptr %420, align 8
+  %421 = add nuw nsw i64 %414, 4
+  %422 = add nuw nsw i64 %414, 8
+  %423 = icmp sgt i64 %422, %4
+  br i1 %423, label %424, label %413
+424:
+  %425 = phi i64 [ 0, %72 ], [ %421, %413 ]
+  br i1 %27, label %434, label %426
+426:
+  %427 = shl nsw i64 %425, 3
+  %428 = add nsw i64 %427, %90
+  %429 = add nsw i64 %427, %6
+  %430 = inttoptr i64 %428 to ptr
+  %431 = load <2 x i64>, ptr %430, align 8
+  %432 = inttoptr i64 %429 to ptr
+  store <2 x i64> %431, ptr %432, align 8
+  %433 = add nsw i64 %425, 2
+  br label %434
+434:
+  %435 = phi i64 [ %433, %426 ], [ %425, %424 ]
+  br i1 %29, label %443, label %436
+436:
+  %437 = shl i64 %435, 3
+  %438 = add i64 %437, %90
+  %439 = inttoptr i64 %438 to ptr
+  %440 = load i64, ptr %439, align 8
+  %441 = add i64 %437, %6
+  %442 = inttoptr i64 %441 to ptr
+  store i64 %440, ptr %442, align 8
+  br label %443
+443:
   store i64 %84, ptr %30, align 8
   store i64 0, ptr %19, align 8
-  %443 = load i64, ptr %31, align 8
-  %444 = icmp eq i64 %443, 0
-  br i1 %444, label %111, label %91
-445:
-  %446 = add i64 %290, %270
-  %447 = inttoptr i64 %446 to ptr
-  %448 = load i64, ptr %447, align 8
-  %449 = and i64 %448, 4294967295
-  %450 = and i64 %286, 4294967295
-  %451 = add i64 %290, %261
-  %452 = inttoptr i64 %451 to ptr
-  %453 = load i64, ptr %452, align 8
-  %454 = and i64 %453, 4294967295
-  %455 = mul nuw i64 %454, %450
-  %456 = lshr i64 %455, 32
-  %457 = add nuw nsw i64 %456, %449
-  %458 = load i64, ptr %39, align 8
-  br i1 %25, label %367, label %378
-459:
-  %460 = mul nsw i64 %457, %23
-  %461 = add nsw i64 %460, %8
-  br i1 %25, label %462, label %473
-462:
-  %463 = phi i64 [ %470, %462 ], [ 0, %459 ]
-  %464 = shl nsw i64 %463, 3
-  %465 = add nsw i64 %464, %461
-  %466 = add nsw i64 %464, %6
-  %467 = inttoptr i64 %465 to ptr
-  %468 = load <4 x i64>, ptr %467, align 8
-  %469 = inttoptr i64 %466 to ptr
-  store <4 x i64> %468, ptr %469, align 8
-  %470 = add nuw nsw i64 %463, 4
-  %471 = add nuw nsw i64 %463, 8
-  %472 = icmp sgt i64 %471, %4
-  br i1 %472, label %473, label %462
-473:
-  %474 = phi i64 [ 0, %459 ], [ %470, %462 ]
-  br i1 %27, label %483, label %475
-475:
-  %476 = shl nsw i64 %474, 3
-  %477 = add nsw i64 %476, %461
-  %478 = add nsw i64 %476, %6
-  %479 = inttoptr i64 %477 to ptr
-  %480 = load <2 x i64>, ptr %479, align 8
-  %481 = inttoptr i64 %478 to ptr
-  store <2 x i64> %480, ptr %481, align 8
-  %482 = add nsw i64 %474, 2
-  br label %483
-483:
-  %484 = phi i64 [ %482, %475 ], [ %474, %473 ]
-  br i1 %29, label %492, label %485
-485:
-  %486 = shl i64 %484, 3
-  %487 = add i64 %486, %461
-  %488 = inttoptr i64 %487 to ptr
-  %489 = load i64, ptr %488, align 8
-  %490 = add i64 %486, %6
-  %491 = inttoptr i64 %490 to ptr
-  store i64 %489, ptr %491, align 8
-  br label %492
-492:
-  %493 = load i64, ptr %19, align 8
-  %494 = add nsw i64 %493, 1
-  store i64 %494, ptr %19, align 8
-  %495 = load i64, ptr %58, align 8
-  %496 = add nsw i64 %495, 1
-  store i64 %496, ptr %58, align 8
-  %497 = load i64, ptr %59, align 8
-  %498 = icmp slt i64 %493, %497
-  br i1 %498, label %398, label %397
-499:
-  %500 = phi i64 [ %64, %61 ], [ 1, %3 ], [ 1, %405 ], [ 6, %256 ], [ 1, %398 ], [ 0, %69 ]
-  ret i64 %500
+  %444 = load i64, ptr %31, align 8
+  %445 = icmp eq i64 %444, 0
+  br i1 %445, label %111, label %91
+446:
+  %447 = add i64 %291, %271
+  %448 = inttoptr i64 %447 to ptr
+  %449 = load i64, ptr %448, align 8
+  %450 = and i64 %449, 4294967295
+  %451 = and i64 %287, 4294967295
+  %452 = add i64 %291, %262
+  %453 = inttoptr i64 %452 to ptr
+  %454 = load i64, ptr %453, align 8
+  %455 = and i64 %454, 4294967295
+  %456 = mul nuw i64 %455, %451
+  %457 = lshr i64 %456, 32
+  %458 = add nuw nsw i64 %457, %450
+  %459 = load i64, ptr %39, align 8
+  br i1 %25, label %368, label %379
+460:
+  %461 = mul nsw i64 %458, %23
+  %462 = add nsw i64 %461, %8
+  br i1 %25, label %463, label %474
+463:
+  %464 = phi i64 [ %471, %463 ], [ 0, %460 ]
+  %465 = shl nsw i64 %464, 3
+  %466 = add nsw i64 %465, %462
+  %467 = add nsw i64 %465, %6
+  %468 = inttoptr i64 %466 to ptr
+  %469 = load <4 x i64>, ptr %468, align 8
+  %470 = inttoptr i64 %467 to ptr
+  store <4 x i64> %469, ptr %470, align 8
+  %471 = add nuw nsw i64 %464, 4
+  %472 = add nuw nsw i64 %464, 8
+  %473 = icmp sgt i64 %472, %4
+  br i1 %473, label %474, label %463
+474:
+  %475 = phi i64 [ 0, %460 ], [ %471, %463 ]
+  br i1 %27, label %484, label %476
+476:
+  %477 = shl nsw i64 %475, 3
+  %478 = add nsw i64 %477, %462
+  %479 = add nsw i64 %477, %6
+  %480 = inttoptr i64 %478 to ptr
+  %481 = load <2 x i64>, ptr %480, align 8
+  %482 = inttoptr i64 %479 to ptr
+  store <2 x i64> %481, ptr %482, align 8
+  %483 = add nsw i64 %475, 2
+  br label %484
+484:
+  %485 = phi i64 [ %483, %476 ], [ %475, %474 ]
+  br i1 %29, label %493, label %486
+486:
+  %487 = shl i64 %485, 3
+  %488 = add i64 %487, %462
+  %489 = inttoptr i64 %488 to ptr
+  %490 = load i64, ptr %489, align 8
+  %491 = add i64 %487, %6
+  %492 = inttoptr i64 %491 to ptr
+  store i64 %490, ptr %492, align 8
+  br label %493
+493:
+  %494 = load i64, ptr %19, align 8
+  %495 = add nsw i64 %494, 1
+  store i64 %495, ptr %19, align 8
+  %496 = load i64, ptr %58, align 8
+  %497 = add nsw i64 %496, 1
+  store i64 %497, ptr %58, align 8
+  %498 = load i64, ptr %59, align 8
+  %499 = icmp slt i64 %494, %498
+  br i1 %499, label %399, label %398
+500:
+  %501 = phi i64 [ %64, %61 ], [ 1, %3 ], [ 1, %406 ], [ 6, %257 ], [ 1, %399 ], [ 0, %69 ]
+  ret i64 %501
 }
 declare i64 @llvm.smin.i64(i64, i64)
 declare i64 @llvm.umin.i64(i64, i64)

@@ -1,4 +1,4 @@
-; made from 5be2cc3487aecd60f5f6494c7e874d7d6c00e3547e38b6487e891e342659476c
+; made from 8e663ec386b671184b72bedce371a1c472b1f4992d790bd11c130361240badee
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {
@@ -6,109 +6,121 @@ define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {
   %5 = load i64, ptr %4, align 8
   %6 = getelementptr i8, ptr %0, i64 312
   %7 = load i64, ptr %6, align 8
-  br label %66
+  br label %75
 8:
-  %9 = getelementptr i8, ptr %0, i64 112
+  %9 = getelementptr i8, ptr %0, i64 584
   %10 = load i64, ptr %9, align 8
-  %11 = getelementptr i8, ptr %0, i64 288
-  %12 = load i64, ptr %11, align 8
-  %13 = getelementptr i8, ptr %0, i64 296
+  %11 = icmp eq i64 %10, 0
+  br i1 %11, label %12, label %17
+12:
+  %13 = getelementptr i8, ptr %0, i64 384
   %14 = load i64, ptr %13, align 8
-  %15 = inttoptr i64 %10 to ptr
-  %16 = tail call i64 %15(i64 %2, i64 %12, i64 %14, i64 %7, i64 %5)
-  %17 = load i64, ptr %13, align 8
-  %18 = icmp sgt i64 %16, %17
-  br i1 %18, label %19, label %21
-19:
-  %20 = getelementptr i8, ptr %0, i64 304
-  store i64 %16, ptr %20, align 8
-  br label %88
-21:
-  %22 = add i64 %5, 8
-  %23 = inttoptr i64 %22 to ptr
-  %24 = load i64, ptr %23, align 8
-  %25 = icmp eq i64 %24, 0
-  br i1 %25, label %37, label %26
-26:
-  %27 = add nsw i64 %24, -1
-  %28 = getelementptr i8, ptr %0, i64 576
-  store i64 %27, ptr %28, align 8
-  %29 = getelementptr i8, ptr %0, i64 160
-  %30 = load i64, ptr %29, align 8
-  %31 = shl i64 %27, 3
-  %32 = add i64 %30, %31
-  %33 = inttoptr i64 %32 to ptr
-  %34 = load i64, ptr %33, align 8
-  %35 = icmp eq i64 %34, 0
-  %36 = select i1 %35, i64 6, i64 3
-  br label %88
-37:
-  %38 = add i64 %5, 16
-  %39 = inttoptr i64 %38 to ptr
-  %40 = load i64, ptr %39, align 8
-  %41 = icmp eq i64 %40, 0
-  br i1 %41, label %45, label %42
-42:
-  %43 = tail call i64 @llvm.cttz.i64(i64 %40, i1 true)
-  %44 = getelementptr i8, ptr %0, i64 576
-  store i64 %43, ptr %44, align 8
-  br label %88
-45:
-  %46 = icmp eq i64 %16, 0
-  br i1 %46, label %47, label %60
-47:
-  %48 = inttoptr i64 %5 to ptr
+  %15 = add i64 %5, 24
+  %16 = inttoptr i64 %15 to ptr
+  store i64 %14, ptr %16, align 8
+  br label %17
+17:
+  %18 = getelementptr i8, ptr %0, i64 112
+  %19 = load i64, ptr %18, align 8
+  %20 = getelementptr i8, ptr %0, i64 288
+  %21 = load i64, ptr %20, align 8
+  %22 = getelementptr i8, ptr %0, i64 296
+  %23 = load i64, ptr %22, align 8
+  %24 = inttoptr i64 %19 to ptr
+  %25 = tail call i64 %24(i64 %2, i64 %21, i64 %23, i64 %7, i64 %5)
+  %26 = load i64, ptr %22, align 8
+  %27 = icmp sgt i64 %25, %26
+  br i1 %27, label %28, label %30
+28:
+  %29 = getelementptr i8, ptr %0, i64 304
+  store i64 %25, ptr %29, align 8
+  br label %97
+30:
+  %31 = add i64 %5, 8
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i64, ptr %32, align 8
+  %34 = icmp eq i64 %33, 0
+  br i1 %34, label %46, label %35
+35:
+  %36 = add nsw i64 %33, -1
+  %37 = getelementptr i8, ptr %0, i64 576
+  store i64 %36, ptr %37, align 8
+  %38 = getelementptr i8, ptr %0, i64 160
+  %39 = load i64, ptr %38, align 8
+  %40 = shl i64 %36, 3
+  %41 = add i64 %39, %40
+  %42 = inttoptr i64 %41 to ptr
+  %43 = load i64, ptr %42, align 8
+  %44 = icmp eq i64 %43, 0
+  %45 = select i1 %44, i64 6, i64 3
+  br label %97
+46:
+  %47 = add i64 %5, 16
+  %48 = inttoptr i64 %47 to ptr
   %49 = load i64, ptr %48, align 8
   %50 = icmp eq i64 %49, 0
-  br i1 %50, label %51, label %60
+  br i1 %50, label %54, label %51
 51:
-  %52 = add i64 %5, 24
-  %53 = inttoptr i64 %52 to ptr
-  %54 = load i64, ptr %53, align 8
-  %55 = icmp eq i64 %54, 0
-  br i1 %55, label %56, label %60
+  %52 = tail call i64 @llvm.cttz.i64(i64 %49, i1 true)
+  %53 = getelementptr i8, ptr %0, i64 576
+  store i64 %52, ptr %53, align 8
+  br label %97
+54:
+  %55 = icmp eq i64 %25, 0
+  br i1 %55, label %56, label %69
 56:
-  %57 = getelementptr i8, ptr %0, i64 48
+  %57 = inttoptr i64 %5 to ptr
   %58 = load i64, ptr %57, align 8
   %59 = icmp eq i64 %58, 0
-  br i1 %59, label %60, label %88
+  br i1 %59, label %60, label %69
 60:
-  %61 = getelementptr i8, ptr %0, i64 512
-  %62 = load i64, ptr %61, align 8
-  %63 = getelementptr i8, ptr %0, i64 40
-  %64 = load i64, ptr %63, align 8
-  %65 = icmp slt i64 %64, 1
-  br i1 %65, label %88, label %73
-66:
-  %67 = phi i64 [ 0, %3 ], [ %68, %66 ]
-  %68 = add nuw nsw i64 %67, 1
-  %69 = shl i64 %67, 3
-  %70 = add i64 %69, %5
-  %71 = inttoptr i64 %70 to ptr
-  store i64 0, ptr %71, align 8
-  %72 = icmp eq i64 %68, 4
-  br i1 %72, label %8, label %66
-73:
-  %74 = phi i64 [ %75, %73 ], [ 0, %60 ]
-  %75 = add nuw nsw i64 %74, 1
-  %76 = shl i64 %74, 3
-  %77 = add i64 %76, %62
-  %78 = inttoptr i64 %77 to ptr
-  %79 = load i64, ptr %78, align 8
-  %80 = add i64 %76, %7
-  %81 = inttoptr i64 %80 to ptr
-  %82 = load i64, ptr %81, align 8
-  %83 = ashr i64 %82, 32
-  %84 = or i64 %83, %79
-  store i64 %84, ptr %78, align 8
-  %85 = load i64, ptr %81, align 8
-  %86 = and i64 %85, 4294967295
-  store i64 %86, ptr %81, align 8
-  %87 = icmp eq i64 %64, %75
-  br i1 %87, label %88, label %73
-88:
-  %89 = phi i64 [ 8, %56 ], [ 2, %19 ], [ 7, %42 ], [ %36, %26 ], [ 0, %60 ], [ 0, %73 ]
-  ret i64 %89
+  %61 = add i64 %5, 24
+  %62 = inttoptr i64 %61 to ptr
+  %63 = load i64, ptr %62, align 8
+  %64 = icmp eq i64 %63, 0
+  br i1 %64, label %65, label %69
+65:
+  %66 = getelementptr i8, ptr %0, i64 48
+  %67 = load i64, ptr %66, align 8
+  %68 = icmp eq i64 %67, 0
+  br i1 %68, label %69, label %97
+69:
+  %70 = getelementptr i8, ptr %0, i64 512
+  %71 = load i64, ptr %70, align 8
+  %72 = getelementptr i8, ptr %0, i64 40
+  %73 = load i64, ptr %72, align 8
+  %74 = icmp slt i64 %73, 1
+  br i1 %74, label %97, label %82
+75:
+  %76 = phi i64 [ 0, %3 ], [ %77, %75 ]
+  %77 = add nuw nsw i64 %76, 1
+  %78 = shl i64 %76, 3
+  %79 = add i64 %78, %5
+  %80 = inttoptr i64 %79 to ptr
+  store i64 0, ptr %80, align 8
+  %81 = icmp eq i64 %77, 4
+  br i1 %81, label %8, label %75
+82:
+  %83 = phi i64 [ %84, %82 ], [ 0, %69 ]
+  %84 = add nuw nsw i64 %83, 1
+  %85 = shl i64 %83, 3
+  %86 = add i64 %85, %71
+  %87 = inttoptr i64 %86 to ptr
+  %88 = load i64, ptr %87, align 8
+  %89 = add i64 %85, %7
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load i64, ptr %90, align 8
+  %92 = ashr i64 %91, 32
+  %93 = or i64 %92, %88
+  store i64 %93, ptr %87, align 8
+  %94 = load i64, ptr %90, align 8
+  %95 = and i64 %94, 4294967295
+  store i64 %95, ptr %90, align 8
+  %96 = icmp eq i64 %73, %84
+  br i1 %96, label %97, label %82
+97:
+  %98 = phi i64 [ 8, %65 ], [ 2, %28 ], [ 7, %51 ], [ %45, %35 ], [ 0, %69 ], [ 0, %82 ]
+  ret i64 %98
 }
 define i64 @judge_bits(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = getelementptr i8, ptr %0, i64 32
