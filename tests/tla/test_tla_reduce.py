@@ -182,6 +182,7 @@ DETOURS = [  # each has the value of `@`
     "SetToSeq(BagToSet(BagAdd(EmptyBag, @)))[1]",
     "FoldLeft(Append, <<>>, <<@>>)[1]",
     "Cons(@, <<>>)[1]",
+    "FlattenSeq(<<Snoc(@, <<>>)>>)[1]",
     "Keep(@, bell + 1)",
 ]
 
@@ -334,6 +335,37 @@ def test_strings_and_numbers_are_permuted(naming, engine, tmp_path):
     assert result.distinct_states == 20 and sorted(list_sets(result)) == ["Dock", "Flag"]
     result = compare(write_model(tmp_path, test + "5"), **options)
     assert result.verdict == "violated" and result.reduced
+
+
+@ENGINES
+def test_numbers_keep_their_order_in_the_next_search(engine, tmp_path):
+    """Only without `Empty` are the numbers in `low` renamed."""
+    (tmp_path / "Bins.cfg").write_text("INIT Init NEXT Next INVARIANT Empty Second")
+    (tmp_path / "Bins.tla").write_text(r"""---- MODULE Bins ----
+        EXTENDS Naturals
+        VARIABLES low, high
+        Init == low = {} /\ high = {}
+        Next == \/ \E n \in {1, 2} : low' = low \cup {n} /\ UNCHANGED high
+                \/ \E n \in {2, 3} : high' = high \cup {n} /\ UNCHANGED low
+        Empty == \A n \in low : n < 1
+        Second == 2 \in low => 2 = CHOOSE n \in low : TRUE
+        ====""")
+    (other,) = compare(tmp_path / "Bins.tla", engine, every=True).others
+    assert other.property == "Second"
+
+
+@ENGINES
+@pytest.mark.parametrize(("key", "verdict"), [("f", "spec_fault"), ("d", "holds")])
+def test_a_function_on_numbers_stays_a_sequence(key, verdict, engine, tmp_path):
+    test = rf"\A d \in Dock, f \in Flag : d # f /\ [load EXCEPT ![{key}] = 0][d] < 3"
+    result = compare(write_model(tmp_path, test), engine, sizes={"Dock": "{1, 2, 3}"})
+    assert result.verdict == verdict and ("Dock" in list_sets(result)) == (verdict == "holds")
+
+
+def test_an_obstacle_shows_the_numbers_of_the_model(tmp_path):
+    test = r'[d \in Dock |-> IF d \in Busy THEN 1 ELSE "none"] # [d \in Dock |-> 0]'
+    result = compare(write_model(tmp_path, test), audit=True, sizes=name_elements("numbers"))
+    assert "load = (1 :> " in result.obstacles[0]
 
 
 def test_numbers_that_are_computed_with_get_a_remedy(tmp_path):

@@ -126,7 +126,7 @@ class ReducedSearch:
         conclusion = ModelSearch(guarded, self._options, self._end).run()
 
         if sets.adds_permutations(chosen) and (findings := _list_asymmetries(conclusion.result)):
-            sets.give_up_all(findings[0])
+            sets.give_up_all(sets.restore_text(findings[0]))
             return None
         failure = conclusion.failure
         path = failure.behaviour.states if failure and failure.behaviour else []
@@ -176,6 +176,7 @@ def _identify(error: EvaluationError) -> tuple[str, str | None]:
 
 def _list_asymmetries(result: Result) -> list[str]:
     """What the audit has found against the symmetry, such as an error that no guard covers."""
-    entries = [entry for entry in result.omissions if entry.subject == "SYMMETRY"]
-    hidden = [warning for warning in result.warnings if warning.startswith("the SYMMETRY hides")]
-    return [f"{entry.reason} ({entry.place})" for entry in entries] + hidden
+    # Until `complete_search` has run, only the audit lists states as not checked.
+    entries = [entry for entry in result.omissions if entry.kind is Unchecked.STATES]
+    entries.sort(key=lambda entry: entry.place is None)
+    return [f"{x.reason} ({x.place})" if x.place else x.reason for x in entries]

@@ -144,6 +144,9 @@ class Flow:
     def has_type(self, term: Term) -> bool:
         return term in self._types
 
+    def get_operand_type(self, term: Term, position: int) -> Type:
+        return self._operands[term][position].root
+
     def may_read_text(self, term: Term) -> bool:
         """May the operator of a term treat a string as a sequence, as in `Len("abc")`?"""
         return any(str in each.root.kinds for each in self._sequences.get(term, ()))

@@ -16,7 +16,7 @@ from spectrace.core.tla.language.constants import quote_value
 from spectrace.core.tla.reduction.flow import Flow, Source, Type, Use, list_parts
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Action, Formula, Model
-from spectrace.core.tla.semantics.terms import Function, Kind, Term, make, walk
+from spectrace.core.tla.semantics.terms import Function, Kind, Location, Term, make, walk
 from spectrace.core.tla.semantics.values import ModelValue, Value
 
 MAX_NAMES = 32  # a larger set of numbers or strings is taken for data
@@ -37,7 +37,9 @@ class NumberNames:
         """A renamed use of each constant set that has one."""
         for index, own in enumerate(dict.fromkeys(x.type.root for x in self.sets.values())):
             numbers = sorted(scalar for scalar in own.scalars if type(scalar) is int)
-            self._images[own] = {number: ModelValue(f"{number}#{index}") for number in numbers}
+            # The searches of one check share the order. So a name must not come again with other
+            # numbers, among which its old rank would be wrong.
+            self._images[own] = {x: ModelValue(f"{x}#{index}{numbers}") for x in numbers}
             for number, image in self._images[own].items():
                 evaluator.order.rank(image.name)  # which puts it after all earlier ones
                 self.originals[image] = number
@@ -109,4 +111,20 @@ class NumberNames:
             data = self._functions[data]
         elif term.kind is Kind.ACTION and isinstance(data, Term):
             data = self._rename(data)
+        elif term.kind is Kind.EXCEPT and self._is_mixed(self._flow.get_operand_type(term, 1)):
+            operands[1] = _require_key(operands[0], operands[1], term.location)
         return make(term.kind, *operands, data=data, location=term.location)
+
+    def _is_mixed(self, own: Type) -> bool:
+        """Does a type have both renamed numbers and model values of the user?"""
+        return own in self._images and ModelValue in own.kinds
+
+
+def _require_key(function: Term, key: Term, location: Location | None) -> Term:
+    """Returns the key, with a guard that it is in the domain.
+
+    `[f EXCEPT ![nil] = 0]` is an error if f is a sequence, which it no longer is once renamed.
+    """
+    is_in_domain = make(Kind.IN, key, make(Kind.DOMAIN, function))
+    failure = make(Kind.FAIL, data="a key of --reduce is outside the domain", location=location)
+    return make(Kind.IF, is_in_domain, key, failure)

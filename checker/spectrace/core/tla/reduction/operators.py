@@ -100,6 +100,7 @@ _OPERATORS_BY_SIGNATURE = {
     "<a> a": "Head Last",
     "<a> <a>": "Tail Front Reverse",
     "<a> a <a>": "Append Remove RemoveFirst",
+    "a <a> <a>": "Cons Snoc",
     "<a> a ?": "Contains",
     "<a> <a> <a>": r"\o",
     "<a> <a> ?": "IsPrefix IsStrictPrefix IsSuffix",

@@ -145,6 +145,12 @@ class SymmetricSets:
         """Turns a state of `model` into one of the user's model."""
         return tuple(permute(value, self._numbers, {}) for value in state)
 
+    def restore_text(self, text: str) -> str:
+        """Like `restore`, for a message that shows values."""
+        for name, number in self._numbers.items():
+            text = text.replace(repr(name), str(number))
+        return text
+
     def drop(self, names: Collection[object], reason: str) -> None:
         """Gives up each set that has one of the names."""
         self._refine([values for values in self._sets if values.isdisjoint(names)], reason)
