@@ -218,6 +218,20 @@ def test_the_audit_finds_a_state_without_a_cover(name: str) -> None:
 
 
 @pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("tables", [False, True])
+def test_a_late_forgery_can_violate_a_step_property(tables: bool) -> None:
+    lines = [
+        "message M",
+        process("A", SETS_A1, "on M; require a3; a2 := true"),
+        process("B", "action Tell; require b1; send M"),
+        "step S: a1 implies a1' != a1",
+        "instance i: fault byzantine(B) <= 1",
+    ]
+    with always_macro_steps(tables):
+        assert check(lines, audit=False).verdict == "violated"
+
+
+@pytest.mark.slow(drafts=True)
 def test_a_message_is_removed_before_its_discard_ends() -> None:
     reopens = "action Reopen; require a1; a1 := false; a2 := true"
     closes = "action Close; require a3; a1 := true"

@@ -166,7 +166,9 @@ class Independence:
             return action
         body = without_assignments(action.body, self.networks)
         is_forgery = action.kind == "byzantine" and isinstance(body[-1], ir.Send)
-        if is_forgery and not self.deadlock:
+        # A forgery cannot be repeated, so after an early one a step property would miss that step.
+        checks_steps = any(prop.kind == "step" for prop in self.instance.properties)
+        if is_forgery and not (self.deadlock or checks_steps):
             body = tuple(s for s in body if not self._prevents_stuttering(s))
         return replace(action, body=body)
 
