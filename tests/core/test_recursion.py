@@ -271,3 +271,22 @@ terminal: true
 instance i:
 """)
     assert "as double(n) = 4" in str(spectrace.check(path, engine="python"))
+
+
+@pytest.mark.slow(drafts=True)
+def test_a_discard_condition_can_be_recursive() -> None:
+    text = """protocol t
+message Tick(n: 0..9)
+def even(k: 0..9): bool = k == 0 or not even(k - 1)
+single process Clock
+    var now: 0..9 = 0
+    action Advance
+        now := min(9, now + 1)
+        send Tick(now)
+    on Tick(n)
+        discard even(now)
+        pass
+invariant Fresh: in_flight == now % 2
+"""
+    result = spectrace.explore(bind(load_model(Source("t.spec", text))))
+    assert (result.verdict, result.distinct_states) == ("holds", 10)

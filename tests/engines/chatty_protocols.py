@@ -13,6 +13,11 @@ OBSERVATIONS = (
     "sent N",
     "(exists p: P. done[p]) and not sent M(1, _)",
     "in_flight == 2",
+    "len(sent N) == 1",
+    "exists m in sent M. m.x == 1",
+    "exists p: P. len(reachable({p}, {(u, v) for u in P for v in s[u]})) > 1",
+    "exists p: P. reduce(lambda u, v: u + a[v], [p, p], 0) == 4",
+    "exists p: P. deep(p, 7 - g) == 2",
     "exists p: P. enabled Finish(p)",
 )
 STEP_PROPERTIES = ("g' >= g", "forall p: P. done[p] implies done'[p]", "g < 2 or g' != g")
@@ -62,7 +67,8 @@ class ProtocolWriter:
         actions = {
             "action Ask(p: P)": ["require p != self", *self.guard(0.3), *once, ask],
             "on M(x, _) from p": [*self.handler("x < a", "x == a"), *self.effects("pass"), *answer],
-            "on N from p": self.handler("p in s") + self.effects("s += {p}", "s += {p}"),
+            "on N from p": self.handler("p in s", "deep(7 - a) == 1")
+            + self.effects("s += {p}", "s += {p}"),
             "action Finish": [*finish, "done := true", *["send Report(a)"] * self.has_clerk],
         }
         if self.chance(0.4):
@@ -107,6 +113,7 @@ class ProtocolWriter:
             "process P",
             "    durable fresh: bool = true",
             "    durable done: bool = false",
+            "    def deep(k: 0..7): 0..2 = a if k == 0 else deep(k - 1)",
         ]
         for variable in ("a: 0..2 = 0", "b: bool = false", "s: set[P] = {}"):
             lines.append(f"    {self.pick(['var', 'durable'])} {variable}")

@@ -134,7 +134,7 @@ def get_filter_function(caller: ExpressionEmitter, s: ir.Assign, is_optimised: b
 
 def emit_filter(gen: ExpressionEmitter, s: ir.Assign, is_optimised: bool) -> None:
     """Emits the body of `filter(row)`, which applies the filter `s` to the state at `row`."""
-    gen.row = "%row"
+    gen.row = gen.next_row = "%row"  # both are passed to recursive functions
     assert isinstance(s.value, ir.SetOf)
     target = Val(s.value.type, mem=locate_variable(gen.state, s.var, "%row").mem)
     if is_mask(s.value.type):
@@ -259,7 +259,7 @@ def _filter_first_word_inline(
     long = FunctionBuilder(f"{fn.name}_long", params, "void", "nounwind noinline", "internal")
     gen.module.helpers["long", fn.name] = long
     helper = ExpressionEmitter(long, gen.module, gen.state, gen.costs)
-    helper.row = "%row"
+    helper.row = helper.next_row = "%row"
     truth_in_helper = replace(truth, mask="%mask") if truth else None
     _filter_word_by_word(helper, target, replace(word_filter, truth=truth_in_helper))
     helper.fn.ret("void")
