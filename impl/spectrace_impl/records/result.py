@@ -7,6 +7,7 @@ same interface (`Validated`) as the result for any other log.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from textwrap import wrap
 from typing import Any
 
 from spectrace.core.interface.diagrams import Diagram
@@ -14,7 +15,7 @@ from spectrace.core.interface.loading import locating_errors
 from spectrace.core.interface.reports import NotChecked, format_count, format_seconds
 from spectrace.core.interface.runtime import Budget, perf_counter
 from spectrace.core.interface.spec import Model, SpecCoverage
-from spectrace.logs.api.text import Report, all_of, section
+from spectrace.logs.api.text import MAX_WIDTH, Report, all_of, section
 from spectrace.logs.api.validation_results import Validated
 from spectrace.logs.files.lines import Log, json_text
 from spectrace.logs.spec.instance import describe_instance
@@ -147,7 +148,7 @@ class RecordAnswer(Validated):
             details.append(f"{requests} of clients, {answers}{served}")
         steps = format_count(recorded.steps, "step")
         details.append(f"a record of `spectrace run`; {steps}, {format_seconds(self.seconds)}")
-        details.append(self.instance.describe())
+        details += wrap(self.instance.describe(), MAX_WIDTH - 2)
         details += [self.audit.describe()] if self.audit else []
         spec = recorded.instance.model.name
         files = ", ".join(self.traces)
