@@ -1,5 +1,7 @@
 """Composed specs find bugs of the front end that releases have had, if they are put back."""
 
+from time import process_time
+
 import pytest
 
 from fuzz.composed.cases import ComposedCase
@@ -9,7 +11,7 @@ from spectrace.core.spec.language.actions import sums
 from spectrace.core.spec.language.rules import indexing
 from spectrace.core.spec.typed import ir
 
-SEEDS = range(20_000, 22_500)
+SEEDS = range(30_000, 32_500)
 
 
 def fit_with_to_the_inferred_type(monkeypatch):
@@ -52,8 +54,9 @@ def test_a_planted_bug_is_found(plant, tmp_path, monkeypatch):
         case = ComposedCase(seed, tmp_path / name / str(seed), ["interpreter"])
         return case.run(case.trials[0]).kind
 
+    start = process_time()
     with monkeypatch.context() as patches:
         plant(patches)
         found = next(((seed, kind) for seed in SEEDS if (kind := find(seed, "planted"))), None)
-    print(plant.__name__, found)
+    print(f"{plant.__name__}: {found} after {process_time() - start:.0f} s of CPU")
     assert found and not find(found[0], "sound")

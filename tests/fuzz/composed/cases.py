@@ -25,7 +25,7 @@ from fuzz.trials import Trial
 
 MAX_STATES = 30
 MAX_CHARACTERS = 1800
-FAULTY_PERCENT = 20  # of the drafts with an evaluation error, which hides the steps after it
+FAULTY_PERCENT = 35  # of the drafts with an evaluation error, which hides the steps after it
 PROOF = {"time_limit": 3.0, "jobs": 1, "max_memory": 1 << 30}
 COMPARISONS = {
     "interpreter": (spectrace.check, {"engine": "python"}),

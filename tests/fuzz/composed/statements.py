@@ -74,7 +74,11 @@ class Statements:
         text, shape, _ = place
         if not self.chance(percent):
             return place
+        numbers = [x.text for x in scope.bound if x.shape in (INT, SLOT)]
         match shape:
+            case ("map", ("Slot",), item) if numbers and self.chance(50):  # it may be no key
+                offset = self.rng.choice(["", " + 1", " - 1"])
+                place = Name(f"{text}[{numbers[-1]}{offset}]", item)
             case ("map", key, item):
                 place = Name(f"{text}[{self.draw(key, scope, self.chance(50))}]", item)
             case ("seq", item) if self.expressions.partial and self.chance(40):
