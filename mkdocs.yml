@@ -1,17 +1,28 @@
-# `mkdocs serve` previews the site, and `mkdocs build --strict` writes it to site/.
+# The settings of Zensical. `python tests/docs_site.py` writes the site to site/.
 site_name: spectrace
 site_description: A model checker for distributed protocols
 use_directory_urls: false
-hooks: [tests/docs_site.py]  # adds the pages outside docs/
 
 theme:
-  name: readthedocs
-  highlightjs: false  # Pygments highlights the code, so nothing is loaded from other hosts
+  font: false  # so that nothing is loaded from other hosts
+  icon:
+    logo: lucide/waypoints
+  features:
+    - content.code.copy
+    - navigation.footer
+    - navigation.sections
+    - navigation.tabs
+    - search.highlight
+  palette:
+    - media: "(prefers-color-scheme: light)"
+      scheme: default
+      toggle: {icon: lucide/moon, name: Switch to dark mode}
+    - media: "(prefers-color-scheme: dark)"
+      scheme: slate
+      toggle: {icon: lucide/sun, name: Switch to light mode}
 
 markdown_extensions:
-  - pymdownx.highlight:
-      noclasses: true
-      auto_title: false
+  - pymdownx.highlight
   - pymdownx.superfences
   - sane_lists
   - toc:
@@ -19,17 +30,6 @@ markdown_extensions:
       slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}  # as on GitHub
 
 extra_css: [site.css]
-exclude_docs: /redirects.toml
-not_in_nav: |
-  /specs/
-  /tests/
-  /impl/
-
-validation:
-  omitted_files: warn
-  absolute_links: warn
-  unrecognized_links: warn
-  anchors: warn
 
 nav:
   - Home: index.md
@@ -87,38 +87,51 @@ nav:
           - how-to/cookbook/time.md
   - Reference:
       - reference/glossary.md
-      - reference/language.md
-      - reference/expressions.md
-      - reference/semantics.md
-      - reference/vacuity.md
-      - reference/tla-symmetry.md
-      - reference/tla-evaluation.md
-      - reference/commands.md
-      - reference/systems.md
-      - reference/flags.md
-      - reference/library.md
-      - reference/functions.md
-      - reference/drivers.md
-      - reference/races.md
-      - reference/drive-protocol.md
-      - reference/logs.md
-      - reference/bindings.md
-      - reference/histories.md
-      - reference/watch.md
-      - reference/run-settings.md
-      - reference/clusters.md
-      - reference/values.md
-      - reference/tla-input.md
-      - reference/compatibility.md
-      - reference/prover.md
-      - reference/audit.md
-      - reference/coverage.md
+      - The language:
+          - reference/language.md
+          - reference/expressions.md
+          - reference/semantics.md
+          - reference/errors.md
+      - Commands and library:
+          - reference/commands.md
+          - reference/flags.md
+          - reference/json.md
+          - reference/library.md
+          - reference/functions.md
+          - reference/systems.md
+          - reference/compatibility.md
+      - Verdicts and proofs:
+          - reference/vacuity.md
+          - reference/audit.md
+          - reference/coverage.md
+          - reference/prover.md
+      - TLA+:
+          - reference/tla-input.md
+          - reference/tla-evaluation.md
+          - reference/tla-symmetry.md
+      - Testing code:
+          - reference/drivers.md
+          - reference/races.md
+          - reference/drive-protocol.md
+          - reference/values.md
+      - Logs and histories:
+          - reference/logs.md
+          - reference/bindings.md
+          - reference/histories.md
+          - reference/watch.md
+      - Clusters:
+          - reference/run-settings.md
+          - reference/clusters.md
+  - Examples:
       - protocols.md
-      - reference/comparison.md
-      - Benchmarks: benchmarks/README.md
-      - Examples: examples/README.md
+      - Tested libraries: examples/README.md
       - Experiments: experiments/README.md
-      - Changelog: CHANGELOG.md
+  - Benchmarks:
+      - Overview: benchmarks/README.md
+      - benchmarks/plain/README.md
+      - benchmarks/stalls.md
+      - reference/comparison.md
+  - Changelog: CHANGELOG.md
   - Internals:
       - Contributing: CONTRIBUTING.md
       - architecture.md

@@ -1,24 +1,31 @@
-"""MkDocs hooks that add the pages outside docs/ to the site.
+"""Builds the manual as a site, and fails on a broken link: `python tests/docs_site.py [FOLDER]`.
 
 Links in the repository are relative paths, so that they work in an editor and on a code host. On
-the site, docs/ is the root and the other pages keep their paths, so links are rewritten to match.
+the site, docs/ is the root and the other pages keep their paths. So the pages are first copied to
+a temporary folder, with their links rewritten to match.
 """
 
 from __future__ import annotations
 
 import os
 import re
+import shutil
+import sys
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
-from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.structure.files import File, Files
-from mkdocs.structure.pages import Page
+from docs_lexers import register_lexers
+from zensical.main import cli
 
 ROOT = Path(__file__).resolve().parent.parent
-OUTSIDE_DOCS = [
+SOURCES = [
+    "docs/**/*.md",
+    "docs/images/*",
+    "docs/site.css",
     "CHANGELOG.md",
     "CONTRIBUTING.md",
-    "benchmarks/README.md",
+    "benchmarks/**/*.md",
+    "benchmarks/*.svg",
     "examples/README.md",
     "experiments/README.md",
     "experiments/*.svg",
@@ -30,19 +37,36 @@ OUTSIDE_DOCS = [
 RELATIVE_LINK = re.compile(r"(?<=\]\()[^)#:\s]+(?=[)#])")
 
 
-def on_files(files: Files, config: MkDocsConfig) -> Files:
-    for pattern in OUTSIDE_DOCS:
-        for path in sorted(ROOT.glob(pattern)):
-            name = path.relative_to(ROOT).as_posix()
-            files.append(File(name, str(ROOT), config.site_dir, config.use_directory_urls))
-    return files
+def locate_on_site(file: Path) -> Path:
+    return Path(os.path.relpath(file, ROOT).removeprefix(f"docs{os.sep}"))
 
 
-def on_page_markdown(markdown: str, page: Page, config: MkDocsConfig, files: Files) -> str:
-    folder = Path(page.file.abs_src_path).parent
-
+def rewrite_links(page: Path) -> str:
     def rewrite(link: re.Match[str]) -> str:
-        target = os.path.relpath(folder / link[0], ROOT).removeprefix("docs/")
-        return os.path.relpath(target, os.path.dirname(page.file.src_uri) or ".")
+        return os.path.relpath(locate_on_site(page.parent / link[0]), locate_on_site(page).parent)
 
-    return RELATIVE_LINK.sub(rewrite, markdown)
+    return RELATIVE_LINK.sub(rewrite, page.read_text(encoding="utf-8"))
+
+
+def copy_sources(folder: Path) -> None:
+    for pattern in SOURCES:
+        for file in ROOT.glob(pattern):
+            copy = folder / locate_on_site(file)
+            copy.parent.mkdir(parents=True, exist_ok=True)
+            if file.suffix == ".md":
+                copy.write_text(rewrite_links(file), encoding="utf-8")
+            else:
+                shutil.copy(file, copy)
+
+
+def build_site(output: Path) -> None:
+    register_lexers()
+    with TemporaryDirectory() as folder:
+        copy_sources(Path(folder, "docs"))
+        settings = shutil.copy(ROOT / "mkdocs.yml", folder)
+        cli(["build", "--strict", "--config-file", settings], standalone_mode=False)
+        shutil.copytree(Path(folder, "site"), output, dirs_exist_ok=True)
+
+
+if __name__ == "__main__":
+    build_site(Path(sys.argv[1]) if len(sys.argv) > 1 else ROOT / "site")

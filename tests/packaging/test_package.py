@@ -84,7 +84,7 @@ def test_the_contents_of_the_wheel(python: Path) -> None:
     ):
         assert f"spectrace/{name}" in names
     manual = [name for name in names if name.startswith("spectrace/docs/")]
-    assert all(name.endswith((".md", ".svg", ".css", "/redirects.toml")) for name in manual)
+    assert all(name.endswith((".md", ".svg", ".png", ".css", "/redirects.toml")) for name in manual)
 
 
 def test_the_manual_is_installed(python: Path, tmp_path: Path) -> None:

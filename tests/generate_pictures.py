@@ -1,0 +1,75 @@
+"""Draws the pictures of the guides from their examples: `python tests/generate_pictures.py`.
+
+It needs Chromium. Screenshots depend on the machine's fonts, so no test compares them.
+"""
+
+from __future__ import annotations
+
+import base64
+import json
+import re
+from contextlib import chdir
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from support.browser import Browser, browser
+from support.code_blocks import read_blocks
+
+import spectrace
+from spectrace.core.explorer.page import render_page, render_view
+
+DOCS = Path(__file__).resolve().parent.parent / "docs"
+IMAGES = DOCS / "images"
+
+
+def save_example(guide: str, language: str, file: Path) -> Path:
+    """Saves the first code block that a guide has in this language."""
+    file.write_text(read_blocks(DOCS / "how-to" / guide, language)[0].text, encoding="utf-8")
+    return file
+
+
+def draw_diagrams() -> None:
+    history = save_example("linearizable.md", "json", Path("history.ndjson"))
+    results = {
+        "sequence.svg": spectrace.check("two_phase_commit", "hasty"),
+        "history.svg": spectrace.linearizable(history),
+    }
+    for name, result in results.items():
+        (IMAGES / name).write_text(result.draw("svg"), encoding="utf-8")
+    sweep = save_example("sweep.md", "toml", Path("growth.toml"))
+    spectrace.sweep(sweep, jobs=1).save(IMAGES / "sweep.svg")
+
+
+def render_explorer() -> str:
+    """The explorer's page, with the reply of its server built in."""
+    run = spectrace.explorer("two_phase_commit")
+    for step in ("RM1: Prepare", "TM receives Prepared(RM1)", "RM2: Prepare"):
+        run.take(step)
+    page = render_page(run, "", "spectrace explore two_phase_commit")
+    reply = f"fetch = async () => ({{ok: true, json: () => ({json.dumps(render_view(run))})}});"
+    page = re.sub(r'<meta http-equiv="Content-Security-Policy"[^>]*>', "", page)
+    return page.replace("<script", f"<script>{reply}</script><script", 1)
+
+
+def take_screenshot(chromium: Browser, html: str, page: Path) -> None:
+    page.write_text(html, encoding="utf-8")
+    chromium.look(1100, 800)
+    chromium.open(page)
+    assert not chromium.errors, chromium.errors
+    image = chromium.ask("Page.captureScreenshot")["data"]
+    (IMAGES / f"{page.stem}.png").write_bytes(base64.b64decode(image))
+
+
+def main() -> None:
+    with TemporaryDirectory(ignore_cleanup_errors=True) as name:
+        folder = Path(name)
+        with chdir(folder):  # the pictures show the paths of their inputs
+            draw_diagrams()
+        graph = spectrace.export("die_hard", to="html").text
+        with browser(folder / "profile") as chromium:
+            take_screenshot(chromium, graph, folder / "states.html")
+            take_screenshot(chromium, render_explorer(), folder / "explorer.html")
+
+
+if __name__ == "__main__":
+    main()
