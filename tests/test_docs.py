@@ -12,6 +12,7 @@ import pytest
 import typer
 from code_blocks import read_blocks, read_prose
 
+import spectrace
 from spectrace.cli import COMMANDS, app
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import Unchecked
@@ -19,6 +20,7 @@ from spectrace.core.base.source import Source
 from spectrace.core.manual.pages import read
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.operators import TABLE
 from spectrace.tlc_cli.flags import find_flag
 
 ROOT = Path(__file__).parent.parent
@@ -35,7 +37,9 @@ PAGES = [
 
 
 GENERATED = ["protocols.md", "how-to/tlc.md"]
-GENERATED += [f"reference/{name}.md" for name in ("expressions", "flags", "functions")]
+GENERATED += [
+    f"reference/{name}.md" for name in ("errors", "expressions", "flags", "functions", "json")
+]
 
 
 @pytest.mark.parametrize("page", GENERATED)
@@ -44,6 +48,44 @@ def test_generated_parts_are_up_to_date(page: str) -> None:
     assert (DOCS / page).read_text(encoding="utf-8") == generate["generated"](page), (
         "run: python tests/generate_docs.py"
     )
+
+
+def test_the_example_of_every_operator_is_true(tmp_path: Path) -> None:
+    internal = {"in_set", "endless", "fits", "inject", "is", "project"}
+    assert {name for name, row in TABLE.items() if not row.example} == internal
+    text = specs_in(DOCS / "reference" / "expressions.md")[-1]
+    for name in sorted(TABLE.keys() - internal):
+        text += f"invariant Example_{name}: {TABLE[name].example}\n"
+    spec = tmp_path / "examples.spec"
+    spec.write_text(text, encoding="utf-8")
+    result = spectrace.check(spec, deadlock=False, engine="python")
+    assert result.verdict == "holds", str(result)
+
+
+def test_every_released_json_key_is_explained() -> None:
+    generate = runpy.run_path(str(ROOT / "tests" / "generate_docs.py"))
+    _, page = read("json")
+    missing = []
+    for command, keys in generate["list_released_keys"]().items():
+        section = command if f"\n## {command}\n" in page else "other-commands"
+        text = read("json#common-keys")[1] + read(f"json#{section}")[1]
+        for link in re.findall(r"\(([\w-]+\.md#(?:json|results))\)", text):
+            text += read(link)[1]
+        missing += [f"{command}: {key}" for key in sorted(keys) if f"`{key}`" not in text]
+    assert not missing
+
+
+def test_the_site_colours_specs_without_changing_them() -> None:
+    lexer = runpy.run_path(str(ROOT / "tests" / "docs_lexers.py"))["SpecLexer"]()
+    (text,) = specs_in(ROOT / "README.md")
+    tokens = [(str(token), word) for token, word in lexer.get_tokens(text)]
+    assert "".join(word for _, word in tokens) == text
+    assert {("Token.Keyword", "invariant"), ("Token.Name.Function", "Unanimous")} <= set(tokens)
+
+
+def test_every_page_is_in_the_navigation() -> None:
+    listed = re.findall(r"\S+\.md", (ROOT / "mkdocs.yml").read_text(encoding="utf-8"))
+    assert set(DOCS.rglob("*.md")) <= {DOCS / name for name in listed}
 
 
 def test_every_exit_code_is_explained() -> None:

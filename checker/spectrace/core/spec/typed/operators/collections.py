@@ -286,13 +286,14 @@ def _is_in_bag(n: Apply) -> Expr:
 ROWS = [
     OperatorRow(
         "index",
-        "`m[k]` of a map; `s[i]` of a sequence, from 0; an error if i is out of range",
+        "`c[i]`: an entry of a map, or of a sequence from 0; an error if i is out of range",
         _index,
         _at,
         native=lambda g, n, c, i: g.index(c, i),
         smt=lambda s, n, c, i: s.index(c, i),
         defined=_has_index,
         fault="index outside the sequence",
+        example="[7, 8, 9][1] == 8",
     ),
     OperatorRow(
         "with_index",
@@ -304,6 +305,7 @@ ROWS = [
         smt=lambda s, n, c, i, v: s.with_index(c, i, v),
         defined=_has_index,
         fault="index outside the sequence",
+        example="(stock with [red] = 0)[red] == 0",
     ),
     OperatorRow(
         "keys",
@@ -312,6 +314,7 @@ ROWS = [
         lambda _, m: frozenset(m),
         expand=lambda n: apply("all", attr=_map(n.args[0].type).key),
         call="keys(m)",
+        example="keys(stock) == {red, green}",
     ),
     OperatorRow(
         "values",
@@ -320,6 +323,7 @@ ROWS = [
         lambda _, m: m.image(),
         expand=_values_expand,
         call="values(m)",
+        example="values(stock) == {2}",
     ),
     OperatorRow(
         "elems",
@@ -328,6 +332,7 @@ ROWS = [
         lambda _, s: frozenset(s),
         expand=_elems_expand,
         call="elems(s)",
+        example="elems([7, 7, 8]) == {7, 8}",
     ),
     OperatorRow(
         "indices",
@@ -336,6 +341,7 @@ ROWS = [
         lambda _, s: frozenset(range(len(s))),
         expand=_indices_expand,
         call="indices(s)",
+        example="indices([7, 8]) == {0, 1}",
     ),
     OperatorRow(
         "last",
@@ -346,6 +352,7 @@ ROWS = [
         defined=lambda n: is_nonempty(n.args[0]),
         fault="last of an empty sequence",
         call="last(s)",
+        example="last([7, 8]) == 8",
     ),
     OperatorRow(
         "reversed",
@@ -354,6 +361,7 @@ ROWS = [
         lambda _, s: s[::-1],
         expand=_reversed_expand,
         call="reversed(s)",
+        example="reversed([7, 8]) == [8, 7]",
     ),
     OperatorRow(
         "sorted",
@@ -362,6 +370,7 @@ ROWS = [
         lambda n, c: tuple(sorted(c, key=sort_key(n.type.elem))),
         expand=_sorted_expand,
         call="sorted(c)",
+        example="sorted({9, 7, 8}) == [7, 8, 9]",
     ),
     OperatorRow(
         "enumerate",
@@ -370,6 +379,7 @@ ROWS = [
         lambda _, s: tuple(enumerate(s)),
         expand=_enumerate_expand,
         call="enumerate(s)",
+        example="enumerate([7, 8]) == [(0, 7), (1, 8)]",
     ),
     OperatorRow(
         "zip",
@@ -378,6 +388,7 @@ ROWS = [
         lambda _, s, t: tuple(zip(s, t, strict=False)),
         expand=_zip_expand,
         call="zip(s, t)",
+        example="zip([1, 2], [red]) == [(1, red)]",
     ),
     OperatorRow(
         "starts_with",
@@ -387,6 +398,7 @@ ROWS = [
         expand=_starts_with_expand,
         call="starts_with(s, t)",
         share=_common_item_type,
+        example="starts_with([7, 8, 9], [7, 8])",
     ),
     OperatorRow(
         "seq",
@@ -396,6 +408,7 @@ ROWS = [
         native=lambda g, n, *xs: g.seq_literal(n.type, xs),
         smt=lambda s, n, *xs: s.seq_literal(n.type, xs),
         share=one_type,
+        example="[7, 7] != [7]",
     ),
     OperatorRow(
         "concat",
@@ -405,6 +418,7 @@ ROWS = [
         native=lambda g, n, a, b: g.seq_concat(n.type, a, b),
         smt=lambda s, n, a, b: s.seq_concat(n.type, a, b),
         share=_common_item_type,
+        example="[7] + [8, 9] == [7, 8, 9]",
     ),
     OperatorRow(
         "slice",
@@ -415,6 +429,7 @@ ROWS = [
         smt=lambda s, n, c, a, b: s.seq_slice(n.type, c, a, b),
         defined=_sliceable,
         fault="slice outside the sequence",
+        example="[7, 8, 9][1:3] == [8, 9]",
     ),
     OperatorRow(
         "count",
@@ -424,6 +439,7 @@ ROWS = [
         native=lambda g, n, b, x: g.bag_count(b, x),
         smt=lambda s, n, b, x: s.bag_count(b, x),
         call="count(b, x)",
+        example="count(jar, red) == 0",
     ),
     OperatorRow(
         "bag_add",
@@ -434,6 +450,7 @@ ROWS = [
         smt=lambda s, n, b, x: s.bag_add(n.type, b, x),
         call="add(b, x)",
         share=_common_element_type,
+        example="count(add(add(jar, red), red), red) == 2",
     ),
     OperatorRow(
         "bag_remove",
@@ -445,5 +462,6 @@ ROWS = [
         defined=_is_in_bag,
         fault="removal of an element that is not in the bag",
         call="remove(b, x)",
+        example="remove(add(jar, red), red) == jar",
     ),
 ]

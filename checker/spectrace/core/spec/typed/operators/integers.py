@@ -116,30 +116,33 @@ def _abs_expand(node: Apply) -> Expr:
 
 SUB = OperatorRow(
     "sub",
-    "`a - b`",
+    "`a - b`: the difference",
     _arith(lambda a, b, c, d: (a - d, b - c)),
     lambda _, a, b: a - b,
     native=lambda g, n, a, b: g.arith("sub", n.type, a, b),
     smt=lambda s, _, a, b: s.arith("sub", a, b),
+    example="2 - 3 == -1",
 )
 
 ROWS = [
     OperatorRow(
         "add",
-        "`a + b`",
+        "`a + b`: the sum",
         _arith(lambda a, b, c, d: (a + c, b + d)),
         lambda _, a, b: a + b,
         native=lambda g, n, a, b: g.arith("add", n.type, a, b),
         smt=lambda s, _, a, b: s.arith("add", a, b),
+        example="2 + 3 == 5",
     ),
     SUB,
     OperatorRow(
         "mul",
-        "`a * b`",
+        "`a * b`: the product",
         _arith(_products),
         lambda _, a, b: a * b,
         native=lambda g, n, a, b: g.arith("mul", n.type, a, b),
         smt=lambda s, _, a, b: s.arith("mul", a, b),
+        example="2 * 3 == 6",
     ),
     OperatorRow(
         "div",
@@ -150,6 +153,7 @@ ROWS = [
         smt=lambda s, _, a, b: s.arith("div", a, b),
         defined=_divisor_is_nonzero,
         fault="division by zero",
+        example="-7 // 2 == -4",
     ),
     OperatorRow(
         "mod",
@@ -160,12 +164,24 @@ ROWS = [
         smt=lambda s, _, a, b: s.arith("mod", a, b),
         defined=_divisor_is_nonzero,
         fault="remainder of a division by zero",
+        example="-7 % 3 == 2",
     ),
     OperatorRow(
-        "neg", "`-a`", _neg, lambda _, a: -a, expand=lambda n: apply("sub", number(0), *n.args)
+        "neg",
+        "`-a`: a with the opposite sign",
+        _neg,
+        lambda _, a: -a,
+        expand=lambda n: apply("sub", number(0), *n.args),
+        example="-(2 - 5) == 3",
     ),
     OperatorRow(
-        "abs", "the distance from 0", _abs, lambda _, a: abs(a), expand=_abs_expand, call="abs(a)"
+        "abs",
+        "the distance from 0",
+        _abs,
+        lambda _, a: abs(a),
+        expand=_abs_expand,
+        call="abs(a)",
+        example="abs(-3) == 3",
     ),
     OperatorRow(
         "min2",
@@ -174,6 +190,7 @@ ROWS = [
         lambda _, a, b: min(a, b),
         expand=_pick("lt"),
         call="min(a, b)",
+        example="min(4, 2) == 2",
     ),
     OperatorRow(
         "max2",
@@ -182,5 +199,6 @@ ROWS = [
         lambda _, a, b: max(a, b),
         expand=_pick("gt"),
         call="max(a, b)",
+        example="max(4, 2) == 4",
     ),
 ]

@@ -92,11 +92,12 @@ def _negate(op: str) -> Any:
 ROWS = [
     OperatorRow(
         "not",
-        "`not a`",
+        "`not a`: true if a is false",
         _not,
         lambda _, a: not a,
         native=lambda g, _, a: g.not1(a),
         smt=lambda s, _, a: s.not_(a),
+        example="not 1 > 2",
     ),
     OperatorRow(
         "eq",
@@ -106,6 +107,7 @@ ROWS = [
         native=lambda g, _, a, b: g.equal(a, b),
         smt=lambda s, _, a, b: s.equal(a, b),
         share=_common_type,
+        example="{1, 2} == {2, 1}",
     ),
     OperatorRow(
         "ne",
@@ -114,6 +116,7 @@ ROWS = [
         lambda _, a, b: a != b,
         expand=_negate("eq"),
         share=_common_type,
+        example="[1, 2] != [2, 1]",
     ),
     OperatorRow(
         "lt",
@@ -124,29 +127,33 @@ ROWS = [
         native=lambda g, _, a, b: g.less(a, b),
         smt=lambda s, n, a, b: s.less(n.args[0].type, a, b),
         share=_common_type,
+        example="(1, 9) < (2, 0)",
     ),
     OperatorRow(
         "gt",
-        "`a > b`",
+        "`a > b`: the same as `b < a`",
         _order,
         lambda n, a, b: _lt(n, b, a),
         expand=_swap("lt"),
         share=_common_type,
+        example="green > red",
     ),
     OperatorRow(
         "le",
-        "`a <= b`",
+        "`a <= b`: less or equal",
         _order,
         lambda n, a, b: not _lt(n, b, a),
         expand=lambda n: apply("not", apply("lt", n.args[1], n.args[0])),
         share=_common_type,
+        example="2 <= 2",
     ),
     OperatorRow(
         "ge",
-        "`a >= b`",
+        "`a >= b`: greater or equal",
         _order,
         lambda n, a, b: not _lt(n, a, b),
         expand=_negate("lt"),
         share=_common_type,
+        example="3 >= 2",
     ),
 ]

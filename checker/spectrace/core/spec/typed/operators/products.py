@@ -170,6 +170,7 @@ ROWS = [
         lambda n, *xs: Rec(n.attr.name, tuple(xs)),
         native=lambda g, n, *xs: g.product(n.type, xs),
         smt=lambda s, n, *xs: s.product(n.type, xs),
+        example="Point(1, 2) == Point(x = 1, y = 2)",
     ),
     OperatorRow(
         "field",
@@ -178,15 +179,17 @@ ROWS = [
         lambda n, r: r.values[_position(n)],
         native=lambda g, n, r: g.part(r, _position(n)),
         smt=lambda s, n, r: s.part(r, _position(n)),
+        example="Point(1, 2).y == 2",
     ),
     OperatorRow(
         "shape_field",
-        "`x.f` of one of several records; an error if this one lacks the field",
+        "`x.f`: a field of one of several records; an error if this one lacks the field",
         _shape_field,
         _shape_field_meaning,
         expand=_shape_field_expand,
         defined=_has_field,
         fault="this record has no such field",
+        example="shape.radius == 3",
     ),
     OperatorRow(
         "with_field",
@@ -195,6 +198,7 @@ ROWS = [
         lambda n, r, v: Rec(r.name, _replace(r.values, _position(n), v)),
         native=lambda g, n, r, v: g.with_part(r, _position(n), v),
         smt=lambda s, n, r, v: s.with_part(r, _position(n), v),
+        example="(Point(1, 2) with y = 0) == Point(1, 0)",
     ),
     OperatorRow(
         "tuple",
@@ -203,6 +207,7 @@ ROWS = [
         lambda _, *xs: tuple(xs),
         native=lambda g, n, *xs: g.product(n.type, xs),
         smt=lambda s, n, *xs: s.product(n.type, xs),
+        example="(1, red) != (1, green)",
     ),
     OperatorRow(
         "item",
@@ -211,6 +216,7 @@ ROWS = [
         lambda n, t: t[n.attr],
         native=lambda g, n, t: g.part(t, n.attr),
         smt=lambda s, n, t: s.part(t, n.attr),
+        example="(1, red)[1] == red",
     ),
     OperatorRow(
         "with_item",
@@ -219,6 +225,7 @@ ROWS = [
         lambda n, t, v: _replace(t, n.attr, v),
         native=lambda g, n, t, v: g.with_part(t, n.attr, v),
         smt=lambda s, n, t, v: s.with_part(t, n.attr, v),
+        example="((1, red) with [1] = green) == (1, green)",
     ),
     OperatorRow(
         "the",
@@ -230,6 +237,7 @@ ROWS = [
         defined=_is_not_none,
         fault="the value of none",
         call="the(x)",
+        example="the(chosen) == red",
     ),
     OperatorRow(
         "endless",

@@ -356,7 +356,12 @@ def _contains(node: Apply, x: Any, c: Any) -> bool:
 
 ROWS = [
     OperatorRow(
-        "member", "`x in c`: of a set, sequence or bag", _member, _contains, expand=_member_expand
+        "member",
+        "`x in c`: whether x is an element of a set, sequence or bag",
+        _member,
+        _contains,
+        expand=_member_expand,
+        example="2 in [1, 2]",
     ),
     OperatorRow(
         "in_set",
@@ -368,30 +373,33 @@ ROWS = [
     ),
     OperatorRow(
         "union",
-        "`A | B`, `A + B`: in either",
+        "`A | B`, `A + B`: the union of two sets",
         lambda a, _: _merge(a, _sum),
         lambda _, a, b: a | b,
         native=lambda g, n, a, b: g.set_merge("or", n.type, a, b),
         smt=lambda s, n, a, b: s.set_merge("or", n.type, a, b),
         share=same_elements,
+        example="{1, 2} | {2, 3} == {1, 2, 3}",
     ),
     OperatorRow(
         "inter",
-        "`A & B`: in both",
+        "`A & B`: the intersection of two sets",
         lambda a, _: _merge(a, _least),
         lambda _, a, b: a & b,
         native=lambda g, n, a, b: g.set_merge("and", n.type, a, b),
         smt=lambda s, n, a, b: s.set_merge("and", n.type, a, b),
         share=same_elements,
+        example="{1, 2} & {2, 3} == {2}",
     ),
     OperatorRow(
         "diff",
-        "`A - B`: in A, not in B",
+        "`A - B`: the elements of A that are not in B",
         lambda a, _: _merge(a, _first),
         lambda _, a, b: a - b,
         native=lambda g, n, a, b: g.set_merge("andnot", n.type, a, b),
         smt=lambda s, n, a, b: s.set_merge("andnot", n.type, a, b),
         share=same_elements,
+        example="{1, 2} - {2, 3} == {1}",
     ),
     OperatorRow(
         "subset",
@@ -400,6 +408,7 @@ ROWS = [
         lambda _, a, b: a <= b,
         expand=_subset_expand,
         share=same_elements,
+        example="{1} subset {1, 2}",
     ),
     OperatorRow(
         "len",
@@ -409,6 +418,7 @@ ROWS = [
         native=lambda g, n, c: g.length(c),
         smt=lambda s, n, c: s.length(c),
         call="len(c)",
+        example="len([7, 7, 8]) == 3",
     ),
     OperatorRow(
         "set",
@@ -418,6 +428,7 @@ ROWS = [
         native=lambda g, n, *xs: g.set_literal(n.type, xs),
         smt=lambda s, n, *xs: s.set_literal(n.type, xs),
         share=one_type,
+        example="{1, 1, 2} == {1, 2}",
     ),
     OperatorRow(
         "all",
@@ -426,6 +437,7 @@ ROWS = [
         lambda n: _all(n.attr),
         native=lambda g, n: g.constant(n.type, _all(n.attr)),
         smt=lambda s, n: s.constant(n.type, _all(n.attr)),
+        example="Colour == {red, green}",
     ),
     OperatorRow(
         "minset",
@@ -436,6 +448,7 @@ ROWS = [
         defined=lambda n: is_nonempty(n.args[0]),
         fault="min of an empty set",
         call="min(S)",
+        example="min({4, 2, 7}) == 2",
     ),
     OperatorRow(
         "maxset",
@@ -446,6 +459,7 @@ ROWS = [
         defined=lambda n: is_nonempty(n.args[0]),
         fault="max of an empty set",
         call="max(S)",
+        example="max({4, 2, 7}) == 7",
     ),
     OperatorRow(
         "subsets",
@@ -454,6 +468,7 @@ ROWS = [
         _subsets_meaning,
         expand=_subsets_expand,
         call="subsets(S)",
+        example="subsets({1}) == {{}, {1}}",
     ),
     OperatorRow(
         "union_of",
@@ -462,6 +477,7 @@ ROWS = [
         lambda _, sets: frozenset().union(*sets),
         expand=_in_sets("exists"),
         call="union(sets)",
+        example="union({{1, 2}, {2, 3}}) == {1, 2, 3}",
     ),
     OperatorRow(
         "intersection_of",
@@ -472,6 +488,7 @@ ROWS = [
         defined=_some_set,
         fault="the intersection of no sets",
         call="intersection(sets)",
+        example="intersection({{1, 2}, {2, 3}}) == {2}",
     ),
     OperatorRow(
         "only",
@@ -482,6 +499,7 @@ ROWS = [
         defined=_has_one_element,
         fault="the only element of a set of none or several",
         call="only(S)",
+        example="only({7}) == 7",
     ),
     OperatorRow(
         "reachable",
@@ -491,9 +509,16 @@ ROWS = [
         expand=_reachable_expand,
         call="reachable(start, relation)",
         share=_same_nodes,
+        example="reachable(1, {(0, 1), (1, 2), (2, 3)}) == {1, 2, 3}",
     ),
     OperatorRow(
-        "range", "{a, …, b - 1}", _range, _range_meaning, expand=_range_expand, call="range(a, b)"
+        "range",
+        "{a, …, b - 1}",
+        _range,
+        _range_meaning,
+        expand=_range_expand,
+        call="range(a, b)",
+        example="range(1, 3) == {1, 2}",
     ),
     OperatorRow(
         "span",
@@ -501,5 +526,6 @@ ROWS = [
         _span,
         lambda n, a, b: _range_meaning(n, a, b + 1),
         expand=lambda n: apply("range", n.args[0], apply("add", n.args[1], number(1))),
+        example="1..3 == {1, 2, 3}",
     ),
 ]

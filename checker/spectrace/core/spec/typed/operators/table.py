@@ -55,6 +55,8 @@ class OperatorRow:
     """Its syntax if it is called like a function: "count(b, x)"."""
     share: Callable[[Args], Args] | None = None
     """The types to convert the arguments to, if they need a common type."""
+    example: str = ""
+    """A true expression for the manual; empty if only the compiler generates the operator."""
 
     @property
     def reference(self) -> str:
