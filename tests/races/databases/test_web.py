@@ -67,8 +67,8 @@ def test_each_race_is_shown_also_with_coverage_and_xdist(tmp_path, postgresql) -
             assert sum(x["text"].startswith("UPDATE") for x in steps) == 1, name
             assert any(re.fullmatch("POST /.*/book", x["text"]) for x in steps), name
         assert not re.search("acquire|background", result["text"]), name
-    for framework, block in zip(("fastapi", "django", "flask"), read_blocks(GUIDE, "text")):
-        assert block.text in results[f"test_{framework}"]["text"]
+    (schedule,) = read_blocks(GUIDE, "text")
+    assert schedule.text in results["test_fastapi"]["text"]
 
     some = "test_httpx or entered_before or async_view or async_client"
     covered = run_project(tmp_path / "covered", postgresql, False, "--cov=.", "-n1", "-k", some)
