@@ -88,6 +88,15 @@ def test_every_page_is_in_the_navigation() -> None:
     assert set(DOCS.rglob("*.md")) <= {DOCS / name for name in listed}
 
 
+def test_the_tutorial_shows_the_starter_spec() -> None:
+    assert specs_in(DOCS / "tutorial.md") == [spectrace.new("lock").text]
+
+
+def test_no_guide_is_too_long() -> None:
+    for page in (DOCS / "how-to").rglob("*.md"):
+        assert len(page.read_text(encoding="utf-8").split()) <= 1500, page.name
+
+
 def test_every_exit_code_is_explained() -> None:
     text = (DOCS / "reference" / "commands.md").read_text(encoding="utf-8")
     assert [int(n) for n in re.findall(r"^\| (\d+) \|", text, flags=re.M)] == [
