@@ -130,6 +130,7 @@ nav:
       - Overview: benchmarks/README.md
       - benchmarks/plain/README.md
       - benchmarks/stalls.md
+      - benchmarks/tla.md
       - reference/comparison.md
   - Changelog: CHANGELOG.md
   - Internals:

@@ -48,13 +48,22 @@ def rewrite_links(page: Path) -> str:
     return RELATIVE_LINK.sub(rewrite, page.read_text(encoding="utf-8"))
 
 
+def unescape_bars(text: str) -> str:
+    """In a table, code hosts need a backslash before a `|` in code. The site would show it."""
+
+    def unescape(row: re.Match[str]) -> str:
+        return re.sub(r"`[^`]*`", lambda code: code[0].replace(r"\|", "|"), row[0])
+
+    return re.sub(r"^\|.*", unescape, text, flags=re.M)
+
+
 def copy_sources(folder: Path) -> None:
     for pattern in SOURCES:
         for file in ROOT.glob(pattern):
             copy = folder / locate_on_site(file)
             copy.parent.mkdir(parents=True, exist_ok=True)
             if file.suffix == ".md":
-                copy.write_text(rewrite_links(file), encoding="utf-8")
+                copy.write_text(unescape_bars(rewrite_links(file)), encoding="utf-8")
             else:
                 shutil.copy(file, copy)
 
