@@ -129,6 +129,7 @@ nav:
   - Benchmarks:
       - Overview: benchmarks/README.md
       - benchmarks/plain/README.md
+      - benchmarks/log_audit.md
       - benchmarks/stalls.md
       - benchmarks/tla.md
       - reference/comparison.md
