@@ -15,7 +15,11 @@ from statistics import median
 import spectrace
 
 ROOT = Path(__file__).resolve().parents[1]
-PROPERTIES = ("ElectionSafety", "LeaderAppendOnly", "LogMatching", "DecidedByMajority")
+# What would fail first. Without requests, the bugs of the log do not show.
+LEFT_OUT = {
+    "ElectionSafety": ["ClientRequest"],
+    "DecidedByMajority": ["ElectionSafety", "LeaderAppendOnly", "LogMatching"],
+}
 VIOLATED = {"raftos": ["ElectionSafety", "DecidedByMajority"], "pyraftlog": ["DecidedByMajority"]}
 
 
@@ -24,7 +28,7 @@ def list_cases() -> Iterator[tuple[str, type, str | None]]:
     for library in VIOLATED:
         driver = runpy.run_path(str(ROOT / f"examples/raft/drive_{library}.py"))[library.title()]
         for wanted in VIOLATED[library]:
-            skip = [*driver.skip, *(name for name in PROPERTIES if name != wanted)]
+            skip = [*driver.skip, *LEFT_OUT[wanted]]
             yield f"{library}: {wanted}", type(library, (driver,), {"skip": skip}), wanted
     planted = runpy.run_path(str(ROOT / "tests/drivers/raft_code.py"))
     for bug in planted["BUGS"]:
