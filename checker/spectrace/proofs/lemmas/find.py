@@ -407,7 +407,7 @@ class Finder:
                 return self._prove_instance(search)
             # Neighbours vary the sizes, to refute clauses that hold only by accident. A large spec
             # gets them later, after a failed proof.
-            if not search.is_large:
+            if not (search.is_large or self.sizes.has_wide_slots):
                 search.add_instances(self.sizes.neighbours(main))
             return self._prove_any_size(search, main)
         except Violated as violated:
@@ -525,7 +525,7 @@ class Finder:
         # `larger` and `configured` (the user's own sizes) are iterators that all rounds share, so
         # each instance is offered once.
         larger = chain(
-            self.sizes.neighbours(main) if search.is_large else (),
+            self.sizes.neighbours(main) if search.is_large or self.sizes.has_wide_slots else (),
             self.sizes.larger(main, 1),
             self.sizes.larger(main, 2),
         )

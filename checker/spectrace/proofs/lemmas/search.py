@@ -176,9 +176,11 @@ class ClauseSearch:
         Those that are too large or have no initial state are left out. Raises Violated.
         """
         before = len(self.instances)
+        tried: list[Instance] = []
         for instance in instances:
             known = (queries.small.instance for queries in self.instances)
-            if _shape(instance) not in map(_shape, known):
+            if _shape(instance) not in map(_shape, (*known, *tried)):
+                tried.append(instance)
                 with suppress(TooLarge):
                     self._add_instance(instance)
             if len(self.instances) - before == count:

@@ -120,6 +120,10 @@ class SizeChooser:
         self._has_sums = adds_amounts(self.model)
         # The types of the nested collections, over whose values a lemma may quantify.
         self._collections = list(vocabulary.collections.values())
+        # Slots that each have room for a collection are slow, so the search then starts smaller.
+        fields = (t for x in self.model.messages.values() for t in types.walk_type(x.payload))
+        has_collections = any(isinstance(t, types.Set | types.Seq | types.MapOf) for t in fields)
+        self.has_wide_slots = has_collections and self.model.network.kind != "set"
         self._extents = {*self.model.sorts, *_bounds_of_ranges(self.model)}
         # A family of quorums is declared, or shows in a comparison with a threshold.
         families = [*list_declared(self.model), *find_thresholds(self.model)]
@@ -156,7 +160,8 @@ class SizeChooser:
         yield from self._above_literals(sizes)
         if self._collections and not self._quorum_sorts:
             fewer = {name: min(size, LEAST_SIZE) for name, size in sizes.items()}
-            yield from filter(self._can_list, chain(self._nearest(sizes), self._nearest(fewer)))
+            usual = () if self.has_wide_slots else self._nearest(sizes)
+            yield from filter(self._can_list, chain(usual, self._nearest(fewer)))
         for most in range(MOST_SIZE, 0, -1):
             yield from self._nearest({name: min(size, most) for name, size in sizes.items()})
         yield self.given

@@ -28,6 +28,7 @@ from spectrace.proofs.smt.terms import (
     Mask,
     OneHot,
     Product,
+    SlotList,
     Sym,
     arbitrary,
     constant_value,
@@ -119,7 +120,9 @@ class FiniteExpressions(SymbolicOperations):
     def _binder(self, e: ir.Quant | ir.SetOf, env: Env) -> Sym:
         if isinstance(e, ir.SetOf):
             return self.set_of(e.type, self._guarded_bodies(e, env))
-        domain = self.each(e.domain.type, self.value(e.domain, env))
+        whole = self.value(e.domain, env)
+        # A quantifier may meet an element of a bag twice, which saves comparing the slots.
+        domain = whole.items if isinstance(whole, SlotList) else self.each(e.domain.type, whole)
         bodies = (
             (guard, self.value(e.body, {**env, e.name: x}))
             for guard, x in domain
