@@ -182,6 +182,24 @@ def test_too_many_local_steps(nodes: int, saturates: bool, monkeypatch: pytest.M
     assert result.obstacles == ["a process has too many steps to postpone them"]
 
 
+@pytest.mark.slow(drafts=True)
+def test_endless_sends_hide_no_near_violation() -> None:
+    result = check("""protocol endless
+message Ping(n: int)
+sort Node
+process Node
+    var x: 0..20 = 0
+    action Start
+        x := min(20, x + 1)
+        send Ping(0)
+    on Ping(n)
+        send Ping(n + 1)
+invariant Small: forall a: Node. x[a] < 20
+instance two: Node = 2
+""")
+    assert (result.verdict, len(result.trace)) == ("violated", 20)
+
+
 NOISY = """protocol noisy
 message Tick(n: 0..999)
 single process Clock

@@ -39,11 +39,14 @@ from spectrace.core.engines.reduction.macro_search import MacroExploration, TooM
 from spectrace.core.engines.reduction.single_search import ReducedExploration
 from spectrace.core.engines.results import Result, Trace, Verdict
 from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import ErrorKind
 from spectrace.core.spec.typed.reduction import Reduction
 from spectrace.core.system.clocks import perf_counter
 
 FEW_STATES = 500
 WITNESS_STATES = 1 << 14  # searched by single steps for shorter witnesses
+MANY_MESSAGES = 200  # a network that outgrows this may be filled by endless sends
+FAILURE_STATES = 1 << 16  # searched by single steps for a failure in that case
 # The local steps that the analysis may try, each with the states after which the next is due.
 # Tables drop no messages from a bag or a channel, so they gain less there.
 SET_BUDGETS = ((50_000, 1 << 19), (400_000, 1 << 22), (1_500_000, None))
@@ -73,6 +76,7 @@ class ReducedSearch:
         self.progress = progress
         self.takes_macro_steps = True
         self._postpones = True
+        self._has_sought_failure = False
         self._budgets = list(SET_BUDGETS if plain.network == "set" else OTHER_BUDGETS)
         self._budget: int | None = None
         self._reductions: dict[object, tuple[Reduction, list[str]]] = {}
@@ -210,12 +214,31 @@ class ReducedSearch:
             self._budget = None
             return None
         try:
-            return self._explore(self._run_macro_steps, self._is_strict)
+            exploration, result = self._explore(self._run_macro_steps, self._is_strict)
         except TooManyLocalSteps:
             self._budget = None
             self.takes_macro_steps = self._postpones
             self._postpones = False
             return self._try_macro_steps()
+        if saturates and self._hides_near_failure(result):
+            exploration.close()
+            self.takes_macro_steps = False
+            return None
+        return exploration, result
+
+    def _hides_near_failure(self, result: Result) -> bool:
+        """Has saturation exceeded a capacity, while single steps soon reach a failure?
+
+        If the handler of `Ping(n)` sends `Ping(n + 1)`, the first saturation would never end.
+        """
+        if self._has_sought_failure or result.error_kind is not ErrorKind.OVERFLOW:
+            return False
+        if result.growing and max(result.growing.values()) <= MANY_MESSAGES:
+            return False  # the first guesses for the network are often too small
+        with closing(self._make_single(self._is_strict)) as single:
+            found = self._run_briefly(single, FAILURE_STATES)
+        self._has_sought_failure = found.error_kind is not ErrorKind.OVERFLOW
+        return self._has_sought_failure and found.trace is not None
 
     def _run_macro_steps(self, strict: bool, earlier: PreviousSearch | None = None) -> Explored:
         """Searches until the next budget is due. It starts over only if that changes the tables."""
