@@ -228,7 +228,59 @@ def test_nothing_to_cancel_fails_only_where_the_guard_is_known_to_hold(lead):
     assert lead({**members, "observe": lambda self: {"got": 0}}).verdict == "inconclusive"
 
 
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize(
+    "make",
+    [
+        r"made' = made + 1 /\ made' <= got + 3",
+        r"made' \in {n \in {made + 1}: n <= got + 3}",
+        r"made' \in {made + 1, made + 9} /\ got' = got /\ ~(made' > got' + 3)",
+        r"\A n \in {3, 4}: made < got + n /\ made' = made + 1",
+    ],
+)
+def test_a_formula_with_primes_can_disable_an_action(lead, tmp_path, make):
+    text = RELAY_TLA.replace(r"made < got + 3 /\ made' = made + 1", f"({make})")
+    (tmp_path / "Relay.tla").write_text(text)
+    assert lead({"outputs": ["Take"]}, "Relay.tla", strict=True).exit == 0
+
+
+@pytest.mark.mostly_slow(every=3)
+@pytest.mark.parametrize("names", [["*"], ["Item", "Note"], ["Item"]])
+def test_a_message_that_only_the_code_handles_is_delivered_or_listed(tmp_path, names):
+    spec = tmp_path / "relay.spec"
+    spec.write_text(RELAY.replace("network bag", "network set\nmessage Note"))
+
+    class Noting(Driver, spec=spec):
+        @action
+        def Make(self):
+            self.network.send("Sink", "Item")
+            self.network.send("Sink", "Note")
+
+        @on(*names)
+        def deliver(self, to, message):
+            assert message != "Note"
+
+    result = spectrace.drive(Noting, code_leads=True, steps=50, saved=False, shrink=False)
+    is_listed = "on Note" in [entry.subject for entry in result.not_checked]
+    assert is_listed if names == ["Item"] else result.exit == 14
+
+
+def test_the_method_for_all_messages_gets_those_that_no_other_names(lead):
+    assert lead({"ping": on("Ping")(lambda self, to, message: 1 / 0)}).verdict == "accept"
+
+
+@pytest.mark.slow
+def test_a_choice_from_a_large_unobserved_set_has_a_value(lead):
+    text = RELAY + "var pool: seq[0..300, 2] = [1]\n"
+    text += "action Pick\n    choose k in elems(pool)\n    pool := [k]\n"
+    picked = set()
+    lead({"Pick": action("Pick")(lambda self, k: picked.add(k))}, text=text)
+    assert picked and picked <= set(range(301))
+
+
 def test_mistakes(lead):
+    with pytest.raises(DriverError, match="cannot be an address"):
+        lead({"Make": lambda self: self.network.send("Sink", "1", sender=["host", 1])})
     with pytest.raises(DriverError, match="'nowhere', which is no process"):
         lead({"Make": lambda self: self.network.send("nowhere", b"")})
     with pytest.raises(DriverError, match="takes `n`"):

@@ -109,6 +109,7 @@ class DriverMethods:
         `_bind` adds those whose methods have no parameter for it."""
         # The keys are a step's kind, name and process.
         self._bindings: dict[tuple[str, str, str | None], _Binding] = {}
+        self._fallback: str | None = None  # the method with `@on("*")`
         choices = [choice for signature in spec.actions for choice in signature.choices]
         self._check_names("choices", "`choose`", choices)
         self._check_names("ignored_messages", "message", list(spec.messages))
@@ -164,16 +165,22 @@ class DriverMethods:
         """The names of the methods for messages."""
         return {x.method for (kind, _, _), x in self._bindings.items() if kind == "handler"}
 
+    def takes_message(self, name: str) -> bool:
+        """If the code leads: does `@on` ask for a message for which the spec has no handler?"""
+        return bool(self._fallback) or ("handler", name, None) in self._bindings
+
     def bind_message(self, step: Input) -> str | None:
         """If the code leads: finds the method that `dispatch` will call for a message.
 
-        That is the one for its name, or if the spec lacks that name, its receiver's only one.
+        That is the one for its name. If the spec lacks that name, it is the one for all messages,
+        or else its receiver's only one.
         """
         key = (step.kind, step.action, step.process)
         binding = self._bindings.get(key) or self._bindings.get((step.kind, step.action, None))
         if binding is None:
             every = {k: x for k, x in self._bindings.items() if k[0] == "handler"}
             own = [x for k, x in every.items() if k[2] in (step.process, None)] or [*every.values()]
+            own = [x for x in own if x.method == self._fallback] or own
             if len({x.method for x in own}) == 1 and key not in map(_key, self.spec.actions):
                 binding = own[0]
             elif self.driver.perform is not Driver.perform:
@@ -263,8 +270,10 @@ class DriverMethods:
         candidates = [s for s in (*self.spec.actions, *self._requests) if s.kind == kind]
         if found := find_signatures(name, candidates):
             return found
-        if kind == "handler" and name == ALL_MESSAGES and candidates:
-            return candidates
+        if kind == "handler" and name == ALL_MESSAGES:
+            self._fallback = method
+            if candidates:
+                return candidates
         if kind == "handler" and self.code_leads:
             return [Signature(kind, name, has_identity=True)]
         what = "action" if kind == "action" else "handler for"

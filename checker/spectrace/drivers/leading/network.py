@@ -51,6 +51,7 @@ class SimulatedNetwork(Mailbox):
         self.methods = methods
         roles = dict.fromkeys(s.process for s in self.spec.actions if s.process)
         self.processes = [Process(kind, x) for kind in roles for x in self.spec.sorts[kind]]
+        self.undelivered: set[str] = set()  # the names of messages that nobody handles
         self._pending: list[Envelope] = []
         self._redeliveries: list[Event] = []
         self._events: dict[tuple[Envelope, Signature, int], Event] = {}
@@ -114,19 +115,23 @@ class SimulatedNetwork(Mailbox):
     def find_process(self, address: Any) -> Process | None:
         if address is None:
             return None
-        return next((x for x in self.processes if _is_at(x, address)), Process(None, address))
+        return next((x for x in self.processes if _is_at(x, address)), None) or _make_process(
+            address
+        )
 
     def _list_receivers(self, to: Any, name: str) -> list[Process]:
         is_broadcast = to is EVERYONE or to is None
         if not self.processes:
             if is_broadcast:
                 raise DriverError("the spec has no processes to broadcast to", "send to each one")
-            return [Process(None, to)]
+            return [_make_process(to)]
         handlers = [s for s in self.spec.actions if s.kind == "handler" and s.name == name]
         kinds = {s.process for s in handlers}
-        if name in self.spec.messages and not handlers:
-            return []
         found = [x for x in self.processes if is_broadcast or _is_at(x, to)]
+        is_unhandled = name in self.spec.messages and not handlers
+        if is_unhandled and not (found and self.methods.takes_message(name)):
+            self.undelivered.add(name)
+            return []
         if not found:  # the code may call a single process anything
             found = [x for x in self.processes if x.kind == x.identity and x.kind in (kinds or x)]
             if len(found) != 1:
@@ -185,6 +190,16 @@ class SimulatedNetwork(Mailbox):
             self._pending.remove(envelope)
             if self.spec.network == "set" and "duplication" not in self.methods.driver.skip:
                 self._redeliveries.append(self._find_event(envelope, REDELIVERY))
+
+
+def _make_process(address: Any) -> Process:
+    """A process that the spec does not have. Raises DriverError."""
+    try:
+        hash(address)
+    except TypeError:
+        text = f"{show_plain(address)} cannot be an address"
+        raise DriverError(text, "use a string, a number or a tuple") from None
+    return Process(None, address)
 
 
 def _is_at(process: Process, address: Any) -> bool:

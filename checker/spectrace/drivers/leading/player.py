@@ -67,6 +67,7 @@ class SimulationPlayer(Player):
         self.counts = Counter[Signature]()
         self.handlers = graph.methods.list_handlers()
         self.used_handlers: set[str | None] = set()
+        self.undelivered: set[str] = set()
         self.has_held_time = False
         self.positions = [
             n for n, s in enumerate(graph.spec.signatures) if graph.methods.is_called(s)
@@ -153,6 +154,7 @@ class _SimulatedRun(Run):
             self._take(chosen, offer)
             self._observe()
             self.waiting = self.player.calls.follow(self.waiting, None)
+        self.player.undelivered |= self.network.undelivered
         requests = self.methods.requests
         if (
             requests

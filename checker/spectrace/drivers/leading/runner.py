@@ -118,6 +118,11 @@ class SimulationRunner(Runner):
             unused if player.counts[DELIVERY] else unused or self.graph.spec.messages
         ):
             yield NotChecked(Unchecked.ACTION, name, "no such message was delivered", remedy)
+        for name in sorted(player.undelivered):
+            reason = "it is sent but never delivered, since no process handles it"
+            yield NotChecked(
+                Unchecked.ACTION, f"on {name}", reason, "name it in `@on`", intended=True
+            )
         if player.has_held_time:
             reason = (
                 "after a crash or stop, time stood still for a timer that belongs to no process"

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from functools import cached_property
-from itertools import product
+from itertools import islice, product
 from math import prod
 from typing import Any
 
@@ -186,7 +186,9 @@ class ObservedSpec(ObservedModel):
         shapes = {name: self.spec.find_shape(t) for name, t in type_of.items()}
         scope = EvaluationScope(self.larger.instance, self.larger.pad(state))
         for values in product(*map(types.values, params.values())):
-            for env, unobserved in _run(body, dict(zip(type_of, values)), scope, frozenset()):
+            for env, unobserved in _run(
+                body, dict(zip(type_of, values)), scope, choices, frozenset()
+            ):
                 named = {ir.base_name(n): Argument(env[n], shapes[n]) for n in shapes if n in env}
                 yield Enabled(named, unobserved)
                 if not choices:
@@ -200,7 +202,11 @@ def _cut_after_guards(body: Body) -> Body:
 
 
 def _run(
-    body: Body, env: Env, scope: EvaluationScope, unobserved: frozenset[str]
+    body: Body,
+    env: Env,
+    scope: EvaluationScope,
+    choices: Collection[str],
+    unobserved: frozenset[str],
 ) -> Iterator[tuple[Env, frozenset[str]]]:
     """Yields the bound names, and what the guards could not read, for each way through a body."""
 
@@ -228,16 +234,22 @@ def _run(
                         truth, [s.then, s.orelse]
                     ):
                         yield from _run(
-                            _cut_after_guards(branch + body[after:]), env, scope, unobserved
+                            _cut_after_guards(branch + body[after:]),
+                            env,
+                            scope,
+                            choices,
+                            unobserved,
                         )
                     return
                 case ir.Choose():
                     domain = try_evaluating(s.domain, None)
-                    if domain is None and types.card(s.type) > MAX_ARGUMENTS:
+                    is_large = domain is None and types.card(s.type) > MAX_ARGUMENTS
+                    if is_large and ir.base_name(s.name) not in choices:
                         continue
                     rest = (ir.Require(s.where), *body[after:])
-                    for x in types.values(s.type) if domain is None else sort_elements(domain):
-                        yield from _run(rest, {**env, s.name: x}, scope, unobserved)
+                    values = types.values(s.type) if domain is None else sort_elements(domain)
+                    for x in islice(values, MAX_ARGUMENTS if is_large else None):
+                        yield from _run(rest, {**env, s.name: x}, scope, choices, unobserved)
                     return
         yield env, unobserved
 

@@ -1,8 +1,9 @@
 r"""Implements `ObservedModel` (observed.py) for a TLA+ module.
 
-The guards of an action are the formulas without primes on the ways from `Next` through it. In
+The guards of an action are the formulas on the ways from `Next` through it. In
 `\E n \in Node : up[n] /\ Send(n)`, they are `up[n]` and those of `Send`. A formula counts as true
-if it has primes, or reads a variable that is not observed.
+if it reads a variable that is not observed. An assignment is evaluated only if it can disable the
+action, as in `x' = x - 1 /\ x' >= 0`.
 """
 
 from __future__ import annotations
@@ -92,10 +93,9 @@ class ObservedTla(ObservedModel):
 
         def try_evaluating(term: Term) -> Value:
             nonlocal unobserved
-            if term.level is Level.ACTION:
-                return None
             if missing := term.free - env.keys():
-                unobserved |= _name_variables(missing)
+                if term.level is not Level.ACTION:
+                    unobserved |= _name_variables(missing)
                 return None
             return self._evaluator.evaluate(term, bound=env)
 
@@ -111,7 +111,8 @@ class ObservedTla(ObservedModel):
                     for _, unread in islice(self._solve([*parts, *rest], env, name, unobserved), 1):
                         yield list(map(try_evaluating, term.operands[1:])), unread
                 return
-            if term.level is not Level.ACTION and (truth := try_evaluating(term)) is not None:
+            is_test = term.level is not Level.ACTION or not parts
+            if is_test and (truth := try_evaluating(term)) is not None:
                 ways = [([], env)] if truth else []
             elif term.kind is Kind.OR:
                 ways = [([part], env) for part in parts]
@@ -124,8 +125,27 @@ class ObservedTla(ObservedModel):
                 and (domain := try_evaluating(term.operands[0])) is not None
             ):
                 ways = [(parts, {**env, term.data: x}) for x in self._evaluator.elements(domain)]
+            elif (
+                term.kind is Kind.FORALL
+                and (domain := try_evaluating(term.operands[0])) is not None
+            ):
+                cases = ({**env, term.data: x} for x in self._evaluator.elements(domain))
+                if not all(any(self._solve(term.operands[1:], x, name, unobserved)) for x in cases):
+                    return
+            elif (
+                _can_disable(term, rest) and (given := try_evaluating(term.operands[1])) is not None
+            ):
+                values = self._evaluator.elements(given) if term.kind is Kind.IN else [given]
+                ways = [([], {**env, term.operands[0]: x}) for x in values]
             for chosen, inner in ways:
                 yield from self._solve([*chosen, *rest], inner, name, unobserved)
+
+
+def _can_disable(term: Term, rest: Sequence[Term]) -> bool:
+    """Is this an assignment from a set, which may be empty, or one that a later formula reads?"""
+    if term.kind not in (Kind.EQUAL, Kind.IN) or term.operands[0].kind is not Kind.NEXT:
+        return False
+    return term.kind is Kind.IN or any(term.operands[0] in later.free for later in rest)
 
 
 def _name_variables(terms: Collection[Term]) -> set[str]:
