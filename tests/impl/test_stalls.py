@@ -120,6 +120,25 @@ def test_a_server_outside_the_configuration_of_pacifica_catches_up():
 
 
 @pytest.mark.slow
+def test_followers_that_never_learn_of_a_commit_are_no_backups(tmp_path):
+    spec = tmp_path / "raft.spec"
+    for file in spec, spec.with_suffix(".run.toml"):
+        text = (SPECS / "raft" / file.name).read_text()
+        file.write_text(text.replace("min(leaderCommit, lastNew)", "0"))
+    run = spectrace.run(spec, nodes=3, clients=1, duration=1, seed=1, check=False)
+    assert len(run.progress.stalls) == 2
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("instance", ["no_disk", "small"])
+def test_blocking_may_depend_on_a_parameter(instance):
+    options = {"clients": 2, "faults": "crash=0.3", "duration": 2, "seed": 1, "check": False}
+    run = spectrace.run("viewstamped_replication", instance=instance, **options)
+    assert bool(run.plan.protocol.may_block) == bool(run.progress.stalls) == (instance == "no_disk")
+    assert "stalled" not in str(run)
+
+
+@pytest.mark.slow
 def test_a_replica_has_to_catch_up():
     options = {"nodes": 3, "clients": 1, "faults": "loss", "duration": 2, "check": False}
     stalls = spectrace.run("multi_paxos", sizes={"asks": False}, **options).progress.stalls

@@ -108,7 +108,6 @@ class RunFile:
             "cumulative": settings.names("cumulative", model.messages, "message"),
             "together": settings.names("peers", model.processes, "process"),
             "instead": settings.get("instead", str),
-            "may_block": settings.get("may_block", str),
             "clients": settings.name("client_count", [*model.sorts, *model.params], "size"),
             "replaces_leader": settings.names("replaces_leader", self.actions, "action"),
             "one_machine": settings.names("one_machine", model.processes, "process"),
@@ -151,6 +150,7 @@ class RunFile:
             protocol,
             timers=protocol.timers | own_timers,
             interface=interface,
+            may_block=self._read_may_block(nodes),
             leads=leads or protocol.leads,
             service=self._read_service(nodes, leads) or protocol.service,
             operations=self._read_operations(nodes) or protocol.operations,
@@ -362,6 +362,14 @@ class RunFile:
             begins or (*process.spontaneous, *handlers),
             lambda state: value(state) or None,
         )
+
+    def _read_may_block(self, nodes: CompiledProcesses) -> str | None:
+        """The reason, or from a table of them by parameter, that of one which is switched on."""
+        if not isinstance(self.settings.data.get("may_block"), dict):
+            return self.settings.get("may_block", str) or None
+        table = self.settings.table("may_block", self.model.params, "parameter")
+        reasons = {name: table.get(name, str) for name in table.data}
+        return next((x for name, x in reasons.items() if nodes.instance.sizes.get(name)), None)
 
     def _read_leads(self, nodes: CompiledProcesses) -> Condition | None:
         """[leads], or else `leads()`, as a condition for the nodes of any process."""

@@ -118,11 +118,17 @@ class Recovery:
                     )
 
         # In some protocols only a fixed primary executes, and the others just keep copies.
-        silent = [name for name in executed if self.cluster.nodes[name].served_at is None]
-        if len(silent) == len(executed) - 1:
-            self.backups = silent
+        active = [name for name in executed if self.cluster.nodes[name].served_at is not None]
+        if len(active) == 1 and self._leads_from_start(active[0]):
+            self.backups = [name for name in executed if name not in active]
             return []
         return self._wait(list_goals)
+
+    def _leads_from_start(self, name: str) -> bool:
+        node = self.cluster.nodes[name]
+        service = self.protocol.service
+        assert service and node.replica
+        return node.replica.accepts and service.ready(node.initial, node.address.identity)
 
     # a spec's own requests
 
