@@ -27,7 +27,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 from spectrace import compat
-from spectrace.core.base import RESULT_OBSERVERS
+from spectrace.core.base import RESULT_OBSERVERS, STRICT_TESTS
 
 if TYPE_CHECKING:
     from spectrace.core.base.command_result import CommandResult
@@ -298,7 +298,9 @@ def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
     _RUNNING[item] = results = _Results(is_strict)
     is_wanted = is_strict or config.getini("spectrace_summary")
     RESULT_OBSERVERS.append(results.add if is_wanted else lambda *_: None)
+    STRICT_TESTS.append(is_strict)
     yield
+    STRICT_TESTS.pop()
     RESULT_OBSERVERS.pop()
     del _RUNNING[item]
 

@@ -242,3 +242,18 @@ def test_a_strict_session_fails_what_is_not_intended(gaps: pytest.Pytester, flag
     passed, _, failed = gaps.inline_run("test_gaps.py", *flags).listoutcomes()
     assert {report.head_line for report in passed} == {"test_lenient", "test_declared", "test_read"}
     assert len(failed) == 4
+
+
+LONG_RACE = """
+from spectrace.races.memory import tracer
+
+def test_race(spectrace, monkeypatch):
+    monkeypatch.setattr(tracer, "RECORDED_ACCESSES", 0)
+    spectrace.race(lambda: {"a": 1}, lambda x: x.get("a"), dict.clear, saved=False)
+"""
+
+
+@pytest.mark.slow
+def test_a_strict_session_lets_a_race_record_all_that_it_needs(project: pytest.Pytester) -> None:
+    project.makepyfile(test_race=LONG_RACE)
+    project.runpytest_subprocess("test_race.py", "--spectrace-strict").assert_outcomes(passed=1)

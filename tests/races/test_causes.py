@@ -10,6 +10,7 @@ from unittest.mock import MagicMock, Mock, create_autospec
 import pytest
 
 import spectrace
+from spectrace.drivers.runner import Stopwatch
 
 race = functools.partial(spectrace.race, saved=False, strict=True)
 
@@ -105,3 +106,12 @@ def test_a_lazy_object_reaches_the_calls_untouched():
         __class__ = property(lambda self: self.load() or dict)
 
     assert race(Settings, Settings.load, Settings.load, observe=lambda x: x.loads).exit == 14
+
+
+def test_no_cause_is_sought_after_the_time_limit(monkeypatch):
+    def add(counts):
+        counts[0] += 1
+
+    monkeypatch.setattr(Stopwatch, "has_run_out", lambda self: "search" in self._seconds)
+    result = race(lambda: [0], add, add, observe=list)
+    assert (result.verdict, result.cause) == ("reject", None)

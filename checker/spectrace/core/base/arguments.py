@@ -29,7 +29,7 @@ from typing import (
     get_origin,
 )
 
-from spectrace.core.base import RESULT_OBSERVERS
+from spectrace.core.base import RESULT_OBSERVERS, STRICT_TESTS
 from spectrace.core.base.exits import UsageError, system_error
 from spectrace.core.base.field_tables import read_fields
 from spectrace.core.base.parameters import REQUIRED, Parameters, SpelledOut
@@ -58,6 +58,11 @@ def suggest_name(name: str, known: Iterable[str]) -> str | None:
 
 
 # ── types ──
+
+
+def is_strict_test() -> bool:
+    """Is this call made by a test under `pytest --spectrace-strict`?"""
+    return any(STRICT_TESTS[-1:])
 
 
 def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:

@@ -106,7 +106,7 @@ def race(
         options = DriveOptions(seed, 0, 0, False, 0, time_limit, shrink)
         runner = RaceRunner(searcher.player, options, started, len(calls), schedules, searcher)
         runner.result.has_invariant = invariant is not None
-        runner.is_strict = strict
+        runner.is_strict = strict or arguments.is_strict_test()
         runner.progress = progress or print_progress
         runner.search(store)
         return runner.result

@@ -151,7 +151,9 @@ class RaceRunner(ConcurrentRunner):
             self.result.cause = find_cause(run, self._replay)
 
     def _replay(self, scenario: Scenario, forced: Mapping[Point, int]) -> Run:
-        """Raises TimeoutError if the run hangs, or has no verdict for another reason."""
+        """Raises TimeoutError after the time limit, or if the run has no verdict, as in a hang."""
+        if self._stopwatch.has_run_out():
+            raise TimeoutError
         run = self.searcher.repeat_recorded(scenario, forced)
         if run.is_hanging or not (run.error or run.order):
             raise TimeoutError
