@@ -10,6 +10,7 @@ from tiers import long
 
 import spectrace
 from spectrace.core.base.errors import AuditError
+from spectrace.core.interface.runtime import TimeLimitExceeded
 from spectrace.histories import choice
 from spectrace.histories.objects import linearize, plain_register, quick_search
 from spectrace.histories.objects.decided import CollectionCall, NotLinearizable
@@ -175,6 +176,29 @@ def test_the_audit_stops_a_wrong_quick_search(check, monkeypatch):
         check([OVERLAPPING[0], OVERLAPPING[2]])
 
 
+@pytest.mark.parametrize("audit", [True, "full"])
+@pytest.mark.parametrize("domain", ["Ticket", "range(last, 1000000000)", "last..1000000000"])
+def test_the_audit_tries_only_the_logged_value_of_a_choice(domain, audit, check, tmp_path):
+    spec = tmp_path / "tickets.spec"
+    spec.write_text(
+        "type Ticket = 0..1000000000\nvar last: Ticket = 0\naction Draw\n"
+        f"    choose result in {domain} where result > last\n    last := result\n"
+    )
+    lines = [{"op": "draw", "result": n, "start": n, "end": n + 1} for n in (5, 70, 900)]
+    assert check(lines, spec, audit=audit).audit.complete
+
+
+@pytest.mark.parametrize(("cause", "code"), [(TimeLimitExceeded, 0), (KeyboardInterrupt, 130)])
+def test_an_audit_that_is_ended_leaves_a_report(cause, code, check, monkeypatch):
+    def end(*_):
+        raise cause
+
+    monkeypatch.setattr(TypedObject, "interpret", end)
+    result = check(OVERLAPPING)
+    assert result.exit == code
+    assert ("interrupted" if code else "audited: 0 of 3") in str(result)
+
+
 @pytest.mark.parametrize("least", [0, 1000])
 def test_the_explanation_is_the_order(least, check, monkeypatch, tmp_path):
     monkeypatch.setattr(quick_search, "MIN_OPERATIONS", least)
@@ -186,7 +210,10 @@ def test_the_explanation_is_the_order(least, check, monkeypatch, tmp_path):
 
 def test_the_search_ends_before_the_memory_does(check, monkeypatch):
     monkeypatch.setattr(linearize, "MEMORY_INTERVAL", 1)
-    monkeypatch.setattr(linearize, "available_memory", lambda: 0)
+    monkeypatch.setattr(linearize, "memory_in_use", lambda: 9 << 30)  # by the calling program
+    monkeypatch.setattr(linearize, "available_memory", lambda: 7 << 30)
+    assert check(OVERLAPPING).verdict == "accept"
+    monkeypatch.setattr(linearize, "memory_in_use", iter([1 << 30, 9 << 30]).__next__)
     result = check(OVERLAPPING)
     assert result.exit == 20 and "memory" in result.reason
 

@@ -190,7 +190,12 @@ def linearizable(
 
     result = _judge_absent_replies(judge, set(map(str, null_reply)))
     if isinstance(result, HistoryResult) and result.verdict == "accept":
-        result.audit = audit_history(result, budget) if budget else None
+        try:
+            result.audit = audit_history(result, budget, deadline) if budget else None
+        except KeyboardInterrupt:
+            result.verdict = "inconclusive"
+            result.reason = "interrupted"
+            return result
         result.explanation = result.list_order() if explain else None
         if output is not None:
             spec_files.write(Path(output), json_text(result.itf()) + "\n")

@@ -12,9 +12,17 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Iterator
 from contextlib import suppress
+from math import inf
 from typing import Any
 
-from spectrace.core.interface.runtime import Budget, Meter, WorkLimitExceeded, report_bug
+from spectrace.core.interface.runtime import (
+    Budget,
+    Meter,
+    TimeLimitExceeded,
+    WorkLimitExceeded,
+    enforce_deadline,
+    report_bug,
+)
 from spectrace.histories.objects import results
 from spectrace.histories.objects.decided import CollectionCall, DecidedKey
 from spectrace.histories.objects.fields import possible_actions
@@ -25,24 +33,25 @@ from spectrace.histories.objects.spec_object import SpecObject
 from spectrace.histories.objects.store import StoreObject
 from spectrace.histories.result import HistoryResult
 from spectrace.logs.events.expressions import MISSING
-from spectrace.logs.validation.audit import LogAudit
+from spectrace.logs.validation.audit import MAX_UNITS, LogAudit
 
 SECONDS_PER_OPERATION = 1e-4  # an estimate for the search, from which the budget follows
 UNITS_PER_OPERATION = 30
 
 
-def audit_history(result: HistoryResult, budget: Budget) -> LogAudit:
+def audit_history(result: HistoryResult, budget: Budget, deadline: float | None) -> LogAudit:
     """Returns how many of the answered operations were replayed. Raises AuditError."""
     operations = result.history.operations
     replayed = 0
     meter = Meter(budget.units(SECONDS_PER_OPERATION * len(operations)))
-    for key, part in result.all_parts.items():
-        order = result.find_order(key)
-        _check_order(part.operations, order)
-        with suppress(WorkLimitExceeded), meter.running():
-            for operation, fits in zip(order, _replay(result, part, order, meter), strict=True):
-                _require(fits, operation, "cannot have its result at its place in the order")
-                replayed += operation.known
+    with suppress(TimeLimitExceeded), enforce_deadline(deadline):
+        for key, part in result.all_parts.items():
+            order = result.find_order(key)
+            _check_order(part.operations, order)
+            with suppress(WorkLimitExceeded):
+                for operation, fits in zip(order, _replay(result, part, order, meter), strict=True):
+                    _require(fits, operation, "cannot have its result at its place in the order")
+                    replayed += operation.known
     total = len(operations) - result.history.unknown
     return LogAudit(replayed, total, replayed == total, replayed == total, [])
 
@@ -86,7 +95,14 @@ def _replay_spec(
     for operation in order:
         meter.spend(UNITS_PER_OPERATION * len(states))
         call = obj.read_call(operation)
-        after = [step.state for state in states for step in obj.interpret(state, *call)]
+        # Even `--audit full` cannot try a billion values of a choice that was not logged.
+        own = Meter(min(meter.limit - meter.spent, MAX_UNITS))
+        try:
+            with own.running():
+                after = [step.state for state in states for step in obj.interpret(state, *call)]
+        finally:
+            meter.spent += own.spent
+            own.limit = inf  # the evaluator of TLA+ keeps its last meter
         distinct = {tuple(s[n] for n in obj.shown): s for s in after if s is not None}
         states = list(distinct.values())
         yield bool(states)

@@ -326,6 +326,7 @@ class Subhistory:
         `without`: the index of an operation to leave out, or -1.
         """
         result = LinearizationResult("reject", 0, seen=[{} for _ in range(until)])
+        first_in_use = 0  # the memory of the program that has called it does not count
         while stack:
             row = stack.pop()
             level, (applied, free, used), state, link, before, unanswered = row
@@ -353,7 +354,9 @@ class Subhistory:
                 continue
             result.configurations += 1
             if result.configurations % MEMORY_INTERVAL == 0:
-                result.lacks_memory = available_memory() < memory_in_use()
+                in_use = memory_in_use()
+                first_in_use = first_in_use or in_use
+                result.lacks_memory = available_memory() <= in_use - first_in_use
             if result.configurations > limit or result.lacks_memory:
                 result.verdict = "inconclusive"
                 return result

@@ -25,7 +25,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
@@ -193,13 +192,9 @@ class TypedObject(SpecObject):
         return self.overwriting[action.name]
 
     def interpret(self, state: State, action: Action, given: dict[str, Value]) -> Iterable[Step]:
-        # The interpreter would try all values of each parameter, so the given ones become `let`s.
-        origin = action.origin
-        known = {name: t for name, t in origin.params if ir.base_name(name) in given}
-        lets = [ir.LetStmt(n, ir.Const(t, given[ir.base_name(n)])) for n, t in known.items()]
-        params = tuple((name, t) for name, t in origin.params if name not in known)
-        applied = replace(origin, params=params, body=(*lets, *origin.body))
-        return self._reference.steps(state, Action(action.name, (), {}, origin=applied), given)
+        if action.origin.receive:
+            return self._reference.steps(state, action, given)
+        return self._reference.call(state, action, given)
 
     @cached_property
     def _reference(self) -> SpecMachine:

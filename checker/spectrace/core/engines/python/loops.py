@@ -106,7 +106,7 @@ class DomainWriter:
         allow_repeats: an element may occur several times.
         lazily: the caller takes only the elements that it needs, so the domain may be huge.
         """
-        match e:
+        match to_half_open(e):
             case ir.Const(value=value):
                 if not value:
                     return "()", True

@@ -36,6 +36,7 @@ from spectrace.core.spec.semantics.interpreter import (
     ActionOutcome,
     EvaluationError,
     EvaluationScope,
+    call_action,
     evaluate,
     replay,
     successors,
@@ -115,6 +116,12 @@ class SpecMachine(StateMachine):
                     error = self.convert_error(outcome.fault) if outcome.fault else None
                     messages = outcome.received, outcome.sent
                     yield Step(each, outcome.choices, outcome.state, error, *messages)
+
+    def call(self, state: State, action: Action, arguments: dict[str, Value]) -> Iterator[Step]:
+        """The results of an action that is no handler, even if its arguments have huge types."""
+        for outcome in call_action(self.instance, action.origin, state, arguments):
+            error = self.convert_error(outcome.fault) if outcome.fault else None
+            yield Step(action, (), outcome.state, error)
 
     def replay(self, state: State, step: Step, arguments: Mapping[str, Value]) -> State | None:
         """Takes the step of another engine again, and returns the state after it.

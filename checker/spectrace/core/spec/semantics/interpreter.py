@@ -36,6 +36,7 @@ from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
 State = dict[str, Value]
 Env = dict[str, Value]
 CHOSEN = "#chosen"  # in the `env` of `replay`: the choices that the step has to make
+GIVEN = "#given"  # in the `env` of `call_action`: the values of some choices, by their base names
 
 FRAMES_PER_CALL = 100  # the nested calls of Python that one call of a definition may take
 
@@ -365,6 +366,16 @@ def successors(instance: Instance, action: Transition, state: State) -> Iterator
             yield from _receive(action, message, env, scope, tuple(env.items()))
 
 
+def call_action(
+    instance: Instance, action: Transition, state: State, given: Env
+) -> Iterator[ActionOutcome]:
+    """Yields the `successors` with these parameters and choices, without trying other values."""
+    scope = EvaluationScope(instance, state)
+    known = {x: given[ir.base_name(x)] for x, _ in action.params if ir.base_name(x) in given}
+    for others in _assignments(tuple(x for x in action.params if x[0] not in known)):
+        yield from _run(action.body, {**known, **others, GIVEN: given}, scope, ActionOutcome(state))
+
+
 def replay(
     instance: Instance,
     action: Transition,
@@ -500,6 +511,9 @@ def _choose(
     if CHOSEN in env:
         given = env[CHOSEN][len(so_far.choices) :][:1]
         elements = [x for _, x in given if _is_element(x, s.domain, env, scope)]
+    elif GIVEN in env and (name := ir.base_name(s.name)) in env[GIVEN]:
+        x = env[GIVEN][name]
+        elements = [x] if _is_element(x, s.domain, env, scope) else []
     else:
         elements = sort_elements(evaluate(s.domain, env, scope))
     for x in elements:
@@ -510,10 +524,13 @@ def _choose(
 
 
 def _is_element(x: Value, domain: ir.Expr, env: Env, scope: EvaluationScope) -> bool:
-    """Tests for membership, without listing all values of a type or all subsets."""
+    """Tests for membership, without listing a type, a range or all subsets."""
     match domain:
         case Apply(op="all"):
             return types.is_member(x, domain.attr)
+        case Apply(op="range" | "span"):
+            start, end = (evaluate(bound, env, scope) for bound in domain.args)
+            return bool(start <= x < end if domain.op == "range" else start <= x <= end)
         case Apply(op="subsets"):
             return all(_is_element(item, domain.args[0], env, scope) for item in x)
     return x in evaluate(domain, env, scope)
