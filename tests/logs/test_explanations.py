@@ -140,15 +140,37 @@ def test_only_a_stricter_network_can_hide_a_rejection(network, code):
 def test_a_temporal_property_that_a_log_can_violate_needs_a_declaration():
     Path("Loans.cfg").write_text(f"{CONFIG} PROPERTY Back Stays")
     assert list_open(validate("Loans.tla", LINES[:1], LEND)) == ["property Stays"]
+    Path("loans.spec").write_text(f"{SPEC}recoverable AllIn: forall b: Book. out[b] == 0")
+    assert list_open(validate("loans.spec", LINES[:1], LEND)) == ["property AllIn"]
 
 
 @pytest.mark.parametrize(
-    ("ignore", "listed"), [("ev == 'x'", []), ("not has(days)", ["rule Return"])]
+    ("ignore", "listed"),
+    [
+        ("ev == 'x'", []),
+        ("ev in ['x', 'y']", []),
+        ("not has(days)", ["rule Return"]),
+        ("has(ev)", ["rule Return"]),
+        ("level == 'debug'", ["rule Return"]),
+    ],
 )
 def test_an_unused_rule_needs_a_declaration_if_its_lines_may_be_swallowed(ignore, listed):
     rules = LEND.replace("}]", """}, { when = "ev == 'back'", do = "Return" }]""")
-    result = validate("loans.spec", [LINES[0], {"ev": "x"}], f'{rules}ignore = ["{ignore}"]')
+    result = validate(
+        "loans.spec", [LINES[0], {"ev": "x", "level": "debug"}], f'{rules}ignore = ["{ignore}"]'
+    )
     assert list_open(result) == listed
+
+
+def test_a_rule_behind_a_wider_one_needs_a_declaration():
+    rules = LEND.replace("}]", '}, { when = "days > 0", do = "Return" }]')
+    assert list_open(validate("loans.spec", LINES[:1], rules)) == ["rule Return"]
+
+
+def test_lines_that_are_grouped_with_a_header_need_a_rule():
+    lines = [{"i": 1, "ev": "meta", "nodes": []}, {"book": "emma"}, LINES[0]]
+    with pytest.raises(UsageError, match="log:1-2: no"):
+        validate("loans.spec", lines, LEND + 'group.begin = "has(i) or has(days)"')
 
 
 @pytest.mark.parametrize(

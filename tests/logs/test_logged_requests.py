@@ -121,6 +121,14 @@ def test_a_call_without_a_reply_is_kept_for_a_step_that_needs_it(validate):
         assert validate(log).verdict == verdict
 
 
+def test_requests_that_match_no_line_need_a_declaration(validate):
+    binding = 'ignore = ["has(id)"]\n' + BINDING.replace("e == 'get'", "e == 'Get'")
+    entries = validate("get 1, ok 1 a", binding).not_checked
+    assert any(
+        x.title.startswith("rule ") and "get" in x.subject and not x.intended for x in entries
+    )
+
+
 def test_lines_can_be_ignored_beside_requests(validate):
     binding = "ignore = [\"e == 'noise'\"]\n" + BINDING
     assert validate(f"noise, {RIGHT}", binding).verdict == "accept"

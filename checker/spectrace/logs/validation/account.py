@@ -70,8 +70,6 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
         if result.verdict == "accept":  # otherwise the rest of the log may have used them
             entries += [*_list_arguments(result), *_list_rules(result), *_list_clock(result)]
             entries += [*_list_steps(result), *result.validation.list_doubts(result.search)]
-    if not _may_swallow_lines(result):
-        entries = [replace(x, intended=True) if x.kind is Unchecked.RULE else x for x in entries]
     declared = [*result.binding.not_checked, *result.validation.instance.intended]
     # Bindings for earlier releases declare a single comparison as `rule TEXT`, so that also
     # declares `comparison TEXT`.
@@ -89,16 +87,43 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
     return entries
 
 
-def _may_swallow_lines(result: LogResult) -> bool:
-    """Could the lines of an unused rule have passed under another name?
+def _may_lose_lines(rules: BindingRules, unused: EventRule) -> bool:
+    """Could the lines of an unused rule have passed unnoticed, if its condition has a mistake?
 
-    They would be an error, unless a condition such as `ev not in KNOWN` takes whatever is left.
+    They are an error, unless another condition takes them. `ev == 'pay'` does not take those meant
+    for `ev == 'refnud'`, but `ev != 'pay'` does, and so may `level == 'debug'` in `ignore`.
     """
-    kinds = [kind for kind in result.rules.kinds if kind.rule in result.binding.event]
-    if all(kind.seen for kind in kinds):
-        return False
-    used = [*result.rules.ignored, *(kind.rule.when for kind in kinds if kind.seen)]
-    return any(all(map(_is_negative, _list_conjuncts(text).values())) for text in used)
+    fields = rules.reader.list_fields(unused.rule.when)
+    used = [
+        kind.rule.when for kind in rules.kinds if kind.seen and kind.rule in rules.binding.event
+    ]
+    for text in (*rules.ignored, *used):
+        is_general = all(map(_is_negative, _list_conjuncts(text).values()))
+        is_related = text in rules.ignores_events or fields & rules.reader.list_fields(text)
+        if is_general or (is_related and not _are_exclusive(text, unused.rule.when)):
+            return True
+    return False
+
+
+def _are_exclusive(one: str, other: str) -> bool:
+    """Do two conditions plainly require different values of some expression?"""
+    first = dict(map(_find_required, _list_conjuncts(one).values()))
+    second = dict(map(_find_required, _list_conjuncts(other).values()))
+    return any(first[text].isdisjoint(second[text]) for text in first.keys() & second.keys())
+
+
+def _find_required(condition: ast.expr) -> tuple[str, set[object]]:
+    """An expression, and those of its values for which a condition is true."""
+    match condition:
+        case ast.Compare(left, [ast.Eq()], [ast.Constant(value)]):
+            return ast.unparse(left), {value}
+        case ast.Compare(left, [ast.In()], [ast.List(items) | ast.Tuple(items) | ast.Set(items)]):
+            values = [item.value for item in items if isinstance(item, ast.Constant)]
+            if len(values) == len(items):
+                return ast.unparse(left), set(values)
+        case ast.UnaryOp(ast.Not(), operand):
+            return f"bool({ast.unparse(operand)})", {False}
+    return f"bool({ast.unparse(condition)})", {True}
 
 
 def _is_negative(condition: ast.expr) -> bool:
@@ -331,7 +356,8 @@ def _list_steps(result: LogResult) -> Iterator[NotChecked]:
         untaken = (call.text.partition("(")[0].strip() for call in calls if call.text not in taken)
         for title in dict.fromkeys(untaken):
             subject = f"{title} of {rule.brief_title}"
-            yield NotChecked(Unchecked.RULE, subject, "no line takes this step", remedy, place)
+            reason = "no line takes this step"
+            yield NotChecked(Unchecked.RULE, subject, reason, remedy, place, intended=True)
         # With `per`, which checks the identities of a sort one by one, equal events are explained
         # only once. So the counts would be wrong.
         idle = rule.seen - rule.with_optional_steps
@@ -376,7 +402,8 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
                 is_named = f"rule {subject}" in binding.not_checked  # so its author has seen it
                 supply(subject, reason, at, kind=Unchecked.RULE if is_named else Unchecked.EVENT)
             else:
-                supply(subject, "no line matches it", at, kind=Unchecked.RULE)
+                is_spare = not _may_lose_lines(result.rules, kind)
+                supply(subject, "no line matches it", at, kind=Unchecked.RULE, intended=is_spare)
         # Several rules may have the same comparison. It is "never compared" only if none of them
         # has used it. If another has, this rule gets an entry of its own where `_lacks` says so.
         for comparison in (*kind.before, *kind.after) if kind.seen else ():

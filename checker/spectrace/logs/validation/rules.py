@@ -263,6 +263,9 @@ class BindingRules:
         # For each condition of `ignore`, the fields that it reads and that no ignored line has had.
         # They may be misspelt.
         self.absent = {text: self.reader.list_fields(text) for text in binding.ignore}
+        # Those that have dropped a line with a field by which rules are chosen, unlike a header.
+        self.ignores_events: set[str] = set()
+        self._selecting = {x for rule in binding.event for x in self.reader.list_fields(rule.when)}
         # the top-level [before] and [after], which apply to every rule that does not opt out
         self.general = self._comparisons(binding.before), self._comparisons(binding.after)
         self.kinds = [self._kind(r) for r in binding.event]
@@ -392,11 +395,14 @@ class BindingRules:
             if when(e.data):
                 self._note_ignored(e, text)
                 return None
+        if e.lines[-1].is_header and len(e.lines) == 1:  # it needs no rule, but may have one
+            explicit = (k for k in self._declared if k.rule.when != "true")
+            return next((k for k in explicit if k.when(e.data)), None)
         self.used_files.add(e.lines[0].file)
         for k in self._declared:
             if k.when(e.data):
-                return None if k.rule.when == "true" and e.lines[0].is_header else k
-        return None if e.lines[0].is_header else self._find_other_rule(e)
+                return k
+        return self._find_other_rule(e)
 
     def _note_ignored(self, e: LogEvent, condition: str) -> None:
         """Counts an ignored event, and tells each rule that it would have matched what dropped it.
@@ -407,6 +413,9 @@ class BindingRules:
         self.ignored[condition] += len(e.lines)
         for names in filter(None, self.absent.values()):
             names.difference_update(list_keys(e.data))
+        is_undecided = self._unmatched and condition not in self.ignores_events
+        if is_undecided and not self._selecting.isdisjoint(list_keys(e.data)):
+            self.ignores_events.add(condition)
         for rule, when in self._unmatched:
             if rule.seen or when(e.data):
                 rule.ignored_by = condition
