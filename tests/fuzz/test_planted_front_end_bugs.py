@@ -11,7 +11,7 @@ from spectrace.core.spec.language.actions import sums
 from spectrace.core.spec.language.rules import indexing
 from spectrace.core.spec.typed import ir
 
-SEEDS = range(30_000, 32_500)
+SEEDS = range(40_000, 42_500)
 
 
 def fit_with_to_the_inferred_type(monkeypatch):

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator
 
 from oracle.model import ProgramCounter
 from oracle.syntax import Node
-from oracle.values import Member
+from oracle.values import Invalid, Member
 
 
 def list_steps(stages: list[Node], after: list[Node]) -> Iterator[tuple[Node, list[Node]]]:
@@ -29,6 +29,7 @@ def list_steps(stages: list[Node], after: list[Node]) -> Iterator[tuple[Node, li
 
 def find_next(counter: ProgramCounter, stages: list[Node], evaluate: Callable) -> Member:
     """The value of the program counter before these stages."""
+    entered = set()
     while stages:
         stage, *stages = stages
         match stage:
@@ -40,6 +41,9 @@ def find_next(counter: ProgramCounter, stages: list[Node], evaluate: Callable) -
             case ("if", branches):
                 stages = next((body for test, body in branches if evaluate(test)), []) + stages
             case ("while", condition, body) if evaluate(condition):
+                if id(stage) in entered:
+                    raise Invalid("a `while` can repeat without a step")
+                entered.add(id(stage))
                 stages = [*body, ("repeat", stage), *stages]
             case ("repeat", loop):
                 stages = [loop, *stages]

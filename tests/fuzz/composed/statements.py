@@ -158,7 +158,7 @@ class Statements:
         for variable in candidates:
             scope = block.scope.without(variable)
             indexed = ("map", "seq") if variable in scope.owner.variables else ("map",)
-            if variable.shape[0] in indexed and self.chance(40):
+            if variable.shape[0] in indexed and self.chance(25):
                 block.assigned.add(variable)
                 return self._write_entries(variable, scope)
             if _get_innermost(variable.shape)[0] in ("int", "set"):
@@ -183,7 +183,9 @@ class Statements:
 
     def _accumulate(self, variable: Name, block: Block, sign: str) -> Line:
         """A loop that adds to numbers or sets. sign: the only one that it uses for sets."""
-        element = Name(self.fresh("e"), self.rng.choice([INT, INT, *SCALAR_KEYS]), exact=False)
+        element = Name(
+            self.fresh("e"), self.rng.choice([*[INT, SLOT] * 3, *SCALAR_KEYS]), exact=False
+        )
         domain = self.draw(("set", element.shape), block.scope, self.chance(50))
         inside = replace(block.nest(block.scope.plus(element)), loops=block.loops + 1)
         return Line(f"for {element.text} in {domain}", self._draw_updates(variable, inside, sign))
@@ -205,6 +207,8 @@ class Statements:
             elif is_nested:  # then a sum must go one way
                 lines.append(Line(f"{place} {sign} abs({value})"))
             else:
+                if self.chance(50):
+                    value = f"{value} if {self.draw(BOOL, block.scope, 0)} else -1"
                 lines.append(Line(f"{place} {self.rng.choice(['+=', '-='])} {value}"))
         if self.list_sendable(block.scope) and self.chance(20):
             lines.append(self.send(block))

@@ -14,7 +14,7 @@ from fuzz.tree import Line, Spec, together
 
 
 def draw_theme(rng: Random) -> type[Composer]:
-    return rng.choice([Composer, rng.choice(Composer.__subclasses__())])
+    return rng.choice([Composer, rng.choice([Loops, Loops, *Composer.__subclasses__()])])
 
 
 class Loops(Composer):
@@ -181,9 +181,9 @@ class Peers(Composer):
         shape = owner.variables[0].shape
         first, second = (Name(self.spec.fresh("p"), NODE) for _ in range(2))
         inside = Scope(owner, (), (Name("self", NODE), first))
-        body = write("`T` if `Node` == `Node` else `T`", inside, T=shape)
+        body = write(f"`T` if {first.text} == self else `T`", inside, T=shape)
         owner.line.body.append(Line(f"def {own}({first.text}: Node) = {body}"))
-        body = f"{own}(`Node`, `Node`)"
+        body = f"{own}({first.text}, {second.text})"
         if self.chance(60):
             body += f" if hops == 0 else {outer}(`Node`, `Node`, hops - 1)"
         head = f"def {outer}({first.text}: Node, {second.text}: Node, hops: Slot): `@T`"
@@ -292,6 +292,7 @@ class Steps(Composer):
                 return [Line(f"if {condition}", self._draw_stages(scope, depth - 1, jumps))]
             case "while":
                 rest = self._draw_stages(scope, depth - 1, ["break", "continue"])
+                condition = condition.replace("true", "(not false)")  # or there is no `Done`
                 return [Line(f"while {condition}", [self._draw_step(scope), *rest])]
             case "either":
                 second = [self._draw_step(scope), *self._draw_stages(scope, depth - 1, jumps)]
