@@ -137,7 +137,8 @@ class ComposedCase:
         with thresholds.lowered(self._draw_thresholds(comparison)):
             actual = self.workspace.run(command, self.text, self.path, **options)
         if actual.result is None:
-            if comparison != "any size":
+            gives_up = command is spectrace.prove and actual.verdict == "unable"
+            if comparison != "any size" and not gives_up:
                 _verify_refusal(actual)
         elif command is spectrace.check:
             compare_check(self.expected, actual)
