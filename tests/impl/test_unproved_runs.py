@@ -196,3 +196,11 @@ def test_a_comparison_without_any_reply_is_unknown(
     monkeypatch.setattr(sweep_kinds, "result_of", lambda *_: result)
     row = sweep_kinds._measure_comparison(Mock(), SweepRun("compare", "desk"))
     assert (row["verdict"], row["exit"] == 0) == (verdict, verdict != "unknown")
+
+
+def test_a_crash_at_the_end_of_a_run_is_not_denied(tmp_path: Path) -> None:
+    spec = tmp_path / "post.spec"
+    spec.write_text(POST.replace("Box = 1", "Box = 1, fault crash(Box) <= 1"))
+    result = spectrace.run(spec, faults={"crash": 0.01}, duration=0.05, seed=0)
+    [entry] = [x for x in result.not_checked if x.subject == "crash Box"]
+    assert entry.reason.endswith("no such node has restarted before the run ended")

@@ -74,7 +74,10 @@ def list_missing_faults(
         else:
             remedy = "leave it to `spectrace check`"
         name = f"{fault.kind} {fault.target}" if fault.target else fault.kind
-        reason = "the instance declares this fault, and the run has not had it"
+        missing = "the run has not had it"
+        if fault.kind == "crash" and "crash" in taken:
+            missing = "no such node has restarted before the run ended"
+        reason = f"the instance declares this fault, and {missing}"
         place = instance.model.place(fault)
         yield NotChecked(Unchecked.ACTION, name, reason, remedy, place, not is_requested)
 
