@@ -313,3 +313,21 @@ def test_warnings(check: Any, tmp_path: Path, capsys: pytest.CaptureFixture[str]
         assert warning in check(content).data()["warnings"][0]
     assert run(["linearizable", str(tmp_path / "h")]) == 0
     assert "not checked: event truncated" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(("added", "exit_code"), [([0, 1, 2], 0), (["a"], 0), ([1, 1], 20)])
+def test_an_echo_of_a_set_needs_a_declaration_only_if_it_may_be_a_count(
+    check: Any, added: list[Any], exit_code: int
+) -> None:
+    history = events(*[("add", x, x) for x in added], ("read", None, sorted(set(added))))
+    assert check(history, strict=True).exit == exit_code
+
+
+@pytest.mark.parametrize(("put", "get", "seen"), [("add", "read", [7]), ("enqueue", "dequeue", 7)])
+def test_the_failed_update_behind_an_unexpected_element_is_named(
+    check: Any, put: str, get: str, seen: Any
+) -> None:
+    history = events((put, 6, 6), (put, 7, 7), (get, None, seen), (put, 8, 8))
+    history[1]["type"] = history[3]["type"] = "fail"
+    because = check(history).witness.because
+    assert f"`{put}` at " in because and because.endswith("h:3 is logged as failed")

@@ -40,8 +40,14 @@ from spectrace.core.interface.reports import NotChecked, format_count, format_se
 from spectrace.histories.accounted import AccountedResult
 from spectrace.histories.objects import caveats
 from spectrace.histories.objects.decided import DecidedKey
+from spectrace.histories.objects.fields import possible_actions
 from spectrace.histories.objects.initial_values import InitialValues
-from spectrace.histories.objects.json_values import VALUE_ROWS, format_key, format_value
+from spectrace.histories.objects.json_values import (
+    VALUE_ROWS,
+    format_key,
+    format_value,
+    identity_name,
+)
 from spectrace.histories.objects.linearize import (
     LinearizationResult,
     OrderLink,
@@ -232,9 +238,19 @@ class HistoryResult(AccountedResult):
         witness.lost = items if violation.are_lost else []
         more = f" and {len(items) - MAX_NAMED:,} more" if len(items) > MAX_NAMED else ""
         witness.because = violation.because.format(", ".join(items[:MAX_NAMED]) + more)
+        if not violation.related:
+            witness.because += self._format_failed_update(violation.operation, items)
         related = [*violation.related[:CONCURRENT_ROWS], violation.operation]
         witness.related = [self._describe(part, operation) for operation in related]
         return witness
+
+    def _format_failed_update(self, observer: ClientOperation, items: list[str]) -> str:
+        """Names a failed call, if any, that may have inserted one of the items after all."""
+        for failed in self.history.aborted:
+            inserts = not {"add", "enqueue"}.isdisjoint(possible_actions(failed.f))
+            if inserts and failed.key == observer.key and identity_name(failed.given) in items:
+                return f"; `{failed.title}` at {failed.at.place} is logged as failed"
+        return ""
 
     def _search_witness(self, k: str) -> Witness:
         part = self.parts[k]

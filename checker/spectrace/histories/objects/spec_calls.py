@@ -88,6 +88,13 @@ class CallReader(ABC):
         # The names of the operations that state a result at least once. In a user's spec, a Boolean
         # result that another of their replies lacks is then an error.
         self.stating = {op.f for op in operations if op.known and not results.is_unstated(op)}
+        # The updates of the shipped set return 0 or 1, so any other `value` can only be an echo.
+        set_operations = operations if self.name == "element_set" else []
+        self.echoing = {
+            op.f
+            for op in set_operations
+            if op.known and op.answer not in (0, 1, "0", "1") and results.is_echo(op)
+        }
 
     @abstractmethod
     def read_value(self, t: Type, plain: Any) -> Value:
@@ -138,7 +145,9 @@ class CallReader(ABC):
             answer = self._decode_result(operation, action, bool(parameters))
             if answer is not MISSING:
                 values["result"] = self._read(operation, types["result"], answer)
-            elif operation.done is not operation.at:
+            elif operation.done is not operation.at and (
+                self.is_custom or operation.f not in self.echoing
+            ):
                 operation.is_echo_dropped = results.is_echo(operation) and operation.has_argument
         elif operation.known:
             results.check_acknowledged(operation, self.written)
