@@ -331,3 +331,8 @@ def test_the_failed_update_behind_an_unexpected_element_is_named(
     history[1]["type"] = history[3]["type"] = "fail"
     because = check(history).witness.because
     assert f"`{put}` at " in because and because.endswith("h:3 is logged as failed")
+
+
+def test_the_items_of_a_queue_are_shown_as_they_were_logged(check: Any) -> None:
+    history = events(("enqueue", 1, 1), ("enqueue", "a", "a"), ("dequeue", None, "a"))
+    assert check(history).witness.states == ['items = [1,"a"]']

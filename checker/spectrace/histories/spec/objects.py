@@ -280,6 +280,8 @@ class TypedObject(SpecObject):
                 + "}"
             )
         shown = self.plain.value(v)
+        if isinstance(v, tuple) and isinstance(shown, list) and not self.history.texts:
+            return f"[{','.join(map(self.value, v))}]"
         if self.history.texts and isinstance(shown, list):  # pieces of a text
             shown = value_text("".join(str(msgspec.json.decode(piece)) for piece in shown))
             if len(shown) > MAX_SHOWN:
