@@ -151,6 +151,27 @@ CASES: dict[str, tuple[list[str], str, Fault]] = {
         "violated",
         rule_returning("_can_compare", True),
     ),
+    "a global action changes the discard too": (
+        [
+            "message M",
+            process("A", SETS_A1, "on M; discard a3 and not a1; a2 := a3"),
+            B_SENDS,
+            "action Close\n    require b1\n    a3 := true",
+            "invariant I: not a2",
+        ],
+        "violated",
+        rule_returning("_can_compare", True),
+    ),
+    "a late discard hides a deadlock": (
+        [
+            "message M\ntype P = 0..1\nprocess P\n    var shut: bool = self == 1",
+            "    action Turn\n        require shut == (self == 1)\n        shut := not shut",
+            "    on M\n        discard shut\n        pass",
+            B_SENDS,
+        ],
+        "deadlock",
+        rule_returning("_can_compare", True),
+    ),
     "a discard may fail": (
         [
             "message M",

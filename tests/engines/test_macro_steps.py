@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from chatty_protocols import ProtocolWriter
+from fuzz.thresholds import memory_full_after
 from macro_steps import REDUCTION, always_macro_steps, bind_text, compare
 from shipped import load
 from tiers import chunks, long
@@ -79,7 +80,7 @@ def test_random_protocols(chunk: int) -> None:
     [
         ("two_phase_commit", {}),
         ("paxos", {"Acceptor": 2}),
-        ("primary_backup", {}),
+        ("primary_backup", {"Value": 1, "mortal": 1, "suspects": 1}),
         ("alternating_bit", {}),
         ("ben_or.spec", {"Process": 2, "t": 0}),
         ("cbcast.spec", {"Process": 2, "casts": 2}),
@@ -198,6 +199,14 @@ invariant Small: forall a: Node. x[a] < 20
 instance two: Node = 2
 """)
     assert (result.verdict, len(result.trace)) == ("violated", 20)
+
+
+@pytest.mark.slow(drafts=True)
+def test_a_search_from_disk(tmp_path: Path) -> None:
+    expected = count(check(ELECTION))
+    with always_macro_steps(), memory_full_after(2):
+        assert count(check(ELECTION, disk=tmp_path / "holds")) == expected
+        assert len(check(TIED, disk=tmp_path / "fails").trace) == 16
 
 
 NOISY = """protocol noisy

@@ -122,7 +122,10 @@ class ReducedSearch:
             ):
                 for name in self._run_briefly(single, WITNESS_STATES).witnesses:
                     self._witnesses[name] = single.witness(name)
-        return {name: len(exploration.witness(name)) for name in result.witnesses}
+        # From disk, a path takes as long as the search, which a limit or Ctrl-C has just ended.
+        is_late = exploration.disk_folder and result.verdict is Verdict.UNKNOWN
+        names = self._witnesses if is_late else result.witnesses
+        return {name: len(exploration.witness(name)) for name in names}
 
     @cached_property
     def _may_deadlock(self) -> bool:
