@@ -147,3 +147,9 @@ def test_a_recursive_call_after_the_check_of_a_step_property() -> None:
         terminal: true
     """
     assert spectrace.check(spec, engine="native", threads=1).distinct_states == 10
+
+
+def test_a_proof_for_any_size_names_the_key_that_it_refuses() -> None:
+    text = "var s: set[(int, int)] = {(1, 2)}\ninvariant I: max(s, key = lambda x: x[0]) in s\n"
+    with pytest.raises(UnsupportedError, match="`max` with a key"):
+        spectrace.prove(load(text), unbounded=True)

@@ -29,7 +29,7 @@ from spectrace.core.spec.typed.tree import Tree
 from spectrace.core.spec.typed.types import Type
 from spectrace.core.spec.typed.values import base_name as base_name
 
-TIE = "two elements have the same key, and a set has no order that could decide"
+TIE = "two elements of a set have the same key; extend the key, or pick one with `choose`"
 ENDLESS = "this definition calls itself without end"
 NETWORK_CAPACITY = "the capacity of the network"  # the target of a `Fit` that limits the network
 

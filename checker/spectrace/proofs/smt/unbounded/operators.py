@@ -187,7 +187,8 @@ class UnboundedOperators:
         """Returns the only element of a set. It has no term, so it is given by predicates."""
         if not types.is_scalar(e.type) or isinstance(e.type, types.Bool):
             hint = "in an action, choose it: `choose x in S where …`"
-            raise NotEncodable(f"a single element of a set of {types.show(e.type)}", hint)
+            what = "`min` or `max` with a key over" if e.attr == ir.TIE else "a single element of"
+            raise NotEncodable(f"{what} a set of {types.show(e.type)}", hint)
         sort = self.theory.sort(e.type)
         if not isinstance(e.type, types.Int):
             return Pick(sort, lambda x: self.theory.contains(s, Term(x)))

@@ -16,8 +16,10 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.actions.procedures import inline_procedure
+from spectrace.core.spec.language.hints import unwrap_hint
 from spectrace.core.spec.language.infer import Infer
 from spectrace.core.spec.language.names import Message, Procedure, SendSite, Variable
 from spectrace.core.spec.language.rules.indexing import report_not_indexable
@@ -176,8 +178,26 @@ class Statements:
         self.scope.ghosts = v.ghost
         value = self._value(stmt, v, path, t)
         self.scope.ghosts = before
+        *enclosing, _ = self._read_along(v, path, stmt.target.span)
+        options = [x for x in enclosing if isinstance(x.type, Option)]
+        may_move = any(v.key in self.names.reads(x) for x in path if not isinstance(x, str))
+        if options:
+            # A path cannot lead through an option, so `x.f := e` is `x := the(x) with f = e`.
+            for whole in reversed(enclosing[enclosing.index(options[0]) :]):
+                value = self._replace_part(whole, path.pop(), value, stmt.span)
         out.append(ir.Assign(v.key, tuple(path), value, span=stmt.span))
         self._forget(lambda option: v.key in self.names.reads(option))
+        if not may_move:
+            self.scope.present |= frozenset(options)
+
+    def _replace_part(self, whole: ir.Expr, step: ir.Expr | str, new: ir.Expr, at: Span) -> ir.Expr:
+        """Returns `whole` with a new value for one field or index."""
+        base = unwrap_if_present(whole, self.scope.present)
+        if isinstance(step, str):
+            updated = ir.Apply(base.type, "with_field", (base, new), step, span=at)
+        else:
+            updated = ir.Apply(base.type, "with_index", (base, step, new), span=at)
+        return self.infer.fit(updated, whole.type, "the target", at)
 
     def _value(self, stmt: s.Assign, v: Variable, path: list[ir.Expr | str], t: Type) -> ir.Expr:
         """Returns the expression that an assignment stores; `x += e` is `x := x + e`."""
@@ -209,8 +229,13 @@ class Statements:
         """An expression for the target's value before the assignment."""
         at = stmt.target.span
         self.scope.footprint.reads.setdefault(v.key, at)
-        value: ir.Expr = ir.Read(v.type, v.key, span=at)
+        return self._read_along(v, path, at)[-1]
+
+    def _read_along(self, v: Variable, path: list[ir.Expr | str], at: Span) -> list[ir.Expr]:
+        """Expressions for a variable and each part on a path: `log`, `log[i]`, `log[i].term`."""
+        values: list[ir.Expr] = [ir.Read(v.type, v.key, span=at)]
         for step in path:
+            value = unwrap_if_present(values[-1], self.scope.present)
             t = value.type
             if isinstance(step, str):
                 assert isinstance(t, Record)
@@ -219,7 +244,8 @@ class Statements:
                 assert isinstance(t, MapOf | Seq)
                 item = t.val if isinstance(t, MapOf) else t.elem
                 value = ir.Apply(item, "index", (value, step), span=at)
-        return value
+            values.append(value)
+        return values
 
     def _root(self, e: s.Expr) -> tuple[Variable, list[s.Expr]] | None:
         """Returns the variable that a target assigns, and the accesses below it; None after an
@@ -343,6 +369,9 @@ class Statements:
             path = [ir.Local(v.process.ident, "self")]
             t = v.cell  # the declared type, of one member's value
         for e in steps:
+            if isinstance(t, Option):
+                option = self._read_along(v, path, e.span)[-1]
+                t = unwrap_if_present(option, self.scope.present).type
             step, t = self._step(t, e)
             if step is not None:
                 path.append(step)
@@ -424,7 +453,7 @@ class Statements:
             else None
         )
         if single is None or single.ident is not None:
-            return self.infer.expr(e)
+            return self._identity(e)
         self.names.use(single.name, e.place)
         hint = "send to a single process without `to`"
         self.report.error(
@@ -435,6 +464,17 @@ class Statements:
             hint,
         )
         return self.infer.placeholder(e.span)
+
+    def _identity(self, e: s.Expr) -> ir.Expr:
+        """Types an address, which must not be optional."""
+        to = self.infer.expr(e)
+        if not isinstance(to.type, Option) or isinstance(to.type.elem, Unknown):
+            return to
+        text = self.infer.text(e)
+        self.report.error(
+            "E416", f"`{text}` is optional", e.span, "the identity of a process", unwrap_hint(text)
+        )
+        return ir.Apply(to.type.elem, "the", (to,), span=e.span)
 
     def _fields(self, stmt: s.Send, m: Message | None) -> tuple[ir.Expr, ...] | None:
         """Types the arguments of a `send`; None if the message is unknown or their number is

@@ -1,0 +1,81 @@
+"""Optional values as the targets of assignments and of `send`."""
+
+from __future__ import annotations
+
+import pytest
+from oracle import verdicts
+
+import spectrace
+
+SPEC = """protocol leases
+record Term(n: 0..2)
+record Lease(n: 0..2, term: Term?, uses: seq[0..2, 2])
+type Node = 0..1
+process Node
+    var x: Lease? = Lease(0, Term(0), [0])
+    var m: map bool -> Term? = {{b: Term(0) if b else none for b in bool}}
+    var q: seq[0..2, 2]? = [0, 1]
+    action Drop
+        x := none
+    action Go
+        {body}
+terminal: true
+"""
+
+
+def write_spec(body: str) -> str:
+    return SPEC.format(body=body.replace("; ", "\n        "))
+
+
+@pytest.mark.parametrize("engine", ["python", pytest.param("native", marks=pytest.mark.slow)])
+@pytest.mark.parametrize(
+    ("body", "verdict"),
+    [
+        ("require x != none and x.n < 2; x.n += 1; x.uses[0] := x.n", "holds"),
+        ("require x != none and x.term != none; x.term.n := 2; x.n := x.term.n", "holds"),
+        ("for b in bool;     if m[b] != none;         m[b].n := (m[b].n + 1) % 3", "holds"),
+        ("require q != none; q[q[0] % 2] := 1", "holds"),
+        ("require x != none; x.n += 1", "spec_fault"),
+        ("require x != none; x.uses[1] := 0", "spec_fault"),
+        ("require q != none; q[1] += 1", "spec_fault"),
+    ],
+)
+def test_a_part_of_a_tested_option_can_be_assigned(body, verdict, engine, tmp_path):
+    (path := tmp_path / "leases.spec").write_text(write_spec(body))
+    expected = verdicts.check(verdicts.load(path))
+    result = spectrace.check(path, engine=engine, threads=1)
+    assert result.verdict == verdict and expected.verdicts == {(verdict, None)}
+    if verdict == "holds":
+        assert result.distinct_states == expected.counts["states"]
+    else:
+        assert len(result.trace) == expected.length
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        "require x != none; x.term.n := 1",
+        "require x != none; x := none; x.n := 1",
+        "require x != none and x.term != none; x.term := none; x.term.n := 1",
+        "require m[true] != none; m[false].n := 1",
+    ],
+)
+def test_a_part_of_an_untested_option_cannot(body):
+    with pytest.raises(spectrace.SpecErrors, match="may be none"):
+        spectrace.check(write_spec(body))
+
+
+def test_an_optional_address_gets_one_error_that_shows_what_to_write():
+    text = """
+        protocol forward
+        sort Node
+        message Ping
+        process Node
+            var leader: Node? = none
+            on Ping
+                send Ping to leader
+                send Ping to self
+    """
+    with pytest.raises(spectrace.SpecErrors, match=r"`the\(leader\)`") as raised:
+        spectrace.check(text)
+    assert str(raised.value).count("error[") == 1
