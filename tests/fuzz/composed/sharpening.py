@@ -35,18 +35,27 @@ def _list_values(graph: Graph, variable: Variable, is_complete: bool) -> str:
     is_map = process and not process.single
     place = f"{variable.name}[who]" if is_map else variable.name
     found = {
-        (depth, value)
+        (depth, key[1], value)
         for state, depth in zip(graph.states, graph.depths)
         for key, value in state.items()
         if key[0] is variable
     }
     env = Environment(variable.scope)
-    ordered = sorted((depth, _describe(place, x, variable.type, env)) for depth, x in found)
+    ordered = []
+    for depth, _, value in found:
+        case = _describe(place, value, variable.type, env)
+        holders = {actor for _, actor, other in found if other == value}
+        if is_map and len(holders) == 1:  # or a process could take the value of its peer
+            case += f" and who == {_write(holders.pop().identity)}"
+        ordered.append((depth, case))
+    ordered.sort()
     cases = list(dict.fromkeys(case for _, case in ordered))
     condition = " or ".join(cases if is_complete else cases[:-1] or cases)
+    if is_map:
+        condition = f"forall who: {process.name}. {condition}"
     if "n0" in condition or "n1" in condition:
         condition = f"exists n0, n1: Node. n0 != n1 and ({condition})"
-    return f"forall who: {process.name}. {condition}" if is_map else condition
+    return condition
 
 
 def _describe(place: str, value: object, t: Type, env: Environment) -> str:
