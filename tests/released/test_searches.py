@@ -77,6 +77,7 @@ SEARCHES |= {
 # saved by 0.7.0
 SEARCHES |= {
     "v7_shipped": SEARCHES["v3_shipped"],
+    "v7_bounded": (4, {"spec": "clocks.spec"}, ("holds", 104, 936)),
 }
 
 
