@@ -35,6 +35,7 @@ from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.instance import MessageType, Transition
 from spectrace.core.spec.typed.operators.table import TRUE
 from spectrace.core.spec.typed.subtyping import max_elements
+from spectrace.core.spec.typed.traversal import reads
 
 
 class StatementWriter(ExpressionWriter):
@@ -65,6 +66,8 @@ class StatementWriter(ExpressionWriter):
             case ir.Check():
                 cond = self.expr(s.cond)
                 self.add_check(cond, f"raise_error({self.module.add_node(s)}, {s.fault!r})")
+            case ir.LetStmt() if self.local and self._reads_ghost(s.value):
+                pass  # it keeps the old value for a hoisted sum, whose assignments are left out
             case ir.LetStmt():
                 name = self.name(s.name)
                 value = self.expr(s.value)
@@ -88,6 +91,9 @@ class StatementWriter(ExpressionWriter):
                 self._write_choice(s)
             case _:
                 raise AssertionError(s)
+
+    def _reads_ghost(self, e: ir.Expr) -> bool:
+        return any(self.instance.vars[name].ghost for name in reads(e))
 
     def _write_branches(self, s: ir.IfStmt) -> None:
         cond = self.expr(s.cond)

@@ -28,12 +28,11 @@ from spectrace.core.spec.instantiate.cuts import add_cuts
 from spectrace.core.spec.instantiate.discard import DiscardRule, add_discards
 from spectrace.core.spec.instantiate.faults import FaultBuilder
 from spectrace.core.spec.instantiate.folding import estimate_work, is_all, largest_listed_set
-from spectrace.core.spec.instantiate.hiding import check_requests, hide_ghosts
+from spectrace.core.spec.instantiate.hiding import check_requests, hide_ghosts, without_properties
 from spectrace.core.spec.instantiate.network import NetworkBuilder
 from spectrace.core.spec.instantiate.sizes import check_assumptions, find_declaration, sizes_of
 from spectrace.core.spec.semantics.initial import NoInitialValue
 from spectrace.core.spec.semantics.interpreter import EvaluationError, evaluate
-from spectrace.core.spec.semantics.refinement import without_properties
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import elem, fit
 from spectrace.core.spec.typed.capacities import CapacityExceeded, enlarge_capacities

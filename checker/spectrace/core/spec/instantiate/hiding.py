@@ -31,6 +31,12 @@ from spectrace.core.spec.typed.uses import walk_with_definitions
 TOGGLE = "a hidden ghost has changed"  # the name of a ghost that stands for the hidden ones
 
 
+def without_properties(spec: Model) -> Model:
+    """The spec without properties and ghosts, which do not influence its steps."""
+    bare = replace(spec, properties=(), terminal=None, temporal=(), refinements=(), instances={})
+    return hide_ghosts(bare, [name for name, v in spec.vars.items() if v.ghost])
+
+
 def hide_ghosts(model: Model, ghosts: Iterable[str]) -> Model:
     """The model without these ghosts. The binder reports any remaining read of them."""
     hidden = model.vars.keys() & set(ghosts)

@@ -14,7 +14,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from itertools import pairwise
 
-from spectrace.core.base.fast_dataclass import dataclass, replace
+from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.spec.semantics.initial import is_initial_state
 from spectrace.core.spec.semantics.interpreter import (
     ActionOutcome,
@@ -32,25 +32,7 @@ from spectrace.core.spec.semantics.liveness import (
 )
 from spectrace.core.spec.typed.capacities import CapacityExceeded
 from spectrace.core.spec.typed.instance import BoundRefinement, Instance, Transition
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.traversal import without_assignments
 from spectrace.core.spec.typed.values import Value
-
-
-def without_properties(spec: Model) -> Model:
-    """The spec without properties and ghosts, which do not influence its steps."""
-    ghosts = {name for name, v in spec.vars.items() if v.ghost}
-
-    return replace(
-        spec,
-        vars={name: v for name, v in spec.vars.items() if not v.ghost},
-        actions=tuple(replace(a, body=without_assignments(a.body, ghosts)) for a in spec.actions),
-        properties=(),
-        terminal=None,
-        temporal=(),
-        refinements=(),
-        instances={},
-    )
 
 
 def map_state(instance: Instance, r: BoundRefinement, state: State) -> State:
