@@ -15,6 +15,7 @@ import spectrace
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.source import Source
 from spectrace.core.engines.native.codegen.compile import generate_ir
+from spectrace.core.report.export import export
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.lower.lowering import lower
@@ -290,3 +291,41 @@ invariant Fresh: in_flight == now % 2
 """
     result = spectrace.explore(bind(load_model(Source("t.spec", text))))
     assert (result.verdict, result.distinct_states) == ("holds", 10)
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize(
+    ("ending", "states"),
+    [
+        ("invariant I: {v for v in 0..6 if enabled Set(v)} == {0, 1, 2, 3}", 4),
+        ("action Up\n    x += 1\ninstance i: bound f(k) < 20", 7),
+        ("instance i: bound f(k)' < f(k)", 3),
+    ],
+    ids=["enabled", "overflow", "primed"],
+)
+def test_a_function_can_read_a_value_that_is_not_in_the_state(ending, states, tmp_path) -> None:
+    text = f"""protocol t
+var x: 0..6 = 0
+var k: 0..6 = 6
+def f(n: 0..6): int = 12 // (x + 1) if n == 0 else g(n - 1)
+def g(n: 0..6): int = x if n == 0 else f(n - 1) + x
+action Set(v: 0..6)
+    x := v
+    require f(k) < 14
+{ending}
+"""
+    instance = bind(load_model(Source("t.spec", text)))
+    module, configuration = export(instance)
+    (path := tmp_path / "t.tla").write_text(module, encoding="utf-8")
+    path.with_suffix(".cfg").write_text(configuration, encoding="utf-8")
+    for result in spectrace.explore(instance), spectrace.check(path, engine="python"):
+        assert (result.verdict, result.distinct_states) == ("holds", states)
+
+
+def test_a_constant_call_is_exact() -> None:
+    text = """
+def factorial(n: int): int = 1 if n == 0 else n * factorial(n - 1)
+invariant I: factorial(25) // factorial(24) == 25
+"""
+    (invariant,) = bind(load_model(Source("t.spec", text))).properties
+    assert evaluate(invariant.expr, {}) is True

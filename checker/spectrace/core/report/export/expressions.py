@@ -24,6 +24,7 @@ from spectrace.core.report.export.values import (
     tla_tuple,
 )
 from spectrace.core.spec.lower.lowering import Lowering
+from spectrace.core.spec.lower.repetition import lift_locals
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.operators import TABLE
@@ -155,7 +156,7 @@ class ExpressionTranslator:
             case ir.Reduce():
                 return self._reduce(e, scope)
             case ir.Recursion():
-                return self._function(e, scope)
+                return self._function(lift_locals(e), scope)
             case ir.Recur():
                 operator, in_progress = self.functions[e.function.name]
                 return f"{operator}({sub(e.value)}, {in_progress})"

@@ -59,9 +59,8 @@ from spectrace.core.spec.typed.traversal import (
 from spectrace.core.spec.typed.uses import walk_with_definitions
 from spectrace.core.spec.typed.values import Value
 
-# The most calls that are unfolded for one outermost call, if states are packed and if they are not.
-FEW_CALLS = 4
-MAX_CALLS = 1000
+FEW_CALLS = 4  # the most calls that are unfolded for one outermost call
+MAX_CALLS = 1000  # likewise, if its value is a constant or states are not packed
 MAX_DEPTH = 100  # the deepest nesting of unfolded calls, and the greatest first guess of a depth
 MAX_FUNCTION_DEPTH = 2000  # a function that needs a larger capacity is taken to be endless
 
@@ -142,6 +141,7 @@ class Unfolding:
         # outermost calls.
         self.active: dict[str, tuple[int, int | None]] = {}
         self.calls = 0  # how many were unfolded for the current outermost call
+        self.max_calls = 0
         self.in_dead_branch = False
         self.depths: dict[str, Capacity] = {}  # see `Instance.depths`
         self.is_unlimited = DEFAULT_KEY in binder.model.capacities
@@ -232,13 +232,22 @@ class Unfolding:
     def _try_unfolding(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr | None:
         """Returns an outermost call, unfolded completely; None if that is too large."""
         self.calls = 0
+        # A constant is folded exactly, however large its parts are, and so needs no capacity.
+        is_constant = not any(map(free_names, args)) and not self._reads_state(d)
+        self.max_calls = MAX_CALLS if self.is_unlimited or is_constant else FEW_CALLS
         was_in_dead_branch = self.in_dead_branch
         with suppress(TooManyCalls, RecursionError):
-            return self._unfold(e, d, args)
+            unfolded = self._unfold(e, d, args)
+            if self.is_unlimited or self.calls <= FEW_CALLS or isinstance(unfolded, ir.Const):
+                return unfolded
         # The exception has skipped the code that restores these two.
         self.active = {}
         self.in_dead_branch = was_in_dead_branch
         return None
+
+    def _reads_state(self, d: Def) -> bool:
+        nodes = walk_with_definitions(self.binder.model, d.body)
+        return any(isinstance(x, ir.Read | ir.Sent | ir.Enabled | ir.InFlight) for x in nodes)
 
     def _unfold(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
         """Replaces one call by its body, or by a stand-in where the unfolding ends.
@@ -265,7 +274,7 @@ class Unfolding:
             body = apply("endless", attr=t)
         else:
             self.calls += 1
-            if self.calls > (MAX_CALLS if self.is_unlimited else FEW_CALLS) or nesting > MAX_DEPTH:
+            if self.calls > self.max_calls or nesting > MAX_DEPTH:
                 raise TooManyCalls
             self.active[d.name] = nesting + 1, most
             body = self._bind_body(e, d, args)

@@ -12,7 +12,7 @@ All checks of a body thus become one. The reference interpreter tells which of t
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import partial, reduce
 
 from spectrace.core.base.fast_dataclass import replace
@@ -37,6 +37,40 @@ from spectrace.core.spec.typed.traversal import (
     rewrite,
     subst,
 )
+
+
+def lift_locals(e: ir.Recursion) -> ir.Recursion:
+    """Makes further arguments of the outer locals that a function uses (lambda lifting).
+
+    It has some where `enabled` or a `bound` has replaced a variable by its new value.
+    """
+    outer = list(dict.fromkeys(_find_locals(e.body, free_names(e.body) - {"", e.name})))
+    if not outer:
+        return e
+    given = parts(e.value)
+    argument = apply("tuple", *given, *outer)
+    parameter = ir.Local(argument.type, e.name)
+    copies = [ir.Local(x.type, fresh_name(ir.base_name(x.name))) for x in outer]
+
+    def pass_copies(x: ir.Expr) -> ir.Expr:
+        if isinstance(x, ir.Recur) and x.function == parameter:
+            return replace(x, value=apply("tuple", *parts(x.value), *copies))
+        return x
+
+    renamed = {x.name: copy for x, copy in zip(outer, copies, strict=True)}
+    body = rewrite(subst(e.body, {**renamed, e.name: parameter}), pass_copies)
+    for position, copy in enumerate(copies, len(given)):
+        body = ir.Let(body.type, copy.name, apply("item", parameter, attr=position), body)
+    return replace(e, value=argument, body=body)
+
+
+def _find_locals(e: ir.Expr, names: frozenset[str]) -> Iterator[ir.Local]:
+    """Yields the free uses of these names as values, and not as functions."""
+    if names := names & free_names(e):
+        if isinstance(e, ir.Local):
+            yield e
+        for part in (e.value,) if isinstance(e, ir.Recur) else parts(e):
+            yield from _find_locals(part, names)
 
 
 def check_rounds(e: ir.Reduce, checks: Sequence[ir.Check]) -> ir.Check:

@@ -81,6 +81,8 @@ class TotalExpressions:
             return self.total(self.sent(e))
         if isinstance(e, ir.Let) and e.name not in free_names(e.body):
             return self.total(e.body)  # only the checks of its value matter
+        if isinstance(e, ir.Recursion):
+            e = repetition.lift_locals(e)
         e = map_parts(e, self.total)
         if not isinstance(e, ir.Apply) or not self.expand or (expand := TABLE[e.op].expand) is None:
             return e
@@ -145,6 +147,8 @@ class TotalExpressions:
         return []
 
     def _repetition_checks(self, e: ir.Reduce | ir.Recursion | ir.Recur) -> list[ir.Check]:
+        if isinstance(e, ir.Recursion):
+            e = repetition.lift_locals(e)
         total: Any = self.total(e)
         if isinstance(e, ir.Recur):
             return [repetition.check_call(total)]

@@ -216,9 +216,9 @@ class Reduce(Expr):
 class Recursion(Expr):
     """Calls a recursive function, whose parameter is `name`, with the argument `value`.
 
-    The body uses no other local, except in a Recur of an enclosing function. Nesting more than
-    `depth` calls overflows that capacity. In a Program, the result is then false if it is a bool,
-    and otherwise arbitrary. Levels instance and program only.
+    Nesting more than `depth` calls overflows that capacity. In a Program, the result is then false
+    if it is a bool, and otherwise arbitrary. There, the body uses no other local, except in a Recur
+    of an enclosing function. Levels instance and program only.
     """
 
     name: str

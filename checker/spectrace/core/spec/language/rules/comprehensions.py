@@ -37,8 +37,8 @@ from spectrace.core.spec.typed.operators.table import TRUE, is_simple
 from spectrace.core.spec.typed.subtyping import is_ordered
 
 BOUND_NAME = "the bound name"
-# operators whose sets of numbers are iterated in ascending order
 LOOP_OVER_KEYS = "`for k in keys({m})`, and use `{m}[k]`"
+# operators whose sets of numbers are iterated in ascending order
 RANGES = ("range", "span", "indices")
 
 

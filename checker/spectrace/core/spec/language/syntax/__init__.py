@@ -15,9 +15,5 @@ from spectrace.core.spec.language.syntax.scenarios import *
 from spectrace.core.spec.language.syntax.statements import *
 
 KEYWORDS = frozenset(WORDS + STATEMENTS)
-RESERVED = KEYWORDS - {
-    "set",
-    "seq",
-    "bag",
-    "map",
-}  # no names; these four are keywords only in types
+# These cannot be used as names. The four others are keywords only in types.
+RESERVED = KEYWORDS - {"set", "seq", "bag", "map"}
