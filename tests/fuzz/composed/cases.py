@@ -48,7 +48,7 @@ LOW_THRESHOLDS = {
 # The reasons for which a well-typed spec may be refused. Such a spec does not count as compared.
 REFUSALS = [
     r"\[E410\]",  # the test that the iterations of a loop commute is conservative
-    r"\[E30[123]\](?=.*bag).*(\{\}|set)",  # `{}` is a bag only where a bag is plainly expected
+    r"\[E30[123]\](?=(?s:.*)bag).*(\{\}|set)",  # `{}` is a bag only where a bag is plainly expected
     r"is a part of `none`|\[E30\d\].*`\?`",  # such as `[][0][1]`, which has no type
     r"\[E303\](?=.*Req).*Ack",  # two different records are compared
     "calls itself too often",  # a recursion on an `int` that reads the network
