@@ -80,9 +80,12 @@ def write_message_spec(seed: int) -> str:
             stale = "v0 < seen" if name == "Report" else rng.choice(["busy", "level == top"])
             handler.append(f"    discard {stale}")
         if name == "Report":
-            hub += [*handler, "    seen := max(seen, v0)"]
+            handler.append("    seen := max(seen, v0)")
         else:
-            node += [*handler, rng.choice(["    busy := true", "    level := top", "    pass"])]
+            handler.append(rng.choice(["    busy := true", "    level := top", "    pass"]))
+        if seed % 8 == 1 and name == names[0]:
+            handler = ["steps waiting", *(f"    {x}" for x in handler)]
+        (hub if name == "Report" else node).extend(handler)
     lines += [
         "process Node",
         *(f"    {x}" for x in node),

@@ -160,6 +160,40 @@ def test_the_order_of_channels_between_two_kinds_of_process():
     assert prove(load(FEED + RISES, ORDERED)).verdict == "holds"
 
 
+@pytest.mark.parametrize("seed", range(1, 20, 4))
+def test_the_ghosts_have_every_message_of_random_channels(seed):
+    lines = write_message_spec(seed).splitlines(keepends=True)
+    text = "".join(x for x in lines if not x.startswith(("invariant", "instance")))
+    pairs = ["Node_Node[a][a]"] + ["Node_Hub[a]"] * ("Report" in text)
+    waiting = " + ".join(f"len(channel_log_{x}) - channel_head_{x}" for x in pairs)
+    model = load(text, f"lemma Mirrored: forall a: Node. in_flight == {waiting}\n")
+    sizes = {"Node": 1, "top": 1}
+    result = spectrace.check(model, sizes=sizes, engine="python", audit=False)
+    assert result.verdict == "holds", text
+
+
+AMBIGUOUS = {
+    "one kind of sender": "single process Spare\n    def unused()\n        send Item(0)\n",
+    "other names": """message Up
+message Down
+single process A
+    action Rise
+        send Up
+    on Down
+        pass
+single process A_A
+    on Up
+        send Down
+""",
+}
+
+
+@pytest.mark.parametrize("reason", AMBIGUOUS)
+def test_ghosts_that_could_stand_for_other_channels_are_refused(reason):
+    with pytest.raises(spectrace.SpecErrors, match=reason):
+        load(FEED + AMBIGUOUS[reason], ORDERED)
+
+
 @pytest.mark.slow
 def test_no_lemma_is_asked_for_if_the_order_is_missing():
     report = str(prove(load(FEED + RISES)))

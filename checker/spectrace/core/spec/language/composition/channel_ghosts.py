@@ -20,6 +20,8 @@ its head onwards. A proof for any size relies on this (proofs/smt/unbounded/chan
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from itertools import combinations, product
 from typing import Any, NamedTuple
 
 from spectrace.core.base.fast_dataclass import replace
@@ -61,27 +63,32 @@ class Channels(NamedTuple):
         return s.VarDecl(at, "ghost", s.Ident(at, ghost), cell, initial, False)
 
 
-def find_channels(decls: list[s.Decl]) -> dict[str, Channels]:
-    """Returns the channels that carry each message."""
+def list_channels(decls: list[s.Decl]) -> Iterator[tuple[str, Channels]]:
+    """Yields each message with the channels that may carry it, even if only in unused code."""
     processes = [d for d in decls if isinstance(d, s.ProcessDecl)]
     if len(processes) == 1:
         only = Channels(processes[0], processes[0], CHANNEL_LOG, CHANNEL_HEAD)
-        return {d.name.name: only for d in decls if isinstance(d, s.MessageDecl)}
-    senders = {x.message.name: p for p in processes for x in nodes(p) if isinstance(x, s.Send)}
-    return {
-        x.message.name: Channels(p, q, *name_channel_ghosts(p.name.name, q.name.name))
-        for q in processes
-        for x in q.members
-        if isinstance(x, s.Handler) and (p := senders.get(x.message.name))
-    }
+        yield from ((d.name.name, only) for d in decls if isinstance(d, s.MessageDecl))
+        return
+    for p, q in product(processes, repeat=2):
+        sent = {x.message.name for x in nodes(p) if isinstance(x, s.Send)}
+        handled = {x.message.name for x in nodes(q) if isinstance(x, s.Handler)}
+        for message in sorted(sent & handled):
+            yield message, Channels(p, q, *name_channel_ghosts(p.name.name, q.name.name))
 
 
 def find_obstacle(spec: s.File) -> str | None:
     """Returns what the spec would need for the ghosts to mirror its channels, or None."""
     if not any(isinstance(d, s.NetworkDecl) and d.kind.name == "fifo" for d in spec.decls):
         return "`network fifo`"
-    if not find_channels(spec.decls):
+    channels = list(list_channels(spec.decls))
+    if not channels:
         return "a message"
+    for (message, pair), (other_message, other) in combinations(channels, 2):
+        if message == other_message:
+            return f"one kind of sender and one kind of receiver for `{message}`"
+        if pair.log == other.log and pair.sender is not other.sender:
+            return f"other names of processes, since `{pair.log}` could mean two pairs of them"
     if any(isinstance(x, s.Discard) for x in nodes(spec)):
         return "`require` in place of `discard`"
     return None
@@ -92,7 +99,7 @@ def add_channel_ghosts(decls: list[s.Decl], at: Span) -> list[s.Decl]:
 
     The new declarations get the span `at`, where the lemma file names a ghost.
     """
-    channels = find_channels(decls)
+    channels = dict(list_channels(decls))
     pairs = {pair.log: pair for pair in channels.values()}.values()
     messages = [d for d in decls if isinstance(d, s.MessageDecl)]
     records = [s.RecordDecl(d.span, d.name, d.fields or []) for d in messages]

@@ -30,8 +30,8 @@ from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.composition.channel_ghosts import (
     ANY_MESSAGE,
     add_channel_ghosts,
-    find_channels,
     find_obstacle,
+    list_channels,
 )
 from spectrace.core.spec.language.composition.imports import Imports
 from spectrace.core.spec.language.names import Report
@@ -78,7 +78,7 @@ class _Restrictions:
         # The named blocks of statements that the lemma file declares. It may run only these.
         self.blocks = {d.name.name for d in self.decls if isinstance(d, s.ProcedureDecl)}
         self.spec_names = _used_names(spec)
-        pairs = find_channels(spec.decls).values()
+        pairs = [pair for _, pair in list_channels(spec.decls)]
         self.ghost_names = {name for pair in pairs for name in (pair.log, pair.head)}
         self.channel_ghost = self._find_channel_ghost()
 
