@@ -56,6 +56,21 @@ def test_a_bounded_check_finds_large_numbers():
     assert [entry.subject for entry in short.not_checked if entry.kind != "audit"] == ["deadlock"]
 
 
+@pytest.mark.parametrize(
+    ("bound", "extra", "expected"),
+    [
+        (", bound forall t: Truck. load[t] > 0", "", "no initial state is within the bound"),
+        ("", "var x: bool in {false} where x", "there is no initial state"),
+        ("", "reachable Used: exists t: Truck. load[t] > 0", "not checked: property Used"),
+    ],
+)
+def test_a_bounded_check_claims_only_what_it_has_searched(bound, extra, expected):
+    model = load(f"{DEPOT.rstrip()}{bound}\n{extra}\n")
+    report = str(spectrace.prove(model, method="bmc", depth=1, audit=False))
+    assert expected in report
+    assert "not reached" not in report
+
+
 @pytest.mark.slow
 def test_induction_uses_the_sizes_and_lists_deadlocks():
     claim = "invariant Few: forall a, b, c: Truck. load[a] <= 4000000 and (a == b or b == c or a == c)\n"
@@ -76,6 +91,12 @@ def test_a_counterexample_with_large_numbers_is_replayed_in_tla(tmp_path, amount
     short = spectrace.prove(tmp_path / "Meter.tla", method="bmc", depth=2)
     assert "no counterexample of up to 2 steps" in str(short)
     assert not short.data()["deadlock_checked"]
+
+
+def test_a_replay_gives_up_on_a_quantifier_over_billions():
+    model = load(DEPOT + "invariant Even: forall t: Truck, k: Weight. load[t] != 2 * k + 1\n")
+    result = spectrace.prove(model, sizes={"room": 2_000_000_000}, method="bmc", audit=False)
+    assert "up to 0 steps; the solver's longer one is too large to replay" in str(result)
 
 
 def compare_with_search(text, size):

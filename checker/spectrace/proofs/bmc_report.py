@@ -24,10 +24,12 @@ from spectrace.core.interface.search import Result, Verdict
 from spectrace.core.interface.spec import Instance, SpecReport
 
 
-def format_report(report: SpecReport, cost: Sequence[str], verbose: bool) -> text.Lines:
+def format_report(
+    report: SpecReport, cost: Sequence[str], verbose: bool, seeks_witnesses: bool
+) -> text.Lines:
     """The report as text. `cost`: the lines about the time and the audit."""
     lines = report.format_heading(with_verdict(report.result, format_claim(report)), verbose)
-    lines += [Text(f"  {line}") for line in _list_scope(report)]
+    lines += [Text(f"  {line}") for line in _list_scope(report, seeks_witnesses)]
     if verbose:
         lines += text.format_witnesses(report.result)
     lines += [Text(f"  {line}") for line in cost]
@@ -67,7 +69,7 @@ def _format_coverage(report: SpecReport) -> str:
     return f"in all behaviours; apart from stuttering, they have at most {steps}"
 
 
-def _list_scope(report: SpecReport) -> Iterator[str]:
+def _list_scope(report: SpecReport, seeks_witnesses: bool) -> Iterator[str]:
     """What the verdict is about, and what it depends on."""
     instance = report.instance
     result = report.result
@@ -78,7 +80,7 @@ def _list_scope(report: SpecReport) -> Iterator[str]:
         yield f"searched {_format_coverage(report)}"
     if conditions := text.format_conditions(instance):
         yield conditions
-    unreached = text.unreached_properties(instance, result)
+    unreached = text.unreached_properties(instance, result) if seeks_witnesses else []
     if result.verdict is Verdict.UNKNOWN and unreached and result.stopped_by != StopCause.BOUND:
         yield f"not reached so far: {', '.join(unreached)}"
 

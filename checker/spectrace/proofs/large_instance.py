@@ -11,11 +11,11 @@ from contextlib import suppress
 
 from spectrace.core.interface.runtime import perf_counter, seconds_left
 from spectrace.core.interface.search import with_unlimited_capacities
-from spectrace.core.interface.spec import Instance, SpecReport, ir, max_elements, parts
+from spectrace.core.interface.spec import Instance, ir, max_elements, parts
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.options import DEFAULT_DEPTH
 from spectrace.proofs.smt.terms import TooLarge
-from spectrace.proofs.smt.unbounded.fixed.unrolling import check_fixed
+from spectrace.proofs.smt.unbounded.fixed.unrolling import check_fixed, report_fixed
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
 MAX_TERMS = 50_000  # in the properties; with more, the Boolean encoding usually takes minutes
@@ -47,4 +47,4 @@ class FixedSizeAttempt(UnboundedAttempt):
         with suppress(NotEncodable, TooLarge):
             result = check_fixed(instance, DEFAULT_DEPTH, end)
             if result.trace is not None:
-                self.proof.counterexample = SpecReport(instance, result, False).explain()
+                self.proof.counterexample = report_fixed(instance, result)

@@ -182,7 +182,7 @@ class Bounded(ProofResult):
     def _format(self, verbose: bool) -> text.Lines:
         seconds = self.report.result.seconds
         cost = self._format_cost("bounded search", seconds["compile"], seconds["explore"], verbose)
-        return bmc_report.format_report(self.report, cost, verbose)
+        return bmc_report.format_report(self.report, cost, verbose, not self.is_general)
 
     def data(self) -> dict[str, Any]:
         return {

@@ -17,15 +17,19 @@ import z3
 
 from spectrace.core.interface.errors import STOPS, StopCause, name_stop
 from spectrace.core.interface.runtime import (
+    Meter,
     Progress,
+    WorkLimitExceeded,
     cap_timeout,
     enforce_deadline,
     perf_counter,
     seconds_left,
 )
 from spectrace.core.interface.search import Result, Verdict
-from spectrace.core.interface.spec import Instance, types
+from spectrace.core.interface.spec import Instance, SpecReport, types
 from spectrace.proofs.smt import timeouts
+from spectrace.proofs.smt.plan import NO_START
+from spectrace.proofs.smt.terms import TooLarge
 from spectrace.proofs.smt.unbounded.copies import list_copy_axioms
 from spectrace.proofs.smt.unbounded.expr import UnboundedExpressions
 from spectrace.proofs.smt.unbounded.fixed.replay import Replay
@@ -53,6 +57,8 @@ NEXT = "next "  # begins the symbols of the state after a step
 MAX_COPIES = 4  # of a message, that are counted exactly
 MAGNITUDES = (10, 10_000, 10_000_000)  # tried in turn for the choices of a counterexample
 SHRINK_SECONDS = 2.0  # for each of them
+REPLAY_UNITS = 50_000_000  # of work; a quantifier may range over billions of numbers
+START_SECONDS = 2.0  # for showing that there is no initial state
 
 
 class Template:
@@ -99,6 +105,8 @@ class Unrolling:
         )
         bound = encoding.decl.bound
         inside = encoding.here.formula(bound, {}) if bound else TRUE
+        # An error in the bound is reported, whichever value the encoding gives it there.
+        inside = implies(encoding.defined.get("bound", TRUE), inside)
         good = all_of([*encoding.good.values(), *encoding.defined.values()])
         errors = [all_of([lift(is_taken), *x.guards]) for _, x, is_taken in self.failing]
         breaks = [
@@ -234,12 +242,31 @@ class Unrolling:
         self.facts.append(inside)
         answer = timeouts.check(solver, cap_timeout(self.end, None), end=self.end)
         if answer == z3.unsat:
-            return None
+            return None if n else self._check_start()
         if answer == z3.unknown:
             seconds_left(self.end)
             return Result(Verdict.UNKNOWN, message="the solver cannot decide longer traces")
+        model = self._shrink(solver, n)
+        try:
+            with Meter(REPLAY_UNITS).running():
+                result = self._replay(model, n)
+        except (WorkLimitExceeded, TooLarge):
+            return Result(Verdict.UNKNOWN, message="the solver's longer one is too large to replay")
         doubt = "the encoding allows a longer one that does not replay"
-        return self._replay(self._shrink(solver, n), n) or Result(Verdict.UNKNOWN, message=doubt)
+        return result or Result(Verdict.UNKNOWN, message=doubt)
+
+    def _check_start(self) -> Result | None:
+        """Returns the result if no behaviour begins, so that no depth could fail."""
+        start, inside = self.facts
+        solver = z3.Solver()
+        for fact, result in (
+            (start, Result(Verdict.UNKNOWN, message=NO_START)),
+            (inside, Result(Verdict.UNKNOWN, stopped_by=StopCause.BOUND)),
+        ):
+            solver.add(fact)
+            if timeouts.check(solver, START_SECONDS, end=self.end) == z3.unsat:
+                return result
+        return None
 
     def _shrink(self, solver: z3.Solver, n: int) -> z3.ModelRef:
         """Returns a model with small numbers, if one is found soon."""
@@ -272,6 +299,12 @@ class Unrolling:
 
 def _at_most_one(paths: list[tuple[int, ActionPath, Any]]) -> Formula:
     return lift(z3.AtMost(z3.BoolVal(False), *(is_taken for *_, is_taken in paths), 1))
+
+
+def report_fixed(instance: Instance, result: Result) -> SpecReport:
+    """Explains a result, except for an evaluation error: that would try every choice again."""
+    is_error = result.verdict is Verdict.SPEC_FAULT
+    return SpecReport(instance, result, False, explained=is_error).explain()
 
 
 def check_fixed(
