@@ -132,16 +132,10 @@ def test_lemmas_about_copies_are_found():
 
 
 @pytest.mark.long
-def test_a_default_that_no_instance_changes_is_kept_with_a_warning():
+def test_a_default_restricts_a_proof_only_if_it_is_assumed():
     text = BATON.replace("require has", "require has or spare > 0") + "param spare: int = 0\n"
-    result = prove(load(text), find_lemmas=True, strict=True)
-    assert (result.verdict, result.exit) == ("holds", 20)
-    assert "assuming spare == 0, its default" in str(result)
-    assert "One fails at" in str(result)
-    assert (
-        prove(load(text + "instance other: Runner = 2, spare = 1\n"), find_lemmas=True).verdict
-        == "violated"
-    )
+    assert prove(load(text), find_lemmas=True).verdict == "violated"
+    assert prove(load(text + "assume spare == 0\n"), find_lemmas=True).verdict == "holds"
 
 
 @pytest.mark.slow

@@ -430,7 +430,6 @@ def _prove_any_size(
 
     if options.find_lemmas:
         result = _prove_with_lemma_search(options, instance, progress)
-        result = _retry_with_defaults(result, instance, progress)
     else:
         result = Inductive(options, prove_any(instance, settings_of(options)))
     if result.verdict is Verdict.HOLDS:
@@ -438,32 +437,6 @@ def _prove_any_size(
         # this explores the instance, and may add a counterexample to the proof.
         search_unencoded(result.proof)
     return result
-
-
-def _retry_with_defaults(
-    failed: Inductive, instance: Instance, progress: Callable[[Progress], None] | None
-) -> Inductive:
-    """Searches again if a violation needs another value of a number that no instance ever sets.
-
-    `param tokens: int = 1` may only be there to plant a bug. A proof that keeps such a default
-    states that, and warns of the violation.
-    """
-    from spectrace.proofs.induction import EncodingTimeout
-    from spectrace.proofs.sizes import format_sizes, open_sizes
-    from spectrace.proofs.smt.unbounded.theories import defaults
-
-    violation = failed.proof.counterexample
-    if not violation or not (names := defaults.find_untried_defaults(instance, violation.instance)):
-        return failed
-    sizes = format_sizes(open_sizes(violation.instance))
-    reason = f"{violation.result.property or 'an action'} fails at {sizes}"
-    warnings = [f"{name} is kept at its default, since {reason}" for name in names]
-    options = replace(failed.options, warnings=(*failed.options.warnings, *warnings))
-    with suppress(EncodingTimeout):
-        kept = defaults.assume_sizes(instance, names, are_defaults=True)
-        result = _prove_any_size(options, kept, progress)
-        return result if result.verdict is Verdict.HOLDS else failed
-    return failed
 
 
 def _prove_with_lemma_search(

@@ -50,31 +50,14 @@ def assume_default_thresholds(instance: Instance) -> Instance:
     return replace(instance, model=replace(model, assumes=(*model.assumes, *assumptions)))
 
 
-def find_untried_defaults(instance: Instance, failing: Instance) -> list[str]:
-    """Returns the numbers that `failing` changes, but that have their default in every instance."""
-    model = instance.model
-    return [
-        name
-        for name, param in model.params.items()
-        if isinstance(param.default, ir.Const)
-        and param.default.value == instance.sizes[name] != failing.sizes[name]
-        and not any(name in decl.sizes for decl in model.instances.values())
-    ]
-
-
-def assume_sizes(instance: Instance, names: Iterable[str], are_defaults: bool = False) -> Instance:
+def assume_sizes(instance: Instance, names: Iterable[str]) -> Instance:
     """Returns the instance with the assumptions that these sorts and numbers keep their sizes."""
     model = instance.model
     assumes = list(model.assumes)
     for name in names:
         size = ir.Size(types.INT, name) if name in model.sorts else ir.Param(types.INT, name)
         expr = ir.Apply(types.BOOL, "eq", (size, ir.Const(types.INT, instance.sizes[name])))
-        text = f"{name} == {instance.sizes[name]}"
-        assumes.append(
-            Assume(expr, f"{text}, its default", default_of=name)
-            if are_defaults
-            else Assume(expr, text)
-        )
+        assumes.append(Assume(expr, f"{name} == {instance.sizes[name]}"))
     return replace(instance, model=replace(model, assumes=tuple(assumes)))
 
 
