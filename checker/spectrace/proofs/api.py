@@ -45,6 +45,7 @@ from spectrace.core.interface.loading import (
 )
 from spectrace.core.interface.reports import describe_needed_sizes
 from spectrace.core.interface.runtime import (
+    Budget,
     Limits,
     Progress,
     TimeLimitExceeded,
@@ -53,15 +54,14 @@ from spectrace.core.interface.runtime import (
     enforce_limits,
     limit_loading,
     memory_limit,
+    parse_budget,
     perf_counter,
 )
 from spectrace.core.interface.search import (
-    Budget,
     Result,
     Verdict,
     capacities_of,
     explore_with_widening,
-    parse_budget,
     with_unlimited_capacities,
 )
 from spectrace.core.interface.spec import Instance, Model, SpecReport, types

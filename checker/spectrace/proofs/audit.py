@@ -23,6 +23,7 @@ from random import Random
 from spectrace.core.interface.errors import StopCause
 from spectrace.core.interface.reports import format_count
 from spectrace.core.interface.runtime import (
+    Budget,
     MemoryLimitExceeded,
     Meter,
     TimeLimitExceeded,
@@ -32,7 +33,6 @@ from spectrace.core.interface.runtime import (
 )
 from spectrace.core.interface.search import (
     AuditSummary,
-    Budget,
     ReferenceSearch,
     Refuted,
     deadline,

@@ -33,10 +33,10 @@ if TYPE_CHECKING:
     from spectrace.core.base.thread_stack import with_deep_stack
     from spectrace.core.base.threads import start_thread
     from spectrace.core.base.workers import NoResult, can_fork, run_in_workers
-
-    # What differs between operating systems
     from spectrace.core.checking.auditing.budget import Budget, parse_budget
     from spectrace.core.checking.auditing.disagreement import report_bug
+
+    # What differs between operating systems
     from spectrace.core.system.clocks import perf_counter
     from spectrace.core.system.cores import count_cores, name_processor
     from spectrace.core.system.files import (

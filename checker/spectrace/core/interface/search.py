@@ -7,7 +7,7 @@ from spectrace.core.base.lazy import import_on_use
 if TYPE_CHECKING:
     # Searches and walks, and their audit
     from spectrace.core.checking.api import check, explore
-    from spectrace.core.checking.auditing.budget import Budget, deadline, parse_budget
+    from spectrace.core.checking.auditing.budget import deadline
     from spectrace.core.checking.auditing.disagreement import add_reproducer, report_refutation
     from spectrace.core.checking.auditing.interface import Refuted
     from spectrace.core.checking.auditing.reference import ReferenceSearch

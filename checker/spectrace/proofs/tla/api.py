@@ -49,6 +49,7 @@ from spectrace.core.interface.errors import (
 from spectrace.core.interface.loading import OpenModel, TlaOptions
 from spectrace.core.interface.reports import NotChecked
 from spectrace.core.interface.runtime import (
+    Budget,
     Meter,
     Progress,
     TimeLimitExceeded,
@@ -57,7 +58,7 @@ from spectrace.core.interface.runtime import (
     perf_counter,
     seconds_left,
 )
-from spectrace.core.interface.search import Budget, Result, Trace, Verdict
+from spectrace.core.interface.search import Result, Trace, Verdict
 from spectrace.core.interface.spec import Instance, bind
 from spectrace.core.interface.tla import (
     EvaluationError,

@@ -43,12 +43,13 @@ from typing import Any
 from spectrace.core.interface.errors import AuditError, BindError, SpecErrors
 from spectrace.core.interface.machine import ModelError
 from spectrace.core.interface.runtime import (
+    Budget,
     Meter,
     TimeLimitExceeded,
     WorkLimitExceeded,
     enforce_deadline,
 )
-from spectrace.core.interface.search import Budget, deadline
+from spectrace.core.interface.search import deadline
 from spectrace.core.interface.spec import (
     UNLIMITED_CAPACITIES,
     Instance,
