@@ -15,7 +15,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 from weakref import ref
 
-from spectrace.core.base.hashing import MIN_LAYERED_KEYS, hash_items
+from spectrace.core.base import MIN_LAYERED_KEYS, hash_items
 from spectrace.core.spec.semantics.interpreter import State
 from spectrace.core.spec.typed.values import Map, Sparse, Value
 

@@ -26,8 +26,8 @@ from dataclasses import replace
 from functools import cached_property, lru_cache
 from math import prod
 
+from spectrace.core.base import MIN_LAYERED_KEYS
 from spectrace.core.base.fast_dataclass import Same
-from spectrace.core.base.hashing import MIN_LAYERED_KEYS
 from spectrace.core.base.source import line_name
 from spectrace.core.engines.python.branches import number_branches
 from spectrace.core.engines.python.compiled import CompiledAction, CompiledInstance

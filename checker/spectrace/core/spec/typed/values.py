@@ -23,7 +23,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 from weakref import ref
 
-from spectrace.core.base.hashing import hash_items
+from spectrace.core.base import hash_items
 
 Value = Any
 # a map with at least this many keys remembers the maps that it was derived from

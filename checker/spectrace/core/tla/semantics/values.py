@@ -20,7 +20,7 @@ from collections.abc import Callable, Iterable, Mapping
 from itertools import islice
 from typing import Any, ClassVar, Final, TypeAlias
 
-from spectrace.core.base.hashing import MIN_LAYERED_KEYS, hash_items
+from spectrace.core.base import MIN_LAYERED_KEYS, hash_items
 from spectrace.core.tla.semantics.errors import NotComputable, SetTooLarge
 
 Value: TypeAlias = Any
