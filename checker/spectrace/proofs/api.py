@@ -308,12 +308,12 @@ def _check_bounded(
     try:
         return _check_finite(options, instance, progress)
     except TooLarge as error:
-        from spectrace.proofs.smt.unbounded.fixed.unrolling import check_fixed
+        from spectrace.proofs.smt.unbounded.fixed.unrolling import check_fixed, report_fixed
 
         instance = with_unlimited_capacities(instance)
         with _refusing_as(error):
             result = check_fixed(instance, options.depth, end, progress)
-        return Bounded(options, SpecReport(instance, result, False).explain(), is_general=True)
+        return Bounded(options, report_fixed(instance, result), is_general=True)
 
 
 @contextmanager
