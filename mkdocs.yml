@@ -129,6 +129,10 @@ nav:
   - Benchmarks:
       - Overview: benchmarks/README.md
       - benchmarks/plain/README.md
+      - benchmarks/reduce.md
+      - benchmarks/twins.md
+      - benchmarks/bounded.md
+      - benchmarks/code_leads.md
       - benchmarks/log_audit.md
       - benchmarks/stalls.md
       - benchmarks/tla.md
