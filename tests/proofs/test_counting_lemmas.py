@@ -108,7 +108,7 @@ def test_lemmas_over_all_integers_are_written_with_finite_sets(name: str, tmp_pa
         ("ring_buffer", "% size"),
         ("numbered_queue", "queue[i]"),
         ("gossip_barrier", ": set[Node]"),
-        ("selective_acks", ": set[int]"),
+        ("selective_acks", "m.all subset got"),
         ("mailbox_lock", "Release"),
         ("batching", "disk + flight + buffer"),
         ("placement", "size[p] if place[p] == h"),
