@@ -162,7 +162,7 @@ def _check_out_of_scope(checker: TypeChecker, e: s.Name) -> ir.Expr:
         checker.report.error(
             "E210", f"`{e.name}` is built in and needs arguments", e.span, f"`{usage}`"
         )
-    elif hint_for_type := reserved_word_hint(e.name):
+    elif e.name not in s.RESERVED and (hint_for_type := reserved_word_hint(e.name)):
         text = f"`{e.name}` is not allowed here"
         checker.report.error("E103", text, e.span, "an expression", hint_for_type)
     elif e.name == "_":
