@@ -133,6 +133,7 @@ nav:
       - benchmarks/twins.md
       - benchmarks/bounded.md
       - benchmarks/code_leads.md
+      - benchmarks/audit.md
       - benchmarks/log_audit.md
       - benchmarks/stalls.md
       - benchmarks/tla.md
