@@ -1,6 +1,6 @@
 """The default audit stops most wrong results of bugs in the engines (planted/bugs.py).
 
-docs/reference/audit.md gives the figures. `python tests/engines/planted/campaign.py` shows each case.
+benchmarks/audit.md gives the figures. `python tests/engines/planted/campaign.py` shows each case.
 """
 
 import json
