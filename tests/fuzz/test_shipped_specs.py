@@ -6,9 +6,12 @@ import pytest
 from oracle import verdicts
 from oracle.declarations import SHIPPED, read_spec
 from oracle.graph import TooLarge
+from oracle.values import Invalid
 from tiers import long
 
-from fuzz.comparing import count_orbits
+import spectrace
+from fuzz.comparing import compare_check, count_orbits
+from fuzz.product import outcome_of
 
 MAX_STATES = 2000
 QUICK = ["die_hard", "mutex", "peterson", "two_phase_commit"]
@@ -45,3 +48,21 @@ def test_the_oracle_agrees_on_small_instances(name):
             compare_instance(FILES[name], instance, 300 if name in QUICK else MAX_STATES)
             finished += 1
     assert finished or name not in QUICK
+
+
+def compare_lemma_file(path) -> bool:
+    """The ghosts change the declared counts, so this asks the product, for one small instance."""
+    for instance, items in read_spec(path).instances.items():
+        counts = [int(x[2][0]) for x in items if x[:2] == ("expectation", "states")]
+        if counts and counts[0] <= MAX_STATES:
+            with suppress(TooLarge, Invalid):
+                expected = verdicts.check(verdicts.load(path, instance), MAX_STATES)
+                result = spectrace.check(path, instance, engine="python", audit=False)
+                compare_check(expected, outcome_of(result))
+                return True
+    return False
+
+
+@pytest.mark.long
+def test_the_oracle_agrees_on_lemma_files():
+    assert sum(map(compare_lemma_file, SHIPPED.rglob("*.lemmas"))) >= 6

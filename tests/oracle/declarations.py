@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from pathlib import Path
 
+from oracle import channel_ghosts
 from oracle import model as m
 from oracle.control import list_steps
 from oracle.instances import read_items
@@ -32,7 +33,9 @@ def read_spec(path: Path, client: m.Scope | None = None) -> m.Spec:
     spec.top = m.Scope(spec, path.with_suffix(".spec"), client=client)
     _declare_all(_read_file(spec.top.path, spec), spec.top)
     if path.suffix == ".lemmas":
-        _add_lemmas(_read_file(path, spec), spec.top)
+        lines = _read_file(path, spec)
+        _add_lemmas(lines, spec.top)
+        channel_ghosts.declare_if_named(spec, _collect_words(lines))
     return spec
 
 
@@ -40,6 +43,10 @@ def _read_file(path: Path, spec: m.Spec) -> list[Line]:
     lines = split_lines(path.read_text(encoding="utf-8"))
     _note_senders(lines, spec)
     return lines
+
+
+def _collect_words(lines: list[Line]) -> set[str]:
+    return {word for line in lines for word in (*line.tokens, *_collect_words(line.block))}
 
 
 def _note_senders(lines: list[Line], spec: m.Spec) -> None:

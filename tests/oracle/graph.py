@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from oracle.expressions import Environment, State, evaluate_global
 from oracle.model import Spec, Variable
-from oracle.statements import Outcome
+from oracle.statements import Outcome, find_bounded, find_primed
 from oracle.syntax import Node, contains
 from oracle.transitions import Event, list_initial_states, list_steps
 from oracle.values import Fault, Invalid, Map
@@ -126,7 +126,7 @@ class Graph:
         return None if is_cut else self._visit(outcome.state, depth + 1)
 
     def _violates(self, outcome: Outcome, condition: Node, depth: int) -> bool:
-        if not outcome.overflowed:
+        if not (outcome.overflowed and find_primed(self.spec, condition) & find_bounded(self.spec)):
             return self._test(condition, depth, outcome.before, outcome.state) is False
         with suppress(Fault):  # a property need not be defined for a value that is out of range
             return not evaluate_global(self.spec, condition, outcome.before, outcome.state)

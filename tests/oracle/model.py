@@ -40,7 +40,7 @@ class Scope:
                 return self.spec.processes[owner].scope.names[name]
             case ("field", owner, name):
                 module = self.resolve(owner, bound)
-                return module.contents.names[name] if isinstance(module, Module) else None
+                return module.contents.find(name) if isinstance(module, Module) else None
         return None
 
     def _is_process(self, name: str) -> bool:
@@ -221,6 +221,7 @@ class Spec:
     scenarios: list[Scenario] = field(default_factory=list)
     abstract: list[Spec] = field(default_factory=list)
     instances: dict[str, list[Node]] = field(default_factory=dict)
+    channel_ghosts: dict[tuple[str, Process, Process], Variable] = field(default_factory=dict)
     network: str = "set"
     capacity: Node | None = None
     faults: dict[tuple[str, str | None], Node] = field(default_factory=dict)  # by kind and subject

@@ -16,7 +16,7 @@ from oracle.values import ANY, matches
 
 VERBS = {
     ":": ("action",),
-    "receives": ("receive", "receive forged"),
+    "receives": ("receive",),
     "crashes": ("crash",),
     "stops": ("stop",),
     "sends": ("byzantine",),
@@ -85,6 +85,8 @@ def _read_pattern(line: Line) -> Pattern:
         pattern.name = line.next()
         pattern.arguments = read_arguments(line)
         pattern.to = line.after("to", _read_who)
+        if (line.peek(), line.peek(1)) == ("from", "Byzantine"):
+            pattern.kinds = ("receive forged",)
         pattern.sender = line.after("from", _read_who)
     if line.accept(","):
         line.expect("choosing")

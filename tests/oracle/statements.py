@@ -5,12 +5,12 @@ from __future__ import annotations
 from itertools import permutations
 from typing import NamedTuple
 
-from oracle import network
+from oracle import channel_ghosts, network
 from oracle.control import find_next
 from oracle.datatypes import fit, make_record
 from oracle.expressions import Environment, State, evaluate_global
 from oracle.model import Actor, Spec, Variable
-from oracle.syntax import Node, walk
+from oracle.syntax import Node
 from oracle.values import ANY, Fault, Invalid, Map, ensure, list_elements, replace_part
 
 MAX_PERMUTED = 4  # a longer loop runs only forwards and backwards
@@ -83,6 +83,7 @@ def _execute(statement: Node, env: Environment, outcome: Outcome) -> list[Outcom
             message = make_record(t, env.evaluate_arguments(t.fields, arguments), env)
             address = env.evaluate(to) if to else ANY
             state = network.send(spec, env.state, message, address, env.actor)
+            state = channel_ghosts.record_send(spec, state, message, address, env.actor)
             return [outcome._replace(state=state)]
         case ("advance", counter, stages):  # the end of a step of `steps`
             key = (counter, env.actor)
@@ -160,22 +161,23 @@ def _reads_hidden(e: Node, env: Environment) -> bool:
 def _is_cut_by(variable: Variable, outcome: Outcome) -> bool:
     """Does the bound read the variable, and is it false with the new value?"""
     spec = variable.scope.spec
-    if variable not in _find_bounded(spec):
+    if variable not in find_bounded(spec):
         return False
     if not all(evaluate_global(spec, e, outcome.state) for e in spec.bounds):
         return True
-    primed = [e for e in spec.step_bounds if variable in _find_primed(spec, e)]
+    primed = [e for e in spec.step_bounds if variable in find_primed(spec, e)]
     return not all(evaluate_global(spec, e, outcome.before, outcome.state) for e in primed)
 
 
 def _uses_bounded(statement: Node, env: Environment, outcome: Outcome) -> bool:
     used = env.scope.find_variables(statement)
-    return bool(used & outcome.assigned & _find_bounded(env.scope.spec))
+    return bool(used & outcome.assigned & find_bounded(env.scope.spec))
 
 
-def _find_bounded(spec: Spec) -> set[Variable]:
-    return spec.top.find_variables(spec.bounds) | _find_primed(spec, spec.step_bounds)
+def find_bounded(spec: Spec) -> set[Variable]:
+    return spec.top.find_variables(spec.bounds) | find_primed(spec, spec.step_bounds)
 
 
-def _find_primed(spec: Spec, tree: object) -> set[Variable]:
-    return spec.top.find_variables([node for node in walk(tree) if node[0] == "prime"])
+def find_primed(spec: Spec, tree: object) -> set[Variable]:
+    primes = [(node, scope) for node, scope in spec.top.walk_calls(tree) if node[0] == "prime"]
+    return {variable for node, scope in primes for variable in scope.find_variables(node)}

@@ -7,7 +7,7 @@ from contextlib import suppress
 from itertools import product
 from typing import NamedTuple
 
-from oracle import network
+from oracle import channel_ghosts, network
 from oracle.control import find_next, is_next
 from oracle.datatypes import fit, fits, list_values, unfold
 from oracle.expressions import (
@@ -163,6 +163,7 @@ def _list_receipts(handler: Action, thread: tuple, env: Environment) -> Iterator
     for kind, envelope in offers:
         if envelope.message.name == handler.header.name and envelope.is_for(env.actor):
             state = network.take(spec, env.state, envelope) if kind == "receive" else env.state
+            state = channel_ghosts.record_receipt(spec, state, envelope, env.actor)
             arguments = (*thread, *envelope.message.fields.values())
             event = Event(kind, env.actor, handler, arguments, envelope)
             yield event, network.bind_message(handler, envelope, env.at(state))
