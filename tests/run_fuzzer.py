@@ -14,6 +14,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--output", type=Path, default=Path("findings"), metavar="FOLDER")
     parser.add_argument("--shrink", type=int, default=5, metavar="N", help="findings of each kind")
     parser.add_argument("--reasons", action="store_true", help="list the incompatible pairs, too")
+    parser.add_argument("--no-fork", action="store_true", help="for coverage.py and debuggers")
     parser.add_argument(
         "--composed",
         nargs="*",
@@ -36,7 +37,9 @@ def run(arguments: argparse.Namespace) -> int:
 
     first, end = map(int, arguments.seeds.split(":"))
     campaign = Campaign(arguments.output, f"python {sys.argv[0]}", arguments.shrink)
-    warm_up()
+    campaign.forks = not arguments.no_fork
+    if campaign.forks:
+        warm_up()
     try:
         if arguments.composed is None:
             campaign.run(range(first, end), arguments.cpu)

@@ -94,6 +94,7 @@ class Campaign:
     output: Path
     command: str  # the start of the command that repeats a seed
     shrunk: int = 5  # how many findings of each kind are shrunk
+    forks: bool = True
     specs: int = 0
     trials: Counter[str] = field(default_factory=Counter)
     findings: Counter[str] = field(default_factory=Counter)
@@ -112,7 +113,7 @@ class Campaign:
 
     def _run_seed(self, case: Case) -> None:
         self.specs += 1
-        reports = _run_case(case)
+        reports = _run_case(case) if self.forks else [case.run(trial) for trial in case.trials]
         for report in reports:
             self.trials[report.trial.command] += bool(report.features)
             self.covered |= pairs.pairs_of(report.features)
@@ -136,6 +137,9 @@ class Campaign:
             print(f"seed {batch[-1]}: {self.summary()}", flush=True)
 
     def _run_batch(self, seeds: range, select: Callable[[int], list]) -> None:
+        if not self.forks:
+            self._compose(seeds, select)
+            return
         try:
             self.specs, self.trials, self.findings, self.nestings = _in_child(
                 partial(self._compose, seeds, select)
@@ -152,6 +156,7 @@ class Campaign:
         for seed in seeds:
             with tempfile.TemporaryDirectory() as folder:
                 self._compare(ComposedCase(seed, Path(folder), select(seed)))
+            gc.collect()
             gc.freeze()
         return self.specs, self.trials, self.findings, self.nestings
 

@@ -60,8 +60,8 @@ def _must_report(block: list[ast.stmt]) -> bool:
 
 def _is_report(function: ast.expr) -> bool:
     """Functions such as `warn_of_duplicates` only look whether there is something to report."""
-    name = ast.unparse(function).rpartition(".")[2]
-    return bool(REPORTING.search(name)) and "warn_" not in name
+    owner, _, name = ast.unparse(function).rpartition(".")
+    return bool(owner == "report" or REPORTING.search(name)) and "warn_" not in name
 
 
 if __name__ == "__main__":

@@ -17,7 +17,7 @@ from fuzz.cases import Report
 from fuzz.comparing import compare_check, compare_proof
 from fuzz.composed.scenarios import write_scenario
 from fuzz.composed.sharpening import write_invariants
-from fuzz.composed.specs import remove_unused
+from fuzz.composed.specs import LEMMAS, remove_unused
 from fuzz.composed.themes import draw_theme
 from fuzz.product import Finding, Outcome, Workspace
 from fuzz.tree import Rendered, Switches
@@ -55,6 +55,7 @@ REFUSALS = [
     # `x + x` is taken for a number if x is an element of `{}`
     r"(?s)\[E30\d\](?=.*(number|`int`))(?=.*(set|seq)).* [+-] ",
     "cannot determine whether",  # `enabled`, with a condition after a loop or a `send`
+    "which needs the name `M",  # channel ghosts in a spec with `enabled M`
 ]
 # A sample makes the slow comparisons for one in so many seeds.
 SAMPLED = {"compiled Python": 5, "bmc": 10, "induction": 10, "any size": 50}
@@ -83,7 +84,7 @@ class ComposedCase:
     def _explore(self, shrinking: Switches) -> None:
         self.shrinking = shrinking
         text = self.spec.render(shrinking)
-        text = text.with_text(remove_unused(text.text))
+        text = text.with_text(remove_unused(text.text, text.files.get(LEMMAS, "")))
         if len(text.text) > MAX_CHARACTERS:
             raise TooLarge
         self._ask_oracle(text)
@@ -91,6 +92,8 @@ class ComposedCase:
     def _ask_oracle(self, text: Rendered) -> None:
         self.text = text
         self.path = self.workspace.write(text)
+        if LEMMAS in text.files:
+            self.path = self.path.with_name(LEMMAS)
         self.expected = verdicts.check(verdicts.load(self.path), MAX_STATES)
 
     def _is_worthwhile(self, rng: Random) -> bool:
@@ -107,10 +110,17 @@ class ComposedCase:
             negation = "" if graph.witnesses else "not "
             text = text.replace("reachable Seen: ", f"invariant Seen: {negation}")
         lines = write_invariants(graph, rng)
+        rendered = self.text.with_text(text)
+        if LEMMAS in rendered.files:  # only that file can name its ghosts
+            rendered.files[LEMMAS] += "".join(
+                f"lemma{x.removeprefix('invariant')}\n" for x in lines
+            )
+            lines = []
         has_data = "message" in text or "choose" in text
-        if not graph.failures and rng.random() < (0.3 if has_data else 0.03):
+        share = 0.6 if "fault " in text else 0.3
+        if not graph.failures and rng.random() < (share if has_data else 0.03):
             lines += write_scenario(graph, rng)
-        self._ask_oracle(self.text.with_text(text).with_declarations(*lines))
+        self._ask_oracle(rendered.with_declarations(*lines))
 
     def run(self, trial: Trial, shrinking: Switches = frozenset()) -> Report:
         self.workspace.calls = []

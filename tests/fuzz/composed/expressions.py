@@ -25,6 +25,7 @@ RECURSIONS = {
     "int": ("{n} <= 0", "{n} - 1", "min(`int`, 2)"),
     "seq[Slot]": ("{n} == []", "{n}[1:]", "[`Slot`, `Slot`][`Slot`:]"),
     "seq[Slot, 2]": ("len({n}) < 1", "{n}[:len({n}) - 1]", "[`Slot`]"),
+    "seq[Slot, 3]": ("{n} == []", "{n}[1 + {other} * 0:]", "(`seq Slot` + [0])[:1]"),
     "set[Slot]": ("{n} == {{}}", "{n} - {{max({n})}}", "`set Slot`"),
     "bool": ("{n}", "not {n}", "`bool`"),
     "Slot": ("{n} == 0", "{other}", "`Slot`"),
@@ -97,6 +98,7 @@ class Expressions:
         self.definitions: list[Definition] = []
         self.favourites = favourites
         self.ranges = RANGES
+        self.deep_percent = 30  # of the operands other than the deepest
         self.partial = self.chance(50)
 
     def chance(self, percent: float) -> bool:
@@ -213,7 +215,7 @@ class Expressions:
                 inner = inner.plus(
                     Name(fresh[x], substitute(pattern, known, self.rng), scope.exact)
                 )
-            is_deep = position == deepest or self.chance(30)
+            is_deep = position == deepest or self.chance(self.deep_percent)
             texts.append(self.draw(shape, inner, depth - 1 if is_deep else 0))
         remaining = iter(texts)
         text = rules.HOLE.sub(lambda _: next(remaining), rule.template)

@@ -102,6 +102,7 @@ OPERATORS = parse_rules("""
     .3 T = only(`set T`) if len($1) == 1 else `T`
     .2 T = only(`T, x: U` for $x in [`U`])
     1 V = the(`!option V`) if $1 != none else `V`
+    .2 int = let $x = `!option int`. `int` if $x == none else the($x + `int`)
     1 T = let $x = `U`. `T, x: U`
     .7 T = let $x = `!option V`. `T` if $x == none else `T, x: V`
     1 T = reduce(lambda $x, $y: `T, x: T, y: U`, `seq U`, `!T`)
@@ -135,6 +136,7 @@ OPERATORS = parse_rules("""
     .3 bool = `int` in Slot
     .3 bool = `set int` in Few
     .3 bool = `seq int` in Log
+    .2 bool = `!option seq int` in Log
     2 bool = `set T` subset `set T`
     1 bool = starts_with(`seq T`, `seq T`)
     2 bool = forall $x in `set T`. `bool, x: T`
@@ -187,6 +189,7 @@ OPERATORS = parse_rules("""
     1 set T = {`T, x: U` for $x in `seq U` if `bool, x: U`}
     .5 set T = {`T, x: S, y: U` for $x in `@S` for $y in `set U, x: S`}
     .5 set T = {`T, x: U, y: V` for $x, $y in `set pair U V`}
+    .3 set T = {`T, x: U` for $x, _ in `set pair U V`}
     2 set T = values(`map K T`)
     2 set T = elems(`seq T`)
     .5 set T = union(`set set T`)
@@ -201,6 +204,7 @@ OPERATORS = parse_rules("""
     3 set set Node = Majority
     2 set int = `int`..`int`
     3 set int = range(`int`)
+    1 set int = reduce(lambda $x, $y: $x | {$y + len($x)}, `seq int`, `!set int`)
     1 set int = range(`int`, `int`)
     3 set int = indices(`seq T`)
 
@@ -270,6 +274,7 @@ TEMPORAL = parse_rules("""
     1 formula = `formula` or `formula`
     1 formula = `formula` implies `formula`
     1 formula = forall $x: `@S`. `formula, x: S`
+    1 formula = forall $x: `@S`. always `formula, x: S`
     1 formula = exists $x in `@S`. `formula, x: S`
 """)
 
@@ -278,6 +283,8 @@ MEMBER_TESTS = parse_rules("""
     3 test = forall $x in `quorum`. `bool, x: Node`
     2 test = exists $x in `quorum`. `bool, x: Node`
     2 test = `quorum` subset `set Node`
+    1 test = `quorum` subset `quorum` & `set Node`
+    1 test = not `quorum` subset `set Node`
     .5 test = `Node` in `quorum`
     .3 test = `set Node` subset `quorum`
 """)
@@ -290,6 +297,78 @@ QUORUM_TESTS = parse_rules("""
     1 test = `test` and `test`
     1 test = `test` if `bool` else `test`
     1 test = `bool` if `test` else `bool`
+    2 test = `test` and 1 // `Slot` == 1
     2 test = exists $x in `set S`. `test, x: S`
     1 test = forall $x: `@S`. `test, x: S`
+""")
+
+# The operators that protocols use most, on few shapes, so that each pair of them is often nested.
+# `some` makes a number optional.
+COMMON = parse_rules("""
+    20 bool = `int` == `int`
+    20 bool = `int` != `int`
+    20 bool = `int` < `int`
+    20 bool = `int` <= `int`
+    20 bool = `int` > `int`
+    20 bool = `int` >= `int`
+    20 bool = `bool` == `bool`
+    20 bool = `bool` and `bool`
+    20 bool = `bool` or `bool`
+    10 bool = starts_with(`seq int`, `seq int`)
+    10 bool = `bool` implies `bool`
+    15 bool = `set int` == `set int`
+    10 bool = not `bool`
+    20 bool = `int` in `set int`
+    20 bool = `int` not in `set int`
+    15 bool = `set int` != `set int`
+    15 bool = `set int` subset `set int`
+    10 bool = `seq int` == `seq int`
+    10 bool = (`int`, `int`) > (`int`, 1)
+    25 bool = forall $x in `set int`. `bool, x: int`
+    25 bool = exists $x in `set int`. `bool, x: int`
+
+    20 int = `int` + `int`
+    20 int = `int` - `int`
+    20 int = `int` * `int`
+    20 int = `int` // 2
+    10 int = `int` % 3
+    20 int = `int` if `bool` else `int`
+    20 int = max(`int`, `int`)
+    20 int = min(`int`, `int`)
+    25 int = the(some(`int`))
+    10 int = len(`seq int`)
+    10 int = count(`!bag int`, `int`)
+    10 int = last(`seq int` + [1])
+    10 int = `record int`.item
+    5 int = len(`set int`)
+    5 int = len({(`int, x: int`, $x) for $x in `set int`})
+    10 int = max(`set int`)
+    15 int = len({`bool`, `bool`})
+    15 int = sum(`int, x: int` for $x in `set int`)
+    30 int = max(`int, x: int` for $x in `set int` if `bool, x: int`)
+    30 int = min(`int, x: int` for $x in `set int` if `bool, x: int`)
+    5 int = len(the(`!option seq int`))
+    5 int = len(subsets(`set Slot` - `set Slot`) - subsets(`set Slot`))
+    5 int = len({`record int` with item = $x for $x in `set int`})
+
+    20 set int = `set int` | `set int`
+    20 set int = `set int` & `set int`
+    15 set int = `set int` - `set int`
+    15 set int = {`int`, `int`}
+    30 set int = {`int, x: int` for $x in `set int` if `bool, x: int`}
+    10 set int = `int`..`int`
+    35 set int = range(`int`)
+    25 set int = indices(`seq int`)
+    20 set int = elems(`seq int`)
+    20 set int = values(`map Slot int`)
+    10 set int = `record set int`.item
+
+    20 seq int = `seq int`[:`int`]
+    20 seq int = `seq int`[`Slot`:]
+    20 seq int = [`int, x: int` for $x in `seq int` if `bool, x: int`]
+    10 seq int = `map Slot seq int`[`Slot`]
+    25 seq int = `record seq int`.item
+    30 map Slot T = {$x: `T, x: Slot` for $x in Slot}
+    40 record T = `@record T`(`T`, `bool`)
+    20 record T = `record T` with item = `T`, flag = `bool`
 """)

@@ -20,7 +20,9 @@ def write_scenario(graph: Graph, rng: Random) -> list[str]:
     lines = []
     states = set(graph.initial)
     while len(lines) < 3 and (leaving := [step for state in states for step in steps[state]]):
-        lines.append(rng.choice(sorted({text for text, _ in leaving})))
+        texts = sorted({text for text, _ in leaving})
+        faults = [text for text in texts if "Byzantine" in text or "the network" in text]
+        lines.append(rng.choice(texts + faults * 3))
         states = {target for text, target in leaving if text == lines[-1]}
     if not lines:
         return []
@@ -69,7 +71,7 @@ def _write_value(value: object) -> str:
             return f"{value.sort}{value.number + 1}"
         case Member():
             return value.name
-        case Record() if "item" in value.fields:
+        case Record() if value.fields.get("flag"):  # some records get the names of their fields
             fields = (f"{name} = {_write_value(x)}" for name, x in value.fields.items())
             return f"{value.name}({', '.join(fields)})"
         case Record():
@@ -77,6 +79,8 @@ def _write_value(value: object) -> str:
         case Map():
             entries = (f"{_write_value(k)}: {_write_value(x)}" for k, x in value.items())
             return f"{{{', '.join(sorted(entries))}}}"
+        case (bool() as flag, Identity() as node):  # a sequence has elements of one type
+            return f"({_write_value(flag)}, {_write_value(node)})"
         case Bag() | (_, _):  # a bag has no literal, and this may be a pair or a sequence
             return "_"
         case tuple():

@@ -94,12 +94,14 @@ def _describe_elements(place: str, collection: frozenset, item: Type, env: Envir
 
 
 def _write(value: object) -> str:
-    """A scalar, or a tuple of them."""
+    """A scalar, a tuple of them, or a record without fields."""
     match value:
         case Identity():
             return f"n{value.number}"
         case Member():
             return value.name
+        case Record():
+            return f"{value.name}()"
         case tuple():
             return f"({', '.join(map(_write, value))})"
     return str(value).lower()

@@ -45,29 +45,39 @@ QUORUMS = [
     "quorum Majority(q) of Node where len(q) > top meets Majority",
     "quorum Majority(q) of Node where exists member in q. true",
 ]
+LEMMAS = "main.lemmas"
 OPTIONAL = re.compile(r" *(?:param|type|record|quorum|def(?=.* = )) (\w+)")
 FAIRNESS = ["", "fair ", "fair ", "strongly fair ", "jointly fair "]
 
 
-def remove_unused(text: str) -> str:
-    counts = Counter(re.findall(r"\w+", text))
+def remove_unused(text: str, lemmas: str) -> str:
+    counts = Counter(re.findall(r"\w+", text + lemmas))
 
     def is_used(line: str) -> bool:
         found = OPTIONAL.match(line)
         return not found or counts[found[1]] > re.findall(r"\w+", line).count(found[1])
 
     shorter = "".join(filter(is_used, text.splitlines(keepends=True)))
-    return text if shorter == text else remove_unused(shorter)
+    return text if shorter == text else remove_unused(shorter, lemmas)
 
 
 class Composer:
     """themes.py has subclasses that change these attributes, and some methods."""
 
     percents = MappingProxyType(
-        {"processes": 35, "messages": 45, "faults": 20, "bound": 8, "step": 25, "reachable": 60}
+        {
+            "processes": 35,
+            "messages": 45,
+            "faults": 20,
+            "bound": 8,
+            "step": 25,
+            "reachable": 60,
+            "discard": 25,
+        }
     )
     identities: Sequence[Shape | None] = (NODE, NODE, NODE, SLOT, COLOUR, None, None)
     favourites: Sequence[Rule] = ()  # further rules for expressions
+    networks: Sequence[str] = ("set", "set", "bag", "fifo")
     is_large = False  # is it always instantiated with low thresholds?
 
     def __init__(self, rng: Random) -> None:
@@ -82,18 +92,20 @@ class Composer:
         self.queries: list[Rule] = []  # for properties
         self.steps: list[Line] = []
         self.observer = Scope(self.top)  # the scope of properties
-        self.network = rng.choice(["set", "set", "bag", "fifo"])
+        self.network = rng.choice(self.networks)
         self.is_temporal = self.chance(10)
 
     def compose(self) -> Spec:
         self.spec.add(*map(Line, [*PRELUDE.splitlines(), self.rng.choice(QUORUMS)]))
-        self._add_item("Node = 2")
+        self._add_item("Node = {Node1, Node2}" if self.chance(5) else "Node = 2")
         if self._has("processes"):
             self._add_processes()
         for owner in self.owners:
             self._add_variables(owner)
         if self._has("messages") and (self.owners != [self.top] or self.chance(40)):
             self._add_network()
+        elif self.owners != [self.top] and self.chance(5):
+            self.spec.add(Line(f"network {self.network}"))
         for owner in self.owners:
             for _ in range(1 + self.chance(20)):
                 self._add_action(owner)
@@ -226,6 +238,9 @@ class Composer:
             text += f" from `{sender.name}`"
         self._add_query(text, 20)
         self._add_query(f"len({text})", 10, INT)
+        self._add_query(f"({text}) == `bool`", 4)
+        self._add_query(f"forall $x in {text}. `bool`", 4)
+        self._add_query(f"len({{$x for $x in `set int` if {text}}}) > `Slot`", 4)
         for field in fields[:1]:
             other = f"for y_ in sent {message.name} if y_.{field.text} != x_.{field.text}"
             self._add_query(f"(exists x_ in {text}. sum(1 {other}) == 0)", 10)
@@ -240,7 +255,7 @@ class Composer:
             head += " from peer"
             scope = scope.plus(Name("peer", message.sender.identity))
         discards = []
-        if self.network == "set" and self.chance(25):
+        if self.network == "set" and self._has("discard"):
             discards.append(Line(f"discard {self.expressions.draw(BOOL, scope, 1)}"))
         self._add_step(head, scope, *discards, turns=1 if message.receiver.identity else 2)
         shapes = [message.receiver.identity, *(x.shape for x in message.fields)]
@@ -249,6 +264,11 @@ class Composer:
     def _add_faults(self, owner: Owner) -> None:
         shape = ("set", owner.identity) if owner.identity else BOOL
         self._add_query(f"byzantine({owner.name})", 20 if owner.identity else 5, shape)
+        if owner.identity:
+            faulty = f"byzantine({owner.name})"
+            self._add_query(f"`{owner.name}` not in {faulty}", 4)
+            self._add_query(f"`{owner.name}` in {faulty}", 4)
+            self._add_query(f"forall $x in {owner.name} - {faulty}. `bool, x: {owner.name}`", 4)
         if not self._has("faults"):
             return
         fields = [x.shape for message in self.statements.messages for x in message.fields]

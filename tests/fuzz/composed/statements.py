@@ -110,6 +110,25 @@ class Statements:
         block.scope = block.scope.plus(name)
         return Line(text)
 
+    def assign_tested(self, block: Block, place: Name) -> Line:
+        """Tests the options on the way to a part of a variable, and assigns that part."""
+        text, shape, _ = place
+        match shape:
+            case ("option", item):
+                body = [self.assign_tested(block, Name(text, item))]
+                if self.list_sendable(block.scope) and self.chance(50):
+                    body.insert(0, self.send(block))
+                if block.may_block and self.chance(40):
+                    return together(Line(f"require {text} != none"), *body)
+                return Line(f"if {text} != none", body)
+            case ("record", item):
+                return self.assign_tested(block, Name(f"{text}.item", item))
+            case ("map" | "seq" as kind, *_, item):
+                key = self.draw(shape[1] if kind == "map" else SLOT, block.scope, 0)
+                return self.assign_tested(block, Name(f"{text}[{key}]", item))
+        sign = self.rng.choice([":=", "+=", "-="]) if shape[0] in ("int", "set") else ":="
+        return Line(f"{text} {sign} {self.draw(shape, block.scope.plus(place), 2)}")
+
     def _let(self, block: Block) -> Line:
         return self._bind(block, "let NAME = `T`")
 

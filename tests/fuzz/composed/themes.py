@@ -3,18 +3,21 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from random import Random
 
 from fuzz.composed.expressions import Name, Owner, Scope
-from fuzz.composed.rules import parse_rules
+from fuzz.composed.rules import COMMON, parse_rules
 from fuzz.composed.shapes import BOOL, INT, NODE, SCALAR_KEYS, SLOT, Shape
-from fuzz.composed.specs import Composer
-from fuzz.composed.statements import Block
+from fuzz.composed.specs import LEMMAS, Composer
+from fuzz.composed.statements import Block, Message
 from fuzz.tree import Line, Spec, together
 
 
 def draw_theme(rng: Random) -> type[Composer]:
-    return rng.choice([Composer, rng.choice([Loops, Loops, *Composer.__subclasses__()])])
+    weights = dict.fromkeys(Composer.__subclasses__(), 1)
+    weights |= {Composer: 9, Nestings: 5, Loops: 4, Peers: 1.5, Networks: 2}
+    return rng.choices(list(weights), list(weights.values()))[0]
 
 
 class Loops(Composer):
@@ -23,6 +26,8 @@ class Loops(Composer):
     favourites = parse_rules("""
         4 int = 1 if `bool` else -1
         9 Slot = `Slot` + `Slot`
+        4 int = len(Node) * `int`
+        9 set int = indices(`seq int`)
     """)
 
     def compose(self) -> Spec:
@@ -52,10 +57,16 @@ class Quorums(Composer):
         40 bool = exists $x: Majority. `test, x: quorum`
         40 bool = forall $x: Majority. `test, x: quorum`
         9 bool = `set Node` in Majority
+        5 bool = `set int` in Slots
+        5 bool = exists $x in groups(). `bool, x: set Node`
         9 bool = exists $x in subsets(`set S`). len($x) == `Slot` and `bool, x: set S`
         9 bool = forall $x: set[`@S`]. len($x) >= `int` implies `bool, x: set S`
         9 int = len({$x for $x in subsets(`set S`) if len($x) > `int`})
     """)
+
+    def compose(self) -> Spec:
+        self.spec.add(Line("quorum Slots of Slot"), Line("def groups() = subsets(Node)"))
+        return super().compose()
 
     def _draw_body(self, block: Block) -> list[Line]:
         if self.chance(50):
@@ -103,12 +114,27 @@ class Collections(Composer):
         6 bool = `set T` subset `set T` & `set T`
         6 bool = `set S` in `set set S` - `set set S`
         6 bool = `seq T`[:`int`] != `seq T`
+        6 bool = count(`!bag int`, `int`) >= `int`
+        6 bool = `set int` & `set int` != `set int`
+        6 bool = `seq int`[`Slot`:] == `seq int`
         9 int = count(`!bag T`, `T`)
         9 bag T = remove(remove(add(`!bag T`, `T`), $2), `T`)
     """)
 
     def _draw_shape(self) -> Shape:
         return (self.rng.choice(["bag", "seq", "set", "option"]), INT)
+
+    def _add_properties(self) -> None:
+        super()._add_properties()
+        uses = {
+            "bag": "count({}', `int`)",
+            "seq": "len({}'[`Slot`:])",
+            "set": "len({}' & `set int`)",
+        }
+        for text, shape, _ in self.top.variables[:1]:
+            if shape[0] in uses and self.chance(50):
+                line = f"step Size: {uses[shape[0]].format(text)} <= `int`"
+                self.spec.properties.append(Line(self.expressions.write(line, self.observer)))
 
 
 class Enabled(Composer):
@@ -133,7 +159,14 @@ class Enabled(Composer):
 class Networks(Composer):
     """Several types of messages, faults, and properties of the network."""
 
-    percents = Composer.percents | {"processes": 100, "messages": 100, "faults": 50, "bound": 30}
+    networks = ("set", "set", "bag", "fifo", "fifo")
+    percents = Composer.percents | {
+        "processes": 100,
+        "messages": 100,
+        "faults": 50,
+        "bound": 30,
+        "discard": 50,
+    }
 
     def _draw_shape(self) -> Shape:
         return self.rng.choice([INT, BOOL])
@@ -150,12 +183,23 @@ class Networks(Composer):
             super()._add_message()
         elif self.chance(30):
             self._add_handler(self.statements.messages[0])
+        elif self.chance(20):  # nothing sends it
+            self.spec.add(Line("message Never"))
+            self._add_step("on Never", self._get_scope(self.owners[0]))
+
+    def _add_bound(self, scope: Scope) -> None:
+        bounds = ["in_flight <= 2", "in_flight' <= in_flight + `Slot`", "(sent M1)' or not sent M1"]
+        if self.chance(50):
+            self.spec.bounds.append(Line(self.expressions.write(self.rng.choice(bounds), scope)))
+        else:
+            super()._add_bound(scope)
 
 
 class Broadcasts(Composer):
     """Global actions that test the network in a loop that sends."""
 
     percents = Composer.percents | {"processes": 0, "messages": 100}
+    favourites = parse_rules("5 Slot = the(`!option Slot`)")
 
     def compose(self) -> Spec:
         self.spec.add(Line("message Note(slot: Slot)"), Line("def noted(s: Slot) = sent Note(s)"))
@@ -166,7 +210,8 @@ class Broadcasts(Composer):
         tests = [Name(f"(sent Note({slot.text}))", BOOL), Name(f"noted({slot.text})", BOOL)]
         condition = self.statements.draw(BOOL, block.scope.plus(slot, *tests), 2)
         branch = Line(f"if not {condition}", [Line(f"send Note({slot.text})")])
-        return [Line(f"for {slot.text} in Slot", [branch]), *super()._draw_body(block)]
+        test = self.expressions.write("require not sent Note(`Slot`)", block.scope, 1)
+        return [Line(test), Line(f"for {slot.text} in Slot", [branch]), *super()._draw_body(block)]
 
 
 class Peers(Composer):
@@ -222,6 +267,7 @@ class Supervisor(Composer):
 class Switches(Composer):
     """Parameters that disable actions and premises, and long chains of one operator."""
 
+    percents = Composer.percents | {"processes": 60, "messages": 70, "step": 5, "reachable": 15}
     favourites = parse_rules(f"""
         30 bool = fast and `bool`
         9 bool = hue == `Colour`
@@ -234,13 +280,30 @@ class Switches(Composer):
     def _draw_body(self, block: Block) -> list[Line]:
         return [Line("require fast")] * self.chance(40) + super()._draw_body(block)
 
+    def _add_action(self, owner: Owner) -> None:
+        super()._add_action(owner)
+        if self.chance(35):
+            self.steps[-1].body.insert(0, Line("require fast"))
+            owner.line.body.append(Line(f"action {self.spec.fresh('A')}", [Line("pass")]))
+
     def _add_properties(self) -> None:
+        counter = self.inputs[self.owners[0]][0].text
+        moved = f"max(values({counter})) > 0" if self.owners[0].identity else f"{counter} > 0"
         self.spec.add(Line("param hue: Colour = red"), Line("param level: 0..2 = 1"))
         self._add_item(
-            self.rng.choice(["hue = green", "level = 2", "level = len(Node)", "fast = true"])
+            self.rng.choice(
+                [
+                    "hue = green",
+                    "level = len({n for n in Node})",
+                    "level = 2",
+                    "level = len(Node)",
+                    "fast = true",
+                ]
+            )
         )
         super()._add_properties()
-        premise = self.statements.draw(BOOL, self.observer)
+        premises = ["`bool`", "fast and `bool`", f"(let $x = `int`. {moved} and `bool, x: int`)"]
+        premise = self.expressions.write(self.rng.choice(premises), self.observer, 1)
         self.spec.properties.append(
             Line(
                 f"invariant Guarded: {premise} implies {self.statements.draw(BOOL, self.observer, 1)}"
@@ -296,8 +359,141 @@ class Steps(Composer):
                 return [Line(f"while {condition}", [self._draw_step(scope), *rest])]
             case "either":
                 second = [self._draw_step(scope), *self._draw_stages(scope, depth - 1, jumps)]
-                return [together(Line("either", [self._draw_step(scope)]), Line("or", second))]
+                first = self._draw_step(scope)
+                if self.chance(25):
+                    first = together(Line("either", [first]), Line("or", [self._draw_step(scope)]))
+                return [together(Line("either", [first]), Line("or", second))]
             case "await":
                 return [Line(f"await {condition}")]
             case word:
                 return [Line(word)]
+
+
+class Nestings(Composer):
+    """Full trees of the most common operators."""
+
+    percents = dict.fromkeys(Composer.percents, 0) | {"reachable": 60, "step": 30}
+    favourites = COMMON
+
+    def compose(self) -> Spec:
+        self.spec.add(Line("def some(number: -99..99): (-99..99)? = number"))
+        self.expressions.ranges = ["-4..9"]
+        self.expressions.deep_percent = 100
+        self.is_temporal = self.chance(25)
+        return super().compose()
+
+    def _add_variables(self, owner: Owner) -> None:
+        super()._add_variables(owner)
+        for shape in (BOOL, INT, ("set", INT)):
+            owner.variables.append(self._declare(Scope(owner), "var", shape))
+
+    def _draw_shape(self) -> Shape:
+        item = self.rng.choice([INT, INT, INT, ("seq", INT), ("seq", INT), ("record", INT)])
+        shapes = [("seq", INT), ("record", item)] * 3
+        return self.rng.choice([*shapes, ("map", SLOT, item), ("map", SLOT, ("record", INT))])
+
+    def _draw_body(self, block: Block) -> list[Line]:
+        return [
+            Line(f"{text} := {self.expressions.draw(shape, block.scope, 2)}")
+            for text, shape, _ in block.scope.owner.variables
+        ]
+
+
+class Options(Composer):
+    """Assignments to a part of an optional value, after the test that it is not `none`."""
+
+    def _draw_shape(self) -> Shape:
+        shape = self.rng.choice([INT, INT, BOOL, ("set", NODE)])
+        containers = [("record",), ("record",), ("seq",), ("map", SLOT), ("map", NODE)]
+        shape = ("option", (*self.rng.choice(containers), shape))
+        outer = (*self.rng.choice(containers), shape)
+        return self.rng.choice([shape, shape, outer, ("option", outer)])
+
+    def _draw_body(self, block: Block) -> list[Line]:
+        return [self.statements.assign_tested(block, x) for x in block.scope.owner.variables]
+
+
+class Lemmas(Composer):
+    """A lemma file with a ghost of its own, and those of the channels if they are fifo."""
+
+    percents = Composer.percents | {"processes": 85, "messages": 85, "faults": 35}
+    networks = ("fifo", "fifo", "fifo", "set", "bag")
+
+    def compose(self) -> Spec:
+        self.expressions.ranges = ["-4..9", "0..3", "int"]  # none may depend on a parameter
+        self.blocks: dict[Owner, dict[str, Scope]] = {}  # by the head that extends a step
+        super().compose()
+        lines = [self._write_ghost(self.rng.choice(self.owners))]
+        if self.network == "fifo":
+            lines += map(self._write_channel_lemma, self.statements.messages)
+        self.spec.other_files[LEMMAS] = Line("", lines, keep=True)
+        return self.spec
+
+    def _draw_shape(self) -> Shape:
+        return self.rng.choice([INT, BOOL, ("set", NODE)])
+
+    def _draw_fields(self) -> list[Name]:
+        return [Name(self.spec.fresh("p"), self.rng.choice(SCALAR_KEYS))] * self.chance(70)
+
+    def _add_step(self, head: str, scope: Scope, *first: Line, turns: int = 1) -> None:
+        super()._add_step(head, scope, *first, turns=turns)
+        self.blocks.setdefault(scope.owner, {})[head.partition("(")[0]] = scope
+
+    def _write_ghost(self, owner: Owner) -> Line:
+        ghost = Name("history", super()._draw_shape())
+        write = partial(self.expressions.write, T=ghost.shape)
+        lines = [Line(write("ghost history: `@T` = `T`", Scope(self.top)))]
+        heads = ["def after_step()", *["on restart"] * bool(owner.name)]
+        blocks = self.blocks[owner] | dict.fromkeys(heads, self._get_scope(owner))
+        for head, scope in self.rng.sample(list(blocks.items()), 2):
+            update = write("history := `T` if `bool` else history", scope.plus(ghost), 1)
+            lines.append(Line(head, [Line(update)]))
+        return Line(owner.line.text, lines)
+
+    def _write_channel_lemma(self, message: Message) -> Line:
+        ends = (message.sender, message.receiver)
+        channel = "".join(f"_{end.name}" for end in ends if len(self.owners) > 1)
+        indexed = [(x, end) for x, end in zip("ab", ends) if end.identity]
+        channel += "".join(f"[{x}]" for x, _ in indexed)
+        quantifiers = "".join(f"forall {x}: {end.name}. " for x, end in indexed)
+        return Line(f"lemma Sent: {quantifiers}channel_head{channel} <= len(channel_log{channel})")
+
+
+class Files(Composer):
+    """A module whose name is also that of a value, and an abstract spec that only goes up."""
+
+    percents = Composer.percents | {"processes": 0}
+    favourites = parse_rules("""
+        30 int = box.twice(`int`)
+        20 int = unbox(Req(`Slot`))
+    """)
+
+    def _add_properties(self) -> None:
+        module = [Line("protocol box"), Line("def twice(n: -4..9) = 2 * n")]
+        action = Line("fair action Rise", [Line("require height < 2"), Line("height += 1")])
+        abstract = [Line("protocol ladder"), Line("var height: 0..2 = 0"), action]
+        self.spec.other_files = {"box.spec": together(*module), "ladder.spec": together(*abstract)}
+        self.spec.add(Line("import box"), Line("def unbox(box: Req) = box.slot"))
+        super()._add_properties()
+        scope = replace(self._get_scope(self.top), queries=())
+        mapping = self.expressions.write("height = turns1 if `bool` else `Slot`", scope)
+        self.spec.add(Line("refines ladder", [Line(mapping, keep=True)]))
+
+
+class Choices(Composer):
+    """Choices from what is left of a type, and choices of compound values, which scenarios name."""
+
+    def _draw_body(self, block: Block) -> list[Line]:
+        key = self.rng.choice(SCALAR_KEYS)
+        shape, domain = self.rng.choice(
+            [
+                (key, "`@T` - `set T`"),
+                (key, "{$x for $x in `@T` if `bool, x: T`}"),
+                (("record", key), "{`T`, `T`}"),
+                (("pair", BOOL, NODE), "{`T`, `T`}"),
+            ]
+        )
+        name = Name(self.spec.fresh("l"), shape, exact=False)
+        line = Line(self.expressions.write(f"choose {name.text} in {domain}", block.scope, T=shape))
+        block.scope = block.scope.plus(name)
+        return [line, *super()._draw_body(block)]
