@@ -1,8 +1,6 @@
 """What every other package needs: errors, files, limits and the cache."""
 
 from collections.abc import Callable, Collection, Hashable
-from functools import reduce
-from operator import xor
 
 # The last of these gets what each library function returns, its argument `strict` if that is given,
 # and the name of the calling module. It is here since pytest's plugin imports no further module.
@@ -21,4 +19,7 @@ def hash_items(items: Collection[Hashable]) -> int:
     """
     if len(items) < MIN_LAYERED_KEYS:
         return hash(frozenset(items))
-    return reduce(xor, map(hash, items))
+    combined = 0
+    for item in items:  # importing `functools` here would run a user's types.py
+        combined ^= hash(item)
+    return combined
