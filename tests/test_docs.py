@@ -30,7 +30,7 @@ PAGES = [
     ROOT / "CONTRIBUTING.md",
     ROOT / "CHANGELOG.md",
     ROOT / "tests" / "README.md",
-    ROOT / "benchmarks" / "README.md",
+    *sorted((ROOT / "benchmarks").rglob("*.md")),
     ROOT / "experiments" / "README.md",
     *sorted(DOCS.rglob("*.md")),
 ]
