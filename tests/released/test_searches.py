@@ -78,6 +78,8 @@ SEARCHES |= {
 SEARCHES |= {
     "v7_shipped": SEARCHES["v3_shipped"],
     "v7_bounded": (4, {"spec": "clocks.spec"}, ("holds", 104, 936)),
+    "v7_full_word": (4, {"spec": "full_clocks.spec"}, ("holds", 3044, 48704)),
+    "v7_machines": (6, {"spec": "full_clocks.spec", "ray": "local"}, ("holds", 3044, 48704)),
 }
 
 
@@ -115,7 +117,7 @@ def test_searches_of_several_machines_resume(tmp_path, monkeypatch):
     pytest.importorskip("ray")
     with cluster.connect("local", 2) as running:
         monkeypatch.setattr(cluster, "_check_machines", lambda *_: running)
-        for name in ("machines", "v3_machines"):
+        for name in ("machines", "v3_machines", "v7_machines"):
             resume_in_two_steps(name, tmp_path / name)
 
 

@@ -97,7 +97,8 @@ def run_search(instance: Instance, options: SearchOptions, end: float | None) ->
         # it. The search with paging resumes from its checkpoint.
         if spilled and spilled.file.exists():
             options = replace(options, resume=spilled.path)
-        conclusion, folder = _search_once(instance, options, end)
+        run = _search_once if options.resume is None else _resume
+        conclusion, folder = run(instance, options, end)
         spilled = spilled or folder
         return conclusion
 
@@ -119,6 +120,20 @@ def run_search(instance: Instance, options: SearchOptions, end: float | None) ->
     if options.engine != "python" and stopped_by != StopCause.SIZE:
         widening.cache_capacities(conclusion.instance)
     return conclusion
+
+
+def _resume(
+    instance: Instance, options: SearchOptions, end: float | None
+) -> tuple[SpecConclusion, SearchFolder | None]:
+    """Continues a saved search, also if its states lack the hidden variable that marks a cut."""
+    from spectrace.core.engines.native.searching.checksums import LayoutChanged
+
+    try:
+        return _search_once(instance, options, end)
+    except LayoutChanged:
+        model = replace(instance.model, cuts_local_maps=False)
+        earlier = widening.rebind(replace(instance, model=model), dict(model.capacities))
+        return _search_once(earlier, options, end)
 
 
 def _search_once(

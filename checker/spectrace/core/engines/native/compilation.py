@@ -38,13 +38,12 @@ from spectrace.core.engines.native.jit.compiled import CANONICAL_VERSION, Machin
 from spectrace.core.engines.native.jit.machine import Effort
 from spectrace.core.engines.native.jit.objects import build_module
 from spectrace.core.engines.native.search_runner import SearchRunner
-from spectrace.core.engines.native.searching.checkpoint import SearchFolder, read_input_hashes
 from spectrace.core.engines.native.searching.search import Kernel
 from spectrace.core.engines.native.verdicts import format_location
 from spectrace.core.spec.lower.layout import TooWide
 from spectrace.core.spec.lower.packing import StateLayout, state_layout
 from spectrace.core.spec.lower.program import Program, StepCheck
-from spectrace.core.spec.semantics.bounds import BEYOND, describes_overflow
+from spectrace.core.spec.semantics.bounds import describes_overflow
 from spectrace.core.spec.typed.antecedents import Antecedent
 from spectrace.core.spec.typed.instance import ADDRESS_SUFFIX, Instance
 from spectrace.core.spec.typed.ir import Expr, If, Read
@@ -68,7 +67,6 @@ class NativeInstance(SearchRunner):
     """
 
     walking = False  # is the code generated for random walks? See codegen/compile.py
-    _unhashed: tuple[str, ...] = ()  # further variables that `_hash_layout` leaves out
 
     def __init__(
         self,
@@ -186,12 +184,6 @@ class NativeInstance(SearchRunner):
     def _make_layout(self) -> StateLayout:
         return state_layout(self.program.vars)
 
-    def _adopt_layout_hash(self, folder: SearchFolder) -> None:
-        """An earlier release may have had no BEYOND for this spec. It is 0 in all stored rows."""
-        self._unhashed = (BEYOND,)
-        if self._hash_layout() not in read_input_hashes(folder.path).values():
-            self._unhashed = ()
-
     def _hash_layout(self) -> str:
         """A hash of the state layout and of the version of canonical forms.
 
@@ -208,7 +200,7 @@ class NativeInstance(SearchRunner):
             name
             for name, t in layout.types.items()
             if describes_overflow(name) and not (self.symmetry and sorts_in(t))
-        }.union(self._unhashed)
+        }
         slots = {name: slot for name, slot in layout.slots.items() if name not in ignored}
         types = {name: t for name, t in layout.types.items() if name not in ignored}
         # A message's addresses are fields named `to` and `from`, with ADDRESS_SUFFIX if it declares

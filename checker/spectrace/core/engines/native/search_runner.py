@@ -80,9 +80,6 @@ class SearchRunner:
         """A hash of the layout of states. Saved states can be read only under the same hash."""
         raise NotImplementedError
 
-    def _adopt_layout_hash(self, folder: SearchFolder) -> None:
-        """Makes `_hash_layout` return the hash of a saved search, if its rows are the same."""
-
     def _make_kernel(self) -> Kernel:
         """Describes the current machine code to the search."""
         raise NotImplementedError
@@ -129,8 +126,6 @@ class SearchRunner:
         disk: returns the folder to spill to; None if the search must stop when memory is full.
         carried: the levels of a search with smaller capacities.
         """
-        if folder and folder.resumes:
-            self._adopt_layout_hash(folder)
         layout_hash = self._hash_layout()
         upgrade = self._plan_upgrade()
         saved = None

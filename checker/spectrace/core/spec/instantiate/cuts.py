@@ -314,10 +314,13 @@ class _Overflows:
         old = ir.Read(self.binder.vars[assign.var], assign.var)
         if not _is_variable_or_cell(self.instance.vars[assign.var], assign.path):
             return assign
+        is_in_local_map = len(assign.path) == 2
+        if is_in_local_map and not self.instance.model.cuts_local_maps:
+            return assign
         # Where a guard shows that the value fits, `occur` is set or not as in the releases.
         # Otherwise states would have another layout than in searches that were saved to be resumed.
         is_safe = known.implies(ir.Apply(types.BOOL, "fits", (value,), declared))
-        self.occur |= not is_safe or len(assign.path) < 2
+        self.occur |= not is_safe or not is_in_local_map
         if is_safe:
             return assign
         # For `m[k] := v`, this builds the statement below, where `whole` is m with `new` at k: `if

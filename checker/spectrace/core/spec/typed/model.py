@@ -397,6 +397,8 @@ class Model:
     """All other files that were read, including those of modules and abstract specs."""
     has_channel_ghosts: bool = False
     """Are CHANNEL_LOG and CHANNEL_HEAD updated by every `send` and handler?"""
+    cuts_local_maps: bool = True
+    """Can a bound cut an overflow in a map of a process? Not in a search that 0.7.0 has saved."""
 
     @property
     def rooms(self) -> Mapping[str, int]:

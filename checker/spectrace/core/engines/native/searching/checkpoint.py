@@ -50,6 +50,7 @@ from spectrace.core.base.files import exists, replace
 from spectrace.core.base.threads import start_pool
 from spectrace.core.engines.native.searching.checksums import CheckpointError as CheckpointError
 from spectrace.core.engines.native.searching.checksums import (
+    LayoutChanged,
     checksum_of_json,
     damage_error,
     verify_file,
@@ -203,7 +204,8 @@ class SearchFolder:
                 )
         for name, value in self._all_hashes(layout_hash).items():
             if saved_hashes.get(name) != value:
-                raise CheckpointError(
+                error = CheckpointError if name in self.input_hashes else LayoutChanged
+                raise error(
                     f"{name} has changed since {self.path} was saved",
                     f"spectrace {data.get('version')} saved it",
                 )

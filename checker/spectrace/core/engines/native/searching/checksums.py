@@ -20,6 +20,10 @@ class CheckpointError(Error):
     """A folder in which this search can neither begin nor resume."""
 
 
+class LayoutChanged(CheckpointError):
+    """The saved states are packed in another way than those of this search."""
+
+
 def damage_error(path: Path, how: str = "its checksum does not match") -> CheckpointError:
     return CheckpointError(
         f"{path} is damaged: {how}",
