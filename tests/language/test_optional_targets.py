@@ -35,6 +35,11 @@ def write_spec(body: str) -> str:
         ("require x != none and x.term != none; x.term.n := 2; x.n := x.term.n", "holds"),
         ("for b in bool;     if m[b] != none;         m[b].n := (m[b].n + 1) % 3", "holds"),
         ("require q != none; q[q[0] % 2] := 1", "holds"),
+        ("require x != none; x.n := 1; for i in {-1, 1};     x.n += i", "holds"),
+        ("require q != none; for i in {0, 1};     q[i] := 1 - i", "holds"),
+        ("require x != none and x.term != none; x.n := 1; x.term.n := x.n", "holds"),
+        ("if m[false] == none;     m[false] := Term(0); m[false].n := 1", "holds"),
+        ("require x != none; for i in {-1, 1};     x.n += i", "spec_fault"),
         ("require x != none; x.n += 1", "spec_fault"),
         ("require x != none; x.uses[1] := 0", "spec_fault"),
         ("require q != none; q[1] += 1", "spec_fault"),
@@ -58,11 +63,38 @@ def test_a_part_of_a_tested_option_can_be_assigned(body, verdict, engine, tmp_pa
         "require x != none; x := none; x.n := 1",
         "require x != none and x.term != none; x.term := none; x.term.n := 1",
         "require m[true] != none; m[false].n := 1",
+        "require m[true] != none; m[x == none] := none; m[true].n := 1",
+        "m[m[true] == none] := Term(0); m[m[true] == none].n := 1",
     ],
 )
 def test_a_part_of_an_untested_option_cannot(body):
     with pytest.raises(spectrace.SpecErrors, match="may be none"):
         spectrace.check(write_spec(body))
+
+
+@pytest.mark.parametrize(
+    ("use", "other", "verdict"),
+    [
+        ("seen += {at}", "seen := {}", "holds"),
+        ("seen += {at}", "at := none", "spec_fault"),
+        ("seen += {len({at})}", "at := none", "holds"),
+    ],
+)
+def test_a_step_may_rely_on_an_earlier_test(use, other, verdict):
+    text = f"""
+        protocol chase
+        var at: 0..2? = 0
+        var seen: set[0..2] = {{}}
+        steps walk
+            while at != none
+                action Visit
+                    {use}
+                    at := 1 if at == 0 else none
+        action Other
+            {other}
+        terminal: true
+    """
+    assert spectrace.check(text, engine="python").verdict == verdict
 
 
 def test_an_optional_address_gets_one_error_that_shows_what_to_write():

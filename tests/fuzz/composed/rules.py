@@ -102,7 +102,7 @@ OPERATORS = parse_rules("""
     .3 T = only(`set T`) if len($1) == 1 else `T`
     .2 T = only(`T, x: U` for $x in [`U`])
     1 V = the(`!option V`) if $1 != none else `V`
-    .2 int = let $x = `!option int`. `int` if $x == none else the($x + `int`)
+    .2 int = let $x = `!option int`. `int` if $x == none else the([$x][0])
     1 T = let $x = `U`. `T, x: U`
     .7 T = let $x = `!option V`. `T` if $x == none else `T, x: V`
     1 T = reduce(lambda $x, $y: `T, x: T, y: U`, `seq U`, `!T`)

@@ -118,16 +118,44 @@ class Statements:
                 body = [self.assign_tested(block, Name(text, item))]
                 if self.list_sendable(block.scope) and self.chance(50):
                     body.insert(0, self.send(block))
-                if block.may_block and self.chance(40):
-                    return together(Line(f"require {text} != none"), *body)
-                return Line(f"if {text} != none", body)
+                return self._guard(block, place, body)
             case ("record", item):
                 return self.assign_tested(block, Name(f"{text}.item", item))
             case ("map" | "seq" as kind, *_, item):
                 key = self.draw(shape[1] if kind == "map" else SLOT, block.scope, 0)
                 return self.assign_tested(block, Name(f"{text}[{key}]", item))
+        if shape[0] in ("int", "set") and self.chance(30):
+            scope = Scope(block.scope.owner, bound=block.scope.bound)
+            return self._accumulate(place, Block(scope), self.rng.choice(["+=", "-="]))
         sign = self.rng.choice([":=", "+=", "-="]) if shape[0] in ("int", "set") else ":="
         return Line(f"{text} {sign} {self.draw(shape, block.scope.plus(place), 2)}")
+
+    def _guard(self, block: Block, option: Name, body: list[Line]) -> Line:
+        """Runs the body where the option is known not to be `none`."""
+        test = self.write_test(option)
+        skip = [Line("pass")]
+        match self.rng.choice(["if", "elif", "else", "default", *["require"] * block.may_block]):
+            case "require":
+                return together(Line(f"require {test}"), *body)
+            case "elif":
+                other = self.draw(BOOL, block.scope, 0)
+                return together(Line(f"if {other}", skip), Line(f"elif {test}", body))
+            case "else":
+                return together(Line(f"if not {test}", skip), Line("else", body))
+            case "default":
+                default = Line(f"{option.text} := {self.draw(option.shape[1], block.scope, 0)}")
+                return together(Line(f"if not {test}", [default]), *body)
+        return Line(f"if {test}", body)
+
+    def write_test(self, option: Name) -> str:
+        """A condition that the option is not `none`."""
+        form = self.rng.choice(["({} != none)", "(none != {})", "(not ({} == none))"])
+        if self.chance(80):
+            return form.format(option.text)
+        name = self.fresh("d")
+        parameter = self.expressions.write_fields([Name("given", option.shape)])
+        self.expressions.spec.add(Line(f"def {name}({parameter}) = {form.format('given')}"))
+        return f"{name}({option.text})"
 
     def _let(self, block: Block) -> Line:
         return self._bind(block, "let NAME = `T`")

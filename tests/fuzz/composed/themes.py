@@ -16,7 +16,7 @@ from fuzz.tree import Line, Spec, together
 
 def draw_theme(rng: Random) -> type[Composer]:
     weights = dict.fromkeys(Composer.__subclasses__(), 1)
-    weights |= {Composer: 9, Nestings: 5, Loops: 4, Peers: 1.5, Networks: 2}
+    weights |= {Composer: 9, Nestings: 5, Loops: 4, Peers: 1.5, Networks: 2, Options: 2}
     return rng.choices(list(weights), list(weights.values()))[0]
 
 
@@ -400,17 +400,94 @@ class Nestings(Composer):
 
 
 class Options(Composer):
-    """Assignments to a part of an optional value, after the test that it is not `none`."""
+    """Optional values that are used, primed and assigned in part, after a test against `none`."""
 
     def _draw_shape(self) -> Shape:
-        shape = self.rng.choice([INT, INT, BOOL, ("set", NODE)])
+        shape = self.rng.choice([INT, INT, BOOL, NODE, ("set", NODE)])
         containers = [("record",), ("record",), ("seq",), ("map", SLOT), ("map", NODE)]
-        shape = ("option", (*self.rng.choice(containers), shape))
+        shape = ("option", (*self.rng.choice(containers), shape) if self.chance(70) else shape)
         outer = (*self.rng.choice(containers), shape)
         return self.rng.choice([shape, shape, outer, ("option", outer)])
 
     def _draw_body(self, block: Block) -> list[Line]:
-        return [self.statements.assign_tested(block, x) for x in block.scope.owner.variables]
+        lines = []
+        for variable in block.scope.owner.variables:
+            text, shape, _ = variable
+            if shape[0] == "option" and self.chance(25):
+                lines.append(Line(f"{text} := {self.statements.draw(shape[1], block.scope, 0)}"))
+                block.scope = block.scope.plus(Name(text, shape[1]))
+            else:
+                lines.append(self.statements.assign_tested(block, variable))
+            if shape[0] != "option" and self.chance(30):
+                lines += self._overwrite(block, variable)
+        return lines
+
+    def _overwrite(self, block: Block, variable: Name) -> list[Line]:
+        """Tests an entry, assigns one that may be the same, and reads the first as an option."""
+        tested, assigned = (self._draw_part(variable, block.scope) for _ in range(2))
+        copy = self.spec.fresh("l")
+        body = [
+            Line(f"{assigned.text} := {self.statements.draw(assigned.shape, block.scope, 0)}"),
+            Line(f"let {copy} = {tested.text}"),
+            Line(f"{assigned.text} := {copy}"),
+        ]
+        return [Line(f"if {self.statements.write_test(tested)}", body)]
+
+    def _draw_part(self, whole: Name, scope: Scope) -> Name:
+        text, shape, _ = whole
+        if shape[0] == "record":
+            return Name(f"{text}.item", shape[1])
+        key = self.statements.draw(shape[1] if shape[0] == "map" else SLOT, scope, 0)
+        return Name(f"{text}[{key}]", shape[-1])
+
+    def _add_properties(self) -> None:
+        super()._add_properties()
+        place = self.rng.choice(self.observer.state)
+        form = self.rng.choice(["{}'", "{}'", "({})'"])
+        tests = ["true"]
+        while (kind := place.shape[0]) in ("option", "record", "seq", "map"):
+            if kind == "option":
+                tests.append(self.statements.write_test(Name(form.format(place.text), place.shape)))
+                place = Name(place.text, place.shape[1])
+            else:
+                place = self._draw_part(place, self.observer)
+        value = self.statements.draw(place.shape, self.observer, 0)
+        claim = f"[{form.format(place.text)}] != [{value}]"
+        if self.chance(50):
+            self.spec.properties.append(Line(f"step Next: {' and '.join(tests)} implies {claim}"))
+
+
+class TestedSteps(Composer):
+    """Steps that use an option after an earlier test, while other actions may assign `none`."""
+
+    percents = Composer.percents | {"messages": 0, "faults": 50}
+    identities = (None, None, NODE)
+
+    def _draw_shape(self) -> Shape:
+        return ("option", ("record", SLOT))
+
+    def _add_action(self, owner: Owner) -> None:
+        if self.chance(50):
+            super()._add_action(owner)
+        x, shape, _ = self.rng.choice(owner.variables)
+        value = self.statements.draw(shape, self._get_scope(owner), 0)
+        flip, copy, store = (
+            Line(f"action {self.spec.fresh('A')}", [*map(Line, body)])
+            for body in (
+                [f"{x}.item := 1 - {x}.item"],
+                [f"let held = {x}", f"{x} := held"],
+                [f"{x} := {value}"],
+            )
+        )
+        use = self.rng.choice([[flip], [copy], [flip, Line(f"if {x}.flag", [copy])]])
+        forms = [
+            [Line(f"while {x} != none", [*use, store])],
+            [store, Line(f"if {x} != none", use)],
+            [Line(f"while {x} == none", [store]), *use],
+            [Line(f"await {x} != none"), *use],
+            [Line("while true", [store, Line(f"if {x} == none", [Line("break")]), *use])],
+        ]
+        owner.line.body.append(Line(f"steps {self.spec.fresh('at')}", self.rng.choice(forms)))
 
 
 class Lemmas(Composer):

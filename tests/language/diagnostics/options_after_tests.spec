@@ -9,7 +9,7 @@ def clear
     x := none
 action Assigned
     require x != none and x < 2
-    x += 1
+    x := m[x]
     require x + 1 > 0  #!
 action InOneBranch(b: bool)
     require x != none
@@ -44,3 +44,14 @@ invariant Ended: (x != none and x + 1 > 0) == (x + 1 > 0)  #!
 step Index: x != none and x' != none implies m[x]' == m'[x']
 step Before: x != none implies x' + 1 > 0  #!
 step Inside: x != none implies (m[x])' == none  #!
+step After: m[0]' != none implies m[0]' + 1 > m[0] + 1  #!
+step Twice: m[0]' != none implies m[m[0]]' == none  #!
+invariant NoOption: forall k: Key. the(k) == 0  #!
+def has(k: Key) = m[k] != none
+invariant Called: has(0) implies m[0] + m[1] > 0  #!
+steps chase(me: Key)
+    while m[me] != none
+        action Follow
+            m[me] := m[m[me]]
+        action Again
+            m[me] := m[m[me]]  #!

@@ -68,7 +68,9 @@ class Infer(TypeChecker):
     """Type-checks the expressions of one scope."""
 
     def expr(self, e: s.Expr) -> ir.Expr:
-        typed = unwrap_if_present(RULES[type(e)](self, e), self.scope.present)
+        written = RULES[type(e)](self, e)
+        typed = unwrap_if_present(written, self.scope.present)
+        self.scope.has_unwrapped |= typed is not written
         self.names.uses.types[e.place] = typed.type
         return typed
 

@@ -73,6 +73,14 @@ class Report:
             source, at = self.source.place(span)
             self.errors.append(FixableDiagnostic(code, message, at, source, expected, hint))
 
+    @contextmanager
+    def try_out(self) -> Iterator[list[Diagnostic]]:
+        """Drops what is reported within a `with` block. Yields the list that gets its errors."""
+        outer = self.errors, self.warnings, self.placeholders, self._codes_at
+        self.errors, self.warnings, self.placeholders, self._codes_at = [], [], [], {}
+        yield self.errors
+        self.errors, self.warnings, self.placeholders, self._codes_at = outer
+
     def unknown(
         self,
         code: str,
@@ -244,6 +252,8 @@ class Definition:
     state: str = "new"
     locals: tuple[tuple[str, Type], ...] = ()
     body: ir.Expr | None = None
+    present: dict[bool, frozenset[ir.Expr]] | None = None  # what it tests (rules/options.py)
+    has_unwrapped: bool = False  # as in the scope of its body
     used: bool = False
     callers: list[Definition] = field(default_factory=list)  # the definitions that call it
     pending: list[Callable[[], None]] = field(default_factory=list)  # checks that wait for its body

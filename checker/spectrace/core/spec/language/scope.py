@@ -43,6 +43,7 @@ class Scope:
     footprint: Footprint = field(default_factory=Footprint)
     what: str = ""  # names a constant expression in messages: "an initial value"
     present: frozenset[ir.Expr] = frozenset()  # the options that are not `none` (rules/options.py)
+    has_unwrapped: bool = False  # has one of them stood for its value, here or in a callee?
 
     @property
     def sees_network(self) -> bool:

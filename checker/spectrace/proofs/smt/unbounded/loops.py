@@ -221,6 +221,12 @@ class SymbolicLoops(Writer):
         """Runs `target += elements` or `target -= elements` for all iterations at once."""
         here = self._here(path)
         t = self.model.vars[s.var].type
+        target_type = type_at(t, s.path)
+        if isinstance(target_type, types.Option):
+            raise NotEncodable(
+                "a `for` whose iterations change one optional value",
+                "assign it once, outside the `for`, with a comprehension",
+            )
         change = _without_fit(s.value)
         if not (isinstance(change, ir.Apply) and change.op in ("union", "diff")):
             raise NotEncodable(
@@ -228,7 +234,6 @@ class SymbolicLoops(Writer):
                 "add once, outside the `for`: `n += sum(… for x in …)` or `n += len({…})`",
             )
         operand = change.args[1]
-        target_type = type_at(t, s.path)
         elem = target_type.elem  # type: ignore[attr-defined]
 
         def new_cell(old: Members, keys: Keys) -> Members:

@@ -30,6 +30,7 @@ from spectrace.core.spec.language.actions.commute import Commute
 from spectrace.core.spec.language.actions.counters import protect_counter
 from spectrace.core.spec.language.actions.flow import Flow
 from spectrace.core.spec.language.actions.statements import Statements
+from spectrace.core.spec.language.actions.targets import assign_whole_option
 from spectrace.core.spec.language.addresses import check_gaps, ranges_of
 from spectrace.core.spec.language.infer import Infer, make_checker
 from spectrace.core.spec.language.names import Procedure, Process
@@ -41,7 +42,7 @@ from spectrace.core.spec.language.wording import pluralize
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed import model as m
 from spectrace.core.spec.typed.operators.table import TRUE
-from spectrace.core.spec.typed.traversal import Block
+from spectrace.core.spec.typed.traversal import Block, rewrite_statements
 from spectrace.core.spec.typed.types import BOOL, Type, Unknown
 
 WITH_BLOCK = (s.ProcedureDecl, s.ActionDecl, s.Handler, s.Restart)
@@ -71,6 +72,9 @@ class ActionReader:
             flow.check(body)
         # Besides checking the loops, this rewrites their sums that could overflow midway.
         self._rewrite_bodies(loops.check_loops)
+        self._rewrite_bodies(
+            partial(rewrite_statements, f=partial(assign_whole_option, self.names))
+        )
         self.actions = [protect_counter(self.names, a) for a in self.actions]
         # A number can lie between the identities of processes only if these have different ranges.
         if len(ranges_of(self.names.processes.values())) > 1:

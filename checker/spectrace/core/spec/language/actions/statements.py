@@ -16,9 +16,10 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.actions.procedures import inline_procedure
+from spectrace.core.spec.language.actions.steps import Test, Tested
+from spectrace.core.spec.language.actions.targets import find_present_after, read_along
 from spectrace.core.spec.language.hints import unwrap_hint
 from spectrace.core.spec.language.infer import Infer
 from spectrace.core.spec.language.names import Message, Procedure, SendSite, Variable
@@ -29,7 +30,7 @@ from spectrace.core.spec.language.rules.lookup import (
     report_missing_field,
 )
 from spectrace.core.spec.language.rules.operators import report_bare_element, resolve_overload
-from spectrace.core.spec.language.rules.options import unwrap_if_present
+from spectrace.core.spec.language.rules.options import find_present, unwrap_if_present
 from spectrace.core.spec.language.rules.quantifiers import check_elements
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.language.wording import a_kind, describe_fields, kind_of, pluralize
@@ -72,6 +73,8 @@ class Statements:
 
     def block(self, body: list[s.Stmt]) -> tuple[ir.Stmt, ...]:
         """The statements of a block. Its local names go out of scope at the end."""
+        if body and isinstance(body[0], Tested):
+            return self._block_after_tests(body[0], body[1:])
         outer = dict(self.scope.locals)
         out: list[ir.Stmt] = []
         for stmt in body:
@@ -81,6 +84,35 @@ class Statements:
                 self.report.warning("W603", f"{local.what} `{name}` is never used", local.span)
         self.scope.locals = outer
         return tuple(out)
+
+    def _block_after_tests(self, tested: Tested, body: list[s.Stmt]) -> tuple[ir.Stmt, ...]:
+        """The block of a step, which may rely on the conditions that have led to it.
+
+        Another process may have assigned `none` since, and then using the value is an evaluation
+        error. So a block that is well typed without the conditions must keep its options.
+        """
+        with self.infer.nested_scope(), self.report.try_out():
+            self.scope.locals = {n: x for n, x in self.scope.locals.items() if n in tested.params}
+            for test in tested.tests:
+                self._assume_earlier(test)
+            present = self.scope.present
+        if present != self.scope.present and not self._is_well_typed(body):
+            self.scope.present = present
+        return self.block(body)
+
+    def _assume_earlier(self, test: Test) -> None:
+        for option in find_present(self.names, self.infer.expr(test.cond)).get(test.truth, ()):
+            read = {self.names.by_key[key].name for key in self.names.reads(option)}
+            if read.isdisjoint(test.assigned):
+                self.scope.present |= {option}
+
+    def _is_well_typed(self, body: list[s.Stmt]) -> bool:
+        sends = [(message, len(message.sends)) for message in self.names.messages.values()]
+        with self.infer.nested_scope(), self.report.try_out() as errors:
+            self.block(body)
+        for message, count in sends:
+            del message.sends[count:]
+        return not errors
 
     def _statement(self, stmt: s.Stmt, out: list[ir.Stmt]) -> None:
         match stmt:
@@ -178,26 +210,9 @@ class Statements:
         self.scope.ghosts = v.ghost
         value = self._value(stmt, v, path, t)
         self.scope.ghosts = before
-        *enclosing, _ = self._read_along(v, path, stmt.target.span)
-        options = [x for x in enclosing if isinstance(x.type, Option)]
-        may_move = any(v.key in self.names.reads(x) for x in path if not isinstance(x, str))
-        if options:
-            # A path cannot lead through an option, so `x.f := e` is `x := the(x) with f = e`.
-            for whole in reversed(enclosing[enclosing.index(options[0]) :]):
-                value = self._replace_part(whole, path.pop(), value, stmt.span)
-        out.append(ir.Assign(v.key, tuple(path), value, span=stmt.span))
-        self._forget(lambda option: v.key in self.names.reads(option))
-        if not may_move:
-            self.scope.present |= frozenset(options)
-
-    def _replace_part(self, whole: ir.Expr, step: ir.Expr | str, new: ir.Expr, at: Span) -> ir.Expr:
-        """Returns `whole` with a new value for one field or index."""
-        base = unwrap_if_present(whole, self.scope.present)
-        if isinstance(step, str):
-            updated = ir.Apply(base.type, "with_field", (base, new), step, span=at)
-        else:
-            updated = ir.Apply(base.type, "with_index", (base, step, new), span=at)
-        return self.infer.fit(updated, whole.type, "the target", at)
+        assignment = ir.Assign(v.key, tuple(path), value, span=stmt.span)
+        out.append(assignment)
+        self.scope.present = find_present_after(self.names, self.scope.present, assignment)
 
     def _value(self, stmt: s.Assign, v: Variable, path: list[ir.Expr | str], t: Type) -> ir.Expr:
         """Returns the expression that an assignment stores; `x += e` is `x := x + e`."""
@@ -229,23 +244,7 @@ class Statements:
         """An expression for the target's value before the assignment."""
         at = stmt.target.span
         self.scope.footprint.reads.setdefault(v.key, at)
-        return self._read_along(v, path, at)[-1]
-
-    def _read_along(self, v: Variable, path: list[ir.Expr | str], at: Span) -> list[ir.Expr]:
-        """Expressions for a variable and each part on a path: `log`, `log[i]`, `log[i].term`."""
-        values: list[ir.Expr] = [ir.Read(v.type, v.key, span=at)]
-        for step in path:
-            value = unwrap_if_present(values[-1], self.scope.present)
-            t = value.type
-            if isinstance(step, str):
-                assert isinstance(t, Record)
-                value = ir.Apply(dict(t.fields)[step], "field", (value,), step, span=at)
-            else:
-                assert isinstance(t, MapOf | Seq)
-                item = t.val if isinstance(t, MapOf) else t.elem
-                value = ir.Apply(item, "index", (value, step), span=at)
-            values.append(value)
-        return values
+        return read_along(v, path, at)[-1]
 
     def _root(self, e: s.Expr) -> tuple[Variable, list[s.Expr]] | None:
         """Returns the variable that a target assigns, and the accesses below it; None after an
@@ -370,7 +369,7 @@ class Statements:
             t = v.cell  # the declared type, of one member's value
         for e in steps:
             if isinstance(t, Option):
-                option = self._read_along(v, path, e.span)[-1]
+                option = read_along(v, path, e.span)[-1]
                 t = unwrap_if_present(option, self.scope.present).type
             step, t = self._step(t, e)
             if step is not None:

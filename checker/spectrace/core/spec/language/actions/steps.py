@@ -36,7 +36,13 @@ from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.names import Report
-from spectrace.core.spec.language.syntax.trees import Copy, declared_names, nodes, with_members
+from spectrace.core.spec.language.syntax.trees import (
+    Copy,
+    declared_names,
+    nodes,
+    statements_in,
+    with_members,
+)
 
 END = "Done"
 
@@ -55,6 +61,27 @@ class Branch:
 
 Target = Branch | str
 LazyTarget = Callable[[], Target]
+
+
+@dataclass(frozen=True)
+class Test:
+    """A condition on every path to a step, its value, and the variables assigned since."""
+
+    cond: s.Expr
+    truth: bool
+    assigned: frozenset[str] = frozenset()
+
+
+@dataclass(slots=True)
+class Tested(s.Pass):
+    """Begins a block that may use the options that these tests have found not to be `none`."""
+
+    tests: list[Test]
+    params: list[str]  # those of `steps`
+
+
+Tests = dict[tuple[int, bool], Test]  # by id() of the condition, and its value
+Step = s.ActionDecl | s.Handler
 
 
 def desugar_awaits(tree: s.File) -> s.File:
@@ -154,8 +181,10 @@ class Steps:
         # The walk also fills `jumps`, so it must end before any target is computed.
         steps = list(self._walk(d.body, self._end, {}))
         first = self._enter(d.body, 0, self._end)
-        for x, follow in steps:
-            self._step(x, follow())
+        jumps = [(x, follow()) for x, follow in steps]
+        tests = self._find_tests(first, jumps)
+        for x, following in jumps:
+            self._step(x, following, tests.get(self.labels[id(x)], {}))
         kind = self._unused_name(
             "".join(part[:1].upper() + part[1:] for part in d.name.name.split("_")) + "Step"
         )
@@ -341,9 +370,32 @@ class Steps:
                             "E422", f"`{x.word}` outside a loop", x.span, "a `while` around it"
                         )
 
+    def _find_tests(self, first: Target, jumps: list[tuple[Step, Target]]) -> dict[str, Tests]:
+        """Returns the tests on every path to each label, by a forward data-flow analysis."""
+        found: dict[str, Tests] = {}
+        todo: list[tuple[Target, Tests]] = [(first, {})]
+        while todo:
+            target, tests = todo.pop()
+            if isinstance(target, Branch):
+                todo.append((target.then, _add_test(tests, target.cond, True)))
+                todo.append((target.orelse, _add_test(tests, target.cond, False)))
+                continue
+            known = found.get(target, tests)
+            common = {
+                key: replace(test, assigned=test.assigned | known[key].assigned)
+                for key, test in tests.items()
+                if key in known
+            }
+            if common != found.get(target):
+                found[target] = common
+                todo += [
+                    (to, _pass_step(common, x)) for x, to in jumps if self.labels[id(x)] == target
+                ]
+        return found
+
     # ── generated code ──
 
-    def _step(self, x: s.ActionDecl | s.Handler, following: Target) -> None:
+    def _step(self, x: s.ActionDecl | s.Handler, following: Target, tests: Tests) -> None:
         """Adds a step to `generated`, with a guard on the counter and a jump to `following`."""
         at = empty_span_after(_ident(x).span)
         params = self.d.params or []
@@ -352,13 +404,18 @@ class Steps:
             last = self._jump(following, at)
         else:  # a separate definition keeps the step's locals out of the conditions' scope
             name = s.Ident(at, f"after {_ident(x).name} in line {x.span.line}")
-            self.generated.append(
-                s.ProcedureDecl(at, name, params or None, [self._jump(following, at)])
-            )
+            jump = [*self._mark_tested(_pass_step(tests, x)), self._jump(following, at)]
+            self.generated.append(s.ProcedureDecl(at, name, params or None, jump))
             last = s.Run(at, s.Call(at, name, [s.Name(at, p.name.name) for p in params]))
         # A `discard` must remain the first statement of its handler.
         discards = [b for b in x.body[:1] if isinstance(b, s.Discard)]
-        body = [*discards, s.Require(at, now), *x.body[len(discards) :], last]
+        body = [
+            *discards,
+            *self._mark_tested(tests),
+            s.Require(at, now),
+            *x.body[len(discards) :],
+            last,
+        ]
         if isinstance(x, s.ActionDecl):
             x = replace(x, params=[*params, *(x.params or [])])
         elif self.process is None:
@@ -366,6 +423,10 @@ class Steps:
             hint = "declare the steps inside a `process`"
             self.report.error("E417", text, x.message.span, "`action`", hint)
         self.generated.append(replace(x, body=body, fair=x.fair or self.d.fair))
+
+    def _mark_tested(self, tests: Tests) -> list[s.Stmt]:
+        params = [p.name.name for p in self.d.params or []]
+        return [Tested(self.here, list(tests.values()), params)] if tests else []
 
     def _counter(self, at: Span) -> s.Expr:
         """The program counter, indexed by the parameters of `steps`."""
@@ -387,6 +448,25 @@ class Steps:
         return s.Ternary(
             self.here, self._value(following.then), following.cond, self._value(following.orelse)
         )
+
+
+def _add_test(tests: Tests, cond: s.Expr, truth: bool) -> Tests:
+    return tests | {(id(cond), truth): Test(cond, truth)}
+
+
+def _pass_step(tests: Tests, step: Step) -> Tests:
+    """Returns the tests after a step."""
+    match step:
+        case s.ActionDecl(params=None, body=[s.Require(cond=cond)]):  # as in an `await`
+            return _add_test(tests, cond, True)
+    assigned = set()
+    for x in statements_in(step.body):
+        target = x.target if isinstance(x, s.Assign) and x.op == ":=" else None
+        while isinstance(target, s.Index):
+            target = target.base
+        if isinstance(target, s.Name):
+            assigned.add(target.name)
+    return {key: replace(test, assigned=test.assigned | assigned) for key, test in tests.items()}
 
 
 def _ident(x: s.ActionDecl | s.Handler) -> s.Ident:

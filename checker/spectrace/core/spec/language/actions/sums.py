@@ -74,6 +74,8 @@ def added_term(e: ir.Expr) -> ir.Expr:
 
 def is_part_at(e: ir.Expr, var: str, path: tuple[ir.Expr | str, ...]) -> bool:
     """Is `e` the part of `var` at this path?"""
+    if isinstance(e, ir.Apply) and e.op == "the":
+        e = e.args[0]
     if not path:
         return isinstance(e, ir.Read) and e.var == var
     if not isinstance(e, ir.Apply) or e.op not in ("index", "field"):

@@ -41,6 +41,7 @@ from spectrace.core.spec.language.wording import a_kind, describe_fields
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.operators import CALLS
 from spectrace.core.spec.typed.subtyping import TypeMismatch, is_ordered, join
+from spectrace.core.spec.typed.traversal import parts
 
 FOLDS = ("sum", "min", "max")
 SET_FUNCTIONS = ("only", "union", "intersection")  # `f(e for x in S)` is `f({e for x in S})`
@@ -280,7 +281,8 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
     if name == "the":
         args = [as_written(args[0])]
         # What is computed from a tested option is no option, and `the` then has nothing to do.
-        if not isinstance(args[0].type, types.Option | types.Unknown):
+        is_value = not isinstance(args[0].type, types.Option | types.Unknown)
+        if is_value and _may_be_unwrapped(checker, args[0]):
             return args[0]
     if name == "reachable":
         args = functions.as_start_and_pairs(checker, *args)
@@ -298,6 +300,19 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
     elif name in FOLDS and (extreme := _select_by_order(checker, e, *args)):
         return extreme
     return checker.apply(operator.name, args, e, e.args, label=f"`{name}`")
+
+
+def _may_be_unwrapped(checker: TypeChecker, e: ir.Expr) -> bool:
+    """Could the type of `e` have been inferred from a tested option?"""
+    match e:
+        case ir.Local():
+            return checker.scope.has_unwrapped
+        case ir.Fit():
+            return False
+        case ir.Call():
+            d = checker.names.defs_by_key.get(e.name)
+            return bool(d and d.has_unwrapped and not d.result)
+    return as_written(e) is not e or any(_may_be_unwrapped(checker, x) for x in parts(e))
 
 
 def _select_by_order(

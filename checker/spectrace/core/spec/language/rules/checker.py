@@ -155,7 +155,7 @@ class TypeChecker(ABC):
 
     def assume(self, condition: ir.Expr, truth: bool = True) -> None:
         """Notes the options that are not `none` from here on, as a condition has this value."""
-        self.scope.present |= find_present(condition, truth)
+        self.scope.present |= find_present(self.names, condition).get(truth, frozenset())
 
     @contextmanager
     def nested_scope(self) -> Iterator[None]:

@@ -22,6 +22,7 @@ from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.names import Definition
 from spectrace.core.spec.language.rules.access import check_reads
 from spectrace.core.spec.language.rules.checker import TypeChecker
+from spectrace.core.spec.language.rules.options import find_present
 from spectrace.core.spec.language.scope import Scope
 from spectrace.core.spec.language.wording import describe_fields, pluralize, through
 from spectrace.core.spec.typed import ir
@@ -37,6 +38,7 @@ def call_definition(checker: TypeChecker, d: Definition, args: list[s.Expr], e: 
     # The caller is the definition whose body is being typed, if there is one.
     d.callers += checker.names.busy[-1:]
     check_definition(checker, d)
+    checker.scope.has_unwrapped |= d.has_unwrapped
     inside = checker.scope.process is d.process
     params = list(d.params)
     # Outside its process, a definition takes the identity as its first argument.
@@ -122,6 +124,8 @@ def check_definition(checker: TypeChecker, d: Definition) -> None:
     own = [("self", ident)] if ident is not None and d.footprint.uses_self else []
     checker.names.busy.pop()
     d.locals = (*own, *((n.name, n.type) for n in params))
+    d.present = find_present(checker.names, d.body)
+    d.has_unwrapped = scope.has_unwrapped
     d.state = "done"
     # In a recursion, some callers were finished before all the reads of `d` were known.
     for caller in _find_finished_callers(d)[1:]:

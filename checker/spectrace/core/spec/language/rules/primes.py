@@ -14,12 +14,13 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.lookup import is_variable
-from spectrace.core.spec.language.rules.options import as_written
+from spectrace.core.spec.language.rules.options import Present, as_written
 from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.traversal import map_parts, parts
+from spectrace.core.spec.typed.traversal import map_parts, parts, rewrite
 from spectrace.core.spec.typed.types import Unknown
 
 SELECTORS = ("index", "item", "field", "shape_field")
+PRIMEABLE = (ir.Read, ir.Sent, ir.InFlight, ir.Enabled, ir.Byzantine, ir.Call)
 
 
 def check_prime(checker: TypeChecker, e: s.Prime) -> ir.Expr:
@@ -35,7 +36,7 @@ def check_prime(checker: TypeChecker, e: s.Prime) -> ir.Expr:
             "no prime: in actions a read after a write sees the new value",
             "`step NAME: …` compares `x` with `x'`",
         )
-    if not e.bracketed and _is_part_of_variable(plain):
+    if not e.bracketed and isinstance(_get_root(plain), ir.Read):
         primed = _prime_variable(checker, plain, e)
     else:
         primed = _prime_all(checker, plain, e)
@@ -47,28 +48,50 @@ def check_prime(checker: TypeChecker, e: s.Prime) -> ir.Expr:
     return replace(primed, span=e.span)
 
 
-def _find_present_inside(checker: TypeChecker, e: s.Prime) -> frozenset[ir.Expr]:
-    """Returns the tested options that the prime does not apply to.
+def _find_present_inside(checker: TypeChecker, e: s.Prime) -> Present:
+    """Returns the options that, under this prime, stand for tested ones.
 
-    These are bound names, and in the shorthand `m[x]'`, the variables other than m.
+    After `x' != none`, that is x in `x.f'`. After `i != none`, it is i in the shorthand `m[i]'`.
     """
+    present = checker.scope.present
     root = e.base
+    indices = []
     while isinstance(root, s.Index | s.Member) and not is_variable(checker, root):
+        indices += [root.index] if isinstance(root, s.Index) else []
         root = root.base
     if e.bracketed or not is_variable(checker, root):
-        return frozenset(x for x in checker.scope.present if not _reads_state(x))
-    primed = checker.names.reads(checker.expr(root))
-    return frozenset(x for x in checker.scope.present if primed.isdisjoint(checker.names.reads(x)))
+        return frozenset(rewrite(x, _unprime) for x in present if _is_all_primed(x))
+    variable = as_written(checker.expr(root))
+    along = frozenset(y for x in present if (y := _unprime_variable(x, variable)))
+    others = frozenset(x for x in present if _get_root(x) != variable)
+    if along:
+        # In `m[m[i]]'`, the same text means a value before the step, and one after it.
+        read = {key for index in indices for key in checker.names.reads(checker.expr(index))}
+        if read & checker.names.reads(variable):
+            along &= present
+    return along | others
 
 
-def _reads_state(x: ir.Expr) -> bool:
-    return hasattr(x, "primed") or any(map(_reads_state, parts(x)))
+def _is_all_primed(x: ir.Expr) -> bool:
+    return getattr(x, "primed", True) and all(map(_is_all_primed, parts(x)))
 
 
-def _is_part_of_variable(x: ir.Expr) -> bool:
+def _unprime(x: ir.Expr) -> ir.Expr:
+    return replace(x, primed=False) if isinstance(x, PRIMEABLE) else x
+
+
+def _unprime_variable(x: ir.Expr, variable: ir.Expr) -> ir.Expr | None:
+    """Returns `v[i].f` for `v'[i].f`, and None if x is no part of the primed variable."""
+    if isinstance(x, ir.Apply) and x.op in SELECTORS:
+        whole = _unprime_variable(x.args[0], variable)
+        return whole and replace(x, args=(whole, *x.args[1:]))
+    return variable if x != variable and _unprime(x) == variable else None
+
+
+def _get_root(x: ir.Expr) -> ir.Expr:
     while isinstance(x, ir.Apply) and x.op in SELECTORS:
-        x = x.args[0]
-    return isinstance(x, ir.Read)
+        x = as_written(x.args[0])
+    return x
 
 
 def _prime_variable(checker: TypeChecker, x: ir.Expr, e: s.Prime) -> ir.Expr:
@@ -81,7 +104,7 @@ def _prime_variable(checker: TypeChecker, x: ir.Expr, e: s.Prime) -> ir.Expr:
 
 def _prime_all(checker: TypeChecker, x: ir.Expr, e: s.Prime) -> ir.Expr:
     """Primes every variable in a term. A primed call primes the body of its definition."""
-    if isinstance(x, ir.Read | ir.Sent | ir.InFlight | ir.Enabled | ir.Byzantine | ir.Call):
+    if isinstance(x, PRIMEABLE):
         if x.primed:
             checker.report.error(
                 "E408",
