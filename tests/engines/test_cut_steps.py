@@ -6,6 +6,7 @@ from pathlib import Path
 from textwrap import dedent
 
 import pytest
+from oracle import verdicts
 
 import spectrace
 from spectrace import Result
@@ -208,6 +209,31 @@ def test_an_oversized_argument_is_not_an_evaluation_error(tmp_path: Path) -> Non
             bound level <= 2
     """
     assert check(write(tmp_path, text)).verdict == "holds"
+
+
+@pytest.mark.parametrize(
+    ("condition", "bound", "verdict"),
+    [
+        ("level' > 0 and 1 // left' >= 0", "level <= 2", "spec_fault"),
+        ("level' > 2 implies 1 // (left - 1) >= 0", "level <= 2", "spec_fault"),
+        ("[0, 1][level'] > 0", "level' <= 1", "spec_fault"),  # it is cut, but it fits
+        ("[0, 1, 2][level'] > 0", "level <= 2", "holds"),
+    ],
+)
+def test_a_cut_excuses_only_errors_of_oversized_values(tmp_path, condition, bound, verdict):
+    text = f"""
+        var level: 0..2 = 0
+        var left: 0..3 = 3
+        action Raise
+            left -= 1
+            level += 1
+        step Defined: {condition}
+        instance i:
+            bound {bound}
+    """
+    path = write(tmp_path, text)
+    assert verdicts.check(verdicts.load(path)).verdicts == {(verdict, None)}
+    assert check(path).verdict == verdict
 
 
 @pytest.mark.parametrize("engine", ["native", "python"])

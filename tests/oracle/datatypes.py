@@ -50,6 +50,14 @@ def unfold(t: Type, env: Environment) -> tuple[Type, Environment]:
 
 def list_values(t: Type, env: Environment) -> Sequence:
     t, env = unfold(t, env)
+    if not isinstance(t, m.NamedType):
+        return _enumerate(t, env)
+    if env.actor not in t.listed:
+        t.listed[env.actor] = _enumerate(t, env)
+    return t.listed[env.actor]
+
+
+def _enumerate(t: Type, env: Environment) -> Sequence:
     match t:
         case ("bool",):
             return [False, True]

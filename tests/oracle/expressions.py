@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from functools import reduce
+from functools import lru_cache, reduce
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -14,6 +14,7 @@ from oracle.values import (
     ANY,
     FUNCTIONS,
     OPERATORS,
+    Fault,
     Map,
     Member,
     Record,
@@ -44,8 +45,12 @@ class Environment(NamedTuple):
     calls: tuple = ()  # those that are in progress
 
     def evaluate(self, e: Node):
-        """Raises Fault."""
-        return getattr(self, "_" + e[0])(*e[1:])
+        """Raises Fault, with the innermost expression that fails and its environment."""
+        try:
+            return getattr(self, "_" + e[0])(*e[1:])
+        except Fault as fault:
+            fault.args = fault.args or (e, self)
+            raise
 
     def bind(self, names) -> Environment:
         names = self.names | dict(names)
@@ -106,7 +111,10 @@ class Environment(NamedTuple):
     def _read_from_outside(self, declaration: m.Declaration):
         """Outside its process, a variable is a map from the identities."""
         process = declaration.scope.process
-        inside = [self._replace(scope=process.scope, actor=x) for x in list_actors(process)]
+        inside = [
+            Environment(process.scope, self.state, actor, self.after, {}, self.calls)
+            for actor in list_actors(process)
+        ]
         values = Map({env.actor.identity: env._read(declaration) for env in inside})
         return values[None] if process.single else values
 
@@ -349,6 +357,7 @@ def evaluate_global(spec: m.Spec, e: Node, state: State | None = None, after: St
     return Environment(spec.top, state or Map(), after=after).evaluate(e)
 
 
+@lru_cache(maxsize=16)
 def list_actors(process: m.Process | None) -> list[m.Actor | None]:
     if process is None:
         return [None]

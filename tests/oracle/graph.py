@@ -6,12 +6,13 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from typing import NamedTuple
 
+from oracle.datatypes import fits
 from oracle.expressions import Environment, State, evaluate_global
 from oracle.model import Spec, Variable
-from oracle.statements import Outcome, find_bounded, find_primed
-from oracle.syntax import Node, contains
+from oracle.statements import Outcome
+from oracle.syntax import Node, contains, walk
 from oracle.transitions import Event, list_initial_states, list_steps
-from oracle.values import Fault, Invalid, Map
+from oracle.values import Fault, Invalid, Map, Unspecified
 
 INVARIANT, STEP, FAULT, DEADLOCK = range(4)  # the order of failures with traces of one length
 
@@ -126,11 +127,12 @@ class Graph:
         return None if is_cut else self._visit(outcome.state, depth + 1)
 
     def _violates(self, outcome: Outcome, condition: Node, depth: int) -> bool:
-        if not (outcome.overflowed and find_primed(self.spec, condition) & find_bounded(self.spec)):
-            return self._test(condition, depth, outcome.before, outcome.state) is False
-        with suppress(Fault):  # a property need not be defined for a value that is out of range
+        try:
             return not evaluate_global(self.spec, condition, outcome.before, outcome.state)
-        return False
+        except Fault as fault:
+            if not (outcome.overflowed and _is_due_to_overflow(*fault.args, outcome)):
+                self.failures.add(Failure(depth, FAULT))
+            return False
 
     def select(self, condition: Node, env: Environment | None = None) -> set[int]:
         """The states in which a condition is true. Raises Fault."""
@@ -139,6 +141,23 @@ class Graph:
 
     def list_targets(self, number: int) -> list[int]:
         return [edge.target for edge in self.edges[number] if edge.target is not None]
+
+
+def _is_due_to_overflow(operation: Node, env: Environment, outcome: Outcome) -> bool:
+    """Does this part of a step property fail because of a value that does not fit its variable?"""
+    cells = [key for key in outcome.state if key[0] in outcome.assigned]
+    previous = {
+        (v, actor): outcome.before[v, actor]
+        for v, actor in cells
+        if not fits(outcome.state[v, actor], v.type, Environment(v.scope, actor=actor))
+    }
+    with suppress(Fault):
+        env._replace(after=Map(outcome.state | previous)).evaluate(operation)
+        return True
+    is_read = env.scope.find_variables(operation) & {variable for variable, _ in previous}
+    if is_read or any(("name", name) in walk(operation) for name in env.names):
+        raise Unspecified("an operand may or may not depend on a value that is out of range")
+    return False
 
 
 def _gather_conditions(formula: Node) -> Node:

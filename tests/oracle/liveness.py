@@ -41,11 +41,11 @@ def find_obligations(event: Event) -> set[Obligation]:
 
 
 class Tableau:
-    def __init__(self, graph: Graph, formula: Node, edges: list[list[Edge]]) -> None:
-        """edges: those of the graph, of which some may be cut."""
+    def __init__(self, graph: Graph, formula: Node, edges: list[list[Edge]], names=()) -> None:
+        """edges: those of the graph, of which some may be cut. names: bound in the formula."""
         self.graph = graph
         self.goals: list[Callable] = []  # the operand of each `eventually`
-        self.is_true = self._translate(formula, Environment(graph.spec.top))
+        self.is_true = self._translate(formula, Environment(graph.spec.top).bind(names))
         self.guesses = list(product([False, True], repeat=len(self.goals)))
         self.enabled = defaultdict(set)  # for each state
         self.forward = defaultdict(lambda: defaultdict(set))  # node, next node: what is taken
@@ -122,8 +122,12 @@ class Tableau:
         return not unfair or self._has_fair_cycle(component - unfair)
 
 
-def is_live(graph: Graph, formula: Node) -> bool:
-    return not Tableau(graph, formula, graph.edges).has_counterexample(graph.initial)
+def is_live(graph: Graph, formula: Node, names=()) -> bool:
+    if formula[0] == "forall" and contains(formula, "always", "eventually"):
+        # In one tableau, each element would multiply the guesses.
+        cases = Environment(graph.spec.top).bind(names).bind_each(formula[1])
+        return all(is_live(graph, formula[2], env.names) for env in cases)
+    return not Tableau(graph, formula, graph.edges, names).has_counterexample(graph.initial)
 
 
 def is_recoverable(graph: Graph, condition: Node) -> bool:

@@ -84,8 +84,11 @@ class Declaration:
         return None
 
 
+@dataclass(eq=False)
 class NamedType(Declaration):
     """In an expression, its name is the set of its values."""
+
+    listed: dict = field(default_factory=dict, init=False, repr=False)  # these, for each `self`
 
 
 @dataclass(eq=False)

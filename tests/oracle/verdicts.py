@@ -92,14 +92,20 @@ def _check_behaviours(graph: Graph, is_cut: bool) -> Iterator[Verdict]:
         whole = Graph(spec, graph.max_states, False, use_view=False) if spec.view else graph
         if is_possible(whole, scenario) != scenario.possible:
             yield "violated", scenario.name
-    if not spec.view:
+    if spec.view or not spec.list_properties("liveness", "recoverable"):
+        return
+    if all(Refinement(graph, x).is_safe() for x in _list_abstract(spec)):
         yield from _check_liveness(graph, is_cut)
 
 
+def _list_abstract(spec: Spec) -> list[Spec]:
+    return [x for x in spec.abstract if x.top.path.stem not in spec.skipped]
+
+
 def _check_refinements(graph: Graph, is_cut: bool) -> Iterator[Verdict]:
-    for abstract in graph.spec.abstract:
+    for abstract in _list_abstract(graph.spec):
         name = abstract.top.path.stem
-        if name in graph.spec.skipped or (graph.failures and name not in graph.spec.asked):
+        if graph.failures and name not in graph.spec.asked:
             continue
         refinement = Refinement(graph, abstract)
         if not refinement.is_safe():

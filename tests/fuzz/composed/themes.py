@@ -103,6 +103,16 @@ class Overflows(Composer):
         guard = Line(f"require {first.text} < {self.rng.randint(2, 3)}")
         return [guard, Line(f"{first.text} += 2"), *super()._draw_body(block)]
 
+    def _add_properties(self) -> None:
+        super()._add_properties()
+        # An error that may be due to an overflow, or only happen in the same step.
+        for text, shape, _ in self.top.variables:
+            if shape == INT and self.chance(50):
+                self.spec.bounds.append(Line(f"{text} in 0..3"))
+                index = self.rng.choice([f"{text}'", "`int`"])
+                line = f"step Defined_{text}: {text}' in 0..3 or [true][{index}]"
+                self.spec.properties.append(Line(self.expressions.write(line, self.observer)))
+
 
 class Collections(Composer):
     """The rarer operators on variables that are collections, also under primes."""

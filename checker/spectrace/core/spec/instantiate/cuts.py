@@ -49,6 +49,7 @@ from spectrace.core.spec.typed.operators.table import (
     TRUE,
     apply,
     both,
+    either,
     fresh_name,
     is_nonempty,
     number,
@@ -58,6 +59,7 @@ from spectrace.core.spec.typed.traversal import (
     Block,
     assigned_variables,
     conjuncts,
+    free_names,
     parts,
     reads,
     rewrite,
@@ -429,11 +431,7 @@ class _Overflows:
             }
             declared = next(p for p in self.instance.model.properties if p.name == prop.name)
             wide = self._retype(declared.expr, values, primed=True)
-            # An oversized value may make the property fail to evaluate, as when it does not fit the
-            # parameter of a definition. `checks` gives the conditions against that, and the
-            # property counts as true where one of them is false.
-            for check in reversed(TotalExpressions(self.instance, expand=False).checks(wide)):
-                wide = ir.If(types.BOOL, check.cond, wide, TRUE)
+            wide = self._excuse_errors(wide, values)
             for name, local in values.items():
                 wide = ir.Let(types.BOOL, local.name, self._value_after(name), wide)
             condition = ir.If(types.BOOL, _changes(BEYOND), wide, condition)
@@ -441,10 +439,27 @@ class _Overflows:
             condition = ir.If(types.BOOL, _changes(UNFINISHED), TRUE, condition)
         return replace(prop, expr=condition)
 
+    def _excuse_errors(self, condition: ir.Expr, values: dict[str, ir.Local]) -> ir.Expr:
+        """Makes a condition true where an operation fails on an oversized value.
+
+        Such a value may not fit the parameter of a definition, for example. Other errors remain.
+        """
+        checks = TotalExpressions(self.instance, expand=False).checks(condition)
+        is_excused: ir.Expr = FALSE
+        for check in reversed(checks):
+            operands = _find_operands(check.cond)
+            causes = [self._oversized(name) for name in values if values[name].name in operands]
+            has_cause = reduce(either, map(is_nonempty, causes), FALSE)
+            is_excused = ir.If(types.BOOL, check.cond, is_excused, has_cause)
+        return either(is_excused, condition) if checks else condition
+
+    def _oversized(self, name: str) -> ir.Expr:
+        return ir.Read(types.Seq(self.wide_types[name], 1), OVERSIZED + name, True)
+
     def _value_after(self, name: str) -> ir.Expr:
         """The value of a variable after a step, even if it has overflowed."""
         t = self.wide_types[name]
-        oversized = ir.Read(types.Seq(t, 1), OVERSIZED + name, True)
+        oversized = self._oversized(name)
         stored = ir.Read(self.binder.vars[name], name, True)
         return ir.If(
             t, is_nonempty(oversized), apply("index", oversized, number(0)), fit(stored, t)
@@ -468,6 +483,17 @@ class _Path:
         path = _Path()
         path.merge(self)
         return path
+
+
+def _find_operands(check: ir.Expr) -> frozenset[str]:
+    """The locals that a check tests, without those that only decide whether it is reached."""
+    match check:
+        case ir.If() if TRUE in (check.then, check.orelse):
+            return _find_operands(check.then) | _find_operands(check.orelse)
+        case ir.Let(value=source) | ir.Quant(kind="forall", domain=source):
+            names = _find_operands(check.body)
+            return names | free_names(source) if check.name in names else names
+    return free_names(check)
 
 
 def _changes(variable: str) -> ir.Expr:
