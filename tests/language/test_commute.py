@@ -254,3 +254,21 @@ action Go
     before = {"x": 3, "y": 5, "seen": frozenset()}
     (outcome,) = interpreter.successors(instance, instance.actions[0], before)
     assert outcome.state == {"x": 0, "y": 2, "seen": {0, 1, 2}}
+
+
+def load_nested_sum(term: str) -> None:
+    head = "protocol sums\nvar n: int = 0\naction Add\n"
+    loops = f"    for up in 1..2\n        for any in -1..1\n            n += {term}\n"
+    load_model(Source("sums.spec", head + loops))
+
+
+@pytest.mark.parametrize("term", ["abs(any)", "max(any, 0)", "min(up, 1)", "any % up", "up // 2"])
+def test_nested_loops_may_add_terms_that_are_never_negative(term: str) -> None:
+    load_nested_sum(term)
+
+
+@pytest.mark.parametrize("term", ["max(any, -1)", "min(any, 1)", "up % any", "up // any"])
+def test_nested_loops_may_not_add_terms_of_both_signs(term: str) -> None:
+    with pytest.raises(SpecErrors) as raised:
+        load_nested_sum(term)
+    assert [d.code for d in raised.value.diagnostics] == ["E410"]

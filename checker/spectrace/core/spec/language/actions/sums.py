@@ -349,7 +349,7 @@ def bounds(e: Tree, local_bounds: dict[str, Bounds]) -> Bounds:
             )
         case ir.Let():
             return bounds(e.body, {**local_bounds, e.name: bounds(e.value, local_bounds)})
-        case ir.Apply(op="len" | "count"):
+        case ir.Apply(op="len" | "count" | "abs"):
             return 0, None
         case ir.Apply(op="neg", args=(a,)):
             return _minus(bounds(a, local_bounds))
@@ -357,12 +357,11 @@ def bounds(e: Tree, local_bounds: dict[str, Bounds]) -> Bounds:
             return _plus(bounds(a, local_bounds), bounds(b, local_bounds))
         case ir.Apply(op="sub", args=(a, b)):
             return _plus(bounds(a, local_bounds), _minus(bounds(b, local_bounds)))
-        case ir.Apply(op="mul", args=(a, b)):
-            (p, _) = bounds(a, local_bounds)
-            (q, _) = bounds(b, local_bounds)
-            return (
-                (0, None) if p is not None and q is not None and p >= 0 and q >= 0 else (None, None)
-            )
+        case ir.Apply(op="mul" | "div" | "mod" | "min2" | "max2", args=args):
+            lows = (bounds(x, local_bounds)[0] for x in args)
+            first, second = (low is not None and low >= 0 for low in lows)
+            if {"mod": second, "max2": first or second}.get(e.op, first and second):
+                return 0, None
     return of_type(e.type) if isinstance(e, ir.Expr) else (None, None)
 
 
