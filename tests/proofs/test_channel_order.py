@@ -90,6 +90,12 @@ def test_a_proof_uses_the_order_and_says_what_it_assumes(path):
     assert "any limit\n" in report
 
 
+@pytest.mark.parametrize("query", ["enabled Item", "enabled(Item(_, 1))"])
+def test_the_spec_may_ask_whether_a_message_is_enabled(query):
+    model = load(f"{SPEC}reachable Waiting: {query}\n")
+    assert spectrace.check(model, "plain", engine="python").witnesses == {"Waiting": 1}
+
+
 def test_a_counterexample_shows_the_records_of_the_log():
     model = load(lemmas="lemma Silent: forall p, q: Node. channel_log[p][q] == []\n")
     result = spectrace.check(model, "plain", engine="python")

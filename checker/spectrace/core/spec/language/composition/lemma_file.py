@@ -21,6 +21,7 @@ order of messages. A lemma file uses them without declaring them, and channel_gh
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from typing import Any
 
@@ -190,9 +191,17 @@ class _Restrictions:
 
 
 def _used_names(spec: s.File) -> set[str]:
-    used = {x.name for x in nodes(spec) if isinstance(x, s.Name | s.Named)}
+    used = Counter(x.name for x in nodes(spec) if isinstance(x, s.Name | s.Named))
     used.update(x.name.name for x in nodes(spec) if isinstance(x, s.Call))
-    return used.union(declared_names(with_members(spec.decls)))
+    declared = set(declared_names(with_members(spec.decls)))
+    # No declaration captures the action or message after `enabled`.
+    actions: list[object] = [x.action for x in nodes(spec) if isinstance(x, s.Enabled)]
+    if "enabled" not in declared:
+        calls = (x for x in nodes(spec) if isinstance(x, s.Call) and x.name.name == "enabled")
+        actions += [argument for call in calls for argument in call.args]
+    used -= Counter(x.name for x in actions if isinstance(x, s.Name))
+    used -= Counter(x.name.name for x in actions if isinstance(x, s.Call))
+    return declared.union(used)
 
 
 def _sized_types(decls: Iterable[s.Decl]) -> Iterator[s.TypeExpr]:
