@@ -54,9 +54,7 @@ def run(arguments: argparse.Namespace) -> int:
         print(f"{len(missing)} of {len(shipped)} shipped nestings were not drawn:", *missing)
     if campaign.covered:
         print("\n".join(pairs.report(campaign.covered, arguments.reasons)))
-    print(
-        "trials:", ", ".join(f"{count:,} {name}" for name, count in campaign.trials.most_common())
-    )
+    print("trials:", campaign.format_trials())
     for kind, count in campaign.findings.most_common():
         print(f"{count:5} {kind}")
     print(campaign.summary())

@@ -7,7 +7,7 @@ import multiprocessing
 import os
 import tempfile
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
@@ -23,7 +23,7 @@ from fuzz.tree import Switches
 from fuzz.trials import Trial
 
 T = TypeVar("T")
-BATCH = 100  # composed specs in one process
+BATCH = 500  # composed specs in one process
 HANG_SECONDS = 300
 HANG = "no result in five minutes"
 ENDED = "the process ends with code"
@@ -35,15 +35,27 @@ class Died(Exception):
 
 def _in_child(work: Callable[[], T]) -> T:
     """Raises Died."""
+    (result,) = _map_in_child(lambda _: work(), range(1))
+    return result
+
+
+def _map_in_child(work: Callable[[int], T], seeds: range) -> Iterator[T]:
+    """Yields each result as soon as the child has it. Raises Died."""
+
+    def send_results() -> None:
+        for seed in seeds:
+            sender.send(work(seed))
+
     context = multiprocessing.get_context("fork")
     receiver, sender = context.Pipe(duplex=False)
-    child = context.Process(target=lambda: sender.send(work()))
+    child = context.Process(target=send_results)
     child.start()
     sender.close()
     try:
-        if not receiver.poll(HANG_SECONDS):
-            raise Died(HANG)
-        return receiver.recv()
+        for _ in seeds:
+            if not receiver.poll(HANG_SECONDS):
+                raise Died(HANG)
+            yield receiver.recv()
     except EOFError:
         child.join()
         raise Died(f"{ENDED} {child.exitcode}") from None
@@ -71,6 +83,7 @@ def _run_case(case: Case) -> list[Report]:
 
 def warm_up() -> None:
     """Loads the modules and kernels that every child would otherwise load again."""
+    gc.set_threshold(400_000, 5, 100)  # as on the command line
     for options in (
         {},
         {"reduce": True},
@@ -128,45 +141,45 @@ class Campaign:
 
         select: gives the comparisons for a seed.
         """
-        end = cpu_seconds() + cpu_budget
-        for start in range(0, len(seeds), BATCH):
-            if cpu_seconds() >= end:
+        spent = 0.0
+        for seed, seconds in zip(seeds, self._compose_all(seeds, select)):
+            self.specs += 1
+            spent += seconds
+            if self.specs % 50 == 0 or spent >= cpu_budget:
+                totals = f"{self.format_trials()}; {self.findings.total()} findings"
+                print(f"seeds {seeds[0]}:{seed + 1}: {totals}, {spent:,.0f} s of CPU", flush=True)
+            if spent >= cpu_budget:
                 break
-            batch = seeds[start : start + BATCH]
-            self._run_batch(batch, select)
-            print(f"seed {batch[-1]}: {self.summary()}", flush=True)
 
-    def _run_batch(self, seeds: range, select: Callable[[int], list]) -> None:
-        if not self.forks:
-            self._compose(seeds, select)
-            return
-        try:
-            self.specs, self.trials, self.findings, self.nestings = _in_child(
-                partial(self._compose, seeds, select)
-            )
-        except Died as died:
-            if len(seeds) == 1:
+    def _compose_all(self, seeds: range, select: Callable[[int], list]) -> Iterator[float]:
+        """Updates the totals after each seed, and yields its CPU time."""
+        apply = _map_in_child if self.forks else map
+        while seeds:
+            try:
+                for result in apply(partial(self._compose, select), seeds[:BATCH]):
+                    self.trials, self.findings, nestings, seconds = result
+                    self.nestings |= nestings
+                    seeds = seeds[1:]
+                    yield seconds
+            except Died as died:
                 self.findings[str(died)] += 1
                 print(f"seed {seeds[0]}: {died}", flush=True)
-                return
-            for seed in seeds:
-                self._run_batch(range(seed, seed + 1), select)
+                seeds = seeds[1:]
+                yield 0.0
 
-    def _compose(self, seeds: range, select: Callable[[int], list]) -> tuple:
-        for seed in seeds:
-            with tempfile.TemporaryDirectory() as folder:
-                self._compare(ComposedCase(seed, Path(folder), select(seed)))
-            gc.collect()
-            gc.freeze()
-        return self.specs, self.trials, self.findings, self.nestings
+    def _compose(self, select: Callable[[int], list], seed: int) -> tuple:
+        start = cpu_seconds()
+        with tempfile.TemporaryDirectory() as folder:
+            case = ComposedCase(seed, Path(folder), select(seed))
+            spec = case.expected.graph.spec
+            self._compare(case)
+        nestings = set() if case.is_refused else find_nestings(spec)
+        return self.trials, self.findings, nestings, cpu_seconds() - start
 
     def _compare(self, case: ComposedCase) -> None:
-        self.specs += 1
         for trial in case.trials:
             report = case.run(trial)
             self.trials[trial.command] += bool(report.features)
-            if report.features and trial is case.trials[0]:
-                self.nestings |= find_nestings(case.expected.graph.spec)
             if report.kind:
                 self.findings[report.kind] += 1
                 if self.findings[report.kind] <= self.shrunk:
@@ -184,6 +197,9 @@ class Campaign:
         lines = [report.kind, str(report.trial), repeat, "", *report.calls, "", report.detail]
         (folder / "finding.txt").write_text("\n".join(lines) + "\n", encoding="utf-8")
         print(f"{folder}: {report.kind} ({report.trial})", flush=True)
+
+    def format_trials(self) -> str:
+        return ", ".join(f"{count:,} {name}" for name, count in self.trials.most_common())
 
     def summary(self) -> str:
         return (

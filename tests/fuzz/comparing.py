@@ -38,18 +38,28 @@ def compare_check(expected: Expected, actual: Outcome) -> None:
         raise _differ("the counts", f"{counts}, not {actual.counts}", actual)
 
 
+def has_given_up(proof: Outcome) -> bool:
+    return proof.verdict == "unknown" and proof.result.data().get("stopped_by") != "depth"
+
+
 def compare_proof(expected: Expected, actual: Outcome, depth: int | None = None) -> None:
-    """The prover may give up. depth: that of bounded model checking. Raises Finding."""
+    """depth: that of bounded model checking. Raises Finding."""
     if actual.verdict == "holds" and expected.safety:
         raise _differ("a proof", expected.safety, actual)
-    if actual.verdict in FAILURES and not any(x in FAILURES for x, _ in expected.verdicts):
+    if actual.verdict in FAILURES and not _may_fail(expected, actual):
         raise _differ("a counterexample of the prover", expected.verdicts, actual)
-    if depth is None or not expected.safety or expected.length >= depth or not actual.result:
+    if depth is None or not expected.safety or expected.length >= depth:
         return
-    if actual.verdict == "unknown" and actual.result.data()["stopped_by"] != "depth":
-        return
-    if (actual.verdict, actual.length) != (expected.safety[0], expected.length):
+    name = actual.result.data()["property"] if actual.verdict == "violated" else None
+    if ((actual.verdict, name), actual.length) != (expected.safety, expected.length):
         raise _differ("the result of bmc", (expected.safety, expected.length), actual)
+
+
+def _may_fail(expected: Expected, proof: Outcome) -> bool:
+    """The oracle stops at the first failure, and the prover may show a later one."""
+    if expected.safety:
+        return proof.length is None or proof.length >= expected.length
+    return (proof.verdict, proof.result.data().get("property")) in expected.verdicts
 
 
 def _differ(what: str, expected: object, actual: Outcome) -> Finding:

@@ -6,6 +6,7 @@ import inspect
 import traceback
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from functools import cache
 from pathlib import Path
 
 import spectrace
@@ -15,6 +16,7 @@ from fuzz.tree import MAIN, Rendered
 DISAGREEMENT = 71  # the exit code of a failed audit or cross-check
 
 
+@cache
 def has_audit(command: Callable) -> bool:
     """Earlier releases have none."""
     return "audit" in inspect.signature(command).parameters

@@ -6,6 +6,7 @@ import random
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import replace
+from functools import cache
 from importlib import import_module
 from unittest.mock import patch
 
@@ -121,6 +122,7 @@ def draw_thresholds(rng: random.Random) -> Values:
     return {name: value for group in GROUPS if rng.random() < 0.5 for name, value in group.items()}
 
 
+@cache
 def locate(name: str) -> tuple[object, str]:
     module, _, attribute = name.rpartition(".")
     return import_module(f"spectrace.{module}"), attribute

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from contextlib import suppress
+from functools import cached_property
 from pathlib import Path
 from random import Random
 
@@ -14,7 +14,8 @@ from oracle.values import Invalid, Unspecified
 import spectrace
 from fuzz import thresholds
 from fuzz.cases import Report
-from fuzz.comparing import compare_check, compare_proof
+from fuzz.comparing import compare_check, compare_proof, has_given_up
+from fuzz.compiled_python import check_compiled
 from fuzz.composed.scenarios import write_scenario
 from fuzz.composed.sharpening import write_invariants
 from fuzz.composed.specs import LEMMAS, remove_unused
@@ -26,12 +27,12 @@ from fuzz.trials import Trial
 MAX_STATES = 30
 MAX_CHARACTERS = 1800
 FAULTY_PERCENT = 35  # of the drafts with an evaluation error, which hides the steps after it
-PROOF = {"time_limit": 3.0, "jobs": 1, "max_memory": 1 << 30}
+PROOF = {"time_limit": 5.0, "jobs": 1, "max_memory": 1 << 30}
 COMPARISONS = {
     "interpreter": (spectrace.check, {"engine": "python"}),
-    "machine code": (spectrace.check, {"symmetry": False}),
-    "compiled Python": (spectrace.check, {"engine": "compiled"}),
+    "compiled Python": (check_compiled, {}),
     "default options": (spectrace.check, {"audit": True}),
+    "machine code": (spectrace.check, {"symmetry": False}),
     "bmc": (spectrace.prove, {"method": "bmc", "depth": 3, **PROOF}),
     "induction": (spectrace.prove, PROOF),
     "any size": (spectrace.prove, {"unbounded": True, **PROOF}),
@@ -47,7 +48,8 @@ LOW_THRESHOLDS = {
 }
 # The reasons for which a well-typed spec may be refused. Such a spec does not count as compared.
 REFUSALS = [
-    r"\[E410\]",  # the test that the iterations of a loop commute is conservative
+    "may increase in some iterations",  # only sums at the top level of a loop may go both ways
+    "the order of these messages in the channel",  # a loop on fifo may send only to its element
     r"\[E30[123]\](?=(?s:.*)bag).*(\{\}|set)",  # `{}` is a bag only where a bag is plainly expected
     r"is a part of `none`|\[E30\d\].*`\?`",  # such as `[][0][1]`, which has no type
     r"\[E303\](?=.*Req).*Ack",  # two different records are compared
@@ -55,10 +57,9 @@ REFUSALS = [
     # `x + x` is taken for a number if x is an element of `{}`
     r"(?s)\[E30\d\](?=.*(number|`int`))(?=.*(set|seq)).* [+-] ",
     "cannot determine whether",  # `enabled`, with a condition after a loop or a `send`
-    "which needs the name `M",  # channel ghosts in a spec with `enabled M`
 ]
 # A sample makes the slow comparisons for one in so many seeds.
-SAMPLED = {"compiled Python": 5, "bmc": 10, "induction": 10, "any size": 50}
+SAMPLED = {"bmc": 10, "induction": 10, "any size": 50}
 
 
 def sample_comparisons(seed: int) -> list[str]:
@@ -72,14 +73,29 @@ class ComposedCase:
         self.trials = [Trial(x, frozenset(), frozenset(), frozenset(), 0) for x in comparisons]
         rng = Random(f"composed {seed}")
         self.theme = draw_theme(rng)
-        while True:
-            self.spec = self.theme(rng).compose()
-            with suppress(Invalid, TooLarge, Unspecified):
-                self._explore(frozenset())
-                if self._is_worthwhile(rng):
-                    break
-        self._sharpen()
-        self.removals = self.spec.number_lines()
+        self.invalid: Rendered | None = None  # a draft that the oracle has refused
+        self.is_refused = False
+        while not self._draw(rng):
+            pass
+        self.thresholds = self._draw_thresholds(rng)
+
+    @cached_property
+    def removals(self):
+        return self.spec.number_lines()
+
+    def _draw(self, rng: Random) -> bool:
+        """Draws a spec, and returns whether to keep it."""
+        self.spec = self.theme(rng).compose()
+        try:
+            self._explore(frozenset())
+            if self._is_worthwhile(rng):
+                self._sharpen()
+                return True
+        except Invalid:
+            self.invalid = self.text
+        except (TooLarge, Unspecified):
+            pass
+        return False
 
     def _explore(self, shrinking: Switches) -> None:
         self.shrinking = shrinking
@@ -91,10 +107,13 @@ class ComposedCase:
 
     def _ask_oracle(self, text: Rendered) -> None:
         self.text = text
-        self.path = self.workspace.write(text)
-        if LEMMAS in text.files:
-            self.path = self.path.with_name(LEMMAS)
+        self.path = self._write(text)
+        self.is_refused = False
         self.expected = verdicts.check(verdicts.load(self.path), MAX_STATES)
+
+    def _write(self, text: Rendered) -> Path:
+        path = self.workspace.write(text)
+        return path.with_name(LEMMAS) if LEMMAS in text.files else path
 
     def _is_worthwhile(self, rng: Random) -> bool:
         graph = self.expected.graph
@@ -134,36 +153,50 @@ class ComposedCase:
                 self.shrinking = None
                 return report
         try:
-            if self._compare(trial.command):
+            if trial.command == "interpreter" and self.invalid and not shrinking:
+                self._verify_invalid(self.invalid)
+            if not self.is_refused and self._compare(trial.command):
                 report.features = {trial.command}
         except Finding as finding:
             report.kind = finding.kind
             report.detail = finding.detail
         return report
 
+    def _verify_invalid(self, text: Rendered) -> None:
+        actual = self.workspace.check(text, self._write(text), engine="python")
+        if actual.verdict not in ("refused", "spec_fault"):
+            raise Finding("an invalid spec is accepted", actual.message)
+
     def _compare(self, comparison: str) -> bool:
-        """Returns whether the product gave a result. Raises Finding."""
+        """Returns whether the product gave a result, within its limits. Raises Finding."""
         command, options = COMPARISONS[comparison]
-        with thresholds.lowered(self._draw_thresholds(comparison)):
-            actual = self.workspace.run(command, self.text, self.path, **options)
+        path, lowered = self.path, self.thresholds
+        if lowered and comparison == "default options":
+            path, lowered = self._write(self.text), {}  # instances are cached by their path
+        with thresholds.lowered(lowered):
+            actual = self.workspace.run(command, self.text, path, **options)
+        is_proof = command is spectrace.prove
         if actual.result is None:
-            gives_up = command is spectrace.prove and actual.verdict == "unable"
+            gives_up = is_proof and actual.verdict == "unable"
             if comparison != "any size" and not gives_up:
                 _verify_refusal(actual)
-        elif command is spectrace.check:
+                self.is_refused = comparison == "interpreter"
+            return False
+        if not is_proof:
             compare_check(self.expected, actual)
+        elif has_given_up(actual):
+            return False
         elif comparison != "any size":
             compare_proof(self.expected, actual, options.get("depth"))
         elif actual.verdict == "holds" and self.expected.safety != ("deadlock", None):
             compare_proof(self.expected, actual)
-        return actual.result is not None
+        return True
 
-    def _draw_thresholds(self, comparison: str) -> thresholds.Values:
+    def _draw_thresholds(self, rng: Random) -> thresholds.Values:
         """Some specs are instantiated like large ones."""
-        rng = Random(f"{comparison} {self.seed}")
-        if self.theme.is_large and comparison != "default options":
+        if self.theme.is_large:
             return LOW_THRESHOLDS
-        if comparison == "default options" or rng.random() < 0.7:
+        if rng.random() < 0.7:
             return {}
         return {name: value for name, value in LOW_THRESHOLDS.items() if rng.random() < 0.5}
 
