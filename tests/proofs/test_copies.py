@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import random
+import re
 from dataclasses import replace
 
 import pytest
@@ -12,9 +13,13 @@ from tiers import chunks
 
 import spectrace
 from spectrace.core.base.source import Source
+from spectrace.core.interface.runtime import TimeLimitExceeded
+from spectrace.core.interface.spec import EvaluationScope, evaluate, types
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.proofs.any_size import prepare
+from spectrace.proofs.lemmas.find import Finder
+from spectrace.proofs.lemmas.order import list_order_atoms, load_with_lemma_lines
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt.unbounded.copies import Copies
 
@@ -164,6 +169,100 @@ def test_the_ghosts_have_every_message_of_random_channels(seed):
     sizes = {"Node": 1, "top": 1}
     result = spectrace.check(model, sizes=sizes, engine="python", audit=False)
     assert result.verdict == "holds", text
+
+
+def load_with_ghosts(seed):
+    """A random spec with reliable channels, their ghosts, and a claim about `enabled`."""
+    text = re.sub(r", fault (loss|duplication).*", "", write_message_spec(4 * seed + 1))
+    name = random.Random(seed).choice(re.findall(r"^message (\w+)", text, re.MULTILINE))
+    lemmas = f"def heads = channel_head_Node_Node\nlemma Waiting: enabled {name}\n"
+    return replace(load(text, lemmas), capacities=UNLIMITED_CAPACITIES)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(16))
+def test_the_ghosts_agree_with_sent_and_enabled_in_random_specs(monkeypatch, chunk):
+    monkeypatch.setattr("broken.QUERY_SECONDS", 0.1)
+    model = load_with_ghosts(chunk)
+    _, encoded = prepare(spectrace.bind(model), Settings())
+    for nodes in (1, 2):
+        steps = list(events(spectrace.bind(model, sizes={"Node": nodes})))
+        for event in random.Random(chunk).sample(steps, 2):
+            assert excluded(encoded, event, thorough=True) is None, (event, model.source.whole)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(6))
+def test_atoms_about_order_mean_what_their_text_says(chunk):
+    model = load_with_ghosts(chunk)
+    atoms = [atom.meaning for atom in list_order_atoms(model)]
+    lines = [f"lemma L{i}: forall a: Node. {x.pattern.fill('aa')}" for i, x in enumerate(atoms)]
+    model = replace(load_with_lemma_lines(model, lines), capacities=UNLIMITED_CAPACITIES)
+    instance = spectrace.bind(model, sizes={"Node": 1})
+    node = instance.vars["busy"].type.key
+    scopes = [EvaluationScope(instance, event.after) for event in events(instance)]
+    for atom, lemma in zip(atoms, instance.properties[-len(atoms) :], strict=True):
+        env = {name: next(iter(types.values(node))) for name, _ in atom.slots}
+        on_queues = atom.bind(instance, dict.fromkeys(env, node))
+        for scope in scopes:
+            assert evaluate(on_queues, env, scope) == evaluate(lemma.expr, {}, scope)
+
+
+@pytest.mark.slow
+def test_only_the_next_message_is_enabled():
+    text = FEED + "invariant Next: forall r: Reader. enabled Item(r, 2) implies got[r] == 1\n"
+    assert prove(load(text, ORDERED), audit=False).verdict == "holds"
+    with pytest.raises(spectrace.UnsupportedError, match="order is not encoded"):
+        prove(load(text, ORDERED), faults="loss <= 1")
+
+
+LAMP = """protocol lamp
+network fifo
+message On
+message Off
+single process Switch
+    var is_done: bool = false
+    action Press
+        require not is_done
+        is_done := true
+        send On
+        send Off
+single process Lamp
+    var is_lit: bool = false
+    var was_off: bool = false
+    on On
+        is_lit := true
+    on Off
+        is_lit := false
+        was_off := true
+invariant Dark: was_off implies not is_lit
+"""
+ONE_READER = FEED.replace("process Reader", "single process Sink") + "step Rises: got' >= got\n"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "text", [LAMP, pytest.param(ONE_READER, marks=pytest.mark.long)], ids=["kinds", "numbers"]
+)
+def test_lemmas_about_order_are_found_and_stored_in_a_lemma_file(tmp_path, text):
+    path = tmp_path / "a.spec"
+    path.write_text(text)
+    assert prove(path, find_lemmas=True, write=True, audit=False).verdict == "holds"
+    assert path.read_text() == text
+    assert prove(path, audit=False).verdict == "holds"
+
+
+@pytest.mark.long
+def test_the_smallest_instance_is_sampled_if_the_others_take_too_long(monkeypatch):
+    def encode(finder, instance, original=Finder._encode):
+        if instance.sizes["Runner"] > 1:
+            monkeypatch.setattr("spectrace.proofs.lemmas.search.perf_counter", lambda: finder.end)
+            raise TimeLimitExceeded
+        return original(finder, instance)
+
+    monkeypatch.setattr(Finder, "_encode", encode)
+    search = prove(load(BATON), find_lemmas=True, audit=False).lemma_search
+    assert search.sizes == "Runner = 1" and search.statistics.states
 
 
 AMBIGUOUS = {

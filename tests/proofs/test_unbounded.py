@@ -164,8 +164,8 @@ REFUSED = {
         6,
     ),
     "the greatest pair": (
-        "var s: set[(0..1, 0..2)] = {(0, 0)}\ninvariant I: max(s) == (0, 0)",
-        "the max of values of type",
+        "var s: set[int] = {0}\ninvariant I: max((x, x) for x in s) == (0, 0)",
+        "the max of computed values of type",
         4,
     ),
 }

@@ -448,6 +448,8 @@ def _prove_with_lemma_search(
     destination = saving.find_destination(instance.model.source) if options.write else None
     proof, search = prove_with_search(instance, settings_of(options), options.unbounded, progress)
     if destination and search and search.lemmas and search.can_be_written and search.are_proved:
+        if search.needs_lemma_file:
+            destination = destination.with_suffix(".lemmas")
         saving.append_lemmas(destination, search.lemmas)
         search.written_to = str(destination)
     return Inductive(options, proof, search)

@@ -96,8 +96,6 @@ if TYPE_CHECKING:
         sort_by_dependency,
     )
     from spectrace.core.spec.typed.model import (
-        CHANNEL_HEAD,
-        CHANNEL_LOG,
         Action,
         Assume,
         Def,
@@ -110,7 +108,6 @@ if TYPE_CHECKING:
         Receive,
         Temporal,
         VarDecl,
-        name_channel_ghosts,
     )
     from spectrace.core.spec.typed.operators.table import FALSE, TABLE, TRUE
     from spectrace.core.spec.typed.ranks import STEP_RANK

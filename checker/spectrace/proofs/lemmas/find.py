@@ -40,7 +40,7 @@ from spectrace.core.interface.runtime import (
     perf_counter,
 )
 from spectrace.core.interface.search import Verdict, capacities_of
-from spectrace.core.interface.spec import Instance, Model, SpecReport, bind, ir, types
+from spectrace.core.interface.spec import Instance, InstanceDecl, Model, SpecReport, bind, ir, types
 from spectrace.proofs.abstraction import find_artefact
 from spectrace.proofs.any_size import UnboundedAttempt, prepare
 from spectrace.proofs.induction import FIRST_TIMEOUT, Attempt
@@ -51,6 +51,7 @@ from spectrace.proofs.lemmas.flow import without_unused
 from spectrace.proofs.lemmas.gaps import GENERAL_GAP, describe_gaps
 from spectrace.proofs.lemmas.instances import find_int_range
 from spectrace.proofs.lemmas.integers import without_stand_in
+from spectrace.proofs.lemmas.order import Ahead, load_with_lemma_lines
 from spectrace.proofs.lemmas.patterns import (
     ANY_INT,
     declared_names,
@@ -73,6 +74,7 @@ from spectrace.proofs.sizes import format_sizes, open_sizes
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
 from spectrace.proofs.smt.plan import Answered, Query
+from spectrace.proofs.smt.unbounded.channels import keeps_order
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
 SECONDS = 120.0  # for everything, by default
@@ -123,6 +125,8 @@ class FoundLemmas:
     """A counterexample from an initial state, in one of the small instances."""
     written_to: str | None = None
     """The file to which the lemmas were added."""
+    needs_lemma_file: bool = field(default=False, kw_only=True)
+    """Do the lemmas name channel ghosts, which a spec cannot do?"""
     are_assumed: bool = True
     """Are the lemmas among the hypotheses of the failed proof that is reported?"""
     are_proved: bool = True
@@ -399,7 +403,7 @@ class Finder:
         search = self._start_search()
         self.search = search
         try:
-            if not search.add_instances(self._main_instances(), 1):
+            if not search.add_main_instance(self._main_instances(), self.sizes.smallest()):
                 return NO_INSTANCE
             main = search.instances[0].small.instance
             self.result.sizes = format_sizes(open_sizes(main))
@@ -461,6 +465,9 @@ class Finder:
             except Inexpressible:
                 if self.unbounded and self.artefact is None:
                     self.artefact = find_artefact(self.instance, self.settings)
+                    if self.artefact and self._can_use_order() and search.add_order():
+                        self.artefact = ""
+                        continue
                 if self.artefact:
                     raise
                 # When the second language has failed too, the property may simply be false, in a
@@ -472,6 +479,10 @@ class Finder:
                         raise Violated(main) from None
                 if not search.enlarge_language():
                     raise
+
+    def _can_use_order(self) -> bool:
+        decl = self.model.instances.get(self.instance.name, InstanceDecl(self.instance.name))
+        return keeps_order(replace(self.model, has_channel_ghosts=True), decl)
 
     def _explore(self, instance: Instance) -> SpecReport | None:
         """Returns a counterexample to what is to be proved, if the search of `check` finds one.
@@ -684,6 +695,8 @@ class Finder:
         names = (name for number in count(1) if (name := f"Found{number}") not in taken)
         ordered = sorted(clauses, key=lambda clause: (clause.cost(atoms), clause))
         self.names = dict(zip(names, ordered, strict=False))
+        used = (atoms[atom].meaning for clause in clauses for atom, _, _ in clause.literals)
+        self.result.needs_lemma_file = any(isinstance(meaning, Ahead) for meaning in used)
         integers = ANY_INT if self.unbounded else types.show(find_int_range(self.instance))
         texts = (
             write_clause(clause, atoms, self.sizes.model, integers, finite) for clause in ordered
@@ -719,12 +732,14 @@ class Finder:
         the capacities of this run. The type checker rejects a quantifier over `int` or `seq[T]`, so
         these get a finite *stand-in* size for loading, which is then removed.
         """
-        loaded = load_with_lines(self.model, list(map(with_stand_in, self.result.lemmas)))
+        load = load_with_lemma_lines if self.result.needs_lemma_file else load_with_lines
+        loaded = load(self.model, list(map(with_stand_in, self.result.lemmas)))
         lemmas = [
             replace(prop, expr=without_stand_in(prop.expr))
             for prop in loaded.properties
             if prop.name in self.names
         ]
-        return replace(
-            self.model, source=loaded.source, properties=(*self.model.properties, *lemmas)
-        )
+        model = replace(self.model, source=loaded.source)
+        if self.result.needs_lemma_file:  # the ghosts change the variables and steps too
+            model = replace(loaded, instances=model.instances, capacities=model.capacities)
+        return replace(model, properties=(*self.model.properties, *lemmas))

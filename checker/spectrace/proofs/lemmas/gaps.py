@@ -38,7 +38,7 @@ def describe_gaps(model: Model, suspects: Collection[str]) -> list[str]:
     gaps = [*_of_types(model), *_of_arithmetic(model)]
     texts = [text for name, text in gaps if name in suspects] or [text for _, text in gaps]
     if model.messages and model.network.kind == "fifo":
-        texts.append("the order of the messages in a channel")
+        texts.append("the order of more than two messages in a channel")
     return list(dict.fromkeys([*describe_recursion(model), *texts]))
 
 

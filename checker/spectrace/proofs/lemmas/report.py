@@ -58,7 +58,8 @@ def format_report(search: FoundLemmas, verbose: bool) -> text.Lines:
 
 
 def _format_lemmas(search: FoundLemmas, heading: str) -> text.Lines:
-    advice = f"added to {search.written_to}" if search.written_to else "add to the spec"
+    place = "the spec's lemma file" if search.needs_lemma_file else "the spec"
+    advice = f"added to {search.written_to}" if search.written_to else f"add to {place}"
     if not search.can_be_written:
         advice = NOT_WRITTEN
     if not search.are_proved:

@@ -33,7 +33,7 @@ def format_lemmas(lemmas: Sequence[str]) -> list[str]:
 
 def append_lemmas(path: Path, lemmas: Sequence[str]) -> None:
     """Appends declarations in the encoding and with the line ends of a file. Raises UsageError."""
-    data = spec_files.load_bytes(path)
+    data = spec_files.load_bytes(path) if path.exists() else b""
     text = decode_text(data, "replace")
     newline = "\r\n" if "\r\n" in text else "\n"
     lines = ["", COMMENT, *format_lemmas(lemmas), ""]

@@ -34,11 +34,17 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Container, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
+from itertools import takewhile
 from math import prod
 
 import numpy as np
 
-from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline, seconds_left
+from spectrace.core.interface.runtime import (
+    TimeLimitExceeded,
+    enforce_deadline,
+    perf_counter,
+    seconds_left,
+)
 from spectrace.core.interface.spec import Instance, types
 from spectrace.proofs.lemmas import derived
 from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, SlotType, read_atoms, type_check
@@ -49,6 +55,7 @@ from spectrace.proofs.lemmas.families import find_thresholds, list_declared
 from spectrace.proofs.lemmas.focus import Focus
 from spectrace.proofs.lemmas.instances import SmallInstance, bind_types, list_values
 from spectrace.proofs.lemmas.integers import can_be_written, has_idle_number
+from spectrace.proofs.lemmas.order import list_order_atoms
 from spectrace.proofs.lemmas.patterns import Pattern, is_element
 from spectrace.proofs.lemmas.phrases import find_constant_conditions
 from spectrace.proofs.lemmas.pool import ClausePool, Language, StateSets
@@ -77,6 +84,7 @@ BRIEF_STEPS = 100
 LARGE_BITS = 200  # of a state; then more instances are added only after a proof has failed
 MAX_TERMS = 30_000  # the most ways to fill the slots of one atom in a further instance
 FIRST_SHARE = 0.4  # of the remaining time, for the first instance; then a smaller one is tried
+SMALLEST_SHARE = 0.5  # with less of the time left, the smallest instance is the next to be tried
 SETUP_SHARE = 0.2  # of the remaining time, for encoding and sampling one further instance
 
 # A small language comes first: it is quicker to search, and fewer of its clauses hold by accident.
@@ -117,7 +125,7 @@ class ClauseSearch:
     end: the deadline of the search.
     settled: the proof obligations of the spec that are known to need no clause.
 
-    Call `add_instances` first, and then `find`. Most other methods need a `find` before them.
+    Call `add_main_instance` first, then `find`. Most other methods need a `find` before them.
     """
 
     def __init__(
@@ -152,6 +160,7 @@ class ClauseSearch:
             if isinstance(atom.meaning, Expression)
             for kind, slot_type in zip(atom.types, atom.meaning.domains, strict=True)
         }
+        self._first_share = FIRST_SHARE
         self._banned: set[Clause] = set()
         self._max_conflicts = FIRST_CONFLICTS
         self._too_hard: list[InstanceQueries] = []  # left out until `allow_more_conflicts`
@@ -169,6 +178,19 @@ class ClauseSearch:
     @property
     def has_focus(self) -> bool:
         return self._focus is not None
+
+    def add_main_instance(
+        self, preferred: Iterable[Instance], smallest: Iterable[Instance]
+    ) -> bool:
+        """Adds the first instance that is ready in time. False if there is none. Raises Violated.
+
+        However many are preferred, they leave time for the smallest one, which may use all of it.
+        """
+        last_start = self.end - seconds_left(self.end) * SMALLEST_SHARE
+        if self.add_instances(takewhile(lambda _: perf_counter() < last_start, preferred), 1):
+            return True
+        self._first_share = 1.0
+        return self.add_instances(smallest, 1)
 
     def add_instances(self, instances: Iterable[Instance], count: int | None = None) -> bool:
         """Encodes and samples the new instances, or the first `count`. False if it adds none.
@@ -192,7 +214,7 @@ class ClauseSearch:
 
         If the search has begun, the clauses that are false in the new sample are given up.
         """
-        share = SETUP_SHARE if self.instances else FIRST_SHARE
+        share = SETUP_SHARE if self.instances else self._first_share
         atoms = list(self.atoms)
         try:
             with enforce_deadline(self.end - seconds_left(self.end) * (1 - share)):
@@ -206,7 +228,6 @@ class ClauseSearch:
         queries, sample = prepared
         self.instances.append(queries)
         self._samples.append(sample)
-        self.statistics.states += len(sample.states)
         if self._backward is not None:
             table = queries.small.tabulate(sample.states)
             self._backward.pool.samples.add(table)
@@ -234,6 +255,7 @@ class ClauseSearch:
             return None
         is_brief = self.instances and self.vocabulary.counts and not instance.model.quorums
         sample = small.walker.sample(initial, MAX_STATES, BRIEF_STEPS if is_brief else MAX_STEPS)
+        self.statistics.states += len(sample.states)
         if small.has_violation(sample.states):
             raise Violated(instance)
         if not self.instances:
@@ -386,6 +408,16 @@ class ClauseSearch:
         assert self._backward is not None
         self._backward.pool = self._make_pool()
         return True
+
+    def add_order(self) -> bool:
+        """Adds the atoms about the order of messages. False if there are none."""
+        assert self._backward is not None
+        kinds = self.instances[0].small.domains.keys()
+        added = [x for x in list_order_atoms(self.vocabulary.model) if kinds >= set(x.types)]
+        if added:
+            self.atoms += added
+            self._backward.pool = self._make_pool()
+        return bool(added)
 
     def _raise_level(self) -> None:
         self.level += 1

@@ -127,7 +127,9 @@ class SizeChooser:
         self._extents = {*self.model.sorts, *_bounds_of_ranges(self.model)}
         # A family of quorums is declared, or shows in a comparison with a threshold.
         families = [*list_declared(self.model), *find_thresholds(self.model)]
-        self._quorum_sorts = dict.fromkeys(family.sort for family in families)
+        self._quorum_sorts = dict.fromkeys(
+            name for family in families for name in _list_extents(self.model, family.sort)
+        )
         # With counters, enough long clauses can list the reachable states of a small instance.
         self.may_overfit = vocabulary.counts and not families
         # Limits, durations and the like, as opposed to the thresholds of quorums.
@@ -152,8 +154,9 @@ class SizeChooser:
         for sort in self.model.sorts:
             if self._has_sums and sort not in self._quorum_sorts:
                 sizes[sort] = LEAST_SIZE  # a SAT solver takes seconds to add three numbers
-            elif len(self.model.sorts) == 1 or sort in self._quorum_sorts:
+            elif len(self.model.sorts) == 1:
                 sizes[sort] = MOST_SIZE
+        sizes |= {name: MOST_SIZE for name in sizes if name in self._quorum_sorts}
         if self._has_offsets:
             ranges = self._extents.difference(self.model.sorts)
             sizes |= {name: MOST_SIZE for name in sizes if name in ranges}
@@ -165,6 +168,11 @@ class SizeChooser:
         for most in range(MOST_SIZE, 0, -1):
             yield from self._nearest({name: min(size, most) for name, size in sizes.items()})
         yield self.given
+
+    def smallest(self) -> Iterator[Instance]:
+        """Yields the last resort for the main instance: all sizes and capacities are at most 1."""
+        sizes = {name: min(size, 1) for name, size in open_sizes(self.given).items()}
+        yield from self._nearest(sizes, elements=1)
 
     def configured(self) -> Iterator[Instance]:
         """Yields the instance with the given sizes, at which the user has seen the spec work."""
@@ -397,10 +405,19 @@ def _magnitude(literals: set[int], step: int) -> int:
     return min(max(MAGNITUDE, largest + STEPS * min(largest, step, MAX_STEP)), MAX_MAGNITUDE)
 
 
+def _list_extents(model: Model, name: str) -> list[str]:
+    """Returns the sizes that decide how many values a sort or range has."""
+    return [name] if name in model.sorts else sorted(_find_parameters([model.types[name]]))
+
+
 def _bounds_of_ranges(model: Model) -> set[str]:
     """The parameters in the bounds of the ranges that types and variables declare."""
     todo: list[object] = [*model.types.values(), *(var.type for var in model.vars.values())]
     todo += [message.payload for message in model.messages.values()]
+    return _find_parameters(todo)
+
+
+def _find_parameters(todo: list[object]) -> set[str]:
     names = set()
     for node in todo:
         if isinstance(node, types.Int):

@@ -394,7 +394,7 @@ class Vocabulary:
         if isinstance(t.type, types.Set) and (name := type_text(e)) and name != ANY_INT:
             yield followed_by(t, f"== {name}")
             for q in self.model.quorums.values():
-                if isinstance(e, types.Sort) and q.sort == e.name:
+                if q.sort == name:
                     yield followed_by(t, f"in {q.name}")
 
     def _equal(self, t: TermTemplate, e: types.Type) -> Iterator[Pattern]:

@@ -9,8 +9,9 @@ enabling.py has the walk over the statements, and the same translation for an in
 the methods with which `Guard` builds expressions for that walk: `same`, `read`, `put`, `now` and
 `unread`.
 
-What has no such condition is refused: a handler in a fifo network, a condition that reads what an
-earlier `for` or `send` changes, and a recursive call that reads an assigned variable.
+What has no such condition is refused: a handler in a fifo network without channel ghosts, a
+condition that reads what an earlier `for` or `send` changes, and a recursive call that reads an
+assigned variable.
 """
 
 from __future__ import annotations
@@ -43,6 +44,10 @@ def guard_in_model(model: Model, e: ir.Enabled, refusal: Refusal) -> ir.Expr:
         if local and value:
             condition = ir.Let(types.BOOL, local.name, value, condition)
     return condition
+
+
+def _index(collection: ir.Expr, key: ir.Expr) -> ir.Expr:
+    return ir.Apply(types.children(collection.type)[-1], "index", (collection, key))
 
 
 class Guard(EnablingTranslator):
@@ -79,8 +84,10 @@ class Guard(EnablingTranslator):
         self, receive: Receive, process: ir.Local | None
     ) -> tuple[ir.Expr, list[ir.Local]]:
         """The condition that a handler's message is in the network, and the names that it binds."""
-        if self.model.network.kind == "fifo":
-            raise self.refusal(f"`enabled {receive.message}`: message order is not encoded", None)
+        is_fifo = self.model.network.kind == "fifo"
+        if is_fifo and not self.model.has_channel_ghosts:
+            reason = "message order is not encoded without the ghosts of reliable channels"
+            raise self.refusal(f"`enabled {receive.message}`: {reason}", None)
         message = self.model.messages[receive.message]
         declared = zip(receive.fields, message.payload.fields, strict=True)
         fields = [ir.Local(t, name) for name, (_, t) in declared]
@@ -88,8 +95,20 @@ class Guard(EnablingTranslator):
         sender = None
         if receive.sender and message.sender:
             sender = ir.Local(message.sender, receive.sender)
-        is_sent = ir.Sent(types.BOOL, message.name, tuple(fields), receiver, sender)
+        is_sent: ir.Expr = ir.Sent(types.BOOL, message.name, tuple(fields), receiver, sender)
+        if is_fifo and message.name in self.model.senders:
+            is_sent = self._is_next(message.name, fields, [x for x in (sender, process) if x])
         return is_sent, [*fields, sender] if sender else fields
+
+    def _is_next(self, message: str, fields: list[ir.Local], ends: list[ir.Local]) -> ir.Expr:
+        """The condition that a message is at the head of the log of the channel with these ends."""
+        log, head = map(self.read, self.model.name_ghosts(message))
+        for key in ends:
+            log, head = (_index(ghost, key) for ghost in (log, head))
+        record = self.model.types[message]
+        indices = ir.Apply(types.Set(types.INT), "indices", (log,))
+        is_message = self.same(_index(log, head), ir.Apply(record, "record", tuple(fields), record))
+        return both(ir.Apply(types.BOOL, "member", (head, indices)), is_message)
 
     def same(self, a: ir.Expr, b: ir.Expr) -> ir.Expr:
         return ir.Apply(types.BOOL, "eq", (a, b))

@@ -432,6 +432,14 @@ class Model:
                     senders.setdefault(s.message, set()).add(process)
         return senders
 
+    def name_ghosts(self, message: str) -> tuple[str, ...]:
+        """Returns the names of the channel ghosts for a handled message; none if it is not sent."""
+        if not (senders := self.senders.get(message)):
+            return ()
+        if len(self.processes) == 1:
+            return CHANNEL_LOG, CHANNEL_HEAD
+        return name_channel_ghosts(min(senders), self.handlers[message][0])
+
     def checks(self, name: str, d: InstanceDecl) -> bool:
         """Is a temporal property or a refinement checked in an instance?
 

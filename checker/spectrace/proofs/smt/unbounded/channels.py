@@ -3,33 +3,46 @@
 The encoding otherwise knows only which messages are in transit. A lemma file can add *channel
 ghosts* (spec/language/composition/channel_ghosts.py). These are variables for the proof only: for
 each sender and receiver, a *log* of all messages sent, and the *head*, the position of the next one
-to be received. This module adds the fact that a handler receives `log[head]`.
+to be received. This module adds the facts that a handler receives `log[head]`, and that `sent` is
+about the rest of the log.
 
-Invariant: that fact is used only where the ghosts mirror the channels, which is in a `fifo` network
+Invariant: they are used only where the ghosts mirror the channels, which is in a `fifo` network
 that loses, duplicates and forges nothing.
 """
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import partial
+from typing import Any
 
 import z3
 
 from spectrace.core.interface.spec import (
-    CHANNEL_HEAD,
-    CHANNEL_LOG,
     InstanceDecl,
     Model,
     Receive,
     ir,
-    name_channel_ghosts,
+    types,
     walk_with_definitions,
 )
 from spectrace.proofs.smt.unbounded.copies import Copies
 from spectrace.proofs.smt.unbounded.paths import ActionPath
 from spectrace.proofs.smt.unbounded.terms import sequences
-from spectrace.proofs.smt.unbounded.terms.formula import both, fresh_const, lift
-from spectrace.proofs.smt.unbounded.terms.shapes import case_of
+from spectrace.proofs.smt.unbounded.terms.formula import (
+    Formula,
+    all_of,
+    both,
+    every,
+    fresh_const,
+    implies,
+    lift,
+    negation,
+    some,
+)
+from spectrace.proofs.smt.unbounded.terms.network import Net
+from spectrace.proofs.smt.unbounded.terms.shapes import Parts, Value, case_of
 from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
 ORDER_PRESERVING = ("crash", "stop")  # the faults that leave the channels alone
@@ -42,13 +55,52 @@ def keeps_order(model: Model, decl: InstanceDecl) -> bool:
     return model.has_channel_ghosts and is_fifo and is_reliable
 
 
-def find_ghosts(model: Model, message: str) -> tuple[str, ...]:
-    """Returns the names of the log and the head for a handled message; none if it is not sent."""
-    if not (senders := model.senders.get(message)):
-        return ()
-    if CHANNEL_LOG in model.vars:
-        return CHANNEL_LOG, CHANNEL_HEAD
-    return name_channel_ghosts(min(senders), model.handlers[message][0])
+def _look_up(
+    model: Model, state: dict[str, Value], message: str, ends: list[Value]
+) -> tuple[Value, Value]:
+    """Returns the log and the head of a channel, given its sender and receiver."""
+    log, head = (state[name] for name in model.name_ghosts(message))
+    for key in ends:
+        log, head = log.at(key), head.at(key)
+    return log, head
+
+
+def list_channel_axioms(theory: Theory, state: dict[str, Value], net: Net) -> Iterator[Any]:
+    """Yields the axioms that the messages in transit are those in a log from its head onwards."""
+    model = theory.model
+    for message in model.handlers:
+        if model.name_ghosts(message) and _is_tested(model, message):
+            yield from _link_log(Copies(theory, message), state, net)
+
+
+def _link_log(kind: Copies, state: dict[str, Value], net: Net) -> Iterator[Any]:
+    theory = kind.theory
+    width = len(theory.model.messages[kind.message].payload.fields)
+    # A stored message ends with its receiver and its sender, unless these are single processes.
+    address = types.Tuple(tuple(t for _, t in kind.fields[width:]))
+    i, j = (fresh_const(sequences.POSITION, name) for name in "ij")
+
+    def read(ends: Sequence[Value], at: Any) -> tuple[Formula, list[Value]]:
+        log, head = _look_up(theory.model, state, kind.message, [*reversed(ends)])
+        item = case_of(log.at(at), kind.message)
+        exists = theory.fits(address, Parts(tuple(ends)))
+        is_waiting = all_of([exists, lift(head.term <= at), theory.inside(at, log), item.present])
+        return is_waiting, [*item.value.values, *ends]
+
+    def is_at(fields: list[Value], at: Any) -> Formula:
+        is_waiting, found = read(fields[width:], at)
+        return both(is_waiting, kind.matcher(found)(fields))
+
+    yield negation(kind.exists(net, lambda x: negation(some([i], is_at(x, i))))).pos
+    for xs, ends in theory.bound_values(address):
+        log, head = _look_up(theory.model, state, kind.message, [*reversed(ends.values)])
+        yield every(xs, lift(z3.And(head.term >= 0, head.term <= log.length.term))).pos
+        is_waiting, fields = read(ends.values, i)
+        yield every([*xs, i], implies(is_waiting, kind.is_in(net, fields))).pos
+        if kind.message in theory.relations.counted:
+            is_repeated = all_of([is_waiting, lift(i < j), is_at(fields, j)])
+            has_two = kind.ask(fields, partial(kind.has_at_least, net, 2))
+            yield every([*xs, i, j], implies(is_repeated, has_two)).pos
 
 
 def receive_next(theory: Theory, receive: Receive, path: ActionPath) -> ActionPath:
@@ -56,9 +108,7 @@ def receive_next(theory: Theory, receive: Receive, path: ActionPath) -> ActionPa
     # A single process has no identity, and so no index.
     sender = [path.env[receive.sender]] if receive.sender else []
     receiver = [path.env["self"]] if "self" in path.env else []
-    log, head = (path.state[name] for name in find_ghosts(theory.model, receive.message))
-    for key in (*sender, *receiver):
-        log, head = log.at(key), head.at(key)
+    log, head = _look_up(theory.model, path.state, receive.message, [*sender, *receiver])
     message = case_of(sequences.at(theory, log, head, log.elem), receive.message)
     path = path.assume(both(sequences.has_index(theory, log, head), message.present))
     for name, value in zip(receive.fields, message.value.values, strict=True):

@@ -6,6 +6,8 @@ may stop or be Byzantine, so `enabled` is refused for those.
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from spectrace.core.interface.spec import (
     guard_in_model,
     ir,
@@ -22,4 +24,5 @@ def expand_enabled(theory: Theory, e: ir.Enabled) -> ir.Expr:
         raise NotEncodable(f"`enabled {e.action}` of a process that may be Byzantine", HINT, e)
     if e.process in theory.stopping:
         raise NotEncodable(f"`enabled {e.action}`: stopped processes are not encoded", HINT, e)
-    return guard_in_model(theory.model, e, lambda text, node: NotEncodable(text, HINT, node))
+    model = replace(theory.model, has_channel_ghosts=theory.keeps_order)
+    return guard_in_model(model, e, lambda text, node: NotEncodable(text, HINT, node))

@@ -42,7 +42,7 @@ from spectrace.core.interface.spec import (
 )
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import STEP_BOUND, ProofPlan, Query
-from spectrace.proofs.smt.unbounded.channels import keeps_order
+from spectrace.proofs.smt.unbounded.channels import keeps_order, list_channel_axioms
 from spectrace.proofs.smt.unbounded.copies import find_counted, list_copy_axioms
 from spectrace.proofs.smt.unbounded.expr import UnboundedExpressions
 from spectrace.proofs.smt.unbounded.footprints import Footprints
@@ -109,6 +109,7 @@ class Encoding:
         self.symbols = Symbols(self.theory, names.VARIABLE)
         self.steps = list_steps(self.model, self.decl)
         self.theory.declare_faults(self.decl)
+        self.theory.keeps_order = self.keeps_order
         self.props = {prop.name: prop for prop in self.model.properties}
 
         # An arbitrary state, from which the induction step starts.
@@ -158,6 +159,8 @@ class Encoding:
         implied = [self.plan.implied(name, frozenset()) for name in self.plan.maybe_implied]
         for query in (*implied, *self.plan.rest(frozenset())):
             list(self.cases(query))
+        if self.keeps_order:
+            self.symbols.axioms += list_channel_axioms(self.theory, self.state, self.net)
         self.symbols.axioms += list_copy_axioms(self.theory, self.net)
 
     def _property_names(self, kind: str) -> tuple[str, ...]:

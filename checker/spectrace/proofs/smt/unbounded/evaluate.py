@@ -82,6 +82,7 @@ from spectrace.proofs.smt.unbounded.terms.shapes import (
     is_numeral,
 )
 from spectrace.proofs.smt.unbounded.theories import arranging
+from spectrace.proofs.smt.unbounded.theories.choice import choose_element
 from spectrace.proofs.smt.unbounded.theories.intervals import count_positions
 from spectrace.proofs.smt.unbounded.theories.ranges import is_always_valid
 from spectrace.proofs.smt.unbounded.theories.thresholds import compare_size
@@ -387,7 +388,7 @@ class Evaluator(UnboundedOperators):
         return self._quantify(e, env, body, kind)
 
     def _fold(self, e: ir.Fold, env: Env) -> Value:
-        """Encodes a union, a concatenation, a sum, or a minimum or maximum of numbers."""
+        """Encodes a union, a concatenation, a sum, or a minimum or maximum."""
         if e.kind == "union":
 
             def has(x: Value) -> Formula:
@@ -402,10 +403,8 @@ class Evaluator(UnboundedOperators):
             return self._sum(e, env)
         number = e.type.elem if isinstance(e.type, types.Option) else e.type
         if not isinstance(number, types.Int):
-            raise NotEncodable(
-                f"the {e.kind} of values of type {types.show(e.type)}",
-                "in an action, choose it: `choose x in S where forall y in S. y <= x`",
-            )
+            values = ir.SetOf(types.Set(e.type), e.name, e.domain, e.where, e.body)
+            return choose_element(self.theory, self._set_of(values, env), e.kind)
 
         # A maximum exceeds x if some element does, and a minimum if all do.
         kind = "exists" if e.kind == "max" else "forall"

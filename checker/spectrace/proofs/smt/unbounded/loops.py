@@ -35,7 +35,7 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
     either,
     negation,
 )
-from spectrace.proofs.smt.unbounded.terms.network import Pattern
+from spectrace.proofs.smt.unbounded.terms.network import WILDCARD, Pattern
 from spectrace.proofs.smt.unbounded.terms.shapes import (
     Env,
     Members,
@@ -50,6 +50,7 @@ from spectrace.proofs.smt.unbounded.terms.shapes import (
 from spectrace.proofs.smt.unbounded.theories.theory import Theory
 from spectrace.proofs.smt.unbounded.writing import Writer, type_at
 
+RECEIVER = "#receiver"  # the variable of the loop that a broadcast is
 Keys = list[tuple[ir.Expr, Value]]  # the indices in the path of an assignment, each with a value
 
 
@@ -274,22 +275,37 @@ class SymbolicLoops(Writer):
         kind = Copies(self.theory, s.message)
         # A broadcast is one more loop, over the receivers.
         receivers = [t for e, t in self._fields(s) if e is None]
-        iteration = types.Tuple((*loop.variables.values(), *receivers))
+        variables = loop.variables | ({RECEIVER: receivers[0]} if receivers else {})
+        names = [RECEIVER if e is None else _local_name(e) for e, _ in self._fields(s)]
 
         def list_senders(pattern: Pattern, terms: list[Any]) -> Members:
+            # A pattern with the receiver n tells which iteration has run `send M to n`.
+            by_field = self.theory.relations.split(s.message, pattern, terms)
+            given = {
+                name: self.theory.alternative(t, tag).make(xs)
+                for name, (_, t), tag, xs in zip(names, kind.fields, pattern, by_field, strict=True)
+                if tag != WILDCARD and name in variables and self._can_fix(s, variables[name], t)
+            }
+            free = {name: t for name, t in variables.items() if name not in given}
+
             def sends(*chosen: Value) -> Formula:
-                values = dict(zip(loop.variables, chosen, strict=False))
+                values = given | dict(zip(free, chosen, strict=True))
                 fields = self._evaluate_fields(s, path, loop.env(values))
-                fields = [chosen[-1] if x is None else x for x in fields]
-                exists = [self.theory.fits(t, chosen[-1]) for t in receivers]
+                fields = [values[RECEIVER] if x is None else x for x in fields]
+                exists = [self.theory.fits(t, values[RECEIVER]) for t in receivers]
                 return all_of([loop.when(values), *exists, kind.matches(fields, pattern, terms)])
 
-            first, *others = types.children(iteration)
-            return (
-                Members(iteration, lambda x: sends(*x.values)) if others else Members(first, sends)
-            )
+            if len(free) == 1:
+                return Members(next(iter(free.values())), sends)
+            return Members(types.Tuple(tuple(free.values())), lambda x: sends(*x.values))
 
         return replace(path, net=kind.add_all(path.net, list_senders))
+
+    def _can_fix(self, s: ir.Send, variable: types.Type, field: types.Type) -> bool:
+        """Can the term of a field stand for a loop variable? That pays if messages are counted."""
+        are_scalars = types.is_scalar(variable) and types.is_scalar(field)
+        is_counted = s.message in self.theory.relations.counted
+        return is_counted and are_scalars and self.theory.sort(variable) == self.theory.sort(field)
 
 
 def _map_cells(

@@ -29,7 +29,6 @@ from spectrace.proofs.smt.unbounded.terms.shapes import (
     Members,
     Multiset,
     NeedsIntegers,
-    NotEncodable,
     Numeral,
     Opt,
     Parts,
@@ -44,6 +43,7 @@ from spectrace.proofs.smt.unbounded.terms.shapes import (
     cases_of,
 )
 from spectrace.proofs.smt.unbounded.theories import arranging
+from spectrace.proofs.smt.unbounded.theories.choice import choose_element
 from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
 
@@ -186,9 +186,7 @@ class UnboundedOperators:
     def _op_only(self, e: ir.Apply, s: Members) -> Value:
         """Returns the only element of a set. It has no term, so it is given by predicates."""
         if not types.is_scalar(e.type) or isinstance(e.type, types.Bool):
-            hint = "in an action, choose it: `choose x in S where …`"
-            what = "`min` or `max` with a key over" if e.attr == ir.TIE else "a single element of"
-            raise NotEncodable(f"{what} a set of {types.show(e.type)}", hint)
+            return choose_element(self.theory, s, "any")
         sort = self.theory.sort(e.type)
         if not isinstance(e.type, types.Int):
             return Pick(sort, lambda x: self.theory.contains(s, Term(x)))

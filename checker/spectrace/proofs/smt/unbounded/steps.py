@@ -31,7 +31,7 @@ from dataclasses import replace
 from functools import partial
 
 from spectrace.core.interface.spec import Action, Receive, VarDecl, ir, restart_of, types
-from spectrace.proofs.smt.unbounded.channels import find_ghosts, keeps_order, receive_next
+from spectrace.proofs.smt.unbounded.channels import keeps_order, receive_next
 from spectrace.proofs.smt.unbounded.copies import Copies
 from spectrace.proofs.smt.unbounded.initial import has_initial_value
 from spectrace.proofs.smt.unbounded.loops import SymbolicLoops
@@ -89,8 +89,8 @@ class SymbolicExecutor(SymbolicLoops):
             path = self._correct(action.process, chosen)
             if action.receive is None:
                 yield from self.run(action.body, path)
-            elif keeps_order(self.model, self.decl) and find_ghosts(
-                self.model, action.receive.message
+            elif keeps_order(self.model, self.decl) and self.model.name_ghosts(
+                action.receive.message
             ):
                 senders = self.model.messages[action.receive.message].sender
                 sender = [(action.receive.sender or "", senders)] if senders else []

@@ -85,8 +85,8 @@ class _ListedQuorums(Quorums):
     def __init__(self, theory: FixedTheory) -> None:
         super().__init__(theory, theory.byzantine)
         self.listed = {}
-        for name, family in theory.model.quorums.items():
-            check_cases(2 ** theory.binder.sizes[family.sort], "possible quorums")
+        for name, family in self.families.items():
+            check_cases(2 ** types.card(theory.binder.type(family.member)), "possible quorums")
             call = ir.Call(theory.model.defs[name].body.type, name)
             self.listed[name] = sorted(map(sorted, theory.binder.evaluate_constant(call)))
 
@@ -101,11 +101,14 @@ class _ListedQuorums(Quorums):
 
     def members(self, name: str, quorum: Any) -> Members:
         theory = self.theory
-        identities = theory.list_identities(theory.model.quorums[name].sort)
+        sort = theory.model.quorums[name].sort
+
+        def encode(x: Any) -> Any:
+            return z3.IntVal(x) if isinstance(x, int) else theory.list_identities(sort)[x.index]
 
         def has(x: Value) -> Formula:
             return any_of(
-                both(lift(quorum == constant), theory.equals_term(x, identities[member.index]))
+                both(lift(quorum == constant), theory.equals_term(x, encode(member)))
                 for constant, members in zip(
                     self._list_constants(name), self.listed[name], strict=False
                 )

@@ -53,39 +53,25 @@ from spectrace.proofs.smt.unbounded.terms.shapes import (
     Members,
     NeedsIntegers,
     Numeral,
+    Parts,
     Term,
     Value,
 )
 from spectrace.proofs.smt.unbounded.terms.state import Symbols
 from spectrace.proofs.smt.unbounded.theories.byzantine import ByzantineSets
 from spectrace.proofs.smt.unbounded.theories.claims import at_size
-from spectrace.proofs.smt.unbounded.theories.parameters import Parameters
+from spectrace.proofs.smt.unbounded.theories.parameters import (
+    Parameters,
+    is_finite,
+    number_of_values,
+)
 from spectrace.proofs.smt.unbounded.theories.quorums import Family, Quorums
 
 
-def is_finite(theory: Parameters, t: types.Type) -> bool:
-    """Is it known that the type has finitely many values, and contains no collection?"""
-    match t:
-        case types.Int():
-            return all(bound is not None for bound in theory.bounds(t))
-        case types.Set() | types.Seq() | types.MapOf() | types.BagOf():
-            return False
-    return all(is_finite(theory, part) for part in types.children(t))
-
-
-def number_of_values(theory: Parameters, t: types.Type) -> Any:
-    """Returns the term for the size of a sort or finite range, and None for other types."""
-    if isinstance(t, types.Sort):
-        return z3.Int(names.size(t.name))
-    if isinstance(t, types.Int) and is_finite(theory, t):
-        low, high = theory.bounds(t)
-        size = z3.IntVal(1) + high - low
-        return z3.simplify(z3.If(size > 0, size, 0))
-    return None
-
-
 def listed_values(theory: Parameters, t: types.Type) -> list[Value] | None:
-    """Returns all values of `bool` or of an enum, and None for other types."""
+    """Returns all values of `bool`, an enum or the empty tuple, and None for other types."""
+    if t == types.Tuple(()):
+        return [Parts(())]
     if not isinstance(t, types.Bool | types.Enum):
         return None
     (alternative,) = theory.alternatives(t)

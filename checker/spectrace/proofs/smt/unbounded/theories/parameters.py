@@ -135,3 +135,24 @@ class Parameters(ValueOperations):
     def all_values(self, t: types.Type) -> Members:
         """The set of all values of a type."""
         return Members(t, lambda x: self.has_type(t, x))
+
+
+def is_finite(theory: Parameters, t: types.Type) -> bool:
+    """Is it known that the type has finitely many values, and contains no collection?"""
+    match t:
+        case types.Int():
+            return all(bound is not None for bound in theory.bounds(t))
+        case types.Set() | types.Seq() | types.MapOf() | types.BagOf():
+            return False
+    return all(is_finite(theory, part) for part in types.children(t))
+
+
+def number_of_values(theory: Parameters, t: types.Type) -> Any:
+    """Returns the term for the size of a sort or finite range, and None for other types."""
+    if isinstance(t, types.Sort):
+        return z3.Int(names.size(t.name))
+    if isinstance(t, types.Int) and is_finite(theory, t):
+        low, high = theory.bounds(t)
+        size = z3.IntVal(1) + high - low
+        return z3.simplify(z3.If(size > 0, size, 0))
+    return None

@@ -33,6 +33,7 @@ import z3
 from spectrace.core.interface.runtime import dataclass
 from spectrace.core.interface.spec import Quorum, ir, types
 from spectrace.proofs.smt.unbounded.terms import names
+from spectrace.proofs.smt.unbounded.terms.boxes import without_name
 from spectrace.proofs.smt.unbounded.terms.formula import (
     TRUE,
     Formula,
@@ -48,7 +49,7 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
 from spectrace.proofs.smt.unbounded.terms.shapes import Members, NotEncodable, Term, Value
 from spectrace.proofs.smt.unbounded.theories.byzantine import ByzantineSets
 from spectrace.proofs.smt.unbounded.theories.claims import MEMBERS, NotArithmetic, at_size
-from spectrace.proofs.smt.unbounded.theories.parameters import Parameters
+from spectrace.proofs.smt.unbounded.theories.parameters import Parameters, number_of_values
 
 ONE = z3.Int("one")  # the sizes of two quorums
 OTHER = z3.Int("other")
@@ -90,18 +91,18 @@ class Quorums:
     def _declared(self, quorum: Quorum) -> Family:
         """Returns the family of a `quorum` declaration. Its `binder` is the name that its predicate
         has for the set, so `len(binder)` becomes `MEMBERS`."""
-        if quorum.sort not in self.theory.model.sorts:
-            raise NotEncodable(
-                f"the quorums {quorum.name} are not of a sort",
-                f"declare `sort {quorum.sort}`, or count: `2 * len(s) > len({quorum.sort})`",
-                node=quorum,
-            )
-        total = z3.Int(names.size(quorum.sort))
+        member = without_name(self.theory.model.types.get(quorum.sort, types.Sort(quorum.sort)))
+        total = number_of_values(self.theory, member)
+        if total is None:
+            hint = f"declare `sort {quorum.sort}`, or a range such as `1..n`"
+            raise NotEncodable(f"the number of values of {quorum.sort}", hint, node=quorum)
 
         def size_of_binder(e: ir.Expr) -> Any:
             match e:
                 case ir.Apply(_, "len", (ir.Local(_, quorum.binder),)):
                     return MEMBERS
+                case ir.Apply(_, "len", (ir.Apply(op="all", attr=t),)) if without_name(t) == member:
+                    return total
             raise NotArithmetic
 
         condition = total < 2 * MEMBERS if quorum.majority else None
@@ -110,7 +111,7 @@ class Quorums:
                 condition = self.arithmetic.term(quorum.predicate, size_of_binder)
             except NotArithmetic:
                 condition = None
-        return Family(quorum.name, types.Sort(quorum.sort), total, condition, quorum)
+        return Family(quorum.name, member, total, condition, quorum)
 
     def adopt(self, family: Family) -> str:
         """Returns the name of a known family with the same quorums, or else adds `family`."""
@@ -158,10 +159,11 @@ class Quorums:
         quorum = fresh_const(self.sort(name), name)
         members = self.members(name, quorum)
         is_quorum = some([quorum], theory.equal(candidate, members))
-        if self.is_upward_closed(family) and candidate.elem == family.member:
+        if self.is_upward_closed(family) and without_name(candidate.elem) == family.member:
             # If supersets of quorums are quorums, "is a quorum" and "contains one" are equivalent.
             # Where the test is negated, the second form tells the solver more.
-            is_quorum = Formula(is_quorum.pos, self.is_within(name, candidate).neg)
+            fits = theory.fits(types.Set(family.member), candidate)
+            is_quorum = Formula(is_quorum.pos, both(fits, self.is_within(name, candidate)).neg)
         return both(self.nonempty(name), is_quorum)
 
     def is_within(self, name: str, candidate: Members) -> Formula:
@@ -326,7 +328,8 @@ class Quorums:
         assumption = f"assuming the claim that {claim}"
         if one.condition is None or other.condition is None:
             return assumption
-        assert isinstance(one.member, types.Sort)
+        if not isinstance(one.member, types.Sort):
+            return assumption
         # Look for sizes at which two quorums can be disjoint, to show where the claim is false.
         disjoint = [*one.has_size(ONE), *other.has_size(OTHER), one.total >= ONE + OTHER]
         sizes = self.arithmetic.smallest(disjoint, one.member.name)

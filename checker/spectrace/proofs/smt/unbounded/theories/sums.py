@@ -40,10 +40,9 @@ from spectrace.proofs.smt.unbounded.terms.shapes import (
 from spectrace.proofs.smt.unbounded.theories.counting import (
     add_up,
     for_all_sets,
-    is_finite,
     listed_values,
 )
-from spectrace.proofs.smt.unbounded.theories.parameters import Parameters
+from spectrace.proofs.smt.unbounded.theories.parameters import Parameters, is_finite
 
 
 class Summands:

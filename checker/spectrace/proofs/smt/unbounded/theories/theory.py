@@ -65,6 +65,7 @@ class Theory(Parameters):
         super().__init__(model, params, numbers)
         self.relations = Relations(self, model.messages)
         self.stopping: frozenset[str | None] = frozenset()  # the processes that may stop
+        self.keeps_order = False  # whether the channel ghosts mirror the network (../channels.py)
         self.byzantine = ByzantineSets(self)
         self.quorums = Quorums(self, self.byzantine)
         self.counting = Counting(self, self.quorums, self.byzantine)

@@ -34,7 +34,7 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
 )
 from spectrace.proofs.smt.unbounded.terms.shapes import Env, Members, Value
 from spectrace.proofs.smt.unbounded.theories.claims import MEMBERS, NotArithmetic, at_size
-from spectrace.proofs.smt.unbounded.theories.counting import number_of_values
+from spectrace.proofs.smt.unbounded.theories.parameters import number_of_values
 from spectrace.proofs.smt.unbounded.theories.quorums import ONE, OTHER, Family
 from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
