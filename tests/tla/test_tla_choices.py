@@ -23,6 +23,9 @@ def write(folder, step, claim="n < 4", config="INIT Init NEXT Next INVARIANT Inv
         ("Guess(1..6)", ["Guess"]),
         ("1 + Cardinality(Gen(5))", ["Gen"]),
         ("OptionGuess(1..6).Some", ["OptionGuess"]),
+        ("OptionMap(Guess, Some(1..6)).Some", ["Guess"]),
+        ("1 + Cardinality(MkSeq(2, Gen)[2])", ["Gen"]),
+        ("SetAsFun({<<1, 2>>})[1]", []),
         ("ApaFoldSet(+, 0, 1..2)", []),
     ],
 )

@@ -460,6 +460,14 @@ def test_an_invariant_whose_variables_never_change(check, update, listed, engine
     assert list_entries(check(body, CONSTANTS + STEPS + "INVARIANT Low", engine)) == listed
 
 
+def test_an_invariant_on_a_function_that_is_only_changed_outside_its_domain(check):
+    body = DIAL.replace("y = Zero", "y = <<>>") + (
+        "Next == Turn \\/ \\E k \\in 1..2 : x' = x /\\ y' = [y EXCEPT ![k] = <<k, x>>]\n"
+        "Low == Len(y) < 2"
+    )
+    assert list_entries(check(body, CONSTANTS + STEPS + "INVARIANT Low")) == ["Low"]
+
+
 def test_the_declaration_of_a_branch_survives_a_new_line(check):
     body = DIAL + "Next == \\/ Turn\n        \\/ x = 7 /\\ UNCHANGED <<x, y>>\n"
     config = CONSTANTS + STEPS + "\n" + check(body, CONSTANTS + STEPS, strict=True).lines()[-1]

@@ -69,6 +69,8 @@ _NOUNS = {Kind.FORALL: "set of", Kind.EXISTS: "premise under"}
 # The tokens after which a branch begins.
 _BRANCH = r"\bTHEN\b|\bELSE\b|\\/"
 
+_COPYING = (Kind.VARIABLE, Kind.BOUND, Kind.APPLY, Kind.RECORD, Kind.TUPLE)
+
 
 class VacuityReport:
     """Writes the entries for the unused parts of one model.
@@ -312,8 +314,8 @@ class VacuityReport:
     def may_record_violation(self, variables: frozenset[Term]) -> bool:
         r"""Might some variables keep their values only because the protocol is correct?
 
-        That is so if a branch that is never taken writes one, or if its next value depends on
-        anything else, as in `lost' = (lost \/ buffered > 0)`.
+        That is so if a branch that is never taken writes one, or if its next value is computed
+        from anything else, as in `lost' = (lost \/ buffered > 0)`. A mere copy tests nothing.
         """
         untaken = [term for part in self._untaken for term in part.uses]
         if any(list_assignments(untaken, variables)):
@@ -322,7 +324,8 @@ class VacuityReport:
             value = assignment.operands[-1]
             while value.kind is Kind.EXCEPT and value.operands[0].free <= variables:
                 value = value.operands[2]
-            if value.has_effects or not value.free <= variables:
+            is_copy = all(part.kind in _COPYING for part in walk([value]) if part.free)
+            if value.has_effects or not (is_copy or value.free <= variables):
                 return True
         return False
 

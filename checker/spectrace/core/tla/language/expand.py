@@ -54,6 +54,7 @@ MAX_REENTRIES = 40
 _JUNCTIONS = {"/\\": Kind.AND, "\\/": Kind.OR}
 _UNBOUNDED = {Kind.FORALL: "\\A", Kind.EXISTS: "\\E", Kind.CHOOSE: "CHOOSE"}
 _CHOICES = {"Gen": "Apalache", "Guess": "Apalache", "OptionGuess": "Option"}  # with their modules
+_GUESSING = ("SetAsFun", "ApaFoldSet", "OptionGuess")  # whose own definitions use Guess
 
 Table = dict[tuple[Term, ...], Term]
 """An operator that the configuration gives by its values: `F(1) = 2` is `{(1,): 2}`, in terms.
@@ -589,7 +590,8 @@ def _is_choice(definition: Definition, use: Location) -> bool:
     # The module may be built in, as "<Apalache>", or be the user's copy.
     places = definition.body.location, use
     home, caller = (Path(each.source.name).stem.strip("<>") for each in places)
-    return home == _CHOICES[definition.name] and caller not in _CHOICES.values()
+    is_internal = caller in _CHOICES.values() and use.definition in _GUESSING
+    return home == _CHOICES[definition.name] and not is_internal
 
 
 def _pair(parameters: Sequence[Symbol], arguments: Sequence[Value]) -> dict[Symbol, Value]:
