@@ -140,6 +140,44 @@ def write_post(folder: Path, settings: str = "") -> Path:
     return folder / "Test.tla"
 
 
+# The elements of the first steps, and those of the last, whose order may depend on the node n.
+LATE_ELEMENTS = [
+    ("[k |-> k, to |-> n]", "[k |-> k, to |-> n]"),
+    ("[k |-> k, to |-> n]", "[k |-> n, to |-> k]"),
+    ("k", "n"),
+    ("k :> 1", "n :> 1"),
+    ("<<k, n>>", "<<n, n>>"),
+]
+
+
+@pytest.mark.slow
+@pytest.mark.mostly_long(every=3)
+@pytest.mark.parametrize(("early", "late"), LATE_ELEMENTS)
+def test_permuted_strings_stay_in_their_parts(early: str, late: str, tmp_path: Path, monkeypatch):
+    chosen = []
+
+    def choose(*arguments):
+        chosen.extend(splitting.choose_partitions(*arguments))
+        return chosen
+
+    monkeypatch.setattr(search, "choose_partitions", choose)
+    body = rf"""
+        Sorted == <<"first", "p", "q", "r", "s", "t", "u", "last">>
+        VARIABLE post
+        Init == post = {{}}
+        Next == \E n \in {{"first", "last"}}, i \in 1..6 : LET k == SubSeq(Sorted, 2, 7)[i] IN
+            /\ Cardinality(post) < 4
+            /\ post' = post \cup {{IF Cardinality(post) < 3 THEN {early} ELSE {late}}}
+    """
+    (tmp_path / "Test.cfg").write_text("INIT Init NEXT Next CHECK_DEADLOCK FALSE")
+    (tmp_path / "Test.tla").write_text(module_text(body))
+    reference, native = (
+        spectrace.check(tmp_path / "Test.tla", reduce=True, engine=engine, audit=False)
+        for engine in ("python", "compiled")
+    )
+    assert chosen and native.reduced and native.distinct_states == reference.distinct_states
+
+
 def test_a_domain_that_grows_late_is_left_to_general_code() -> None:
     exploration = compare(POST, CONFIG + "SYMMETRY Swaps", EAGER)
     assert exploration and len(exploration.machine.partitions.listed) == 2

@@ -50,8 +50,6 @@ def choose_partitions(machine: Machine, rows: Rows, remaining: float) -> list[Pa
 
     remaining: the work that is left, as a multiple of the work that is done.
     """
-    if any(isinstance(name, str) for name, _ in machine.model.swaps):
-        return []  # the cuts rely on strings, which would then move from one part to another
     is_long = remaining >= MUCH_REMAINING
     ids = np.ascontiguousarray(rows[:, machine.key_words :]).view(np.uint32)
     is_filling = machine.heap.words[h.TOP] >= MIN_HEAP_BYTES * len(rows)

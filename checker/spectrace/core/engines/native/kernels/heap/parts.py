@@ -73,6 +73,23 @@ def is_moved(context, value):
 
 
 @called
+def is_moved_string(context, value):
+    return class_of(value) == fields.STRING and is_moved(context, value)
+
+
+@called
+def is_ordered_by_moved_string(context, element):
+    """Is an element, or one of its keys, a string that `--reduce` permutes?"""
+    if not is_function(element):
+        return is_moved_string(context, element)
+    keys = items_of(context, domain_of(context, element))
+    is_found = False
+    for position in range(length_of(context, element)):
+        is_found |= is_moved_string(context, get32(keys, position))
+    return is_found
+
+
+@called
 def compare_prefix(context, pivot, element):
     """Compares a pivot with an element, like `compare`, but only by what no permutation changes.
 
@@ -99,7 +116,8 @@ def compare_prefix(context, pivot, element):
         if is_moved(context, bound):
             break
         if own != bound:
-            if class_of(bound) >= fields.MODEL_VALUE and is_moved(context, own):
+            is_among_model_values = class_of(bound) >= fields.MODEL_VALUE and is_moved(context, own)
+            if is_among_model_values or is_moved_string(context, own):
                 raise_doubt(context)
             return compare(context, bound, own)
     return np.int64(0)
@@ -125,7 +143,7 @@ def choose_part(context, pivots, by_prefix, element):
             part += compare_prefix(context, pivot, element) <= 0
         else:
             part += compare(context, pivot, element) <= 0
-    if load(context, fields.STATUS):
+    if load(context, fields.STATUS) or is_ordered_by_moved_string(context, element):
         part = np.int64(-1)
     store(context, fields.STATUS, status)
     write_cache(context, entry, pivots, element, tag, from_number(part))

@@ -1,541 +1,607 @@
-; made from 5e17a8345e1f7a613658ac682a1abeeb60d0488aed3bfcfb73f01a2c8af5e603
+; made from 9d9010589650940aa3e69cfc0deb72e1fac3d05bdbead7681f393a88f8bf1928
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
 @1 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
 define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
-  %6 = alloca i64, align 8
-  %7 = alloca i64, align 8
+  %6 = alloca i8, align 1
+  %7 = alloca i8, align 1
   %8 = alloca i64, align 8
   %9 = alloca i64, align 8
   %10 = alloca i64, align 8
   %11 = alloca i64, align 8
   %12 = alloca i64, align 8
-  %13 = shl nsw i64 %3, 2
-  %14 = add nsw i64 %13, 74
-  %15 = shl i64 %4, 32
-  %16 = or i64 %15, %2
-  %17 = add nsw i64 %1, 35652096
-  %18 = xor i64 %16, -7046029254386353131
-  %19 = zext i64 %18 to i128
-  %20 = xor i64 %14, -2960836687051489901
-  %21 = zext i64 %20 to i128
-  %22 = mul nuw i128 %19, %21
-  %23 = lshr i128 %22, 64
-  %24 = xor i128 %23, %22
-  %25 = trunc i128 %24 to i64
-  %26 = and i64 %25, 262128
-  %27 = add nsw i64 %26, %17
-  %28 = add i64 %27, 8
-  %29 = inttoptr i64 %28 to ptr
-  %30 = load i64, ptr %29, align 8
-  %31 = inttoptr i64 %27 to ptr
-  %32 = load i64, ptr %31, align 8
-  %33 = and i64 %30, 4294967295
-  %34 = icmp ne i64 %32, %16
-  %35 = icmp ne i64 %33, %14
-  %36 = or i1 %34, %35
-  %37 = icmp ult i64 %30, 4294967296
-  %38 = or i1 %37, %36
-  br i1 %38, label %39, label %422
-39:
-  %40 = add i64 %1, 40
-  %41 = inttoptr i64 %40 to ptr
-  %42 = load i64, ptr %41, align 8
-  store i64 0, ptr %41, align 8
-  %43 = add i64 %1, 32
+  %13 = alloca i8, align 1
+  %14 = alloca i64, align 8
+  %15 = alloca i64, align 8
+  store i64 0, ptr %15, align 8
+  %16 = shl nsw i64 %3, 2
+  %17 = add nsw i64 %16, 74
+  %18 = shl i64 %4, 32
+  %19 = or i64 %18, %2
+  %20 = add nsw i64 %1, 35652096
+  %21 = xor i64 %19, -7046029254386353131
+  %22 = zext i64 %21 to i128
+  %23 = xor i64 %17, -2960836687051489901
+  %24 = zext i64 %23 to i128
+  %25 = mul nuw i128 %22, %24
+  %26 = lshr i128 %25, 64
+  %27 = xor i128 %26, %25
+  %28 = trunc i128 %27 to i64
+  %29 = and i64 %28, 262128
+  %30 = add nsw i64 %29, %20
+  %31 = add i64 %30, 8
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i64, ptr %32, align 8
+  %34 = inttoptr i64 %30 to ptr
+  %35 = load i64, ptr %34, align 8
+  %36 = and i64 %33, 4294967295
+  %37 = icmp ne i64 %35, %19
+  %38 = icmp ne i64 %36, %17
+  %39 = or i1 %37, %38
+  %40 = icmp ult i64 %33, 4294967296
+  %41 = or i1 %40, %39
+  br i1 %41, label %42, label %470
+42:
+  %43 = add i64 %1, 40
   %44 = inttoptr i64 %43 to ptr
-  %45 = shl nsw i64 %2, 1
-  %46 = load i64, ptr %44, align 8
-  %47 = add nsw i64 %46, %45
-  %48 = inttoptr i64 %47 to ptr
-  %49 = load i32, ptr %48, align 4
-  %50 = lshr i32 %49, 1
-  %51 = icmp eq i32 %50, 0
-  br i1 %51, label %411, label %52
-52:
-  %53 = zext nneg i32 %50 to i64
-  %54 = add i64 %45, 8
-  %55 = icmp eq i64 %3, 0
-  %56 = and i64 %4, 7
-  %57 = icmp eq i64 %56, 4
-  %58 = shl nsw i64 %4, 1
-  %59 = add i64 %58, 8
-  br label %424
-60:
-  br i1 %57, label %64, label %61
-61:
-  %62 = load i64, ptr %41, align 8
-  %63 = or i64 %62, 1
-  store i64 %63, ptr %41, align 8
-  br label %403
+  %45 = load i64, ptr %44, align 8
+  store i64 0, ptr %44, align 8
+  %46 = add i64 %1, 32
+  %47 = inttoptr i64 %46 to ptr
+  %48 = shl nsw i64 %2, 1
+  %49 = load i64, ptr %47, align 8
+  %50 = add nsw i64 %49, %48
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i32, ptr %51, align 4
+  %53 = lshr i32 %52, 1
+  %54 = icmp eq i32 %53, 0
+  br i1 %54, label %419, label %55
+55:
+  %56 = zext nneg i32 %53 to i64
+  %57 = add i64 %48, 8
+  %58 = icmp eq i64 %3, 0
+  %59 = and i64 %4, 7
+  %60 = icmp eq i64 %59, 4
+  %61 = shl nsw i64 %4, 1
+  %62 = add i64 %61, 8
+  br label %472
+63:
+  br i1 %60, label %67, label %64
 64:
-  %65 = add nsw i64 %429, %58
-  %66 = add i64 %65, 4
-  %67 = inttoptr i64 %66 to ptr
-  %68 = load i32, ptr %67, align 4
-  %69 = shl nuw nsw i64 %434, 1
-  %70 = add nsw i64 %69, %429
-  %71 = add i64 %70, 4
-  %72 = inttoptr i64 %71 to ptr
-  %73 = load i32, ptr %72, align 4
-  %74 = icmp eq i32 %68, %73
-  br i1 %74, label %383, label %375
-75:
-  %76 = inttoptr i64 %65 to ptr
-  %77 = load i32, ptr %76, align 4
-  %78 = and i32 %77, 1
-  %79 = icmp eq i32 %78, 0
-  br i1 %79, label %80, label %83
-80:
-  %81 = load i64, ptr %41, align 8
-  %82 = or i64 %81, 1
-  store i64 %82, ptr %41, align 8
-  br label %83
+  %65 = load i64, ptr %44, align 8
+  %66 = or i64 %65, 1
+  store i64 %66, ptr %44, align 8
+  br label %412
+67:
+  %68 = add nsw i64 %477, %61
+  %69 = add i64 %68, 4
+  %70 = inttoptr i64 %69 to ptr
+  %71 = load i32, ptr %70, align 4
+  %72 = shl nuw nsw i64 %482, 1
+  %73 = add nsw i64 %72, %477
+  %74 = add i64 %73, 4
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i32, ptr %75, align 4
+  %77 = icmp eq i32 %71, %76
+  br i1 %77, label %392, label %384
+78:
+  %79 = inttoptr i64 %68 to ptr
+  %80 = load i32, ptr %79, align 4
+  %81 = and i32 %80, 1
+  %82 = icmp eq i32 %81, 0
+  br i1 %82, label %83, label %86
 83:
-  store i64 0, ptr %10, align 8
-  call fastcc void @3(ptr %10, i64 %1, i64 %434, i64 %4)
-  %84 = load i64, ptr %10, align 8
-  br label %403
-85:
-  %86 = phi i64 [ 0, %383 ], [ %390, %242 ]
-  %87 = icmp eq i64 %86, %387
-  br i1 %87, label %403, label %389
+  %84 = load i64, ptr %44, align 8
+  %85 = or i64 %84, 1
+  store i64 %85, ptr %44, align 8
+  br label %86
+86:
+  store i64 0, ptr %12, align 8
+  call fastcc void @3(ptr %12, i64 %1, i64 %482, i64 %4)
+  %87 = load i64, ptr %12, align 8
+  br label %412
 88:
-  %89 = shl nuw nsw i64 %397, 1
-  %90 = add nsw i64 %89, %392
-  %91 = inttoptr i64 %90 to ptr
-  %92 = load i32, ptr %91, align 4
-  %93 = and i32 %92, 1
-  %94 = icmp eq i32 %93, 0
-  br i1 %94, label %130, label %108
-95:
-  %96 = zext i32 %401 to i64
-  %97 = and i64 %96, 7
-  %98 = icmp eq i64 %97, 0
-  br i1 %98, label %99, label %119
-99:
-  %100 = shl nuw nsw i64 %397, 1
-  %101 = add nsw i64 %100, %392
-  %102 = inttoptr i64 %101 to ptr
-  %103 = shl nuw nsw i64 %96, 1
-  %104 = add nsw i64 %103, %392
+  %89 = phi i64 [ 0, %392 ], [ %399, %245 ]
+  %90 = icmp eq i64 %89, %396
+  br i1 %90, label %412, label %398
+91:
+  %92 = shl nuw nsw i64 %406, 1
+  %93 = add nsw i64 %92, %401
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load i32, ptr %94, align 4
+  %96 = and i32 %95, 1
+  %97 = icmp eq i32 %96, 0
+  br i1 %97, label %133, label %111
+98:
+  %99 = zext i32 %410 to i64
+  %100 = and i64 %99, 7
+  %101 = icmp eq i64 %100, 0
+  br i1 %101, label %102, label %122
+102:
+  %103 = shl nuw nsw i64 %406, 1
+  %104 = add nsw i64 %103, %401
   %105 = inttoptr i64 %104 to ptr
-  %106 = load i32, ptr %102, align 4
-  %107 = load i32, ptr %105, align 4
-  br label %122
-108:
-  %109 = zext i32 %401 to i64
-  %110 = and i64 %109, 7
-  %111 = icmp eq i64 %110, 4
-  br i1 %111, label %112, label %119
-112:
-  %113 = shl nuw nsw i64 %109, 1
-  %114 = add nsw i64 %113, %392
-  %115 = inttoptr i64 %114 to ptr
-  %116 = load i32, ptr %115, align 4
-  %117 = and i32 %116, 1
-  %118 = icmp eq i32 %117, 0
-  br i1 %118, label %119, label %122
-119:
-  %120 = load i64, ptr %41, align 8
-  %121 = or i64 %120, 1
-  store i64 %121, ptr %41, align 8
-  br label %403
+  %106 = shl nuw nsw i64 %99, 1
+  %107 = add nsw i64 %106, %401
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i32, ptr %105, align 4
+  %110 = load i32, ptr %108, align 4
+  br label %125
+111:
+  %112 = zext i32 %410 to i64
+  %113 = and i64 %112, 7
+  %114 = icmp eq i64 %113, 4
+  br i1 %114, label %115, label %122
+115:
+  %116 = shl nuw nsw i64 %112, 1
+  %117 = add nsw i64 %116, %401
+  %118 = inttoptr i64 %117 to ptr
+  %119 = load i32, ptr %118, align 4
+  %120 = and i32 %119, 1
+  %121 = icmp eq i32 %120, 0
+  br i1 %121, label %122, label %125
 122:
-  %123 = phi i32 [ %107, %99 ], [ %116, %112 ]
-  %124 = phi i32 [ %106, %99 ], [ %92, %112 ]
-  %125 = lshr i32 %124, 1
-  %126 = zext nneg i32 %125 to i64
-  %127 = lshr i32 %123, 1
-  %128 = zext nneg i32 %127 to i64
-  %129 = sub nsw i64 %126, %128
-  br label %403
-130:
-  %131 = add i64 %392, 376
-  %132 = inttoptr i64 %131 to ptr
-  %133 = load i64, ptr %132, align 8
-  %134 = and i64 %397, 3
-  %135 = icmp eq i64 %134, 0
-  br i1 %135, label %403, label %136
-136:
-  %137 = icmp eq i64 %133, 0
-  br i1 %137, label %242, label %138
-138:
-  %139 = shl nsw i64 %133, 1
-  %140 = add i64 %392, 4
-  %141 = add i64 %140, %139
-  %142 = inttoptr i64 %141 to ptr
-  %143 = load i32, ptr %142, align 4
-  %144 = zext i32 %143 to i64
-  %145 = shl nuw nsw i64 %144, 1
-  %146 = add nsw i64 %145, %392
-  %147 = add nsw i64 %146, 8
-  %148 = inttoptr i64 %146 to ptr
-  %149 = load i32, ptr %148, align 4
-  %150 = lshr i32 %149, 1
-  %151 = zext nneg i32 %150 to i64
-  %152 = icmp ult i32 %149, 258
-  br i1 %152, label %153, label %173
-153:
-  %154 = insertelement <8 x i32> poison, i32 %396, i64 0
-  %155 = shufflevector <8 x i32> %154, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %156
+  %123 = load i64, ptr %44, align 8
+  %124 = or i64 %123, 1
+  store i64 %124, ptr %44, align 8
+  br label %412
+125:
+  %126 = phi i32 [ %110, %102 ], [ %119, %115 ]
+  %127 = phi i32 [ %109, %102 ], [ %95, %115 ]
+  %128 = lshr i32 %127, 1
+  %129 = zext nneg i32 %128 to i64
+  %130 = lshr i32 %126, 1
+  %131 = zext nneg i32 %130 to i64
+  %132 = sub nsw i64 %129, %131
+  br label %412
+133:
+  %134 = add i64 %401, 376
+  %135 = inttoptr i64 %134 to ptr
+  %136 = load i64, ptr %135, align 8
+  %137 = and i64 %406, 3
+  %138 = icmp eq i64 %137, 0
+  br i1 %138, label %412, label %139
+139:
+  %140 = icmp eq i64 %136, 0
+  br i1 %140, label %245, label %141
+141:
+  %142 = shl nsw i64 %136, 1
+  %143 = add i64 %401, 4
+  %144 = add i64 %143, %142
+  %145 = inttoptr i64 %144 to ptr
+  %146 = load i32, ptr %145, align 4
+  %147 = zext i32 %146 to i64
+  %148 = shl nuw nsw i64 %147, 1
+  %149 = add nsw i64 %148, %401
+  %150 = add nsw i64 %149, 8
+  %151 = inttoptr i64 %149 to ptr
+  %152 = load i32, ptr %151, align 4
+  %153 = lshr i32 %152, 1
+  %154 = zext nneg i32 %153 to i64
+  %155 = icmp ult i32 %152, 258
+  br i1 %155, label %156, label %176
 156:
-  %157 = phi i64 [ %171, %170 ], [ 0, %153 ]
-  %158 = shl nsw i64 %157, 2
-  %159 = add nsw i64 %158, %147
-  %160 = inttoptr i64 %159 to ptr
-  %161 = load <8 x i32>, ptr %160, align 4
-  %162 = icmp eq <8 x i32> %161, %155
-  %163 = bitcast <8 x i1> %162 to i8
-  %164 = icmp eq i8 %163, 0
-  br i1 %164, label %170, label %165
-165:
-  %166 = tail call i8 @llvm.cttz.i8(i8 %163, i1 true)
-  %167 = zext nneg i8 %166 to i64
-  %168 = or disjoint i64 %157, %167
-  %169 = icmp samesign ult i64 %168, %151
-  br i1 %169, label %403, label %242
-170:
-  %171 = add nuw nsw i64 %157, 8
-  %172 = icmp samesign ult i64 %171, %151
-  br i1 %172, label %156, label %242
+  %157 = insertelement <8 x i32> poison, i32 %405, i64 0
+  %158 = shufflevector <8 x i32> %157, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %159
+159:
+  %160 = phi i64 [ %174, %173 ], [ 0, %156 ]
+  %161 = shl nsw i64 %160, 2
+  %162 = add nsw i64 %161, %150
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load <8 x i32>, ptr %163, align 4
+  %165 = icmp eq <8 x i32> %164, %158
+  %166 = bitcast <8 x i1> %165 to i8
+  %167 = icmp eq i8 %166, 0
+  br i1 %167, label %173, label %168
+168:
+  %169 = tail call i8 @llvm.cttz.i8(i8 %166, i1 true)
+  %170 = zext nneg i8 %169 to i64
+  %171 = or disjoint i64 %160, %170
+  %172 = icmp samesign ult i64 %171, %154
+  br i1 %172, label %412, label %245
 173:
-  %174 = load i64, ptr %41, align 8
-  %175 = shl nuw i64 %397, 32
-  br label %176
+  %174 = add nuw nsw i64 %160, 8
+  %175 = icmp samesign ult i64 %174, %154
+  br i1 %175, label %159, label %245
 176:
-  %177 = phi i64 [ %151, %173 ], [ %230, %226 ]
-  %178 = phi i64 [ 0, %173 ], [ %229, %226 ]
-  %179 = add nsw i64 %178, %177
-  %180 = ashr i64 %179, 1
-  %181 = shl i64 %180, 2
-  %182 = add i64 %181, %147
-  %183 = inttoptr i64 %182 to ptr
-  %184 = load i32, ptr %183, align 4
-  %185 = zext i32 %184 to i64
-  %186 = or i64 %185, %397
-  %187 = and i64 %186, 3
-  %188 = icmp eq i64 %187, 0
-  br i1 %188, label %192, label %189
-189:
-  store i64 0, ptr %8, align 8
-  call fastcc void @3(ptr %8, i64 %1, i64 %185, i64 %397)
-  %190 = load i64, ptr %8, align 8
-  %191 = icmp sgt i64 %190, -1
-  br label %226
+  %177 = load i64, ptr %44, align 8
+  %178 = shl nuw i64 %406, 32
+  br label %179
+179:
+  %180 = phi i64 [ %154, %176 ], [ %233, %229 ]
+  %181 = phi i64 [ 0, %176 ], [ %232, %229 ]
+  %182 = add nsw i64 %181, %180
+  %183 = ashr i64 %182, 1
+  %184 = shl i64 %183, 2
+  %185 = add i64 %184, %150
+  %186 = inttoptr i64 %185 to ptr
+  %187 = load i32, ptr %186, align 4
+  %188 = zext i32 %187 to i64
+  %189 = or i64 %188, %406
+  %190 = and i64 %189, 3
+  %191 = icmp eq i64 %190, 0
+  br i1 %191, label %195, label %192
 192:
-  %193 = or disjoint i64 %175, %185
-  %194 = xor i64 %193, -7046029254386353131
-  %195 = zext i64 %194 to i128
-  %196 = mul nuw i128 %195, 15485907386658061761
-  %197 = lshr i128 %196, 64
-  %198 = xor i128 %197, %196
-  %199 = trunc i128 %198 to i64
-  %200 = and i64 %199, 262128
-  %201 = add nsw i64 %200, %17
-  %202 = add i64 %201, 8
-  %203 = inttoptr i64 %202 to ptr
-  %204 = load i64, ptr %203, align 8
-  %205 = inttoptr i64 %201 to ptr
-  %206 = load i64, ptr %205, align 8
-  %207 = and i64 %204, 4294967295
-  %208 = icmp ne i64 %206, %193
-  %209 = icmp ne i64 %207, 82
-  %210 = or i1 %208, %209
-  %211 = lshr i64 %204, 32
-  %212 = icmp eq i64 %211, 0
-  %213 = or i1 %212, %210
-  br i1 %213, label %214, label %223
-214:
-  store i64 0, ptr %9, align 8
-  call fastcc void @3(ptr %9, i64 %1, i64 %185, i64 %397)
-  %215 = load i64, ptr %9, align 8
-  %216 = icmp slt i64 %215, 0
-  %217 = select i1 %216, i64 258, i64 2
-  %218 = load i64, ptr %41, align 8
-  %219 = icmp eq i64 %218, 0
-  br i1 %219, label %220, label %223
-220:
-  store i64 %193, ptr %205, align 8
-  %221 = shl nuw nsw i64 %217, 32
-  %222 = or disjoint i64 %221, 82
-  store i64 %222, ptr %203, align 8
-  br label %223
+  store i64 0, ptr %10, align 8
+  call fastcc void @3(ptr %10, i64 %1, i64 %188, i64 %406)
+  %193 = load i64, ptr %10, align 8
+  %194 = icmp sgt i64 %193, -1
+  br label %229
+195:
+  %196 = or disjoint i64 %178, %188
+  %197 = xor i64 %196, -7046029254386353131
+  %198 = zext i64 %197 to i128
+  %199 = mul nuw i128 %198, 15485907386658061761
+  %200 = lshr i128 %199, 64
+  %201 = xor i128 %200, %199
+  %202 = trunc i128 %201 to i64
+  %203 = and i64 %202, 262128
+  %204 = add nsw i64 %203, %20
+  %205 = add i64 %204, 8
+  %206 = inttoptr i64 %205 to ptr
+  %207 = load i64, ptr %206, align 8
+  %208 = inttoptr i64 %204 to ptr
+  %209 = load i64, ptr %208, align 8
+  %210 = and i64 %207, 4294967295
+  %211 = icmp ne i64 %209, %196
+  %212 = icmp ne i64 %210, 82
+  %213 = or i1 %211, %212
+  %214 = lshr i64 %207, 32
+  %215 = icmp eq i64 %214, 0
+  %216 = or i1 %215, %213
+  br i1 %216, label %217, label %226
+217:
+  store i64 0, ptr %11, align 8
+  call fastcc void @3(ptr %11, i64 %1, i64 %188, i64 %406)
+  %218 = load i64, ptr %11, align 8
+  %219 = icmp slt i64 %218, 0
+  %220 = select i1 %219, i64 258, i64 2
+  %221 = load i64, ptr %44, align 8
+  %222 = icmp eq i64 %221, 0
+  br i1 %222, label %223, label %226
 223:
-  %224 = phi i64 [ %211, %192 ], [ %217, %220 ], [ %217, %214 ]
-  %225 = icmp ne i64 %224, 258
+  store i64 %196, ptr %208, align 8
+  %224 = shl nuw nsw i64 %220, 32
+  %225 = or disjoint i64 %224, 82
+  store i64 %225, ptr %206, align 8
   br label %226
 226:
-  %227 = phi i1 [ %191, %189 ], [ %225, %223 ]
-  %228 = add nsw i64 %180, 1
-  %229 = select i1 %227, i64 %178, i64 %228
-  %230 = select i1 %227, i64 %180, i64 %177
-  %231 = icmp slt i64 %229, %230
-  br i1 %231, label %176, label %240
-232:
-  %233 = shl i64 %229, 2
-  %234 = add i64 %233, %147
-  %235 = inttoptr i64 %234 to ptr
-  %236 = load i32, ptr %235, align 4
-  %237 = icmp ne i32 %236, %396
-  %238 = icmp slt i64 %229, 0
-  %239 = or i1 %238, %237
-  br i1 %239, label %242, label %403
-240:
-  store i64 %174, ptr %41, align 8
-  %241 = icmp slt i64 %229, %151
-  br i1 %241, label %232, label %242
-242:
-  %243 = icmp eq i32 %401, %396
-  br i1 %243, label %85, label %244
-244:
-  %245 = zext i32 %401 to i64
-  %246 = and i32 %396, 1
-  %247 = icmp ne i32 %246, 0
-  %248 = and i64 %397, 255
-  %249 = icmp eq i64 %248, 10
-  %250 = or i1 %247, %249
-  br i1 %250, label %373, label %251
-251:
-  %252 = and i32 %396, 2
-  %253 = icmp eq i32 %252, 0
-  %254 = select i1 %253, i64 4, i64 254
-  %255 = and i64 %254, %397
-  %256 = icmp samesign ugt i64 %255, 13
-  br i1 %256, label %257, label %373
-257:
-  %258 = load i64, ptr %44, align 8
-  %259 = add i64 %258, 376
-  %260 = inttoptr i64 %259 to ptr
-  %261 = load i64, ptr %260, align 8
-  %262 = and i64 %245, 3
-  %263 = icmp eq i64 %262, 0
-  br i1 %263, label %370, label %264
-264:
-  %265 = icmp eq i64 %261, 0
-  br i1 %265, label %373, label %266
-266:
-  %267 = shl nsw i64 %261, 1
-  %268 = add i64 %258, 4
-  %269 = add i64 %268, %267
-  %270 = inttoptr i64 %269 to ptr
-  %271 = load i32, ptr %270, align 4
-  %272 = zext i32 %271 to i64
-  %273 = shl nuw nsw i64 %272, 1
-  %274 = add nsw i64 %273, %258
-  %275 = add nsw i64 %274, 8
-  %276 = inttoptr i64 %274 to ptr
-  %277 = load i32, ptr %276, align 4
-  %278 = lshr i32 %277, 1
-  %279 = zext nneg i32 %278 to i64
-  %280 = icmp ult i32 %277, 258
-  br i1 %280, label %281, label %301
-281:
-  %282 = insertelement <8 x i32> poison, i32 %401, i64 0
-  %283 = shufflevector <8 x i32> %282, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %284
+  %227 = phi i64 [ %214, %195 ], [ %220, %223 ], [ %220, %217 ]
+  %228 = icmp ne i64 %227, 258
+  br label %229
+229:
+  %230 = phi i1 [ %194, %192 ], [ %228, %226 ]
+  %231 = add nsw i64 %183, 1
+  %232 = select i1 %230, i64 %181, i64 %231
+  %233 = select i1 %230, i64 %183, i64 %180
+  %234 = icmp slt i64 %232, %233
+  br i1 %234, label %179, label %243
+235:
+  %236 = shl i64 %232, 2
+  %237 = add i64 %236, %150
+  %238 = inttoptr i64 %237 to ptr
+  %239 = load i32, ptr %238, align 4
+  %240 = icmp ne i32 %239, %405
+  %241 = icmp slt i64 %232, 0
+  %242 = or i1 %241, %240
+  br i1 %242, label %245, label %412
+243:
+  store i64 %177, ptr %44, align 8
+  %244 = icmp slt i64 %232, %154
+  br i1 %244, label %235, label %245
+245:
+  %246 = icmp eq i32 %410, %405
+  br i1 %246, label %88, label %247
+247:
+  %248 = zext i32 %410 to i64
+  %249 = and i32 %405, 1
+  %250 = icmp ne i32 %249, 0
+  %251 = and i64 %406, 255
+  %252 = icmp eq i64 %251, 10
+  %253 = or i1 %250, %252
+  br i1 %253, label %376, label %254
+254:
+  %255 = and i32 %405, 2
+  %256 = icmp eq i32 %255, 0
+  %257 = select i1 %256, i64 4, i64 254
+  %258 = and i64 %257, %406
+  %259 = icmp samesign ugt i64 %258, 13
+  br i1 %259, label %260, label %376
+260:
+  %261 = load i64, ptr %47, align 8
+  %262 = add i64 %261, 376
+  %263 = inttoptr i64 %262 to ptr
+  %264 = load i64, ptr %263, align 8
+  %265 = and i64 %248, 3
+  %266 = icmp eq i64 %265, 0
+  br i1 %266, label %379, label %267
+267:
+  %268 = icmp eq i64 %264, 0
+  br i1 %268, label %376, label %269
+269:
+  %270 = shl nsw i64 %264, 1
+  %271 = add i64 %261, 4
+  %272 = add i64 %271, %270
+  %273 = inttoptr i64 %272 to ptr
+  %274 = load i32, ptr %273, align 4
+  %275 = zext i32 %274 to i64
+  %276 = shl nuw nsw i64 %275, 1
+  %277 = add nsw i64 %276, %261
+  %278 = add nsw i64 %277, 8
+  %279 = inttoptr i64 %277 to ptr
+  %280 = load i32, ptr %279, align 4
+  %281 = lshr i32 %280, 1
+  %282 = zext nneg i32 %281 to i64
+  %283 = icmp ult i32 %280, 258
+  br i1 %283, label %284, label %306
 284:
-  %285 = phi i64 [ %299, %298 ], [ 0, %281 ]
-  %286 = shl nsw i64 %285, 2
-  %287 = add nsw i64 %286, %275
-  %288 = inttoptr i64 %287 to ptr
-  %289 = load <8 x i32>, ptr %288, align 4
-  %290 = icmp eq <8 x i32> %289, %283
-  %291 = bitcast <8 x i1> %290 to i8
-  %292 = icmp eq i8 %291, 0
-  br i1 %292, label %298, label %293
-293:
-  %294 = tail call i8 @llvm.cttz.i8(i8 %291, i1 true)
-  %295 = zext nneg i8 %294 to i64
-  %296 = or disjoint i64 %285, %295
-  %297 = icmp samesign ult i64 %296, %279
-  br i1 %297, label %370, label %373
-298:
-  %299 = add nuw nsw i64 %285, 8
-  %300 = icmp samesign ult i64 %299, %279
-  br i1 %300, label %284, label %373
-301:
-  %302 = load i64, ptr %41, align 8
-  %303 = shl nuw i64 %245, 32
-  br label %304
-304:
-  %305 = phi i64 [ %279, %301 ], [ %358, %354 ]
-  %306 = phi i64 [ 0, %301 ], [ %357, %354 ]
-  %307 = add nsw i64 %306, %305
-  %308 = ashr i64 %307, 1
-  %309 = shl i64 %308, 2
-  %310 = add i64 %309, %275
-  %311 = inttoptr i64 %310 to ptr
-  %312 = load i32, ptr %311, align 4
-  %313 = zext i32 %312 to i64
-  %314 = or i64 %313, %245
-  %315 = and i64 %314, 3
-  %316 = icmp eq i64 %315, 0
-  br i1 %316, label %320, label %317
-317:
-  store i64 0, ptr %6, align 8
-  call fastcc void @3(ptr %6, i64 %1, i64 %313, i64 %245)
-  %318 = load i64, ptr %6, align 8
-  %319 = icmp sgt i64 %318, -1
-  br label %354
-320:
-  %321 = or disjoint i64 %303, %313
-  %322 = xor i64 %321, -7046029254386353131
-  %323 = zext i64 %322 to i128
-  %324 = mul nuw i128 %323, 15485907386658061761
-  %325 = lshr i128 %324, 64
-  %326 = xor i128 %325, %324
-  %327 = trunc i128 %326 to i64
-  %328 = and i64 %327, 262128
-  %329 = add nsw i64 %328, %17
-  %330 = add i64 %329, 8
-  %331 = inttoptr i64 %330 to ptr
-  %332 = load i64, ptr %331, align 8
-  %333 = inttoptr i64 %329 to ptr
-  %334 = load i64, ptr %333, align 8
-  %335 = and i64 %332, 4294967295
-  %336 = icmp ne i64 %334, %321
-  %337 = icmp ne i64 %335, 82
-  %338 = or i1 %336, %337
-  %339 = lshr i64 %332, 32
-  %340 = icmp eq i64 %339, 0
-  %341 = or i1 %340, %338
-  br i1 %341, label %342, label %351
-342:
-  store i64 0, ptr %7, align 8
-  call fastcc void @3(ptr %7, i64 %1, i64 %313, i64 %245)
-  %343 = load i64, ptr %7, align 8
-  %344 = icmp slt i64 %343, 0
-  %345 = select i1 %344, i64 258, i64 2
-  %346 = load i64, ptr %41, align 8
-  %347 = icmp eq i64 %346, 0
-  br i1 %347, label %348, label %351
-348:
-  store i64 %321, ptr %333, align 8
-  %349 = shl nuw nsw i64 %345, 32
-  %350 = or disjoint i64 %349, 82
-  store i64 %350, ptr %331, align 8
-  br label %351
-351:
-  %352 = phi i64 [ %339, %320 ], [ %345, %348 ], [ %345, %342 ]
-  %353 = icmp ne i64 %352, 258
-  br label %354
-354:
-  %355 = phi i1 [ %319, %317 ], [ %353, %351 ]
-  %356 = add nsw i64 %308, 1
-  %357 = select i1 %355, i64 %306, i64 %356
-  %358 = select i1 %355, i64 %308, i64 %305
-  %359 = icmp slt i64 %357, %358
-  br i1 %359, label %304, label %368
-360:
-  %361 = shl i64 %357, 2
-  %362 = add i64 %361, %275
-  %363 = inttoptr i64 %362 to ptr
-  %364 = load i32, ptr %363, align 4
-  %365 = icmp ne i32 %364, %401
-  %366 = icmp slt i64 %357, 0
-  %367 = or i1 %366, %365
-  br i1 %367, label %373, label %370
-368:
-  store i64 %302, ptr %41, align 8
-  %369 = icmp slt i64 %357, %279
-  br i1 %369, label %360, label %373
-370:
-  %371 = load i64, ptr %41, align 8
-  %372 = or i64 %371, 1
-  store i64 %372, ptr %41, align 8
-  br label %373
+  %285 = insertelement <8 x i32> poison, i32 %410, i64 0
+  %286 = shufflevector <8 x i32> %285, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %287
+287:
+  %288 = phi i64 [ %301, %300 ], [ 0, %284 ]
+  %289 = shl nsw i64 %288, 2
+  %290 = add nsw i64 %289, %278
+  %291 = inttoptr i64 %290 to ptr
+  %292 = load <8 x i32>, ptr %291, align 4
+  %293 = icmp eq <8 x i32> %292, %286
+  %294 = bitcast <8 x i1> %293 to i8
+  %295 = icmp eq i8 %294, 0
+  br i1 %295, label %300, label %296
+296:
+  %297 = tail call i8 @llvm.cttz.i8(i8 %294, i1 true)
+  %298 = zext nneg i8 %297 to i64
+  %299 = or disjoint i64 %288, %298
+  br label %303
+300:
+  %301 = add nuw nsw i64 %288, 8
+  %302 = icmp samesign ult i64 %301, %282
+  br i1 %302, label %287, label %303
+303:
+  %304 = phi i64 [ %299, %296 ], [ %301, %300 ]
+  %305 = icmp slt i64 %304, %282
+  br i1 %305, label %373, label %376
+306:
+  %307 = load i64, ptr %44, align 8
+  %308 = shl nuw i64 %248, 32
+  br label %309
+309:
+  %310 = phi i64 [ %282, %306 ], [ %363, %359 ]
+  %311 = phi i64 [ 0, %306 ], [ %362, %359 ]
+  %312 = add nsw i64 %311, %310
+  %313 = ashr i64 %312, 1
+  %314 = shl i64 %313, 2
+  %315 = add i64 %314, %278
+  %316 = inttoptr i64 %315 to ptr
+  %317 = load i32, ptr %316, align 4
+  %318 = zext i32 %317 to i64
+  %319 = or i64 %318, %248
+  %320 = and i64 %319, 3
+  %321 = icmp eq i64 %320, 0
+  br i1 %321, label %325, label %322
+322:
+  store i64 0, ptr %8, align 8
+  call fastcc void @3(ptr %8, i64 %1, i64 %318, i64 %248)
+  %323 = load i64, ptr %8, align 8
+  %324 = icmp sgt i64 %323, -1
+  br label %359
+325:
+  %326 = or disjoint i64 %308, %318
+  %327 = xor i64 %326, -7046029254386353131
+  %328 = zext i64 %327 to i128
+  %329 = mul nuw i128 %328, 15485907386658061761
+  %330 = lshr i128 %329, 64
+  %331 = xor i128 %330, %329
+  %332 = trunc i128 %331 to i64
+  %333 = and i64 %332, 262128
+  %334 = add nsw i64 %333, %20
+  %335 = add i64 %334, 8
+  %336 = inttoptr i64 %335 to ptr
+  %337 = load i64, ptr %336, align 8
+  %338 = inttoptr i64 %334 to ptr
+  %339 = load i64, ptr %338, align 8
+  %340 = and i64 %337, 4294967295
+  %341 = icmp ne i64 %339, %326
+  %342 = icmp ne i64 %340, 82
+  %343 = or i1 %341, %342
+  %344 = lshr i64 %337, 32
+  %345 = icmp eq i64 %344, 0
+  %346 = or i1 %345, %343
+  br i1 %346, label %347, label %356
+347:
+  store i64 0, ptr %9, align 8
+  call fastcc void @3(ptr %9, i64 %1, i64 %318, i64 %248)
+  %348 = load i64, ptr %9, align 8
+  %349 = icmp slt i64 %348, 0
+  %350 = select i1 %349, i64 258, i64 2
+  %351 = load i64, ptr %44, align 8
+  %352 = icmp eq i64 %351, 0
+  br i1 %352, label %353, label %356
+353:
+  store i64 %326, ptr %338, align 8
+  %354 = shl nuw nsw i64 %350, 32
+  %355 = or disjoint i64 %354, 82
+  store i64 %355, ptr %336, align 8
+  br label %356
+356:
+  %357 = phi i64 [ %344, %325 ], [ %350, %353 ], [ %350, %347 ]
+  %358 = icmp ne i64 %357, 258
+  br label %359
+359:
+  %360 = phi i1 [ %324, %322 ], [ %358, %356 ]
+  %361 = add nsw i64 %313, 1
+  %362 = select i1 %360, i64 %311, i64 %361
+  %363 = select i1 %360, i64 %313, i64 %310
+  %364 = icmp slt i64 %362, %363
+  br i1 %364, label %309, label %371
+365:
+  %366 = shl i64 %362, 2
+  %367 = add i64 %366, %278
+  %368 = inttoptr i64 %367 to ptr
+  %369 = load i32, ptr %368, align 4
+  %370 = icmp eq i32 %369, %410
+  br i1 %370, label %373, label %376
+371:
+  store i64 %307, ptr %44, align 8
+  %372 = icmp slt i64 %362, %282
+  br i1 %372, label %365, label %376
 373:
-  store i64 0, ptr %11, align 8
-  call fastcc void @3(ptr %11, i64 %1, i64 %397, i64 %245)
-  %374 = load i64, ptr %11, align 8
-  br label %403
-375:
-  %376 = zext i32 %68 to i64
-  %377 = shl nuw nsw i64 %376, 1
-  %378 = add i64 %429, 4
-  %379 = add i64 %378, %377
-  %380 = inttoptr i64 %379 to ptr
-  %381 = load i32, ptr %380, align 4
-  %382 = icmp eq i32 %381, 6
-  br i1 %382, label %83, label %75
-383:
-  %384 = inttoptr i64 %70 to ptr
-  %385 = load i32, ptr %384, align 4
-  %386 = lshr i32 %385, 1
-  %387 = zext nneg i32 %386 to i64
-  %388 = add nuw nsw i64 %69, 8
-  br label %85
-389:
-  %390 = add nuw nsw i64 %86, 1
-  %391 = shl i64 %86, 2
-  %392 = load i64, ptr %44, align 8
-  %393 = add nuw nsw i64 %388, %391
-  %394 = add i64 %393, %392
-  %395 = inttoptr i64 %394 to ptr
-  %396 = load i32, ptr %395, align 4
-  %397 = zext i32 %396 to i64
-  %398 = add i64 %59, %391
-  %399 = add i64 %398, %392
-  %400 = inttoptr i64 %399 to ptr
-  %401 = load i32, ptr %400, align 4
-  %402 = and i64 %397, 7
-  switch i64 %402, label %130 [
-    i64 0, label %95
-    i64 4, label %88
+  %374 = phi i64 [ %362, %365 ], [ %304, %303 ]
+  %375 = icmp sgt i64 %374, -1
+  br i1 %375, label %379, label %376
+376:
+  store i8 0, ptr %13, align 1
+  call fastcc void @4(ptr %13, i64 %1, i64 %248)
+  %377 = load i8, ptr %13, align 1
+  %378 = icmp eq i8 %377, 0
+  br i1 %378, label %382, label %379
+379:
+  %380 = load i64, ptr %44, align 8
+  %381 = or i64 %380, 1
+  store i64 %381, ptr %44, align 8
+  br label %382
+382:
+  store i64 0, ptr %14, align 8
+  call fastcc void @3(ptr %14, i64 %1, i64 %406, i64 %248)
+  %383 = load i64, ptr %14, align 8
+  br label %412
+384:
+  %385 = zext i32 %71 to i64
+  %386 = shl nuw nsw i64 %385, 1
+  %387 = add i64 %477, 4
+  %388 = add i64 %387, %386
+  %389 = inttoptr i64 %388 to ptr
+  %390 = load i32, ptr %389, align 4
+  %391 = icmp eq i32 %390, 6
+  br i1 %391, label %86, label %78
+392:
+  %393 = inttoptr i64 %73 to ptr
+  %394 = load i32, ptr %393, align 4
+  %395 = lshr i32 %394, 1
+  %396 = zext nneg i32 %395 to i64
+  %397 = add nuw nsw i64 %72, 8
+  br label %88
+398:
+  %399 = add nuw nsw i64 %89, 1
+  %400 = shl i64 %89, 2
+  %401 = load i64, ptr %47, align 8
+  %402 = add nuw nsw i64 %397, %400
+  %403 = add i64 %402, %401
+  %404 = inttoptr i64 %403 to ptr
+  %405 = load i32, ptr %404, align 4
+  %406 = zext i32 %405 to i64
+  %407 = add i64 %62, %400
+  %408 = add i64 %407, %401
+  %409 = inttoptr i64 %408 to ptr
+  %410 = load i32, ptr %409, align 4
+  %411 = and i64 %406, 7
+  switch i64 %411, label %133 [
+    i64 0, label %98
+    i64 4, label %91
   ]
-403:
-  %404 = phi i64 [ %374, %373 ], [ %129, %122 ], [ %84, %83 ], [ 0, %61 ], [ 0, %119 ], [ 0, %232 ], [ 0, %165 ], [ 0, %130 ], [ 0, %85 ]
-  br label %414
-405:
-  store i64 0, ptr %12, align 8
-  call fastcc void @3(ptr %12, i64 %1, i64 %434, i64 %4)
-  %406 = load i64, ptr %12, align 8
-  br label %414
-407:
-  %408 = load i64, ptr %41, align 8
-  %409 = icmp eq i64 %408, 0
-  %410 = select i1 %409, i64 %418, i64 -1
-  br label %411
-411:
-  %412 = phi i64 [ 0, %39 ], [ %410, %407 ]
-  store i64 %42, ptr %41, align 8
-  %413 = icmp eq i64 %42, 0
-  br i1 %413, label %435, label %420
+412:
+  %413 = phi i64 [ %383, %382 ], [ %132, %125 ], [ %87, %86 ], [ 0, %64 ], [ 0, %122 ], [ 0, %235 ], [ 0, %168 ], [ 0, %133 ], [ 0, %88 ]
+  br label %462
 414:
-  %415 = phi i64 [ %404, %403 ], [ %406, %405 ]
-  %416 = icmp slt i64 %415, 1
-  %417 = zext i1 %416 to i64
-  %418 = add nuw nsw i64 %425, %417
-  %419 = icmp eq i64 %427, %53
-  br i1 %419, label %407, label %424
-420:
-  %421 = phi i64 [ %423, %422 ], [ %412, %411 ], [ %412, %435 ]
-  store i64 %421, ptr %0, align 8
-  ret void
-422:
-  %423 = ashr i64 %30, 33
-  br label %420
-424:
-  %425 = phi i64 [ 0, %52 ], [ %418, %414 ]
-  %426 = phi i64 [ 0, %52 ], [ %427, %414 ]
-  %427 = add nuw nsw i64 %426, 1
-  %428 = shl i64 %426, 2
-  %429 = load i64, ptr %44, align 8
-  %430 = add i64 %54, %428
-  %431 = add i64 %430, %429
-  %432 = inttoptr i64 %431 to ptr
-  %433 = load i32, ptr %432, align 4
-  %434 = zext i32 %433 to i64
-  br i1 %55, label %405, label %60
+  store i64 0, ptr %15, align 8
+  call fastcc void @3(ptr %15, i64 %1, i64 %482, i64 %4)
+  %415 = load i64, ptr %15, align 8
+  br label %462
+416:
+  %417 = load i64, ptr %44, align 8
+  %418 = icmp eq i64 %417, 0
+  br i1 %418, label %419, label %458
+419:
+  %420 = phi i64 [ %466, %416 ], [ 0, %42 ]
+  %421 = and i64 %4, 7
+  %422 = icmp eq i64 %421, 4
+  br i1 %422, label %426, label %423
+423:
+  store i8 0, ptr %6, align 1
+  call fastcc void @4(ptr %6, i64 %1, i64 %4)
+  %424 = load i8, ptr %6, align 1
+  %425 = icmp eq i8 %424, 0
+  br i1 %425, label %459, label %458
+426:
+  %427 = shl nsw i64 %4, 1
+  %428 = load i64, ptr %47, align 8
+  %429 = add nsw i64 %428, %427
+  %430 = inttoptr i64 %429 to ptr
+  %431 = load i32, ptr %430, align 4
+  %432 = lshr i32 %431, 1
+  %433 = icmp eq i32 %432, 0
+  br i1 %433, label %434, label %435
+434:
+  br label %459
 435:
-  %436 = shl i64 %412, 33
-  store i64 %16, ptr %31, align 8
-  %437 = or i64 %436, %14
-  %438 = or i64 %437, 4294967296
-  store i64 %438, ptr %29, align 8
-  br label %420
+  %436 = zext nneg i32 %432 to i64
+  %437 = add i64 %429, 4
+  %438 = inttoptr i64 %437 to ptr
+  %439 = load i32, ptr %438, align 4
+  %440 = zext i32 %439 to i64
+  %441 = shl nuw nsw i64 %440, 1
+  %442 = add i64 %428, 8
+  %443 = add i64 %442, %441
+  br label %444
+444:
+  %445 = phi i1 [ false, %435 ], [ %455, %444 ]
+  %446 = phi i64 [ 0, %435 ], [ %447, %444 ]
+  %447 = add nuw nsw i64 %446, 1
+  %448 = shl i64 %446, 2
+  %449 = add i64 %443, %448
+  %450 = inttoptr i64 %449 to ptr
+  %451 = load i32, ptr %450, align 4
+  %452 = zext i32 %451 to i64
+  store i8 0, ptr %7, align 1
+  call fastcc void @4(ptr %7, i64 %1, i64 %452)
+  %453 = load i8, ptr %7, align 1
+  %454 = icmp ne i8 %453, 0
+  %455 = or i1 %445, %454
+  %456 = icmp eq i64 %447, %436
+  br i1 %456, label %457, label %444
+457:
+  br i1 %455, label %458, label %459
+458:
+  br label %459
+459:
+  %460 = phi i64 [ -1, %458 ], [ %420, %457 ], [ %420, %434 ], [ %420, %423 ]
+  store i64 %45, ptr %44, align 8
+  %461 = icmp eq i64 %45, 0
+  br i1 %461, label %483, label %468
+462:
+  %463 = phi i64 [ %413, %412 ], [ %415, %414 ]
+  %464 = icmp slt i64 %463, 1
+  %465 = zext i1 %464 to i64
+  %466 = add nuw nsw i64 %473, %465
+  %467 = icmp eq i64 %475, %56
+  br i1 %467, label %416, label %472
+468:
+  %469 = phi i64 [ %471, %470 ], [ %460, %459 ], [ %460, %483 ]
+  store i64 %469, ptr %0, align 8
+  ret void
+470:
+  %471 = ashr i64 %33, 33
+  br label %468
+472:
+  %473 = phi i64 [ 0, %55 ], [ %466, %462 ]
+  %474 = phi i64 [ 0, %55 ], [ %475, %462 ]
+  %475 = add nuw nsw i64 %474, 1
+  %476 = shl i64 %474, 2
+  %477 = load i64, ptr %47, align 8
+  %478 = add i64 %57, %476
+  %479 = add i64 %478, %477
+  %480 = inttoptr i64 %479 to ptr
+  %481 = load i32, ptr %480, align 4
+  %482 = zext i32 %481 to i64
+  br i1 %58, label %414, label %63
+483:
+  %484 = shl i64 %460, 33
+  store i64 %19, ptr %34, align 8
+  %485 = or i64 %484, %17
+  %486 = or i64 %485, 4294967296
+  store i64 %486, ptr %32, align 8
+  br label %468
 }
 define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = icmp eq i64 %2, %3
@@ -931,6 +997,123 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %328 = zext i32 %325 to i64
   br label %11
 }
+define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = and i64 %2, 1
+  %6 = icmp ne i64 %5, 0
+  %7 = and i64 %2, 255
+  %8 = icmp eq i64 %7, 10
+  %9 = or i1 %6, %8
+  br i1 %9, label %97, label %10
+10:
+  %11 = and i64 %2, 2
+  %12 = icmp eq i64 %11, 0
+  %13 = select i1 %12, i64 4, i64 254
+  %14 = and i64 %13, %2
+  %15 = icmp eq i64 %14, 6
+  br i1 %15, label %16, label %97
+16:
+  %17 = add i64 %1, 32
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = add i64 %19, 376
+  %21 = inttoptr i64 %20 to ptr
+  %22 = load i64, ptr %21, align 8
+  %23 = icmp eq i64 %22, 0
+  br i1 %23, label %97, label %24
+24:
+  %25 = shl nsw i64 %22, 1
+  %26 = add i64 %19, 4
+  %27 = add i64 %26, %25
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i32, ptr %28, align 4
+  %30 = zext i32 %29 to i64
+  %31 = shl nuw nsw i64 %30, 1
+  %32 = add nsw i64 %31, %19
+  %33 = add nsw i64 %32, 8
+  %34 = inttoptr i64 %32 to ptr
+  %35 = load i32, ptr %34, align 4
+  %36 = lshr i32 %35, 1
+  %37 = zext nneg i32 %36 to i64
+  %38 = icmp ult i32 %35, 258
+  br i1 %38, label %39, label %63
+39:
+  %40 = trunc i64 %2 to i32
+  %41 = insertelement <8 x i32> poison, i32 %40, i64 0
+  %42 = shufflevector <8 x i32> %41, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %43
+43:
+  %44 = phi i64 [ %57, %56 ], [ 0, %39 ]
+  %45 = shl nsw i64 %44, 2
+  %46 = add nsw i64 %45, %33
+  %47 = inttoptr i64 %46 to ptr
+  %48 = load <8 x i32>, ptr %47, align 4
+  %49 = icmp eq <8 x i32> %48, %42
+  %50 = bitcast <8 x i1> %49 to i8
+  %51 = icmp eq i8 %50, 0
+  br i1 %51, label %56, label %52
+52:
+  %53 = tail call i8 @llvm.cttz.i8(i8 %50, i1 true)
+  %54 = zext nneg i8 %53 to i64
+  %55 = or disjoint i64 %44, %54
+  br label %59
+56:
+  %57 = add nuw nsw i64 %44, 8
+  %58 = icmp samesign ult i64 %57, %37
+  br i1 %58, label %43, label %59
+59:
+  %60 = phi i64 [ %55, %52 ], [ %57, %56 ]
+  %61 = icmp slt i64 %60, %37
+  %62 = select i1 %61, i64 %60, i64 -1
+  br label %93
+63:
+  %64 = add i64 %1, 40
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load i64, ptr %65, align 8
+  br label %67
+67:
+  %68 = phi i64 [ %37, %63 ], [ %81, %67 ]
+  %69 = phi i64 [ 0, %63 ], [ %80, %67 ]
+  %70 = add nsw i64 %69, %68
+  %71 = ashr i64 %70, 1
+  %72 = shl i64 %71, 2
+  %73 = add i64 %72, %33
+  %74 = inttoptr i64 %73 to ptr
+  %75 = load i32, ptr %74, align 4
+  %76 = zext i32 %75 to i64
+  store i64 0, ptr %4, align 8
+  call fastcc void @3(ptr %4, i64 %1, i64 %76, i64 %2)
+  %77 = load i64, ptr %4, align 8
+  %78 = icmp sgt i64 %77, -1
+  %79 = add nsw i64 %71, 1
+  %80 = select i1 %78, i64 %69, i64 %79
+  %81 = select i1 %78, i64 %71, i64 %68
+  %82 = icmp slt i64 %80, %81
+  br i1 %82, label %67, label %91
+83:
+  %84 = shl i64 %80, 2
+  %85 = add i64 %84, %33
+  %86 = inttoptr i64 %85 to ptr
+  %87 = load i32, ptr %86, align 4
+  %88 = zext i32 %87 to i64
+  %89 = icmp eq i64 %2, %88
+  br i1 %89, label %93, label %90
+90:
+  br label %93
+91:
+  store i64 %66, ptr %65, align 8
+  %92 = icmp slt i64 %80, %37
+  br i1 %92, label %83, label %90
+93:
+  %94 = phi i64 [ %62, %59 ], [ -1, %90 ], [ %80, %83 ]
+  %95 = icmp sgt i64 %94, -1
+  %96 = zext i1 %95 to i8
+  br label %97
+97:
+  %98 = phi i8 [ 0, %3 ], [ 0, %10 ], [ 0, %16 ], [ %96, %93 ]
+  store i8 %98, ptr %0, align 1
+  ret void
+}
 define i64 @find_part(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   store i64 0, ptr %5, align 8
@@ -938,7 +1121,7 @@ define i64 @find_part(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %6 = load i64, ptr %5, align 8
   ret i64 %6
 }
-define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
+define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = alloca i64, align 8
   %8 = alloca i64, align 8
   %9 = alloca i64, align 8
@@ -1048,7 +1231,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %94 = add nsw i64 %73, %93
   store i64 %94, ptr %152, align 8
   store i64 0, ptr %7, align 8
-  call fastcc void @5(ptr %7, i64 %1, i64 %73, i64 0)
+  call fastcc void @6(ptr %7, i64 %1, i64 %73, i64 0)
   %95 = load i64, ptr %7, align 8
   %96 = icmp eq i64 %95, 0
   %97 = select i1 %22, i1 true, i1 %96
@@ -1079,7 +1262,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %117 = add nsw i64 %111, %93
   store i64 %117, ptr %152, align 8
   store i64 0, ptr %8, align 8
-  call fastcc void @5(ptr %8, i64 %1, i64 %73, i64 %95)
+  call fastcc void @6(ptr %8, i64 %1, i64 %73, i64 %95)
   %118 = load i64, ptr %8, align 8
   br label %131
 119:
@@ -1145,7 +1328,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %173 = zext i1 %172 to i8
   br label %18
 }
-define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %1, 32
@@ -1355,7 +1538,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %185, label %188, label %186
 186:
   store i64 0, ptr %5, align 8
-  call fastcc void @6(ptr %5, i64 %28, i64 %184, i64 %2, i64 %14, i64 %3, i64 %336)
+  call fastcc void @7(ptr %5, i64 %28, i64 %184, i64 %2, i64 %14, i64 %3, i64 %336)
   %187 = load i64, ptr %5, align 8
   br label %188
 188:
@@ -1388,7 +1571,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %213, label %219, label %214
 214:
   store i64 0, ptr %6, align 8
-  call fastcc void @6(ptr %6, i64 %28, i64 %203, i64 %2, i64 %14, i64 %3, i64 %336)
+  call fastcc void @7(ptr %6, i64 %28, i64 %203, i64 %2, i64 %14, i64 %3, i64 %336)
   %215 = load i64, ptr %6, align 8
   store atomic i64 %204, ptr %197 release, align 8
   br label %216
@@ -1629,7 +1812,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %416 = icmp eq i64 %366, 0
   br i1 %416, label %22, label %287
 }
-define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = add nsw i64 %2, %1
   %9 = icmp eq i64 %5, 0
   br i1 %9, label %10, label %108
@@ -1940,7 +2123,7 @@ declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define noundef i64 @split(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i8, align 1
   store i8 0, ptr %6, align 1
-  call fastcc void @4(ptr %6, i64 %0, i64 %1, i64 %2, i64 %3, i64 %4)
+  call fastcc void @5(ptr %6, i64 %0, i64 %1, i64 %2, i64 %3, i64 %4)
   %7 = load i8, ptr %6, align 1
   %8 = icmp eq i8 %7, 0
   br i1 %8, label %9, label %30
@@ -1991,7 +2174,7 @@ define i64 @take_part(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   store i64 %20, ptr %7, align 8
   %21 = and i64 %2, 1
   store i8 0, ptr %5, align 1
-  call fastcc void @4(ptr %5, i64 %0, i64 %1, i64 %21, i64 %3, i64 %8)
+  call fastcc void @5(ptr %5, i64 %0, i64 %1, i64 %21, i64 %3, i64 %8)
   %22 = load i8, ptr %5, align 1
   %23 = icmp eq i8 %22, 0
   store i64 %8, ptr %7, align 8
@@ -2008,7 +2191,7 @@ define i64 @take_part(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %32 = phi i64 [ %30, %24 ], [ 2, %4 ]
   ret i64 %32
 }
-define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %2, 4
@@ -2050,7 +2233,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %64
 36:
   store i64 0, ptr %5, align 8
-  call fastcc void @5(ptr %5, i64 %1, i64 %25, i64 0)
+  call fastcc void @6(ptr %5, i64 %1, i64 %25, i64 0)
   %37 = load i64, ptr %5, align 8
   %38 = inttoptr i64 %2 to ptr
   %39 = load i32, ptr %38, align 4
@@ -2068,7 +2251,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %94
 49:
   store i64 0, ptr %6, align 8
-  call fastcc void @5(ptr %6, i64 %1, i64 %25, i64 %37)
+  call fastcc void @6(ptr %6, i64 %1, i64 %25, i64 %37)
   %50 = load i64, ptr %6, align 8
   br label %11
 51:
@@ -2166,14 +2349,14 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 define i64 @join(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @7(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @8(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
 define i64 @join_pushed(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @7(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @8(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   %6 = add i64 %0, 48
   %7 = inttoptr i64 %6 to ptr
@@ -2900,10 +3083,10 @@ define i64 @equal_parts(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %244, label %666, label %644
 644:
   store i64 0, ptr %7, align 8
-  call fastcc void @7(ptr %7, i64 %0, i64 %1, i64 %3)
+  call fastcc void @8(ptr %7, i64 %0, i64 %1, i64 %3)
   %645 = load i64, ptr %7, align 8
   store i64 0, ptr %8, align 8
-  call fastcc void @7(ptr %8, i64 %0, i64 %2, i64 %3)
+  call fastcc void @8(ptr %8, i64 %0, i64 %2, i64 %3)
   %646 = load i64, ptr %8, align 8
   call fastcc void @3(ptr %9, i64 %0, i64 %645, i64 %646)
   br label %666
