@@ -1,20 +1,24 @@
 """`check --reduce` finds the symmetric sets of a TLA+ model, and changes no answer."""
 
 import re
-from itertools import permutations
+from itertools import count, permutations
 from random import Random
+from unittest.mock import Mock
 
 import pytest
 from tiers import chunks
 
 import spectrace
 from spectrace.core.checking.tla.symmetry_hint import suggest_symmetry
+from spectrace.core.engines.native.searching import search as searching
+from spectrace.core.engines.native.tla import lookahead
 from spectrace.core.engines.python import tla as reference
 from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.core.tla.reduction import operators
+from spectrace.core.tla.reduction.sets import SymmetricSets
 from spectrace.core.tla.semantics.library import find_implementation
-from spectrace.core.tla.semantics.symmetry import permute
+from spectrace.core.tla.semantics.symmetry import Canonicalizer, permute
 from spectrace.core.tla.semantics.values import ModelValue
 
 ENGINES = pytest.mark.parametrize(
@@ -102,6 +106,9 @@ UNATTRIBUTED = [  # these cost the other set too
     r"\E d \in Dock : 2 \div load[d] > 0",
     r'~\A d \in Dock : ~Assert(load[d] > 0, "empty")',
     FULLEST('TLCModelValue(IF bell < 2 THEN "a" ELSE "b")'),
+    r"\A B \in {Busy}, S \in {Nat} : \E d \in Dock : d \in B \/ Cardinality(S) = 1",
+    r"LET RECURSIVE Go(_, _, _) Go(B, lazy, n) == IF n > 0 THEN Go(B, lazy, n - 1) "
+    r"ELSE \E d \in Dock : d \in B \/ lazy = 1 IN Go(Busy, 1 \div bell, 1)",
     r"~IsReflexive([pair \in Busy \X Busy |-> FALSE], Dock)",
 ]
 HARMLESS = [
@@ -115,6 +122,9 @@ HARMLESS = [
     "Total(Busy) = SumFunction(load)",
     RECURSION("n", "Go(S \\ {d}, n + load[d])") + " = Total(Dock)",
     RECURSION(0, r"IF load[d] = 1 THEN 1 + Go(S \ {d}, n) ELSE Go(S \ {d}, n)") + " < 4",
+    RECURSION(0, r"load[d] + Go(S \ {d}, n)").replace("S = {}", "{} = S") + " < 7",
+    r"LET Sum[S \in SUBSET Dock] == IF Cardinality(S) > 0 THEN LET d == CHOOSE d \in S : TRUE "
+    r"IN Sum[S \ {d}] + load[d] ELSE 0 IN Sum[Busy] < 7",
     r"LET Sum[S \in SUBSET Dock] == IF S # {} THEN LET d == CHOOSE d \in S : TRUE "
     r"IN Sum[S \ {d}] + load[d] ELSE 0 IN Sum[Busy] < 7",
 ]
@@ -275,6 +285,34 @@ def test_machine_code_evaluates_the_guards(test, tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(12))
+def test_walks_find_a_late_guard_before_the_search(chunk, tmp_path, monkeypatch):
+    random = Random(chunk)
+    monkeypatch.setattr("spectrace.core.checking.tla.reduction.SAMPLE_UNITS", 0)
+    monkeypatch.setattr("spectrace.core.engines.native.searching.running.PROGRESS_SECONDS", 0.0)
+    monkeypatch.setattr(searching, "FIRST_SLICE", 2)
+    monkeypatch.setattr(searching.MemorySearch, "_adapt_slice", lambda *_: None)
+    monkeypatch.setattr(lookahead, "thread_time", count().__next__)
+    monkeypatch.setattr(lookahead, "SHARE", 50)
+    raised = Mock(wraps=lookahead.GuardFailedAhead)
+    monkeypatch.setattr(lookahead, "GuardFailedAhead", raised)
+    place = {PLACES[chunk % len(PLACES)]: "Test"}
+    sizes = name_elements(random.choice(list(NAMINGS)))
+    file = write_model(tmp_path, random.choice([UNPROVED, *ORDERED[:2]]), late=5, **place)
+    assert list_sets(compare(file, "compiled", sizes=sizes)) == ["Flag"]
+    assert raised.call_count == 1
+    # Walks that find no such guard leave no trace.
+    test = random.choice([*HARMLESS[2:4], FAILING[3]])
+    file = write_model(tmp_path, test, late=5, invariant="Test")
+    native, plain = (
+        spectrace.check(file, reduce=True, engine=engine, sizes=sizes, audit=False)
+        for engine in ("compiled", "python")
+    )
+    assert summarise(native) == summarise(plain) and raised.call_count == 1
+    assert test in FAILING or native.generated_states == plain.generated_states
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(20))
 def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path, monkeypatch):
     random = Random(chunk)
@@ -360,6 +398,22 @@ def test_a_function_on_numbers_stays_a_sequence(key, verdict, engine, tmp_path):
     test = rf"\A d \in Dock, f \in Flag : d # f /\ [load EXCEPT ![{key}] = 0][d] < 3"
     result = compare(write_model(tmp_path, test), engine, sizes={"Dock": "{1, 2, 3}"})
     assert result.verdict == verdict and ("Dock" in list_sets(result)) == (verdict == "holds")
+
+
+@pytest.mark.parametrize("first", [2, 3])
+def test_the_sample_leaves_the_order_of_computed_strings(first, tmp_path):
+    """They are ordered by their first appearance, which a random walk would change."""
+    (tmp_path / "Tags.cfg").write_text("CONSTANT Kid = {a, b} INIT Init NEXT Next INVARIANT Least")
+    (tmp_path / "Tags.tla").write_text(rf"""---- MODULE Tags ----
+        EXTENDS Integers, TLC
+        CONSTANT Kid
+        VARIABLES n, holder
+        Init == n = 0 /\ holder \in Kid
+        Next == n' \in n..9 /\ holder' \in Kid
+        Tags == {{ToString(-k) : k \in {first}..n}}
+        Least == ToString(-n) \in Tags => ToString(0 * n - {first}) = CHOOSE t \in Tags : TRUE
+        ====""")
+    assert compare(tmp_path / "Tags.tla").verdict == "holds"
 
 
 def test_an_obstacle_shows_the_numbers_of_the_model(tmp_path):
@@ -493,6 +547,18 @@ def test_only_a_proved_symmetry_is_extended(tmp_path):
 def test_model_values_of_two_types(engine, tmp_path):
     sizes = {"Dock": "{d_1, d_2, d_3}", "Flag": "{f_1, f_2}"}
     assert compare(write_model(tmp_path, HARMLESS[1]), engine, sizes=sizes).distinct_states == 20
+
+
+def test_listed_orbits_have_the_same_least_state(tmp_path, monkeypatch):
+    evaluator = OpenModel(TlaOptions(write_model(tmp_path))).evaluator
+    states = reference.search(evaluator).states
+    sets = SymmetricSets(evaluator)
+    evaluator = evaluator.copy(model=sets.declare(sets.choose()))
+    forms = []
+    for share in (0, 0.4, 2):
+        monkeypatch.setattr("spectrace.core.tla.semantics.symmetry.ORBIT_SHARE", share)
+        forms.append(list(map(Canonicalizer(evaluator).key, states)))
+    assert forms[0] == forms[1] == forms[2] and len(set(forms[0])) == 20
 
 
 def test_a_large_set_is_used_in_part(tmp_path, monkeypatch):

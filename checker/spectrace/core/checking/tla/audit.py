@@ -90,7 +90,8 @@ def audit_model(
     # The test of a SYMMETRY starts the meter anew. `omit` reports what it has left unchecked.
     if inspector.model.symmetry and result.audit:
         meter.spent = 0
-        meter.limit = max(budget.units(), SYMMETRY_SHARE * units)
+        is_proved = bool(inspector.model.swaps)  # by `--reduce`, so the share alone will do
+        meter.limit = max(0 if is_proved else budget.units(), SYMMETRY_SHARE * units)
         rows = engine.search.sample(int(min(result.distinct_states, meter.limit / UNITS_PER_PAIR)))
         states = ((reference.key(path.state), path.level) for path in map(engine.decode, rows))
         audit = SymmetryAudit(inspector, meter, engine.may_differ)

@@ -81,7 +81,12 @@ class NativeModelSearch:
             limits = options.limits
             if self.end is not None:
                 limits = replace(limits, time_limit=seconds_left(self.end))
-            outcome = exploration.run(limits, options.threads, options.progress, checkpoints, spill)
+            progress = options.progress
+            if self.model.looks_ahead and limits.max_depth is None:
+                from spectrace.core.engines.native.tla.lookahead import Lookahead
+
+                progress = Lookahead(exploration, progress)
+            outcome = exploration.run(limits, options.threads, progress, checkpoints, spill)
             conclusion = self._record(outcome, exploration)
             conclusion.result.advice = describe_slowness(
                 exploration.machine, outcome.search.cpu_seconds

@@ -38,6 +38,7 @@ from spectrace.core.tla.reduction.sets import SymmetricSets
 from spectrace.core.tla.replay import Failure, Inspector, ReplayError, rehearse
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.model import Model
+from spectrace.core.tla.semantics.symmetry import GuardFailedAhead
 from spectrace.core.tla.semantics.values import State
 
 NO_SETS = "no set of model values, strings or numbers is left to permute"
@@ -123,7 +124,11 @@ class ReducedSearch:
         guarded = copy(self._opened)
         guarded.model = sets.make_guarded_model(chosen)
         guarded.evaluator = self._opened.evaluator.copy(model=guarded.model)
-        conclusion = ModelSearch(guarded, self._options, self._end).run()
+        try:
+            conclusion = ModelSearch(guarded, self._options, self._end).run()
+        except GuardFailedAhead as ahead:
+            self._give_up(sets, [sets.restore(ahead.state)], ahead.error)
+            return None
 
         if sets.adds_permutations(chosen) and (findings := _list_asymmetries(conclusion.result)):
             sets.give_up_all(sets.restore_text(findings[0]))
@@ -134,9 +139,7 @@ class ReducedSearch:
         if failure and failure.error:
             conclusion.failure = self._reproduce_error(states, failure.error)
             if conclusion.failure is None:
-                # One permutation may not show the difference, so the last state has several turns.
-                self._suspects[:0] = [(x, len(states)) for x in states[-1:] * SUSPECT_TURNS]
-                sets.give_up(failure.error)
+                self._give_up(sets, states, failure.error)
                 return None
         elif failure:
             conclusion.failure = self._restore_terms(failure, states, guarded.model)
@@ -147,6 +150,12 @@ class ReducedSearch:
             conclusion.result.reduced = True
             conclusion.symmetric_sets = tuple(map(sets.describe, chosen))
         return conclusion
+
+    def _give_up(self, sets: SymmetricSets, states: list[State], error: EvaluationError) -> None:
+        """Drops the sets whose guard has failed in the last of these states."""
+        # One permutation may not show the difference, so that state has several turns.
+        self._suspects[:0] = [(x, len(states)) for x in states[-1:] * SUSPECT_TURNS]
+        sets.give_up(error)
 
     def _reproduce_error(self, states: list[State], error: EvaluationError) -> Failure | None:
         """Returns the same error at the same point of the model without guards, or else None."""

@@ -23,6 +23,7 @@ from spectrace.core.tla.replay import Behaviour, Inspector
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Model
+from spectrace.core.tla.semantics.order import Order
 from spectrace.core.tla.semantics.values import State
 
 UNITS_PER_STEP = 5  # for building and checking a successor, which the evaluator hardly counts
@@ -40,6 +41,8 @@ class SymmetrySample:
     def __init__(self, sets: SymmetricSets, units: int) -> None:
         self._sets = sets
         self._units = units
+        # Computed strings are ordered by their first appearance, which must be that in the search.
+        self._order = Order(sets.order.list_texts())
         levels: dict[State, int] = {}
         inspector = self.make_inspector(sets.model)
         # The search will report an error.
@@ -53,7 +56,7 @@ class SymmetrySample:
         """Each with its level. They are shuffled, since a test may run out of work."""
 
     def make_inspector(self, model: Model) -> Inspector:
-        return Inspector(model, Evaluator(model, order=self._sets.order))
+        return Inspector(model, Evaluator(model, order=self._order))
 
     def screen(self) -> None:
         """Gives up sets until the guards of the remaining ones pass, and are worth their cost."""

@@ -20,7 +20,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable
-from functools import cache
+from functools import cache, cached_property
 from typing import NamedTuple
 
 from spectrace.core.tla.reduction.constants import Constants, Names
@@ -53,6 +53,7 @@ _TOTAL: dict[Kind | str, tuple[int, type]] = {
     "FiniteSets!Cardinality": (0, frozenset),
     Kind.IN: (1, frozenset),
 }
+_MAYBE_INFINITE = {"Naturals!Nat", "Integers!Int", "Sequences!Seq", Kind.STRING_SET, Kind.CALL}
 
 Use = tuple[Term | Function | None, int]
 """A term and the position of an operand, or a function for its body."""
@@ -148,8 +149,9 @@ class Flow:
         return self._operands[term][position].root
 
     def may_read_text(self, term: Term) -> bool:
-        """May the operator of a term treat a string as a sequence, as in `Len("abc")`?"""
-        return any(str in each.root.kinds for each in self._sequences.get(term, ()))
+        """May the operator of a term spell a value, or treat a string as a sequence?"""
+        has_string = any(str in each.root.kinds for each in self._sequences.get(term, ()))
+        return has_string or get_operator(term) in SPELLING
 
     def may_contain(self, term: Term, names: Names) -> bool:
         """May one of the names occur anywhere in the value of a term?"""
@@ -158,10 +160,31 @@ class Flow:
         parts = list_parts([self._types[term]])
         return any(part.scalars & names or part.kinds >= _COMPUTED_STRING for part in parts)
 
+    @cached_property
+    def _lazy_names(self) -> set[Term]:
+        """The bound names whose use may fail, whatever their types.
+
+        The error of an argument is raised only where the parameter is read. And a name may stand
+        for an infinite set, which cannot be counted, and whose filter is evaluated on demand.
+        """
+        names: set[Term] = set()
+        infinite: set[Term] = set()  # the terms that may have such a set in their values
+        for term in self._operands:  # each comes after its operands
+            if get_operator(term) in _MAYBE_INFINITE or not infinite.isdisjoint(term.operands):
+                infinite.add(term)
+            if term.kind in (Kind.CALL, Kind.LAMBDA):
+                names.update(term.data.parameters if term.kind is Kind.CALL else term.data)
+        for binder in (term for term in reversed(self._operands) if term.kind in BINDERS):
+            domain = binder.operands[0]
+            is_lazy = domain in infinite or not names.isdisjoint(domain.free)
+            if is_lazy and self.names[binder.data.data].root.parts:
+                names.add(binder.data)
+        return names
+
     def _cannot_fail(self, term: Term) -> bool:
         """Do the types show that a term has a value in every state?"""
         if term in self._constants.by_term or term.kind in (Kind.VARIABLE, Kind.BOUND):
-            return True
+            return term not in self._lazy_names
         if term not in self._operands or not all(map(self.cannot_fail, term.operands)):
             return False
         operands = [each.root for each in self._operands[term]]

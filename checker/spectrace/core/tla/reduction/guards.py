@@ -114,7 +114,7 @@ class Guards:
         def guard_conditions(formulas: tuple[Formula, ...]) -> tuple[Formula, ...]:
             return tuple(replace(each, term=self._guard(each.term)) for each in formulas)
 
-        return replace(
+        guarded = replace(
             model,
             next=model.next and self._guard_action(model.next, primed),
             actions=tuple(actions),
@@ -125,6 +125,11 @@ class Guards:
             action_constraints=guard_conditions(model.action_constraints),
             unguarded=model,
         )
+        # Computed strings are ordered by their first appearance, which a walk would change.
+        terms = walk(model.list_searched_terms())
+        computes_strings = any(term.free and self._flow.may_read_text(term) for term in terms)
+        may_fail = REQUIRE_UNMOVED in map(get_operator, walk(guarded.list_searched_terms()))
+        return replace(guarded, looks_ahead=may_fail and not computes_strings)
 
     def _guard_claim_anew(self, term: Term) -> Term:
         r"""Guards a formula that must be true, such as an invariant.

@@ -28,7 +28,7 @@ from spectrace.core.tla.reduction.constants import Constant, Constants, Names
 from spectrace.core.tla.reduction.flow import Flow
 from spectrace.core.tla.reduction.guards import Guards
 from spectrace.core.tla.reduction.numbers import MAX_NAMES, NumberNames
-from spectrace.core.tla.reduction.operators import SPELLING, find_ordered_set, get_operator
+from spectrace.core.tla.reduction.operators import find_ordered_set
 from spectrace.core.tla.replay import is_level
 from spectrace.core.tla.semantics.errors import EvaluationError, OrderMatters
 from spectrace.core.tla.semantics.evaluator import Evaluator
@@ -136,7 +136,7 @@ class SymmetricSets:
         With a CHOOSE or the like there, permutations of one state may lie at different depths.
         """
         for term in walk(filter(None, [self.model.init])):
-            reads_names = get_operator(term) in SPELLING or self._flow.may_read_text(term)
+            reads_names = self._flow.may_read_text(term)
             if self._constants.is_outside(term) and (reads_names or find_ordered_set(term)):
                 return list(filter(is_level, list_effects(self.model.list_searched_terms())))
         return []

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from spectrace.core.tla.reduction.operators import COMMUTATIVE, get_operator
-from spectrace.core.tla.semantics.terms import TRUE, Function, Kind, Term, number, walk
+from spectrace.core.tla.semantics.terms import TRUE, Function, Kind, Term, make, number, walk
 
 
 def list_harmless_choices(function: Function) -> set[Term]:
@@ -22,9 +22,11 @@ def list_harmless_choices(function: Function) -> set[Term]:
     condition, base, step = function.body.operands
     if condition.kind is Kind.NOT:
         condition, step = condition.operands[0], base
+    elif get_operator(condition) == "Naturals!>" and condition.operands[1] is number(0):
+        condition, step = make(Kind.EQUAL, *condition.operands), base
     if condition.kind is not Kind.EQUAL:
         return set()
-    rest, empty = condition.operands
+    empty, rest = sorted(condition.operands, key=lambda side: len(side.free))
     if get_operator(rest) == "FiniteSets!Cardinality" and empty is number(0):
         rest = rest.operands[0]
     elif empty.kind is not Kind.SET or empty.operands:

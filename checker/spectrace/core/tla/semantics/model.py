@@ -165,6 +165,8 @@ class Model:
     """With `--reduce`, these generate the permutations, in place of the term of `symmetry`."""
     unguarded: Model | None = None
     """If `--reduce` has added guards to the terms: the same model without them."""
+    looks_ahead: bool = False
+    """Should walks try those guards ahead of the search?"""
 
     def find_label(self, location: Location | None) -> ActionLabel | None:
         """The PlusCal label whose action contains a location."""

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Hashable
 
-from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.errors import EvaluationError, OrderMatters
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.operands import expand
 from spectrace.core.tla.semantics.printing import describe
@@ -27,6 +27,16 @@ Permutation = dict[Value, Value]
 """A permutation has entries only for the model values or strings that it moves."""
 
 _CACHE_SIZE = 500_000
+ORBIT_SHARE = 0.2  # of the permutations: for a larger orbit, trying them all is quicker
+
+
+class GuardFailedAhead(Exception):
+    """A guard of `--reduce` fails in a reachable state that the search has not yet got to."""
+
+    def __init__(self, state: State, error: OrderMatters) -> None:
+        super().__init__(error.text)
+        self.state = state
+        self.error = error
 
 
 class Canonicalizer:
@@ -38,6 +48,9 @@ class Canonicalizer:
         """The group that SYMMETRY generates, without the identity."""
         # For each permutation, a cache of the images of values.
         self._renamed: list[dict[Value, Value]] = [{} for _ in self.permutations]
+        # The generators of the symmetry of `--reduce`, until an orbit is too large to list.
+        self._swaps = _read_permutations(evaluator) if evaluator.model.swaps else []
+        self._least: dict[State, State] = {}  # for the states of the listed orbits
 
     def key(self, state: State) -> Hashable:
         """The VIEW of the least permutation of the state."""
@@ -46,6 +59,10 @@ class Canonicalizer:
         return least if view is None else (expand(self._evaluator.evaluate(view.term, least)),)
 
     def least(self, state: State) -> State:
+        if self._swaps and state not in self._least and len(self._least) < _CACHE_SIZE:
+            self._list_orbit(state)
+        if self._least and state in self._least:
+            return self._least[state]
         least = state
         for permutation, renamed in zip(self.permutations, self._renamed, strict=True):
             if len(renamed) * len(self.permutations) > _CACHE_SIZE:
@@ -53,6 +70,22 @@ class Canonicalizer:
             if self._is_less(state, least, permutation, renamed):
                 least = tuple([permute(value, permutation, renamed) for value in state])
         return least
+
+    def _list_orbit(self, state: State) -> None:
+        """Notes the least of a small orbit. Six flags have 720 permutations, but 64 states."""
+        orbit = {state}
+        pending = [state]
+        while pending:
+            if len(orbit) > ORBIT_SHARE * len(self.permutations):
+                self._swaps = []
+                return
+            last = pending.pop()
+            images = {permute(last, swap, {}) for swap in self._swaps}
+            pending += images - orbit
+            orbit |= images
+        indices = self._evaluator.model.comparison_order or range(len(state))
+        least = min(orbit, key=lambda each: [self._evaluator.order.key(each[n]) for n in indices])
+        self._least |= dict.fromkeys(orbit, least)
 
     def _is_less(
         self, state: State, least: State, permutation: Permutation, renamed: dict[Value, Value]

@@ -31,6 +31,7 @@ The modules, from values to searches:
 - machine.py: all of these for one model.
 - search.py, saving.py, run.py: the search. graph.py: its graph, for temporal properties.
 - witnesses.py: finds the predicates that no stored state satisfies. profiling.py: `--profile`.
+- lookahead.py: walks ahead of a search, to try the guards of `--reduce`.
 - sequential.py: the search that goes depth first, or gives the spec exact statistics.
 - archive.py: the values of stored states, where collections grow in each step.
 - disk.py, levels.py, serialiser.py: the search from disk in which values leave memory too.
