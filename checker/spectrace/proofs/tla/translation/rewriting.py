@@ -148,6 +148,12 @@ class Rewriter:
                 arguments = operands[1].operands if names[1:] else operands[1:]
                 body = substitute(operands[0].operands[0], dict(zip(names, arguments, strict=True)))
                 return self.rewrite(body)
+            # Apalache's variants are functions of one tag. As records, each tag has its own type.
+            case Kind.FUNCTION if term.location and term.location.definition == "Variant":
+                tags = operands[0].operands if operands[0].kind is Kind.SET else ()
+                if [tag.kind for tag in tags] == [Kind.STRING]:
+                    content = forms.body_at(term, tags[0])
+                    return make(Kind.RECORD, content, data=(tags[0].data,), location=term.location)
             case Kind.DOMAIN if operands[0].kind is Kind.FUNCTION:
                 return operands[0].operands[0]
             case Kind.IF if operands[0] in (TRUE, FALSE):
