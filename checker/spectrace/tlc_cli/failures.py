@@ -55,6 +55,7 @@ expressions at the following positions:
 ASSERT_FAILED = "The first argument of Assert evaluated to FALSE; the second argument was:\n"
 # These errors are located in a module, but TLC finds them after its parser, SANY, has passed it.
 CONFIGURATION_CODES = (errors.CONFIGURATION, errors.NO_VALUE, errors.UNSUPPORTED)
+IN_MODULES = (None, Mistake.LEXICAL, Mistake.UNKNOWN_OPERATOR, Mistake.MISSING_MODULE)
 
 FLAGS_IN_HINTS = {"--config": "-config", "--library": "-DTLA-Library", "--max-memory": "-Xmx"}
 # TLC's code and wording for the common mistakes in a configuration (the .cfg file).
@@ -251,8 +252,7 @@ def _say_failed(kind: str, formula: Formula | None, reason: str) -> str:
 
 def _explain(error: EvaluationError, printer: TracePrinter) -> str:
     if isinstance(error, AssertionFailed):
-        # Our text is "assertion failed: VALUE", and TLC shows only the value.
-        return ASSERT_FAILED + wrap_values(error.text.partition(": ")[2], printer.settings.width)
+        return ASSERT_FAILED + wrap_values(error.shown, printer.settings.width)
     return _join_hint(error.text, error.hint)
 
 
@@ -297,13 +297,9 @@ def _describe_incomplete(
 # ── what prevents a check ──
 
 
-def _get_mistake(diagnostic: Diagnostic) -> Mistake | None:
-    return diagnostic.mistake if isinstance(diagnostic, TlaDiagnostic) else None
-
-
 def is_in_module(diagnostic: Diagnostic) -> bool:
     """Would SANY report this error?"""
-    if diagnostic.code in CONFIGURATION_CODES or _get_mistake(diagnostic):
+    if diagnostic.code in CONFIGURATION_CODES or errors.get_mistake(diagnostic) not in IN_MODULES:
         return False
     name = diagnostic.source.name
     return name.endswith(".tla") or name.startswith("<")  # a source without a file
@@ -320,7 +316,7 @@ def describe_configuration(diagnostic: Diagnostic) -> Outcome:
         message = make_error(code, f"{wording.format(diagnostic.name)}\n{text}")
         return Outcome(Status.INVARIANT_ERROR if is_level else Status.CONFIGURATION, [message])
     status = Status.CONFIGURATION
-    if _get_mistake(diagnostic) is Mistake.CONFIGURATION_SYNTAX:
+    if errors.get_mistake(diagnostic) is Mistake.CONFIGURATION_SYNTAX:
         status = Status.ERROR
         text = f"TLC found an error in the configuration file at line {span.line}\n{text}"
     return Outcome(status, [make_error(Code.GENERAL, text)])

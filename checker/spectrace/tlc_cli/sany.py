@@ -17,7 +17,6 @@ from pathlib import Path
 
 from spectrace.core.base.errors import Diagnostic, SpecErrors, UsageError
 from spectrace.core.base.fast_dataclass import dataclass, field
-from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.source import Source, Span
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.base.version import __version__
@@ -43,12 +42,6 @@ BOTH_CHANGED = 4803  # reported as TRANSLATION_CHANGED
 ALGORITHM_CHANGED = 4804
 TRANSLATION_CHANGED = 4805
 WARNINGS = range(TWICE_BY_EXTENDS, TRANSLATION_CHANGED + 1)
-
-# This matches those of our syntax errors that SANY would call lexical errors.
-_LEXICAL = compile_on_use("invalid character|this (string|comment) is never closed|.* is no escape")
-# This matches a warning of the loader, "M.tla:3:1: `F` is defined both …". The groups are the file,
-# the line, the column and the message.
-_DEFINED_TWICE = compile_on_use(r"(.*):(\d+):(\d+): (.* is defined both .*)")
 
 
 @dataclass
@@ -180,12 +173,12 @@ def _report_algorithm_errors(source: Source, emit: Callable[[str], None]) -> Non
 def _list_warnings(loader: ModuleLoader) -> Iterator[Diagnostic]:
     """Yields the loader's warnings that SANY has too, with SANY's codes."""
     sources = {Path(source.name).name: source for source in loader.sources}
-    for match in filter(None, map(_DEFINED_TWICE.fullmatch, loader.warnings)):
-        source = sources[Path(match[1]).name]
-        line, column = int(match[2]), int(match[3])
+    for location, message in loader.clashes:
+        source = location.source
+        line, column = location.span.line, location.span.column
         word = re.split(r"\W", source.line(line)[column - 1 :])[0]
         code = TWICE_BY_INSTANCE if word == "INSTANCE" else TWICE_BY_EXTENDS
-        yield Diagnostic(str(code), match[4], Span(line, column, line, column + len(word)), source)
+        yield Diagnostic(str(code), message, Span(line, column, line, column + len(word)), source)
     for source in sources.values():
         yield from _check_translation(source)
 
@@ -256,7 +249,7 @@ def _render_syntax_error(error: Diagnostic) -> list[str]:
     fatal = ["", f"Fatal errors while parsing TLA+ spec in file {module}.tla", ""]
     if error.code == errors.UNKNOWN_MODULE:
         return [*fatal, *_render_list("*** Errors", [error])]
-    if _LEXICAL.match(error.message):
+    if errors.get_mistake(error) is errors.Mistake.LEXICAL:
         lines = [f"Lexical error {place}.  {error.message} {hint}"]
     else:
         lines = ["***Parse Error***", f"{error.message} {place} {hint}"]
@@ -274,9 +267,10 @@ def _render_list(title: str, diagnostics: Sequence[Diagnostic]) -> list[str]:
 
 def _reword(diagnostic: Diagnostic) -> str:
     """SANY's words for the errors that scripts look for."""
-    if match := re.fullmatch("unknown name `(.*)`", diagnostic.message):
-        return f"Unknown operator: `{match[1]}'."
-    if match := re.fullmatch("cannot find the module (.*)", diagnostic.message):
-        importer = name_module(diagnostic.source)
-        return f"Cannot find source file for module {match[1]} imported in module {importer}."
+    match diagnostic:
+        case errors.TlaDiagnostic(mistake=errors.Mistake.UNKNOWN_OPERATOR, name=name):
+            return f"Unknown operator: `{name}'."
+        case errors.TlaDiagnostic(mistake=errors.Mistake.MISSING_MODULE, name=name):
+            importer = name_module(diagnostic.source)
+            return f"Cannot find source file for module {name} imported in module {importer}."
     return diagnostic.message

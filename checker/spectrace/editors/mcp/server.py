@@ -111,7 +111,7 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
         if len(lines) > MAX_LINES:
             lines[MAX_LINES:] = [f"… {len(lines) - MAX_LINES} lines left out"]
         text = "\n".join(lines)
-        if code not in RESULT_CODES or text.startswith("error:"):
+        if code not in RESULT_CODES or not output:
             return cast(str, error_result(text, {"result": text}))
         return text
 

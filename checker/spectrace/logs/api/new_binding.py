@@ -21,7 +21,7 @@ from spectrace.logs.api.languages import ChosenSpec, Model, choose_spec
 from spectrace.logs.diagnosis.diagnose import diagnose
 from spectrace.logs.events.binding import parse_binding
 from spectrace.logs.files.lines import Log, MemoryLog
-from spectrace.logs.spec.template import make_template
+from spectrace.logs.spec.template import NO_IDENTITIES, NO_PARAMETER, make_template
 from spectrace.logs.validation.account import list_not_checked
 
 TRIAL_LINES = 10_000
@@ -104,9 +104,9 @@ def _find_placeholders(text: str, output: str) -> list[str]:
         place = f"{output}:{number}"
         if line.startswith("["):
             section = line
-        elif line.endswith("# ? how many; or their names"):
+        elif line.endswith(NO_IDENTITIES):
             items.append(f"{place}: no field gives the identities of {line.split()[0]}")
-        elif line.endswith("# ? the log does not say it"):
+        elif line.endswith(NO_PARAMETER):
             items.append(f"{place}: the log does not give the parameter {line.split()[0]}")
         elif match := PLACEHOLDER.fullmatch(line):
             name = match[1].strip('"')

@@ -70,6 +70,9 @@ from spectrace.logs.guessing.sections import (
 )
 
 RESTART_EVENT = re.compile(r"restart|recover|reboot", re.I)
+# These comments mark the lines that the user has to edit.
+NO_PARAMETER = "# ? the log does not say it"
+NO_IDENTITIES = "# ? how many; or their names"
 DEFAULT_NUMBER = 100  # a value for parameters that the log does not give
 
 
@@ -121,7 +124,7 @@ def _sizes(stats: FieldStatistics, model: Model | None) -> list[str]:
         if most and isinstance(param.type, types.Int):
             out.append(f'{name} = {{ max = "{most}", plus = 1 }}  # ?')
         else:
-            needed = f"{name} = {_some_value(param.type)}  # ? the log does not say it"
+            needed = f"{name} = {_some_value(param.type)}  {NO_PARAMETER}"
             out.append(needed if param.default is None else f"# {name} = …")
     # [names] gets a name for the node of a line. With several kinds of process (`kinds`), each has
     # its own name, which is null in the lines of the others. Otherwise there is only `self`, which
@@ -162,7 +165,7 @@ def _sort_size(sort: str, stats: FieldStatistics, model: Model) -> str:
         fields = [] if stats.kinds[similar]["object"] else [similar]
     fields = list(dict.fromkeys(fields))
     if not fields:
-        return f"{sort} = 1  # ? how many; or their names"
+        return f"{sort} = 1  {NO_IDENTITIES}"
     return f"{sort} = {{ from = {json_text(fields if len(fields) > 1 else fields[0])} }}  # ?"
 
 

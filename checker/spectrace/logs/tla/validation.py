@@ -90,6 +90,10 @@ class TlaValidation(Validation):
         if binding.instance and not options.config:
             options = replace(options, config=Path(binding.instance))
         self.sizes = binding.sizes | find_sizes(binding, logs, self.reader)
+        for name, size in self.sizes.items():
+            if name not in options.constants and not _is_constant(size):
+                what = f"`{name}` of [sizes] should consist of whole numbers, names and lists"
+                raise binding.error(what, name)
         try:
             opened = self._open(options)
         except UsageError as error:
@@ -97,7 +101,7 @@ class TlaValidation(Validation):
             given = [x for x in self.sizes if x not in options.constants]
             given += filter(None, [binding.instance])
             near = next((x for x in given if re.search(rf"\b{re.escape(x)}\b", error.text)), None)
-            if near is None or error.text.startswith(binding.file):
+            if near is None:
                 raise
             raise binding.error(error.text, near, error.hint) from None
         opened.check_assumptions()
@@ -135,12 +139,7 @@ class TlaValidation(Validation):
         configuration, the size `["a", "b"]` becomes `Node = {a, b}`.
         """
         sizes = {name: size for name, size in self.sizes.items() if name not in options.constants}
-        texts = {}
-        for name, size in sizes.items():
-            if not _is_constant(size):
-                what = f"`{name}` of [sizes] should consist of whole numbers, names and lists"
-                raise self.binding.error(what, name)
-            texts[name] = size if isinstance(size, str) else format_constant(size)
+        texts = {name: x if isinstance(x, str) else format_constant(x) for name, x in sizes.items()}
         opened = OpenModel(replace(options, constants={**texts, **options.constants}))
         model = opened.model
         # This is the text of the second source, the configuration, or of the module if it is alone.

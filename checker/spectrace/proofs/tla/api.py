@@ -59,7 +59,7 @@ from spectrace.core.interface.runtime import (
     seconds_left,
 )
 from spectrace.core.interface.search import Result, Trace, Verdict
-from spectrace.core.interface.spec import Instance, bind
+from spectrace.core.interface.spec import InitialOverflowError, Instance, NoInitialValue, bind
 from spectrace.core.interface.tla import (
     EvaluationError,
     Inspector,
@@ -257,7 +257,8 @@ class Attempt:
                 options = replace(options, spec=SizeChooser(given, True).narrow(given).model)
             translated = prover(options, self._report if request.progress else None)
         except BindError as error:
-            reason = "an initial value may be undefined" if "initial" in error.text else error.text
+            is_initial = isinstance(error, NoInitialValue | InitialOverflowError)
+            reason = "an initial value may be undefined" if is_initial else error.text
             reason += f" ({error.hint.replace('`assume`', 'ASSUME')})" if error.hint else ""
             raise Untranslatable(restore(reason), self.translation.locate(error.span)) from None
         except EncodingTimeout:

@@ -286,7 +286,7 @@ class _Comparison:
             self.is_claimed = False
             # If assumptions are part of the translation's initial condition, it may rightly have no
             # initial state with these constants.
-            if "lemma ASSUME" in translation.text:
+            if translation.assumes_initially:
                 return []
         evaluator = self.tla.evaluator
         # The values that the evaluator gives to the frozen constants, and to each constant CHOOSE.

@@ -10,6 +10,8 @@ from spectrace.core.spec.language.names import Footprint, Process
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.types import Set, Type, Unknown
 
+LET_NAME = "the name"  # the `what` of a name that `let` binds
+
 
 @dataclass
 class LocalName:

@@ -30,6 +30,9 @@ class Mistake(Enum):
     NOT_DEFINED = auto()
     INVARIANT_LEVEL = auto()
     ACTION_AS_FORMULA = auto()
+    LEXICAL = auto()
+    UNKNOWN_OPERATOR = auto()
+    MISSING_MODULE = auto()
 
 
 @strict_dataclass(frozen=True)
@@ -37,6 +40,10 @@ class TlaDiagnostic(Diagnostic):
     mistake: Mistake | None = None
     name: str = ""
     """The name in the spec that the mistake is about."""
+
+
+def get_mistake(diagnostic: Diagnostic) -> Mistake | None:
+    return diagnostic.mistake if isinstance(diagnostic, TlaDiagnostic) else None
 
 
 def error(
@@ -49,6 +56,10 @@ def error(
 ) -> SpecErrors:
     place = location.span, location.source
     return SpecErrors([TlaDiagnostic(code, message, *place, hint=hint, mistake=mistake, name=name)])
+
+
+def lexical_error(message: str, location: Location, hint: str) -> SpecErrors:
+    return error(SYNTAX, message, location, hint, Mistake.LEXICAL)
 
 
 def too_deep(location: Location, message: str = "this is nested too deeply") -> SpecErrors:

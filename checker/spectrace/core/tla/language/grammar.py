@@ -108,11 +108,13 @@ def _disguise(token: re.Match[bytes]) -> bytes:
     return b"x" * len(token[0])
 
 
-def _report(code: Code, token: re.Match[str], message: str, hint: str) -> SpecErrors:
+def _report(
+    code: Code, token: re.Match[str], message: str, hint: str, mistake: errors.Mistake | None = None
+) -> SpecErrors:
     row = code.text.count("\n", 0, token.start()) + 1
     column = token.start() - code.text.rfind("\n", 0, token.start())
     span = Span(row, column, row, column + len(token[0]))
-    return errors.error(errors.SYNTAX, message, Location(code.source, span), hint)
+    return errors.error(errors.SYNTAX, message, Location(code.source, span), hint, mistake)
 
 
 def _find_invalid_character(code: Code) -> SpecErrors | None:
@@ -126,7 +128,8 @@ def _find_invalid_character(code: Code) -> SpecErrors | None:
         hint = "outside of comments and strings, write ASCII or the mathematical symbols of TLA+"
         if character == "\ufffd":
             hint = "save the file as UTF-8"
-        return _report(code, token, f"invalid character U+{ord(character):04X} ({name})", hint)
+        message = f"invalid character U+{ord(character):04X} ({name})"
+        return _report(code, token, message, hint, errors.Mistake.LEXICAL)
     return None
 
 
@@ -135,7 +138,8 @@ def _find_unmatched_bracket(code: Code) -> SpecErrors | None:
     report = partial(_report, code)
     for token in _BRACKET.finditer(code.text):
         if token[0] == '"':
-            return report(token, "this string is never closed", 'end it with `"` in the same line')
+            hint = 'end it with `"` in the same line'
+            return report(token, "this string is never closed", hint, errors.Mistake.LEXICAL)
         if token[0] in _BRACKETS:
             opened.append(token)
         elif token[0] in _BRACKETS.values():

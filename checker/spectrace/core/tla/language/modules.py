@@ -27,6 +27,7 @@ from spectrace.core.tla.language.parse import parse_module
 from spectrace.core.tla.language.resolve import Resolver
 from spectrace.core.tla.language.syntax import Module, Reference, Symbol
 from spectrace.core.tla.semantics import builtins
+from spectrace.core.tla.semantics.terms import Location
 
 # These are built in even if the user has a copy: their files define numbers in terms that no model
 # checker evaluates.
@@ -66,13 +67,19 @@ class ModuleLoader:
         self.sources: list[Source] = []
         self.warnings: list[str] = []
         self.omissions: list[NotChecked] = []
+        self.clashes: list[tuple[Location, str]] = []
         self.levels = LevelChecker()
         self._open: list[str] = []  # the modules that are being resolved, to detect a cycle
         self._natives: dict[str, Symbol] = {}  # by `Builtin.key`
         self._definitions: dict[str, dict[str, Symbol]] = {}  # from Definitions.tla, by module
 
-    def omit(self, entry: NotChecked) -> None:
-        """Records something that will not be checked, for the report and as a warning."""
+    def omit(self, entry: NotChecked, clash: Location | None = None) -> None:
+        """Records something that will not be checked, for the report and as a warning.
+
+        clash: where a name is imported a second time, if that is the cause.
+        """
+        if clash:
+            self.clashes.append((clash, entry.reason))
         self.omissions.append(entry)
         self.warnings.append(entry.warning)
 
@@ -105,7 +112,8 @@ class ModuleLoader:
         if suggestion := suggest_name(name, [*known, *sorted(builtins.MODULES), *WRITTEN_MODULES]):
             hint = f"{suggestion} Otherwise, {hint}"
         message = f"cannot find the module {name}"
-        raise errors.error(errors.UNKNOWN_MODULE, message, reference.location, hint)
+        mistake = errors.Mistake.MISSING_MODULE
+        raise errors.error(errors.UNKNOWN_MODULE, message, reference.location, hint, mistake, name)
 
     def find_definition(self, builtin: builtins.Builtin) -> Symbol | None:
         """The definition in Definitions.tla of a built-in operator, if it has one."""

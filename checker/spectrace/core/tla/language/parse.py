@@ -248,7 +248,7 @@ class _Reader:
             if escape not in _ESCAPES:
                 message = f"`\\{escape}` is no escape sequence"
                 hint = "a backslash is written `\\\\`"
-                raise errors.error(errors.SYNTAX, message, self.locate(node), hint)
+                raise errors.lexical_error(message, self.locate(node), hint)
         return syntax.Literal(self.locate(node), string(unescape(self.text_of(node))))
 
     def read_parentheses(self, node: Node) -> Expression:

@@ -83,7 +83,7 @@ class Resolver:
         self,
         module: Module,
         find_module: Callable[[Reference], Module],
-        omit: Callable[[NotChecked], None] = lambda _: None,
+        omit: Callable[[NotChecked, Location], None] = lambda *_: None,
         natives: dict[str, Symbol] | None = None,
     ) -> None:
         self.module = module
@@ -212,7 +212,7 @@ class Resolver:
                 raise errors.error(errors.DECLARED_TWICE, message, location, "rename one")
             reason = f"{message}; the first is used"
             entry = (Unchecked.CONFIGURATION, symbol.name, reason, "rename one", location.place)
-            self.omit(NotChecked(*entry, warning=f"{location}: {reason}"))
+            self.omit(NotChecked(*entry, warning=f"{location}: {reason}"), location)
         if not is_local:
             self.module.exports[symbol.name] = known
 
@@ -465,8 +465,9 @@ class Resolver:
             hint = f"add {providers[0]} to EXTENDS"
         else:
             hint = suggest_name(name, self.scope) or "define it, or declare it as a CONSTANT"
+        mistake = errors.Mistake.UNKNOWN_OPERATOR
         return errors.error(
-            errors.UNKNOWN_NAME, f"unknown name `{shown}`", reference.location, hint
+            errors.UNKNOWN_NAME, f"unknown name `{shown}`", reference.location, hint, mistake, shown
         )
 
 

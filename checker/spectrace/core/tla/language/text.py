@@ -95,7 +95,7 @@ def skip_comment(source: Source, start: int) -> int:
             return mark.end()
     location = locate_offset(source, start, start + 2)
     hint = "comments nest, so each `(*` inside needs its own `*)`"
-    raise errors.error(errors.SYNTAX, "this comment is never closed", location, hint)
+    raise errors.lexical_error("this comment is never closed", location, hint)
 
 
 def find_module(source: Source, name: str) -> int | None:

@@ -62,6 +62,8 @@ class AssertionFailed(EvaluationError):
     """The condition of an `Assert` is false."""
 
     kind = "assertion"
+    shown = ""
+    """The second argument of the `Assert`, as text."""
 
 
 class OrderMatters(EvaluationError):

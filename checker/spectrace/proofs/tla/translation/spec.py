@@ -315,6 +315,7 @@ class Translation:
                 self._add(f"lemma {self._name('ASSUME')}: {text}", formula.location)
             else:
                 self._add(f"assume {text}", formula.location)
+        self.assumes_initially = bool(conditions)
         return init + conditions
 
     def _constrain(self, paths: list[Path]) -> list[Path]:

@@ -32,7 +32,7 @@ from spectrace.core.spec.language.rules.lookup import (
 from spectrace.core.spec.language.rules.operators import report_bare_element, resolve_overload
 from spectrace.core.spec.language.rules.options import find_present, unwrap_if_present
 from spectrace.core.spec.language.rules.quantifiers import check_elements
-from spectrace.core.spec.language.scope import element
+from spectrace.core.spec.language.scope import LET_NAME, element
 from spectrace.core.spec.language.wording import a_kind, describe_fields, kind_of, pluralize
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.operators.table import TRUE
@@ -131,7 +131,7 @@ class Statements:
                 self._assign(stmt, out)
             case s.Let():
                 value = self.infer.expr(stmt.value)
-                local = self.infer.declare(stmt.name, value.type, "the name")
+                local = self.infer.declare(stmt.name, value.type, LET_NAME)
                 out.append(ir.LetStmt(local.name, value, span=stmt.span))
             case s.Choose():
                 self._choose(stmt, out)

@@ -24,7 +24,7 @@ from spectrace.core.spec.language.hints import unwrap_hint, with_fix
 from spectrace.core.spec.language.names import Names
 from spectrace.core.spec.language.rules.coercion import retype, retype_empty
 from spectrace.core.spec.language.rules.options import as_written, find_present
-from spectrace.core.spec.language.scope import LocalName, Scope
+from spectrace.core.spec.language.scope import LET_NAME, LocalName, Scope
 from spectrace.core.spec.language.typenames import TypeReader
 from spectrace.core.spec.language.uses import NOWHERE, Bound
 from spectrace.core.spec.language.wording import KIND, describe, fits, has_int, value_of_type
@@ -199,9 +199,8 @@ class TypeChecker(ABC):
     def _check_shadowing(self, name: s.Ident, what: str) -> None:
         # A lemma file, which adds to a spec from outside, may shadow the spec's names, with one
         # exception. Its statements are appended to a step, and a `steps` block then assigns the
-        # next label, an enum member, to its program counter. A `let` (whose `what` is "the name")
-        # must not capture that label.
-        is_label = what == "the name" and name.name in self.names.members
+        # next label, an enum member, to its program counter. A `let` must not capture that label.
+        is_label = what == LET_NAME and name.name in self.names.members
         if self.report.source.lemma_file_of(name.span.line) and not is_label:
             return
         hidden = None

@@ -96,7 +96,10 @@ def print_true(context: Context, output: Value) -> Value:
 @define("TLC!Assert")
 def assert_true(context: Context, condition: Value, message: Value) -> Value:
     if condition is not TRUE:
-        raise AssertionFailed(f"assertion failed: {show(message, context.order)}")
+        shown = show(message, context.order)
+        error = AssertionFailed(f"assertion failed: {shown}")
+        error.shown = shown
+        raise error
     return TRUE
 
 
