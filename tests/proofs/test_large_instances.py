@@ -16,8 +16,12 @@ from spectrace.core.interface.runtime import perf_counter
 from spectrace.core.interface.search import with_unlimited_capacities
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.ir import ErrorKind
+from spectrace.proofs import api, large_instance
+from spectrace.proofs.smt.induction import Induction
 from spectrace.proofs.smt.terms import TooLarge
-from spectrace.proofs.smt.unbounded.fixed.unrolling import check_fixed
+from spectrace.proofs.smt.unbounded.fixed.cti import find_large_cti
+from spectrace.proofs.smt.unbounded.fixed.unrolling import Unrolling, check_fixed
+from spectrace.proofs.smt.unbounded.small import translate_query
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
 DEPOT = """protocol depot
@@ -85,8 +89,7 @@ def test_induction_uses_the_sizes_and_lists_deadlocks():
 @pytest.mark.slow
 @pytest.mark.parametrize("amounts", ["1..900000", "Nat"])
 def test_a_counterexample_with_large_numbers_is_replayed_in_tla(tmp_path, amounts):
-    (tmp_path / "Meter.tla").write_text(METER.replace("AMOUNTS", amounts))
-    (tmp_path / "Meter.cfg").write_text("INIT Init NEXT Next INVARIANT Cheap")
+    write_module(tmp_path, METER.replace("AMOUNTS", amounts), "Cheap")
     result = spectrace.prove(tmp_path / "Meter.tla", method="bmc")
     assert (result.verdict, len(result.trace)) == ("violated", 3)
     short = spectrace.prove(tmp_path / "Meter.tla", method="bmc", depth=2)
@@ -98,6 +101,135 @@ def test_a_replay_gives_up_on_a_quantifier_over_billions():
     model = load(DEPOT + "invariant Even: forall t: Truck, k: Weight. load[t] != 2 * k + 1\n")
     result = spectrace.prove(model, sizes={"room": 2_000_000_000}, method="bmc", audit=False)
     assert "up to 0 steps; the solver's longer one is too large to replay" in str(result)
+
+
+WALLET = r"""---- MODULE Wallet ----
+EXTENDS Integers
+VARIABLES held, paid
+Init == held = 0 /\ paid = 0
+Next == \E n \in Nat : n < 2^128 /\ held' = (held + n) % 2^128 /\ paid' = paid + n
+Exact == paid > 18446744073709551616 => held + 1 = paid + 1
+====
+"""
+
+
+def write_module(folder, text, invariant):
+    path = folder / f"{text.split()[2]}.tla"
+    path.write_text(text)
+    path.with_suffix(".cfg").write_text(f"INIT Init NEXT Next INVARIANT {invariant}")
+    return path
+
+
+@pytest.mark.slow
+def test_only_proofs_take_numbers_beyond_those_of_tlc(tmp_path):
+    path = write_module(tmp_path, WALLET, "Exact")
+    result = spectrace.prove(path, method="bmc")
+    assert (result.verdict, len(result.trace)) == ("violated", 2)
+    assert "held + 1 = paid + 1 is false" in str(result)
+    assert "up to 1 step" in str(spectrace.prove(path, method="bmc", depth=1))
+    with pytest.raises(spectrace.SpecErrors, match="too large"):
+        spectrace.check(path)
+
+
+POST = r"""---- MODULE Post ----
+EXTENDS Integers, Variants
+VARIABLE box
+Init == box = {}
+Order == \E n \in 1..3 : box' = box \cup {Variant("Order", [count |-> n])}
+Bill == \E m \in VariantFilter("Order", box) : box' = box \cup {Variant("Bill", m.count)}
+Next == Order \/ Bill
+Ordered == \A n \in VariantFilter("Bill", box) : Variant("Order", [count |-> n]) \in box
+Tagged == \A m \in box : VariantTag(m) = "Order" \/ VariantGetOrElse("Bill", m, 0) < 3
+====
+"""
+
+
+@pytest.mark.slow
+def test_each_variant_has_its_own_content(tmp_path):
+    assert spectrace.prove(write_module(tmp_path, POST, "Ordered"), jobs=1).verdict == "holds"
+    result = spectrace.prove(write_module(tmp_path, POST, "Tagged"), method="bmc")
+    assert (result.verdict, len(result.trace)) == ("violated", 2)
+
+
+QUOTES = """protocol quotes
+param most: int
+param cap: int
+type Price = 0..most
+var offers: set[Price] = {}
+var paid: Price = 0
+action Offer(price: Price)
+    require price <= cap
+    offers += {price}
+action Accept
+    choose price in offers
+    paid := price
+invariant Capped: paid == 0 or paid <= cap
+instance large: most = 900000, cap = 700000
+"""
+
+
+@pytest.fixture
+def short_search(monkeypatch):
+    monkeypatch.setattr(large_instance, "DEFAULT_DEPTH", 2)
+
+
+@pytest.mark.slow
+def test_a_missing_lemma_is_shown_and_found(short_search):
+    result = spectrace.prove(load(QUOTES), jobs=1)
+    assert result.verdict == "not_inductive" and not result.internal_errors
+    (price,) = result.proof.cti.trace.initial["offers"]
+    assert 700000 < price <= 900000
+    assert "--find-lemmas" in str(result)
+    result = spectrace.prove(load(QUOTES), jobs=1, find_lemmas=True)
+    assert result.verdict == "holds" and result.lemma_search.lemmas
+    assert not result.data()["unbounded"]
+
+
+@pytest.mark.long
+def test_a_violation_at_the_sizes_of_the_lemma_search_is_no_counterexample(short_search):
+    result = spectrace.prove(load(QUOTES + "invariant Large: most > 9\n"), jobs=1, find_lemmas=True)
+    assert result.verdict == "not_inductive"
+    assert "a property is violated at" in str(result)
+
+
+@pytest.mark.slow
+def test_a_counterexample_to_induction_is_replayed_in_tla(tmp_path, short_search):
+    text = METER.replace("AMOUNTS", "1..900000").replace("# 1000001", ">= 0")
+    result = spectrace.prove(write_module(tmp_path, text, "Cheap"), jobs=1)
+    assert result.verdict == "not_inductive" and "Bill" in str(result)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("terms", "is_checked"), [(10, False), (10_000, True)])
+def test_the_number_of_terms_decides_whether_deadlock_is_checked(monkeypatch, terms, is_checked):
+    monkeypatch.setattr(api, "MAX_TERMS", terms)
+    monkeypatch.setattr(api, "count_terms", lambda _: terms + 1)
+    model = load(DEPOT + "invariant Fits: forall t: Truck. load[t] <= room\n")
+    result = spectrace.prove(model, sizes={"room": 3}, jobs=1, audit=False)
+    assert (result.verdict, result.data()["deadlock_checked"]) == ("holds", is_checked)
+
+
+def compare_with_induction(text, size):
+    """Returns whether a counterexample to induction is found, which must be one for Booleans."""
+    model = load(text)
+    instance = spectrace.bind(model, sizes=dict.fromkeys(model.sorts, size))
+    unrolling = Unrolling(with_unlimited_capacities(instance), perf_counter() + 10)
+    found = find_large_cti(unrolling, unrolling.encoding.plan.rest(frozenset()))
+    if found:
+        query = translate_query(found[0], unrolling.encoding.steps, instance)
+        assert Induction(instance, deadlock=False).ask(query).status == "refuted", text
+    return bool(found)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(12))
+def test_random_counterexamples_agree_with_the_boolean_encoding(chunk):
+    found = 0
+    for text in (write_message_spec(chunk), write(chunk).text, write_sized(chunk).text):
+        with suppress(spectrace.SpecErrors, spectrace.BindError, NotEncodable, TooLarge):
+            found += compare_with_induction(text, 1 + chunk % 2)
+    print("FOUND", found)
+    assert found or chunk
 
 
 def compare_with_search(text, size):

@@ -260,6 +260,8 @@ def _find_initial_error(proof: Proof) -> None:
     """Raises any error of an initial value in the given instance or in a small one."""
     given = proof.instance
     _check_initial_values(given, proof.settings)
+    if proof.settings.fixes_sizes:
+        return
     for small in islice(small_instances(given.model, given), START_INSTANCES):
         try:
             _check_initial_values(small, proof.settings)

@@ -49,6 +49,7 @@ from spectrace.core.interface.runtime import (
     Limits,
     Progress,
     TimeLimitExceeded,
+    WorkLimitExceeded,
     cap_timeout,
     enforce_deadline,
     enforce_limits,
@@ -62,7 +63,6 @@ from spectrace.core.interface.search import (
     Verdict,
     capacities_of,
     explore_with_widening,
-    with_unlimited_capacities,
 )
 from spectrace.core.interface.spec import Instance, Model, SpecReport, types
 from spectrace.proofs.confirmation import require_cvc5
@@ -77,17 +77,20 @@ from spectrace.proofs.options import (
 from spectrace.proofs.result import Bounded, Inductive
 from spectrace.proofs.smt.interrupts import interrupting_solvers
 from spectrace.proofs.smt.lock import using_z3
-from spectrace.proofs.trial_sizes import with_trial_capacities
+from spectrace.proofs.trial_sizes import count_terms, with_trial_capacities, with_wide_numbers
 
 if TYPE_CHECKING:
     from spectrace.proofs.audit import Claim, ProofAudit
     from spectrace.proofs.epr_report import EprReport
-    from spectrace.proofs.proof import Settings
+    from spectrace.proofs.lemmas.find import FoundLemmas
+    from spectrace.proofs.proof import Proof, Settings
     from spectrace.proofs.tla.result import TlaProof
 
 # With --unbounded: tried in turn for sorts and parameters that have no value.
 FALLBACK_SIZES = (2, 1, 3, 0)
-FINITE_SECONDS = 4.0  # for a first try of the Boolean encoding, if it is probably too slow
+# With more terms than this, both by an estimate from the properties and when they are built, the
+# Boolean encoding is slower than that for any size.
+MAX_TERMS = 50_000
 CANNOT_REPRESENT = "the solver cannot represent this instance"
 
 
@@ -310,7 +313,7 @@ def _check_bounded(
     except TooLarge as error:
         from spectrace.proofs.smt.unbounded.fixed.unrolling import check_fixed, report_fixed
 
-        instance = with_unlimited_capacities(instance)
+        instance = with_wide_numbers(instance)
         with _refusing_as(error):
             result = check_fixed(instance, options.depth, end, progress)
         return Bounded(options, report_fixed(instance, result), is_general=True)
@@ -352,49 +355,44 @@ def _prove_instance(
     options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
 ) -> Inductive:
     """Proves one instance, with the encoding for any size if the Boolean one is too large."""
-    from spectrace.proofs.large_instance import FixedSizeAttempt, has_large_properties
     from spectrace.proofs.smt.terms import TooLarge
     from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
     @cache
     def prove_generally() -> Inductive:
-        settings = replace(settings_of(options), fixes_sizes=True)
-        return Inductive(options, FixedSizeAttempt(instance, settings).finish(settings.end))
+        from spectrace.proofs.large_instance import prove_large
 
-    if options.method != "induction" or options.find_lemmas:
+        run = partial(prove_large, instance, settings_of(options), options.find_lemmas)
+        return _keep_lemmas(options, instance, run)
+
+    if options.method != "induction":
         return _prove_finite(options, instance, progress)
     try:
-        if has_large_properties(instance):
-            if result := _try_finite(options, instance):
-                return result
+        if sum(count_terms(prop.expr) for prop in instance.properties) > MAX_TERMS:
+            with suppress(WorkLimitExceeded):
+                return _prove_finite(options, instance, progress, MAX_TERMS)
             with suppress(NotEncodable):
-                result = prove_generally()
-                if result.verdict is not Verdict.UNKNOWN or result.proof.stopped:
-                    return result
+                if not _may_need_booleans(prove_generally().proof, instance):
+                    return prove_generally()
         return _prove_finite(options, instance, progress)
     except TooLarge as error:
         with _refusing_as(error):
             return prove_generally()
 
 
-def _try_finite(options: ProveArguments, instance: Instance) -> Inductive | None:
-    """Returns the result of the Boolean encoding, which covers deadlocks, if it is quick."""
-    from spectrace.proofs.induction import EncodingTimeout
-
-    seconds = min(FINITE_SECONDS, (options.time_limit or inf) / 4)
-    with suppress(EncodingTimeout, TimeLimitExceeded):
-        result = _prove_finite(
-            replace(options, started=perf_counter(), time_limit=seconds), instance, None
-        )
-        if result.proof.interrupted or not result.proof.stopped:
-            return replace(result, options=options)
-        if result.proof.status("refuted"):  # its counterexample needs more time
-            return _prove_finite(options, instance, None)
-    return None
+def _may_need_booleans(proof: Proof, instance: Instance) -> bool:
+    """Could the Boolean encoding succeed, where that for any size has given this proof?"""
+    if proof.verdict is Verdict.NOT_INDUCTIVE:  # its state may be beyond the real capacities
+        measured, is_confirmed = with_trial_capacities(instance)
+        return is_confirmed and bool(capacities_of(measured))
+    return proof.verdict is Verdict.UNKNOWN and not proof.stopped
 
 
 def _prove_finite(
-    options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
+    options: ProveArguments,
+    instance: Instance,
+    progress: Callable[[Progress], None] | None,
+    max_terms: int | None = None,
 ) -> Inductive:
     """Proves one instance by induction, with capacities from a trial search.
 
@@ -403,14 +401,14 @@ def _prove_finite(
     """
     from spectrace.proofs import induction
 
-    settings = settings_of(options)
+    settings = replace(settings_of(options), max_terms=max_terms)
     with induction.encoding_in_time(settings):
         instance, capacities_confirmed = with_trial_capacities(instance)
         if not capacities_confirmed:
             timeout = cap_timeout(options.end, options.timeout)
             instance = induction.widen_for_initial_values(instance, timeout)
     if options.find_lemmas:
-        result = _prove_with_lemma_search(options, instance, progress)
+        result = _prove_with_lemma_search(options, instance, settings, progress)
     else:
         result = Inductive(options, induction.prove(instance, settings))
     if (
@@ -429,7 +427,7 @@ def _prove_any_size(
     from spectrace.proofs.any_size import prove_any, search_unencoded
 
     if options.find_lemmas:
-        result = _prove_with_lemma_search(options, instance, progress)
+        result = _prove_with_lemma_search(options, instance, settings_of(options), progress)
     else:
         result = Inductive(options, prove_any(instance, settings_of(options)))
     if result.verdict is Verdict.HOLDS:
@@ -440,13 +438,25 @@ def _prove_any_size(
 
 
 def _prove_with_lemma_search(
-    options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
+    options: ProveArguments,
+    instance: Instance,
+    settings: Settings,
+    progress: Callable[[Progress], None] | None,
 ) -> Inductive:
-    from spectrace.proofs.lemmas import saving
     from spectrace.proofs.lemmas.find import prove_with_search
 
+    run = partial(prove_with_search, instance, settings, options.unbounded, progress)
+    return _keep_lemmas(options, instance, run)
+
+
+def _keep_lemmas(
+    options: ProveArguments, instance: Instance, run: Callable[[], tuple[Proof, FoundLemmas | None]]
+) -> Inductive:
+    """Runs a proof, and with --write stores the lemmas that it finds."""
+    from spectrace.proofs.lemmas import saving
+
     destination = saving.find_destination(instance.model.source) if options.write else None
-    proof, search = prove_with_search(instance, settings_of(options), options.unbounded, progress)
+    proof, search = run()
     if destination and search and search.lemmas and search.can_be_written and search.are_proved:
         if search.needs_lemma_file:
             destination = destination.with_suffix(".lemmas")

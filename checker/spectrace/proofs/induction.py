@@ -17,7 +17,7 @@ property holds only if all its queries are proved.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, field, replace
 from functools import partial
 
@@ -25,6 +25,7 @@ from spectrace.core.interface.errors import StopCause, UnsupportedError
 from spectrace.core.interface.runtime import (
     Limits,
     MemoryLimitExceeded,
+    Meter,
     TimeLimitExceeded,
     cap_timeout,
     enforce_deadline,
@@ -126,7 +127,9 @@ class Attempt:
     # stages of the proof of an instance; UnboundedAttempt overrides them
 
     def encode(self) -> None:
-        self.induction = Induction(self.instance, self.settings.k, self.settings.deadlock)
+        limit = self.settings.max_terms
+        with Meter(limit).running() if limit else nullcontext():
+            self.induction = Induction(self.instance, self.settings.k, self.settings.deadlock)
         self.proof = Proof(
             self.instance,
             self.settings,

@@ -2,36 +2,39 @@
 
 The sizes of the instance become assumptions, so this is never harder than a proof for all sizes.
 Like that, it does not cover deadlocks or the capacity of the network, which the report lists. If it
-fails, a short bounded check looks for a real counterexample.
+fails, it looks for a counterexample to induction, and a short bounded check for a real one.
 """
 
 from __future__ import annotations
 
 from contextlib import suppress
+from dataclasses import replace
 
-from spectrace.core.interface.runtime import perf_counter, seconds_left
-from spectrace.core.interface.search import with_unlimited_capacities
-from spectrace.core.interface.spec import Instance, ir, max_elements, parts
+from spectrace.core.interface.errors import StopCause
+from spectrace.core.interface.runtime import perf_counter, suspend_limits
+from spectrace.core.interface.search import Verdict
+from spectrace.core.interface.spec import Instance
 from spectrace.proofs.any_size import UnboundedAttempt
+from spectrace.proofs.lemmas.find import (
+    FIRST_PROOF_SHARE,
+    INTERRUPTED,
+    SECONDS,
+    Finder,
+    FoundLemmas,
+)
+from spectrace.proofs.lemmas.sizes import SizeChooser
 from spectrace.proofs.options import DEFAULT_DEPTH
-from spectrace.proofs.smt.terms import TooLarge
-from spectrace.proofs.smt.unbounded.fixed.unrolling import check_fixed, report_fixed
+from spectrace.proofs.proof import Proof, Reachability, Settings
+from spectrace.proofs.smt.cti import Cti
+from spectrace.proofs.smt.unbounded.fixed.cti import find_large_cti
+from spectrace.proofs.smt.unbounded.fixed.unrolling import Unrolling, check_fixed, report_fixed
+from spectrace.proofs.smt.unbounded.small import translate_query
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
+from spectrace.proofs.trial_sizes import with_wide_numbers
 
-MAX_TERMS = 50_000  # in the properties; with more, the Boolean encoding usually takes minutes
-SEARCH_SECONDS = 10.0
-
-
-def has_large_properties(instance: Instance) -> bool:
-    return sum(_count_terms(prop.expr) for prop in instance.properties) > MAX_TERMS
-
-
-def _count_terms(e: ir.Expr) -> int:
-    """Returns the size of an expression after its quantifiers are expanded."""
-    sizes = list(map(_count_terms, parts(e)))
-    if isinstance(e, ir.Quant | ir.Fold | ir.SetOf):
-        return sizes[0] + int(max_elements(e.domain.type)) * (1 + sum(sizes[1:]))
-    return 1 + sum(sizes)
+LEMMA_SHARE = 0.7  # of the remaining time; the rest is for explaining a failure
+CTI_SECONDS = 30.0
+SEARCH_SECONDS = 10.0  # for a real counterexample
 
 
 class FixedSizeAttempt(UnboundedAttempt):
@@ -42,9 +45,54 @@ class FixedSizeAttempt(UnboundedAttempt):
     def explain(self) -> None:
         if not self.search.list_open():
             return
-        instance = with_unlimited_capacities(self.instance)
-        end = perf_counter() + min(SEARCH_SECONDS, seconds_left(self.proof.settings.end) / 2)
-        with suppress(NotEncodable, TooLarge):
-            result = check_fixed(instance, DEFAULT_DEPTH, end)
+        instance = with_wide_numbers(self.instance)
+        with suppress(NotEncodable), self.search.within(SEARCH_SECONDS, 1 / 2):
+            result = check_fixed(instance, DEFAULT_DEPTH, self.search.end)
+            if result.stopped_by == StopCause.INTERRUPT:
+                raise KeyboardInterrupt
             if result.trace is not None:
-                self.proof.counterexample = report_fixed(instance, result)
+                with suspend_limits():
+                    self.proof.counterexample = report_fixed(instance, result)
+                return
+        with suppress(NotEncodable), self.search.within(CTI_SECONDS, 1):
+            self._find_cti(instance)
+
+    def _find_cti(self, instance: Instance) -> None:
+        found = find_large_cti(Unrolling(instance, self.search.end), self.search.list_open())
+        if found is None:
+            return
+        query, result = found
+        finite = translate_query(query, self.encoded.steps, instance)
+        assert finite
+        assert result.trace is not None
+        proof = self.proof
+        proof.cti_report = report_fixed(instance, result)
+        proof.cti = Cti(finite, result.trace, minimal=False)
+        proof.reachability = Reachability(None, why_not="the instance is too large to search")
+        proof.confirmed.add(query)
+
+
+def prove_large(
+    instance: Instance, settings: Settings, finds_lemmas: bool
+) -> tuple[Proof, FoundLemmas | None]:
+    """Returns the proof, and the result of any search for lemmas. Raises NotEncodable.
+
+    Lemmas are found in small instances, as for any size, and are proved at the given sizes.
+    """
+    settings = replace(settings, fixes_sizes=True)
+    attempt = FixedSizeAttempt(instance, settings)
+    if not (finds_lemmas and attempt.ask(FIRST_PROOF_SHARE)) or attempt.proof.vacuous:
+        return attempt.finish(settings.end), None
+    if attempt.proof.verdict is Verdict.HOLDS or attempt.proof.interrupted:
+        search = FoundLemmas(failure=INTERRUPTED * attempt.proof.interrupted)
+    else:
+        seconds = (settings.end - perf_counter()) * LEMMA_SHARE if settings.end else SECONDS
+        search = Finder(SizeChooser(instance, True).narrow(instance), settings, True, seconds).run()
+    if search.proof:
+        return search.proof, search
+    attempt.proof.interrupted |= search.failure == INTERRUPTED
+    proof = attempt.finish(settings.end)
+    if proof.verdict is Verdict.HOLDS:
+        return proof, FoundLemmas(proof=proof)
+    # What the search has found is only about other sizes.
+    return proof, replace(search, lemmas=[], violation=None)

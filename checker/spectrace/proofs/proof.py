@@ -46,6 +46,8 @@ class Settings:
     """Whether to ask if each action can be enabled."""
     fixes_sizes: bool = False
     """Whether the encoding for any size is used for one instance (large_instance.py)."""
+    max_terms: int | None = None
+    """If the Boolean encoding needs more, it raises WorkLimitExceeded."""
     is_translated: bool = False
     """Whether the spec stands for a TLA+ module, in whose language found lemmas are written."""
     narrow: Callable[[Instance], Instance] | None = None

@@ -325,7 +325,7 @@ def _format_cti(proof: Proof, advice: str) -> text.Lines:
     if proof.artefact:
         return lines
     lines += format_suspects(proof)
-    if not proof.reachability.why_not:
+    if proof.settings.fixes_sizes or not proof.reachability.why_not:
         # `reachable` is None if the search was incomplete and did not find the state.
         condition = "" if proof.reachability.reachable is False else "if it is unreachable, "
         lines.append(Text(f"hint: {condition}{advice}"))

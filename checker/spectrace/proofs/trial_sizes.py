@@ -16,16 +16,24 @@ from typing import TYPE_CHECKING
 from spectrace.core.base.errors import UnsupportedError
 from spectrace.core.engines.results import Limits
 from spectrace.core.interface.errors import StopCause
-from spectrace.core.interface.spec import free_names, ir, statements, types
+from spectrace.core.interface.spec import free_names, ir, parts, statements, types
 from spectrace.core.sizing.exploring import explore_with
-from spectrace.core.sizing.widening import Capacities, capacities_of, measure_usage, rebind
-from spectrace.core.spec.typed.capacities import LOWER_PREFIX, Capacity
+from spectrace.core.sizing.widening import (
+    Capacities,
+    capacities_of,
+    measure_usage,
+    rebind,
+    with_unlimited_capacities,
+)
+from spectrace.core.spec.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, Capacity
+from spectrace.core.spec.typed.subtyping import max_elements
 from spectrace.core.spec.typed.types import Set, Type, card, children
 
 if TYPE_CHECKING:
     from spectrace.core.spec.typed.instance import Instance
 
 MAX_MASK_BITS = 4096  # up to this many possible elements, the solver encodes a set as one bit each
+WIDEST = 2**1000  # the limit of an `int` in a replay
 RANGES = ("all", "span", "range")
 SIZING_LIMITS = Limits(max_states=20_000, time_limit=3.0)
 
@@ -55,8 +63,25 @@ def with_trial_capacities(instance: Instance) -> tuple[Instance, bool]:
     return instance, False
 
 
+def with_wide_numbers(instance: Instance) -> Instance:
+    """Gives an instance capacities for any trace that the encoding for any size may find."""
+    instance = with_unlimited_capacities(instance)
+    names = capacities_of(instance)
+    limits = {name: WIDEST for name in names if name.startswith(UPPER_PREFIX)}
+    limits |= {name: -WIDEST for name in names if name.startswith(LOWER_PREFIX)}
+    return rebind(instance, {**instance.model.capacities, **limits}) if limits else instance
+
+
+def count_terms(e: ir.Expr) -> int:
+    """Returns the size of an expression after its quantifiers are expanded."""
+    sizes = list(map(count_terms, parts(e)))
+    if isinstance(e, ir.Quant | ir.Fold | ir.SetOf):
+        return sizes[0] + int(max_elements(e.domain.type)) * (1 + sum(sizes[1:]))
+    return 1 + sum(sizes)
+
+
 def _check_choices(instance: Instance) -> None:
-    """Refuses a choice among very many numbers at once, as a search takes long for each state."""
+    """Refuses a choice among very many values at once, as a search takes long for each state."""
     from spectrace.proofs.smt.terms import check_cases
 
     for action in instance.actions:
@@ -67,8 +92,8 @@ def _check_choices(instance: Instance) -> None:
             if not free_names(s.domain) and getattr(s.domain, "op", "") in RANGES
         ]
         for t in (*dict(action.params).values(), *constant):
-            if isinstance(t, types.Int):
-                check_cases(card(t), "numbers to choose from")
+            if isinstance(t, types.Int | types.MapOf):
+                check_cases(card(t), "values to choose from")
 
 
 def _find_masks(t: Type) -> Iterator[Capacity]:

@@ -113,7 +113,7 @@ if TYPE_CHECKING:
     from spectrace.core.spec.typed.ranks import STEP_RANK
     from spectrace.core.spec.typed.removed_params import removed_sizes
     from spectrace.core.spec.typed.sequences import common_prefix_length
-    from spectrace.core.spec.typed.subtyping import TypeMismatch, join, max_elements, variants
+    from spectrace.core.spec.typed.subtyping import TypeMismatch, join, variants
     from spectrace.core.spec.typed.symmetry import fixed_identities, with_free_parameters
     from spectrace.core.spec.typed.traversal import (
         BINDERS,

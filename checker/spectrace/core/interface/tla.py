@@ -89,6 +89,7 @@ if TYPE_CHECKING:
         ModelValue,
         State,
         Value,
+        allowing_wide_integers,
         boolean,
         find_layers,
         is_record,

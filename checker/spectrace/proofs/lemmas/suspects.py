@@ -36,6 +36,8 @@ def add_suspects(proof: Proof) -> None:
     proof.suspects = []
     with recording_bugs(proof.cti_report.result.internal_errors, "hint"), suppress(*STOPS):
         proof.relevant = _list_relevant(instance, proof.cti.query)
+        if proof.settings.fixes_sizes:  # too large to sample
+            return
         end = perf_counter() + min(SECONDS, seconds_left(proof.settings.end))
         with enforce_deadline(end):
             proof.suspects = find_suspects(instance, proof.cti.trace.initial, proof.relevant, end)

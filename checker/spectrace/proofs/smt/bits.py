@@ -5,11 +5,12 @@ Invariant: no term contains a constant, so the value of a closed expression is a
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Collection, Iterable
 from typing import TypeAlias
 
 import z3
 
+from spectrace.core.interface.runtime import active_meter
 from spectrace.proofs.smt import direct
 from spectrace.proofs.smt.direct import boolean, connect
 
@@ -37,7 +38,7 @@ def all_of(bits: Iterable[Bit]) -> Bit:
             terms[b.ast.value] = b
     if len(terms) <= 1:
         return next(iter(terms.values()), True)
-    return connect(z3.Z3_mk_and, terms.values())
+    return _connect(z3.Z3_mk_and, terms.values())
 
 
 def any_of(bits: Iterable[Bit]) -> Bit:
@@ -51,7 +52,14 @@ def any_of(bits: Iterable[Bit]) -> Bit:
             terms[b.ast.value] = b
     if len(terms) <= 1:
         return next(iter(terms.values()), False)
-    return connect(z3.Z3_mk_or, terms.values())
+    return _connect(z3.Z3_mk_or, terms.values())
+
+
+def _connect(make: Callable[..., z3.Ast], terms: Collection[z3.BoolRef]) -> z3.BoolRef:
+    """Builds a conjunction or disjunction, and counts it for `Settings.max_terms`."""
+    if meter := active_meter():
+        meter.spend(1)
+    return connect(make, terms)
 
 
 def negation(a: Bit) -> Bit:

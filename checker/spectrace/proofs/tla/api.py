@@ -67,6 +67,7 @@ from spectrace.core.interface.tla import (
     Model,
     Term,
     TlaReport,
+    allowing_wide_integers,
     silence,
 )
 from spectrace.proofs.account import TOO_LARGE, describe_deadlock, describe_ignored, list_audit_gaps
@@ -113,7 +114,7 @@ from spectrace.proofs.tla.theorem import quote, state_theorem
 from spectrace.proofs.tla.tlc_check import write_check
 from spectrace.proofs.tla.translation.bounds import TOP
 from spectrace.proofs.tla.translation.forms import Untranslatable
-from spectrace.proofs.tla.translation.infinite import GREATEST_INTEGER
+from spectrace.proofs.tla.translation.infinite import CHOICE_BITS
 from spectrace.proofs.tla.translation.spec import Translation
 from spectrace.proofs.tla.witnesses import Witnesses
 
@@ -140,9 +141,10 @@ class Request:
     options: ProveArguments
     progress: Callable[[Progress], None] | None = None
     limits_choices: bool = False
-    """For a bounded check: are `Nat` and `Int` taken as the integers of TLC in a choice?"""
+    """For a bounded check: are `Nat` and `Int` taken as large ranges in a choice?"""
 
 
+@allowing_wide_integers()
 def open_request(tla: TlaOptions, invariants: Sequence[str], options: ProveArguments) -> Request:
     """Loads the module, its configuration and its stored lemmas.
 
@@ -231,9 +233,7 @@ class Attempt:
         orders = [guess.text for guess in self.guesses if guess.condition]
         self.theorem = state_theorem(self.bridge, used, problem.assumptions, orders)
         if request.limits_choices:
-            self.theorem.conditions.append(
-                f"no choice from Nat or Int beyond ±{GREATEST_INTEGER:,}"
-            )
+            self.theorem.conditions.append(f"no choice from Nat or Int beyond ±2^{CHOICE_BITS}")
         self.witnesses = Witnesses(request.opened.module, self.theorem, constants)
         self.weakest: Proof | None = None
         """The proof that did without some guesses, if one did."""
@@ -325,25 +325,23 @@ class Attempt:
             report = shown
         else:
             return
-        if report.result.trace is None:
+        if (trace := report.result.trace) is None:
             return
+        if translated.is_general and not self.request.options.unbounded:
+            values = leaves((*trace.states, *(step.choices for step in trace.steps)))
+            self.bridge.choices = {0, *(x for x in values if type(x) is int)}
         is_from_start = translated.verdict is not Verdict.NOT_INDUCTIVE
         result.cti = None
         try:
             if is_from_start:
-                trace = report.result.trace
-                bridge = self.bridge
-                if translated.is_general and not self.request.options.unbounded:
-                    values = leaves((*trace.states, *(step.choices for step in trace.steps)))
-                    bridge = replace(bridge, choices={0, *(x for x in values if type(x) is int)})
-                confirmed = confirm(bridge, report.instance, trace.states, True)
+                confirmed = confirm(self.bridge, report.instance, trace.states, True)
                 result.counterexample = make_report(confirmed)
             else:
-                confirmed = self._confirm_step(result, report.instance, report.result.trace)
-                result.cti = make_report(confirmed)
+                result.cti = make_report(self._confirm_step(result, report.instance, trace))
             result.doubt = ""
         except Unconfirmed as reason:
             result.doubt = self._explain_doubt(report.result, is_from_start, str(reason))
+        self.bridge.choices = None  # the audit compares all steps
 
     def _confirm_step(self, result: TlaProof, instance: Instance, trace: Trace) -> Counterexample:
         """Replays a counterexample to induction. Raises Unconfirmed.
@@ -785,6 +783,7 @@ def _may_overflow(result: TlaProof) -> bool:
     return not proof.interrupted and bool(kinds & {FAULT, START} or proof.unencoded)
 
 
+@allowing_wide_integers()
 def prove_module(request: Request, prover: Prover, budget: Budget | None) -> TlaProof:
     """Proves the module, or checks it up to a bound, in the steps described above.
 
@@ -821,6 +820,7 @@ def prove_module(request: Request, prover: Prover, budget: Budget | None) -> Tla
     return result
 
 
+@allowing_wide_integers()
 def export_module(
     request: Request, prover: Prover, seconds: float, warnings: list[str]
 ) -> dict[str, str]:

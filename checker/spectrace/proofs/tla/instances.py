@@ -68,7 +68,6 @@ from spectrace.proofs.tla.translation import forms
 from spectrace.proofs.tla.translation.bags import to_bag
 from spectrace.proofs.tla.translation.bounds import TOP
 from spectrace.proofs.tla.translation.infinite import (
-    GREATEST_INTEGER,
     limit_numbers,
     list_quantifiers,
     restrict_choices,
@@ -203,7 +202,7 @@ class TlaInstance:
         self.has_exact_ranges = bridge.translation.has_exact_ranges
         self.forget_counts = bridge.translation.forget_counts
         quoting = Evaluator(constants.module.model)
-        known = frozenset(x for x in bridge.choices or () if abs(x) <= GREATEST_INTEGER)
+        known = frozenset(bridge.choices or ())
         self._choices = quote_value(known, quoting, None) if known else None
         self._terms = {forms.symbol(x): quote_value(v, quoting, None) for x, v in symbols.items()}
         terms = {name: self.fill_in(term) for name, term in constants.terms.items()}

@@ -25,7 +25,7 @@ from spectrace.core.base.source import Source, Span, decode_text
 from spectrace.core.base.spec_files import load_bytes
 from spectrace.core.tla.language import errors
 from spectrace.core.tla.semantics.terms import Location, Term, number
-from spectrace.core.tla.semantics.values import MAX_INT, MIN_INT
+from spectrace.core.tla.semantics.values import describe_integers, fits_integer
 
 TAB_WIDTH = 8
 STRING = r'"(?:[^"\\\n]|\\.)*"'
@@ -75,9 +75,9 @@ def _find_line_starts(text: str) -> list[int]:
 
 
 def parse_number(digits: str, base: int, location: Location) -> Term:
-    """The term for a numeral. Raises SpecErrors if it does not fit into 32 bits."""
-    if len(digits) > _MOST_DIGITS or not MIN_INT <= int(digits, base) <= MAX_INT:
-        hint = f"as in TLC, numbers lie between {MIN_INT} and {MAX_INT}"
+    """The term for a numeral. Raises SpecErrors if it is too large."""
+    if len(digits) > _MOST_DIGITS or not fits_integer(int(digits, base)):
+        hint = describe_integers()
         raise errors.error(errors.UNSUPPORTED, "this number is too large", location, hint)
     return number(int(digits, base))
 

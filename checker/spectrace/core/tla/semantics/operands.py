@@ -18,6 +18,8 @@ from spectrace.core.tla.semantics.values import (
     LazyFunction,
     LazySet,
     Value,
+    describe_integers,
+    fits_integer,
     is_set,
 )
 
@@ -83,15 +85,13 @@ def as_finite_set(value: Value) -> frozenset[Value]:
 
 
 def within_range(number: int) -> int:
-    if not MIN_INT <= number <= MAX_INT:
+    if not (MIN_INT <= number <= MAX_INT or fits_integer(number)):
         raise overflow()
     return number
 
 
 def overflow() -> EvaluationError:
-    return NotComputable(
-        "integer overflow", f"as in TLC, numbers lie between {MIN_INT} and {MAX_INT}"
-    )
+    return NotComputable("integer overflow", describe_integers())
 
 
 def settle(value: Value) -> Value:

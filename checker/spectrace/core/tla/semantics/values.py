@@ -16,7 +16,9 @@ Values do not know their order, which depends on the model: see `order.py`.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
+from contextvars import ContextVar
 from itertools import islice
 from typing import Any, ClassVar, Final, TypeAlias
 
@@ -30,6 +32,9 @@ State: TypeAlias = tuple[Value, ...]
 
 MIN_INT: Final = -(2**31)
 MAX_INT: Final = 2**31 - 1
+WIDE_BITS: Final = 1000
+INTEGER_BITS: Final = ContextVar("integer_bits", default=31)
+"""The width of integers without their sign: that of TLC, or in a proof WIDE_BITS."""
 MAX_SET_SIZE: Final = 1_000_000
 """The largest lazy set that is expanded; TLC has the same limit."""
 
@@ -102,6 +107,26 @@ class Function(dict[Value, Value]):
 
     def __reduce__(self) -> tuple[Any, ...]:
         return Function, (dict(self),)  # hashes differ between processes
+
+
+@contextmanager
+def allowing_wide_integers() -> Iterator[None]:
+    """Lets this thread read and compute numbers beyond those of TLC, as a solver does."""
+    token = INTEGER_BITS.set(WIDE_BITS)
+    try:
+        yield
+    finally:
+        INTEGER_BITS.reset(token)
+
+
+def fits_integer(number: int) -> bool:
+    return number >> INTEGER_BITS.get() in (0, -1)
+
+
+def describe_integers() -> str:
+    if INTEGER_BITS.get() == WIDE_BITS:
+        return f"in a proof, numbers have at most {WIDE_BITS} bits"
+    return f"as in TLC, numbers lie between {MIN_INT} and {MAX_INT}"
 
 
 def make_function(mapping: Mapping[Value, Value]) -> Value:

@@ -233,9 +233,7 @@ class Inference(t.Lattice):
             case "+" | "-" | "*" | "\\div" | "%" | "-." | "Cardinality" | "Len" | "SumFunction":
                 return INT
             case "^" if not term.free and not find_symbols([term]):  # it was not folded
-                raise Untranslatable(
-                    "this power is undefined or overflows: TLC's integers have 32 bits"
-                )
+                raise Untranslatable("this power is undefined or overflows")
             case "Nat" | "Int":
                 return t.set_of(INT)
             case "..":

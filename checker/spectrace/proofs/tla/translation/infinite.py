@@ -26,7 +26,7 @@ from spectrace.core.interface.tla import Kind, Term, conjuncts, make, number, wi
 from spectrace.proofs.tla.translation import forms
 from spectrace.proofs.tla.translation.forms import QUANTIFIERS, Untranslatable, operator
 
-GREATEST_INTEGER = 2**31 - 1  # of TLC, and so of the evaluator that replays counterexamples
+CHOICE_BITS = 300  # in a bounded check; more than the 256 of smart contracts
 MAX_LISTED = 64  # numbers of a range, among which a replay chooses
 ALL = slice(None)
 FIRST = slice(1)
@@ -90,8 +90,8 @@ def _change_choices(term: Term, target: Kind, change: Callable[[Term], Term]) ->
 
 
 def limit_choices(formula: Term, target: Kind) -> Term:
-    """Lets Init or Next choose from the integers of TLC, in place of `Nat` and `Int`."""
-    return _change_choices(formula, target, lambda x: _limit_set(x, number(GREATEST_INTEGER)))
+    """Lets Init or Next choose from a large range, in place of `Nat` and `Int`."""
+    return _change_choices(formula, target, lambda x: _limit_set(x, number(2**CHOICE_BITS)))
 
 
 def restrict_choices(formula: Term, target: Kind, known: Term) -> Term:

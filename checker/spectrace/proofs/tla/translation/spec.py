@@ -119,7 +119,7 @@ class Problem:
     """The numbers that are configured as natural ones."""
     abstracts_bags: bool = False
     limits_choices: bool = False
-    """Do Init and Next choose only the integers of TLC from `Nat` and `Int`?"""
+    """Do Init and Next choose from large ranges in place of `Nat` and `Int`?"""
 
 
 @dataclass(eq=False)

@@ -15,7 +15,7 @@ from spectrace.core.tla.semantics.context import Context
 from spectrace.core.tla.semantics.library.registry import define, refuse
 from spectrace.core.tla.semantics.operands import as_number, overflow, within_range, wrong_operand
 from spectrace.core.tla.semantics.operators import apply
-from spectrace.core.tla.semantics.values import Function, LazyFunction, Value, boolean
+from spectrace.core.tla.semantics.values import MAX_INT, Function, LazyFunction, Value, boolean
 
 _BITS = 32
 _LARGEST_FACTORIAL = 12
@@ -38,6 +38,8 @@ def invert_bits(number: Value) -> int:
 @define("Bitwise!shiftR")
 def shift_right(number: Value, distance: Value) -> int:
     """Shifts right without the sign, as Java's `>>>` does."""
+    if as_number(number) > MAX_INT and as_number(distance) >= 0:  # only in a proof
+        return as_number(number) >> as_number(distance)
     places = as_number(distance) % _BITS
     return (as_number(number) % 2**_BITS) >> places if places else as_number(number)
 

@@ -22,7 +22,7 @@ from spectrace.core.tla.semantics.operands import (
     within_range,
 )
 from spectrace.core.tla.semantics.printing import describe
-from spectrace.core.tla.semantics.values import FALSE, TRUE, Value, boolean
+from spectrace.core.tla.semantics.values import FALSE, INTEGER_BITS, TRUE, Value, boolean
 
 define("Naturals!Nat")(lambda: sets.NAT)
 define("Integers!Int")(lambda: sets.INT)
@@ -68,7 +68,7 @@ def power(base: Value, exponent: Value) -> int:
         raise EvaluationError(f"an exponent must not be negative, but this one is {exponent}")
     if as_number(base) == 0 and exponent == 0:
         raise EvaluationError("0 ^ 0 is undefined")
-    if abs(base) > 1 and exponent > 31:
+    if abs(base) > 1 and exponent > INTEGER_BITS.get():
         raise overflow()
     return within_range(base**exponent)
 

@@ -25,11 +25,13 @@ from spectrace.core.interface.search import (
 from spectrace.core.interface.spec import (
     Bag,
     EvaluationError,
+    EvaluationScope,
     Map,
     Property,
     Rec,
     Transition,
     Var,
+    execute,
     initial_states,
     ir,
     rewrite_statements,
@@ -48,12 +50,21 @@ TRUE = ir.Const(types.BOOL, True)
 
 
 class Decoder(Concrete):
-    """Converts symbolic values to those of the interpreter, and back. Raises TooLarge."""
+    """Converts symbolic values to those of the interpreter, and back. Raises TooLarge.
+
+    candidates: for some types, the only values that sets and bags can contain (cti.py).
+    """
 
     theory: FixedTheory
 
-    def __init__(self, theory: FixedTheory, read: Reader) -> None:
+    def __init__(
+        self,
+        theory: FixedTheory,
+        read: Reader,
+        candidates: dict[types.Type, list[Value]] | None = None,
+    ) -> None:
         self.theory = theory
+        self.candidates = candidates or {}
         self.read = read
 
     def _element(self, t: Any, index: int) -> Term:
@@ -62,6 +73,11 @@ class Decoder(Concrete):
     def _list(self, t: types.Type) -> Iterator[tuple[Any, Value]]:
         check_cases(types.card(t), "values to read from the solver")
         return ((x, self.value(t, x)) for x in types.values(t))
+
+    def _list_elements(self, t: types.Type) -> Iterator[tuple[Any, Value]]:
+        if t in self.candidates:
+            return ((self.decode(t, x), x) for x in self.candidates[t])
+        return self._list(t)
 
     def decode(self, t: types.Type, v: Value) -> Any:
         match t:
@@ -89,10 +105,12 @@ class Decoder(Concrete):
                 return Map((x, self.decode(elem, v.at(y))) for x, y in self._list(key))
             case types.Set(elem):
                 return frozenset(
-                    x for x, y in self._list(elem) if self.decode(types.BOOL, v.has(y))
+                    x for x, y in self._list_elements(elem) if self.decode(types.BOOL, v.has(y))
                 )
             case types.BagOf(elem):
-                counts = ((x, self.decode(types.INT, v.count(y))) for x, y in self._list(elem))
+                counts = (
+                    (x, self.decode(types.INT, v.count(y))) for x, y in self._list_elements(elem)
+                )
                 return Bag({x: n for x, n in counts if n})
         return next(x for x, y in self._list(t) if self.decode(types.BOOL, self.theory.equal(v, y)))
 
@@ -130,25 +148,52 @@ def _restrict(domain: ir.Expr, x: ir.Expr) -> ir.Expr:
 
 
 class Replay:
-    """The real traces that agree with a model so far. A fault may give several."""
+    """The real traces that agree with a model so far. A fault may give several.
 
-    def __init__(self, encoding: FixedEncoding, read: Reader) -> None:
+    Unless `is_initial`, they begin in the first state of the model, with an empty network.
+    """
+
+    def __init__(self, encoding: FixedEncoding, decoder: Decoder, is_initial: bool = True) -> None:
         self.encoding = encoding
         self.instance = encoding.instance
-        self.decoder = Decoder(encoding.theory, read)
+        self.decoder = decoder
+        self.is_initial = is_initial
         variables = {name: self._fix_start(var) for name, var in self.instance.vars.items()}
         self.traces = list(map(Trace, initial_states(replace(self.instance, vars=variables))))
 
     def _fix_start(self, var: Var) -> Var:
-        if var.hidden or not var.choice:
+        if var.hidden or (self.is_initial and not var.choice):
             return var
         value: ir.Expr = ir.Const(
             var.type, self.decoder.decode(var.type, self.encoding.state[var.name])
         )
+        if not self.is_initial:
+            return replace(var, init=value, choice=False, keyed=False)
         if var.keyed:
             key, cell = types.children(var.type)
             value = ir.Apply(cell, "index", (value, ir.Local(key, "self")))
         return replace(var, init=_restrict(var.init, value))
+
+    def add_message(self, name: str, fields: tuple[Any, ...]) -> None:
+        """Puts a message into the first state. Raises EvaluationError if the network is full."""
+        message = self.instance.messages[name]
+        count = len(message.payload.fields)
+        known = dict(
+            zip(
+                (x for x, _ in self.decoder.theory.relations.fields(name)[count:]),
+                fields[count:],
+                strict=True,
+            )
+        )
+
+        def address(word: str, t: types.Type | None) -> ir.Expr | None:
+            """The encoding leaves out an address that makes no difference."""
+            return ir.Const(t, known.get(word, next(types.values(t)))) if t else None
+
+        payload = tuple(map(ir.Const, types.children(message.payload), fields))
+        send = ir.Send(name, payload, address("to", message.to), address("from", message.sender))
+        scopes = (EvaluationScope(self.instance, trace.initial) for trace in self.traces)
+        self.traces = [Trace(execute(send, {}, scope).state) for scope in scopes]
 
     def _fix_choices(self, action: Transition, env: Env) -> Transition:
         def read(name: str, t: types.Type) -> ir.Expr:
@@ -194,9 +239,10 @@ class Replay:
         bound = Property("bound", "bound", self.instance.bound or TRUE)
         return evaluate_property(self.instance, bound, trace.states[-1]) is not False
 
-    def find_violation(self) -> Result | None:
-        """Returns a violation in the last state or step of one of the traces."""
+    def find_violation(self, name: str | None = None) -> Result | None:
+        """Returns a violation in the last state or step of a trace. `name` selects one property."""
         asked = [*self.instance.properties, *(prop for prop, _ in self.instance.asked())]
+        asked = [prop for prop in asked if name in (None, prop.name)]
         for trace, prop in product(self.traces, asked):
             is_step = prop.kind == "step"
             if not (trace.steps if is_step else self._is_inside(trace)):

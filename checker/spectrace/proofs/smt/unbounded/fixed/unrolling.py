@@ -32,7 +32,7 @@ from spectrace.proofs.smt.plan import NO_START
 from spectrace.proofs.smt.terms import TooLarge
 from spectrace.proofs.smt.unbounded.copies import list_copy_axioms
 from spectrace.proofs.smt.unbounded.expr import UnboundedExpressions
-from spectrace.proofs.smt.unbounded.fixed.replay import Replay
+from spectrace.proofs.smt.unbounded.fixed.replay import Decoder, Replay
 from spectrace.proofs.smt.unbounded.fixed.theory import FixedEncoding
 from spectrace.proofs.smt.unbounded.paths import ActionPath
 from spectrace.proofs.smt.unbounded.terms import names
@@ -115,18 +115,18 @@ class Unrolling:
             for _, path, is_taken in self.paths
         ]
         allowed = [implies(lift(is_taken), self._is_allowed(x)) for _, x, is_taken in self.paths]
-        self.inside = self._compile([inside])
-        self.allowed = self._compile(allowed)
-        self.bad_state = self._compile(
+        self.inside = self.compile([inside])
+        self.allowed = self.compile(allowed)
+        self.bad_state = self.compile(
             [any_of([negation(good), *errors]), _at_most_one(self.failing)]
         )
-        self.bad_step = self._compile([any_of(breaks)])
+        self.bad_step = self.compile([any_of(breaks)])
         self.followed = self._list_network_symbols()
-        self.step = self._compile(self._describe_step())
-        self.bad_start = self._compile([any_of(map(all_of, encoding.start_faults))])
-        self.facts = [self._compile(self._describe_start()).at(0)]
+        self.step = self.compile(self._describe_step())
+        self.bad_start = self.compile([any_of(map(all_of, encoding.start_faults))])
+        self.facts = [self.compile(self._describe_start()).at(0)]
 
-    def _compile(self, formulas: Iterable[Formula]) -> Template:
+    def compile(self, formulas: Iterable[Formula]) -> Template:
         terms = [all_of(formulas).pos]
         # Their axioms may contradict each other at the end of a path that is not taken.
         if self.theory.definitions.recursive_axiom_ids():
@@ -151,7 +151,7 @@ class Unrolling:
         found += [(*key, 1) for key in relations.used] + [(*key, 0) for key in relations.counts]
         return [([*map(fresh_const, relations.sorts(*x[:2]))], *x) for x in dict.fromkeys(found)]
 
-    def _equals_network(self, net: Net, prefix: str) -> Iterator[Formula]:
+    def equals_network(self, net: Net, prefix: str) -> Iterator[Formula]:
         """Yields the conditions that the symbols with this prefix stand for a network."""
         relations = self.theory.relations
         for xs, message, pattern, n in self.followed:
@@ -186,7 +186,7 @@ class Unrolling:
         yield from map(lift, encoding.symbols.axioms if conditions else ())
         for name, var in encoding.model.vars.items():
             yield self._equal(var.type, encoding.state[name], start.state[name])
-        yield from self._equals_network(start.net, "")
+        yield from self.equals_network(start.net, "")
         for fault in encoding.decl.faults:
             if fault.kind == "byzantine" and fault.target:
                 faulty = self.theory.byzantine.of(fault.target)
@@ -202,7 +202,7 @@ class Unrolling:
         yield _at_most_one(self.paths)
         for _, path, is_taken in self.paths:
             yield implies(
-                lift(is_taken), all_of([*path.guards, *self._equals_network(path.net, NEXT)])
+                lift(is_taken), all_of([*path.guards, *self.equals_network(path.net, NEXT)])
             )
         following = Symbols(self.theory, NEXT + names.VARIABLE)
         for name, var in encoding.model.vars.items():
@@ -246,7 +246,7 @@ class Unrolling:
         if answer == z3.unknown:
             seconds_left(self.end)
             return Result(Verdict.UNKNOWN, message="the solver cannot decide longer traces")
-        model = self._shrink(solver, n)
+        model = self.shrink(solver, n)
         try:
             with Meter(REPLAY_UNITS).running():
                 result = self._replay(model, n)
@@ -268,24 +268,26 @@ class Unrolling:
                 return result
         return None
 
-    def _shrink(self, solver: z3.Solver, n: int) -> z3.ModelRef:
-        """Returns a model with small numbers, if one is found soon."""
+    def shrink(self, solver: z3.Solver, n: int) -> z3.ModelRef:
+        """Returns a model with small choices in n steps, if one is found soon."""
         model = solver.model()
         numbers = [x for _, path, _ in self.paths for x in path.chosen if z3.is_int(x)]
         for most in MAGNITUDES if numbers else ():
             are_small = Template(z3.And([z3.Abs(x) <= most for x in numbers]))
-            if (
-                timeouts.check(solver, SHRINK_SECONDS, *map(are_small.at, range(n)), end=self.end)
-                == z3.sat
-            ):
+            answer = timeouts.check(
+                solver, SHRINK_SECONDS, *map(are_small.at, range(n)), end=self.end
+            )
+            if answer == z3.sat:
                 return solver.model()
         return model
 
-    def _replay(self, model: z3.ModelRef, n: int) -> Result | None:
-        def read(k: int, term: Any) -> Any:
-            return model.eval(Template(self.theory.simplify(term)).at(k), model_completion=True)
+    def read(self, model: z3.ModelRef, n: int, term: Any) -> Any:
+        """Returns the value of a term in step n of a model."""
+        return model.eval(Template(self.theory.simplify(term)).at(n), model_completion=True)
 
-        replay = Replay(self.encoding, partial(read, 0))
+    def _replay(self, model: z3.ModelRef, n: int) -> Result | None:
+        read = partial(self.read, model)
+        replay = Replay(self.encoding, Decoder(self.theory, partial(read, 0)))
         for k in range(n + 1):
             if result := replay.find_violation():
                 return result
