@@ -31,6 +31,8 @@ from spectrace.histories.objects.operations import History
 from spectrace.histories.objects.unread import list_unread_fields
 from spectrace.logs.api.text import Report, ReportedResult
 
+INTERRUPTED = "interrupted"  # the `reason` of a result after Ctrl-C
+
 
 class AccountedResult(ReportedResult):
     """The result for a history, with what it has not checked."""

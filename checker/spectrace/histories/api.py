@@ -35,6 +35,7 @@ from spectrace.core.interface.runtime import (
     perf_counter,
 )
 from spectrace.core.interface.spec import Model
+from spectrace.histories.accounted import INTERRUPTED
 from spectrace.histories.audit import audit_history
 from spectrace.histories.choice import choose_objects, decide_collections, make_subhistories
 from spectrace.histories.isolation_result import IsolationResult, check_isolation, parse_level
@@ -177,7 +178,7 @@ def linearizable(
             isolated.intended = not_checked
             return isolated
         result = check(recorded)
-        if result.reason != "interrupted" and (own_results := _find_own_results(result)):
+        if result.reason != INTERRUPTED and (own_results := _find_own_results(result)):
             return check(read(replace(meanings, own_results=own_results)))
         if not recorded.questions or result.verdict == "inconclusive":
             return result
@@ -194,7 +195,7 @@ def linearizable(
             result.audit = audit_history(result, budget, deadline) if budget else None
         except KeyboardInterrupt:
             result.verdict = "inconclusive"
-            result.reason = "interrupted"
+            result.reason = INTERRUPTED
             return result
         result.explanation = result.list_order() if explain else None
         if output is not None:
@@ -231,7 +232,7 @@ def _judge_absent_replies(
         return result
     with suppress(UsageError, NoReplyError):  # without a second verdict, the replies stay listed
         second = judge(ReplyMeanings(null_reply.union(replies)))
-        if second.verdict == "accept" or second.reason == "interrupted":
+        if second.verdict == "accept" or second.reason == INTERRUPTED:
             return second
         if second.verdict == "reject":
             reply = shlex.quote(replies[0])
@@ -246,7 +247,7 @@ def _judge_absent_replies(
 
 def _reconcile(first: HistoryResult, second: HistoryResult | None) -> HistoryResult:
     """Combines the results for two readings of a history. It is accepted only if both are."""
-    if second is not None and second.reason == "interrupted":
+    if second is not None and second.reason == INTERRUPTED:
         return second
     questions = first.history.questions
     accepted = [x for x in (first, second) if x is not None and x.verdict == "accept"]

@@ -21,7 +21,7 @@ from typing import TYPE_CHECKING, Any
 from spectrace.core.interface.errors import Exit, UsageError, suggest_name
 from spectrace.core.interface.reports import NotChecked, Unchecked, format_count, format_seconds
 from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline, perf_counter
-from spectrace.histories.accounted import AccountedResult
+from spectrace.histories.accounted import INTERRUPTED, AccountedResult
 from spectrace.histories.isolation.anomalies import (
     LEVELS,
     READ_COMMITTED,
@@ -169,7 +169,7 @@ class IsolationResult(AccountedResult):
 
     @property
     def verdict_exit(self) -> int:
-        return Exit.INTERRUPTED if self.reason == "interrupted" else super().verdict_exit
+        return Exit.INTERRUPTED if self.reason == INTERRUPTED else super().verdict_exit
 
     def data(self) -> dict[str, Any]:
         return {
@@ -293,7 +293,7 @@ def check_isolation(
     except TimeLimitExceeded:
         result.reason = "time limit reached"
     except KeyboardInterrupt:
-        result.reason = "interrupted"
+        result.reason = INTERRUPTED
     except TooManyOrders as limit:
         result.reason = str(limit)
     if not any(access.kind == "r" for t in transactions for access in t.accesses):

@@ -37,7 +37,7 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.reports import NotChecked, format_count, format_seconds
-from spectrace.histories.accounted import AccountedResult
+from spectrace.histories.accounted import INTERRUPTED, AccountedResult
 from spectrace.histories.objects import caveats
 from spectrace.histories.objects.decided import DecidedKey
 from spectrace.histories.objects.fields import possible_actions
@@ -168,7 +168,7 @@ class HistoryResult(AccountedResult):
         if self.reason:
             self.verdict = "inconclusive"
         elif interrupted and self.verdict == "inconclusive":
-            self.reason = "interrupted"
+            self.reason = INTERRUPTED
         elif self.verdict == "inconclusive" and any(f.lacks_memory for f in result.values()):
             self.reason = "the search needs more memory than there is"
         # `_settle` computes `warnings` and the list of what was not checked. It needs all keys of
@@ -187,7 +187,7 @@ class HistoryResult(AccountedResult):
 
     @property
     def verdict_exit(self) -> int:
-        return Exit.INTERRUPTED if self.reason == "interrupted" else super().verdict_exit
+        return Exit.INTERRUPTED if self.reason == INTERRUPTED else super().verdict_exit
 
     # ── the linearization ──
 
