@@ -1,19 +1,20 @@
 """Measures the depth that `spectrace prove --method bmc` reaches on public models of Apalache.
 
-    python benchmarks/bounded.py APALACHE [--seconds N] [--command PROGRAM]
+    python benchmarks/bounded.py APALACHE [--seconds N] [--only MODEL …]
 
-APALACHE is a checkout of github.com/apalache-mc/apalache. The limit is in real time.
+APALACHE is a checkout of github.com/apalache-mc/apalache. The limit is in CPU time, with imports.
 """
 
 from __future__ import annotations
 
 import argparse
-import json
+import signal
 import tempfile
+import time
+from multiprocessing import Process, SimpleQueue
 from pathlib import Path
 
-from measuring import measure
-from tools import spectrace_command
+import spectrace
 
 DEPTH = 30
 # The modules below test/tla, each with its invariant and its constants.
@@ -29,27 +30,45 @@ MODELS = {
 }
 
 
+def check(module: Path, config: Path, seconds: float, rows: SimpleQueue[str]) -> None:
+    """Reports each depth that is reached, until the timer kills this process."""
+
+    def report(verdict: str, depth: int) -> None:
+        rows.put(f"{verdict} | {depth} | {time.process_time():.0f}")
+
+    signal.setitimer(signal.ITIMER_PROF, seconds)
+    result = spectrace.prove(
+        module,
+        config=config,
+        method="bmc",
+        depth=DEPTH,
+        progress=lambda x: report("time limit", x.depth),
+    ).data()
+    report(result["verdict"], len(result["trace"]) - 1 if result["trace"] else result["depth"])
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("apalache", type=Path)
-    parser.add_argument("--seconds", default="60")
-    parser.add_argument("--command", help="another release of spectrace")
+    parser.add_argument("--seconds", type=float, default=60)
     parser.add_argument("--only", nargs="+", choices=MODELS, default=MODELS)
     options = parser.parse_args()
-    program = [options.command] if options.command else spectrace_command()
-    flags = ["--method", "bmc", "--depth", str(DEPTH), "--time-limit", options.seconds, "--json"]
     print("| model | verdict | depth | CPU s |\n|---|---|--:|--:|")
     for name in options.only:
         with tempfile.TemporaryDirectory() as folder:
             config = Path(folder, "Bounded.cfg")
             config.write_text(f"INIT Init NEXT Next CHECK_DEADLOCK FALSE INVARIANT {MODELS[name]}")
             module = options.apalache / "test" / "tla" / f"{name}.tla"
-            run = measure([*program, "prove", str(module), "--config", str(config), *flags])
-        result = json.loads(run.stdout)
-        depth = len(result["trace"]) - 1 if result.get("trace") else result.get("depth", "")
-        print(
-            f"| {name} | {result.get('verdict', 'refused')} | {depth} | {run.cpu:.0f} |", flush=True
-        )
+            rows: SimpleQueue[str] = SimpleQueue()
+            process = Process(target=check, args=(module, config, options.seconds, rows))
+            process.start()
+            process.join()
+        row = "no depth | | "
+        while not rows.empty():
+            row = rows.get()
+        if process.exitcode not in (0, -signal.SIGPROF):
+            row = "error | | "
+        print(f"| {name} | {row} |", flush=True)
 
 
 if __name__ == "__main__":

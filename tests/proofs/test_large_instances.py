@@ -228,7 +228,6 @@ def test_random_counterexamples_agree_with_the_boolean_encoding(chunk):
     for text in (write_message_spec(chunk), write(chunk).text, write_sized(chunk).text):
         with suppress(spectrace.SpecErrors, spectrace.BindError, NotEncodable, TooLarge):
             found += compare_with_induction(text, 1 + chunk % 2)
-    print("FOUND", found)
     assert found or chunk
 
 
