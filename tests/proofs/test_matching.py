@@ -15,6 +15,7 @@ from spectrace.core.spec.language.load import load_model
 from spectrace.proofs.any_size import prepare
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt import plan
+from spectrace.proofs.smt.plan import Query
 from spectrace.proofs.smt.unbounded.solving.clauses import clauses_of, with_triggers
 from spectrace.proofs.smt.unbounded.solving.hints import Hints
 from spectrace.proofs.smt.unbounded.terms.formula import fresh_const
@@ -140,3 +141,23 @@ def test_only_paths_that_leave_a_lemma_alone_are_skipped():
         for action, step in enumerate(encoded.steps)
     }
     assert [key for key, count in cases.items() if not count] == [("Sorted", "Tick")]
+
+
+@pytest.mark.slow
+def test_a_counted_set_is_matched_as_a_quorum():
+    text = """protocol petition
+sort Member
+var signed: set[Member] = {}
+var is_filed: bool = false
+action File
+    let support = len(signed)
+    is_filed := 2 * support > len(Member)
+invariant Backed: is_filed implies 2 * len(signed) > len(Member)
+action Sign(m: Member)
+    signed += {m}
+instance three: Member = 3
+"""
+    _, encoded = prepare(spectrace.bind(load_model(Source("a.spec", text))), Settings())
+    query = Query("preserved", "Backed", 0)
+    (case,) = encoded.cases(query)
+    assert encoded._match(query, case, encoded.hints.last_attempts(query))

@@ -108,7 +108,9 @@ class UnboundedAttempt(Attempt):
         if _doubts_initial_values(self.proof):
             _find_initial_error(self.proof)
         if self.encoded.may_start(start_timeout(self.proof.settings)):
-            if len(self.proof.plan.invariants) > len(self.proof.plan.lemmas):
+            # An undecided implication goes to the small instance, whose queues are slow to encode.
+            has_queues = self.instance.model.network.kind != "set" and not self.encoded.is_large
+            if has_queues or len(self.proof.plan.invariants) > len(self.proof.plan.lemmas):
                 self._prove_easy_invariants()
             try:
                 ask_all(self.proof, self.encoded.ask, self.on_answer, ATTEMPTS, self._refute)

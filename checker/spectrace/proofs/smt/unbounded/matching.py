@@ -13,7 +13,7 @@ so these are translated only once.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 import z3
@@ -29,6 +29,7 @@ from spectrace.proofs.smt.unbounded.solving.clauses import (
     clauses_of,
     field_links,
     is_ground,
+    mark_identities,
     with_triggers,
 )
 from spectrace.proofs.smt.unbounded.solving.hints import QUICK, Attempt, Effort
@@ -73,7 +74,7 @@ class CaseMatcher:
         own = self._own_formulas(case)
         for attempt in attempts:
             timeout = cap_timeout(end, seconds)
-            solver = _solver(self._clauses.problem(own, attempt.hypotheses), attempt.effort)
+            solver = _solver(self._clauses.problem(own, attempt), attempt.effort)
             if check(solver, timeout, end=end) == z3.unsat:
                 self._proofs[_key(case)] = case, attempt  # the case keeps the ids in use
                 return True
@@ -86,7 +87,7 @@ class CaseMatcher:
 
     def problem(self, case: list[Formula], attempt: Attempt) -> list[Any]:
         """The formulas of an attempt."""
-        formulas = self._clauses.problem(self._own_formulas(case), attempt.hypotheses)
+        formulas = self._clauses.problem(self._own_formulas(case), attempt)
         return [formula for formula in formulas if not z3.is_true(formula)]
 
     def _own_formulas(self, case: list[Formula]) -> list[Any]:
@@ -127,13 +128,15 @@ class _ClauseCache:
         self._hypotheses = hypotheses
         self._clauses: dict[str, list[Any]] = {}
 
-    def problem(self, formulas: list[Any], names: Sequence[str]) -> list[Any]:
+    def problem(self, formulas: list[Any], attempt: Attempt) -> list[Any]:
         """The formulas with the axioms and some hypotheses, all with triggers."""
+        names = attempt.hypotheses
         for name in names:
             if name not in self._clauses:
                 self._clauses[name] = self._essential(self._hypotheses[name])
         clauses = [clause for name in names for clause in self._clauses[name]]
-        return [*self._axioms, *clauses, *self._translate(formulas)]
+        problem = [*self._axioms, *clauses, *self._translate(formulas)]
+        return problem + mark_identities(problem) if attempt.effort.marks_all else problem
 
     def _essential(self, formula: Any) -> list[Any]:
         """The clauses of a hypothesis, without those that follow from the axioms or repeat."""

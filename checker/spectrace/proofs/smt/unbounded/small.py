@@ -33,6 +33,7 @@ from spectrace.proofs.smt.unbounded.theories.defaults import tied_parameters
 # largest sizes of sorts and of other parameters
 MAX_SORT_SIZE = 3
 MAX_PARAMETER = 2
+ENCODING_SHARE = 0.5  # of the remaining time
 SECONDS = 2.0  # for a query
 
 
@@ -75,9 +76,14 @@ class Small:
         vars(self)["induction"] = None  # so that no later query tries again
         return False
 
+    def _encode_in_time(self) -> bool:
+        if self.end is None or "induction" in vars(self):
+            return True
+        return self.encode_by(self.end - seconds_left(self.end) * (1 - ENCODING_SHARE))
+
     def refutes(self, query: Query) -> bool:
         """Is there a counterexample at this size?"""
-        if query.kind == p.START or self.induction is None:
+        if query.kind == p.START or not self._encode_in_time() or self.induction is None:
             return False
         small = translate_query(query, self.steps, self.induction.instance)
         timeout = cap_timeout(self.end, SECONDS)
@@ -104,8 +110,9 @@ class Small:
 
 
 def encode_small(instance: Instance, narrow: Callable[[Instance], Instance] | None) -> Induction:
-    """Encodes a small instance. Each value of a message costs a rule, so these get few values."""
-    if narrow and any(has_capacities(message.payload) for message in instance.messages.values()):
+    """Encodes a small instance, with short channels, and few values in messages."""
+    has_open_fields = any(has_capacities(message.payload) for message in instance.messages.values())
+    if narrow and (has_open_fields or instance.model.network.kind == "fifo"):
         instance = narrow(instance)
     return Induction(instance, deadlock=False, ignored=CAPACITY_ERRORS)
 

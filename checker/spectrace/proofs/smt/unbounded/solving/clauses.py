@@ -39,6 +39,7 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
     fresh_const,
     instantiate,
     is_closed,
+    symbols,
 )
 
 MAX_CLAUSES = 64  # a disjunction that would give more is not multiplied out
@@ -115,6 +116,22 @@ def field_links(formulas: list[Any]) -> list[Any]:
                 is_seen = z3.Function(f"{MARKED}field", z3.IntSort(), z3.BoolSort())
                 links.append(z3.ForAll(xs, is_seen(fields[other](*xs)), patterns=[given(*xs)]))
     return links
+
+
+def mark_identities(formulas: list[Any]) -> list[Any]:
+    """Returns axioms that mark every term of an uninterpreted sort, and one more of each sort.
+
+    The latter stands for "any node", which a proof may need although no formula names one.
+    """
+    functions = symbols(formulas)
+    sorts = {x.name(): x for f in functions for x in _domain(f)}.values()
+    functions = [*functions, *(z3.Function(f"any {sort.name()}", sort) for sort in sorts)]
+    marks = []
+    for f in functions:
+        if f.range().kind() == z3.Z3_UNINTERPRETED_SORT:
+            xs = [fresh_const(sort) for sort in _domain(f)]
+            marks.append(z3.ForAll(xs, _marker(f(*xs)), patterns=[f(*xs)]) if xs else _marker(f()))
+    return marks
 
 
 def _domain(function: Any) -> list[Any]:

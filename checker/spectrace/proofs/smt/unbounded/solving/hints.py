@@ -27,10 +27,12 @@ class Effort(NamedTuple):
 
     depth: int  # how often a term of one instance may trigger the next
     steps: int  # the solver's resource limit
+    marks_all: bool = False  # whether a variable without a trigger takes every term of its sort
 
 
 QUICK = Effort(3, 30_000)
 SHALLOW = Effort(2, 400_000)
+BROAD = Effort(6, 300_000, marks_all=True)
 DEEP = (Effort(4, 1_000_000), Effort(9, 3_000_000))
 
 
@@ -76,7 +78,7 @@ class Hints:
 
     def last_attempts(self, query: Query) -> list[Attempt]:
         """Returns the costly attempts, which have all hypotheses."""
-        efforts = () if query.kind == p.POSSIBLE else DEEP
+        efforts = () if query.kind == p.POSSIBLE else (*DEEP, BROAD)
         return [self._attempt(query, effort, self.names) for effort in efforts]
 
     def _attempt(self, query: Query, effort: Effort, wanted: list[str]) -> Attempt:
