@@ -30,9 +30,9 @@ from math import gcd
 
 from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.spec.typed.ir import Apply, Const, Expr, Fit, If, Let, Local, Quant, SetOf
-from spectrace.core.spec.typed.operators.table import TRUE
+from spectrace.core.spec.typed.operators.table import TRUE, apply, number
 from spectrace.core.spec.typed.traversal import LEAVES, map_parts, parts, reads, subst
-from spectrace.core.spec.typed.types import BOOL, Int
+from spectrace.core.spec.typed.types import BOOL, Int, Seq
 
 MAX_NODES = 2000  # the most nodes of a condition, after its names are replaced by their values
 MAX_STEPS = 400  # conditions examined for one check
@@ -223,6 +223,11 @@ class Prover:
                 return self.assume(x, not truth, facts)
             case If():
                 return self._assumed_if(e, truth, facts)
+            case Apply(op="eq", args=(items, Const(type=Seq(), value=()))) if (
+                not truth and isinstance(items.type, Seq)
+            ):
+                has_items = self.terms.less(number(0), apply("len", items), 1)
+                return Facts(frozenset({has_items})) | self._atom(e, truth)
         rows = self.terms.inequalities(e, truth)
         if not truth and isinstance(e, Apply) and e.op == "eq" and _are_integers(*e.args):
             # `a != b` is no inequality. But it gives `a < b` if the facts exclude `b < a`.

@@ -115,7 +115,8 @@ def check_function(e: ir.Recursion, checks: Sequence[ir.Check]) -> ir.Check:
 def never_fails(e: ir.Recursion, checks: Sequence[ir.Check]) -> bool:
     """Is it proved by induction that a function has a value?
 
-    That is so if each call lowers one number, or each raises it, and nothing else can fail.
+    That is so if each call lowers one number or length, or each raises it, and nothing else can
+    fail.
     """
     parameter = ir.Local(e.value.type, e.name)
 
@@ -123,18 +124,27 @@ def never_fails(e: ir.Recursion, checks: Sequence[ir.Check]) -> bool:
         if not (isinstance(x, ir.Recur) and x.function == _name_check(parameter)):
             return x
         new_and_old = parts(x.value)[position], apply("item", parameter, attr=position)
-        return apply("lt", *new_and_old[::direction])
+        return apply("lt", *map(_measure, new_and_old[::direction]))
 
     measures = [
         partial(require_progress, position, direction)
         for position, t in enumerate(types.children(parameter.type))
-        if isinstance(t, types.Int) and types.card(t) <= e.depth
+        if isinstance(t, types.Int | types.Seq)
+        and types.card(_measure(ir.Local(t, e.name)).type) <= e.depth
         for direction in (1, -1)
     ]
     return any(
         all(KnownFacts().implies(rewrite(check.cond, measure)) for check in checks)
         for measure in measures
     )
+
+
+def _measure(argument: ir.Expr) -> ir.Expr:
+    """A number, or the length of a sequence."""
+    match argument:
+        case ir.Apply(op="slice", args=(_, start, stop)):
+            return apply("sub", stop, start)
+    return apply("len", argument) if isinstance(argument.type, types.Seq) else argument
 
 
 def check_keys_differ(e: ir.Fold) -> list[ir.Check]:
