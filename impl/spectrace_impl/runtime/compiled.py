@@ -29,6 +29,7 @@ from typing import Any
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.engines.python.choices import (
     ChoiceEnumerator,
+    OptionFilter,
     Pick,
     find_given_choices,
     get_chosen_name,
@@ -119,6 +120,7 @@ class LocalAction:
         sender: Value = None,
         known: Mapping[str, Value] | None = None,
         pick: Pick | None = None,
+        reorder: OptionFilter = iter,
     ) -> Iterator[LocalStep | BlockedStep]:
         """Yields the outcome of each sequence of choices. Raises EvaluationError.
 
@@ -129,6 +131,7 @@ class LocalAction:
         sender: its sender.
         known: given choices, by name.
         pick: a function that makes the choices instead, for a single outcome.
+        reorder: gives the options of a choice in the order in which to try them.
         """
         if state is None:
             state = UnstartedState()
@@ -139,7 +142,7 @@ class LocalAction:
             yield self._make_outcome(run(pick), ())
             return
         given = find_given_choices(self.sites, known) if known else None
-        for choices, result in ChoiceEnumerator(run, given):
+        for choices, result in ChoiceEnumerator(run, given, reorder):
             if isinstance(result, EvaluationError):
                 raise result
             named = [(ir.base_name(get_chosen_name(self.sites, i)), value) for i, value in choices]

@@ -63,8 +63,9 @@ MAX_KEPT = 4096  # at most this many older ones are kept
 
 # A `choose` is decided by computing outcomes and drawing one. Each costs a run of the action, so
 # usually only the first FIRST_CHOICES are computed, and with the probability FURTHER_CHANCE up to
-# MAX_CHOICES.
+# MAX_OUTCOMES. If there are more, each choice is drawn from its first MAX_CHOICES options instead.
 FIRST_CHOICES = 8
+MAX_OUTCOMES = 64
 MAX_CHOICES = 1024
 FURTHER_CHANCE = 0.25
 MAX_IDLE = 1000  # eager steps without any change of the state; more are an endless loop
@@ -392,17 +393,26 @@ class Core:
             if not action.chooses:
                 outcome = action.only(state, self.address.identity, params, fields, sender)
                 return self._apply(action, outcome, params, e) if outcome else None
-            every = action.outcomes(state, self.address.identity, params, fields, sender)
-            steps = (w for w in every if isinstance(w, LocalStep))
+            run = partial(action.outcomes, state, self.address.identity, params, fields, sender)
+            steps = (x for x in run() if isinstance(x, LocalStep))
             outcomes = list(islice(steps, FIRST_CHOICES))
             if len(outcomes) == FIRST_CHOICES and self.rng.random() < FURTHER_CHANCE:
-                outcomes += islice(steps, MAX_CHOICES - FIRST_CHOICES)
+                outcomes += islice(steps, MAX_OUTCOMES - FIRST_CHOICES)
+                if next(steps, None):
+                    steps = (x for x in run(reorder=self._shuffle) if isinstance(x, LocalStep))
+                    outcomes = [next(steps)]
         except EvaluationError as fault:
             raise SpecFault(self.address.name, action.action.name, fault) from None
         if not outcomes:
             return None
         chosen = outcomes[0] if len(outcomes) == 1 else self.rng.choice(outcomes)
         return self._apply(action, chosen, params, e)
+
+    def _shuffle(self, options: Iterable[Value]) -> Iterator[Value]:
+        rest = iter(options)
+        first = list(islice(rest, MAX_CHOICES))
+        self.rng.shuffle(first)
+        return chain(first, rest)
 
     def _apply(
         self, action: LocalAction, outcome: LocalStep, params: tuple[Value, ...], e: Envelope | None

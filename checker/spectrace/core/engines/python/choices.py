@@ -63,11 +63,18 @@ def get_chosen_name(sites: list[ir.Node], site: int) -> str:
 
 
 class ChoiceEnumerator:
-    """Enumerates the runs of a function of `pick`, depth first. `given` fixes choices, by site."""
+    """Enumerates the runs of a function of `pick`, depth first. `given` fixes choices, by site.
+
+    reorder: gives the options of a choice in the order in which to try them.
+    """
 
     def __init__(
-        self, run: Callable[[Pick], Any], given: Mapping[int, Value] | None = None
+        self,
+        run: Callable[[Pick], Any],
+        given: Mapping[int, Value] | None = None,
+        reorder: OptionFilter = iter,
     ) -> None:
+        self._reorder = reorder
         self._run = run
         self._given = given or {}
         self._trail: list[tuple[int, Value, Iterator[Value]]] = []  # site, option, further options
@@ -102,7 +109,7 @@ class ChoiceEnumerator:
                 value = self._given[site]
                 domain = (value,) if value in domain else ()
             options = iter(domain) if option_filter is None else option_filter(domain)
-            if not self._push_next(site, options):
+            if not self._push_next(site, self._reorder(options)):
                 raise Disabled(site)
         self._depth += 1
         return unwrap_choice(self._trail[self._depth - 1][1])
