@@ -28,13 +28,13 @@ from spectrace.core.spec.language.parsing.parse import parse_expression
 from spectrace.core.spec.language.parsing.raw_lines import code
 from spectrace.core.spec.language.resolve import BUILT_IN, NETWORKS
 from spectrace.core.spec.language.rules.comprehensions import BOUND_NAME
-from spectrace.core.spec.language.scope import LocalName, Scope, element
+from spectrace.core.spec.language.scope import LocalName, Scope
 from spectrace.core.spec.language.typenames import TypeReader
 from spectrace.core.spec.language.uses import NOWHERE, Uses
 from spectrace.core.spec.language.wording import KIND, describe
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.operators import CALLS
-from spectrace.core.spec.typed.types import Record, Set, Type, Unknown
+from spectrace.core.spec.typed.types import Option, Record, Seq, Set, Tuple, Type, Unknown
 from spectrace.editors.lsp.document import Document, indent_of
 from spectrace.editors.lsp.positions import Place
 from spectrace.editors.lsp.words import describe_word
@@ -42,6 +42,8 @@ from spectrace.editors.lsp.words import describe_word
 EXPRESSION_KEYWORDS = (
     "forall",
     "exists",
+    "let",
+    "lambda",
     "not",
     "and",
     "or",
@@ -89,10 +91,15 @@ STEPS_KEYWORDS = (
 NAMED_TYPES = ("sort", "enum", "type", "record", "quorum")
 STATEMENT_BLOCK_HEADS = {"action", "on", "if", "elif", "else", "for", "fair", "strongly", "jointly"}
 TYPED_DECLARATIONS = ("param", "var", "durable", "ghost", "record", "message", "action", "def")
-# `forall a, b: TYPE` or `for x in DOMAIN`. The groups are the names, the type and the domain.
-BINDERS = re.compile(
-    r"\b(?:forall|exists|for)\s+(\w+(?:\s*,\s*\w+)*)\s*"
-    r"(?::\s*(\w+)|in\s+([^.]+?)(?=\.\s|\bif\b|[}\])]|$))"
+NAMES = r"(?P<names>\w+(?:\s*,\s*\w+)*)"
+DOMAIN = r"in\s+(?P<domain>.+?)(?=\.\s|\b(?:if|for)\b|$)"
+# What binds names within a line, with their type, their domain or their value.
+BINDERS = (
+    rf"\b(?:forall|exists)\s+{NAMES}\s*(?::\s*(?P<type>\w+)|{DOMAIN})",
+    rf"\b(?P<unpacks>for\s|(?:forall|exists|for)\s*\()\s*{NAMES}\)?\s+{DOMAIN}",
+    rf"\blet\s+{NAMES}\s*=(?P<value>.+?)\.\s",
+    rf"\b(?:min|max|sorted)\((?P<domain>.+?),\s*key\s*=\s*lambda\s+{NAMES}\s*:",
+    rf"\blambda\s+{NAMES}\s*:",
 )
 
 
@@ -383,17 +390,30 @@ def _find_locals(cursor: CursorContext) -> dict[str, Type]:
         elif span.line == cursor.line and span.column <= len(cursor.before):
             local_types[source.snippet(span)] = bound.type
     # The cursor's line may not parse, so its binders are also read from its text.
-    for binder in BINDERS.finditer(cursor.before):
-        names = cursor.names
-        bound_names, type_name, domain = binder.groups()
-        t: Type = names.types.get(type_name or "", Unknown())
-        if type_name in names.quorums:
-            t = Set(names.types.get(names.quorums[type_name].sort.name, Unknown()))
-        elif domain:
-            t = element(_type_of(cursor, domain.strip(), local_types))
-        for name in re.split(r"\s*,\s*", bound_names):
-            local_types.setdefault(name, t)
+    binders = [found for pattern in BINDERS for found in re.finditer(pattern, cursor.before)]
+    for binder in sorted(binders, key=re.Match.start):
+        local_types = _read_binder(cursor, binder.groupdict(), local_types) | local_types
     return local_types
+
+
+def _read_binder(
+    cursor: CursorContext, groups: dict[str, str], outer: dict[str, Type]
+) -> dict[str, Type]:
+    """The names that a match of BINDERS binds, with their types."""
+    names = cursor.names
+    type_name = groups.get("type", "")
+    t: Type = names.types.get(type_name, Unknown())
+    if type_name in names.quorums:
+        t = Set(names.types.get(names.quorums[type_name].sort.name, Unknown()))
+    elif value := groups.get("value"):
+        t = _type_of(cursor, value.strip(), outer)
+    elif domain := groups.get("domain"):
+        items = _type_of(cursor, domain.strip(), outer)
+        t = items.elem if isinstance(items, Set | Seq) else Unknown()
+    bound = re.split(r"\s*,\s*", groups["names"])
+    if "unpacks" in groups and len(bound) > 1 and isinstance(t, Tuple):
+        return dict(zip(bound, t.elems, strict=False))
+    return dict.fromkeys(bound, t)
 
 
 def _type_of(cursor: CursorContext, text: str, bound: dict[str, Type]) -> Type:
@@ -450,6 +470,8 @@ def _member_items(cursor: CursorContext, base: str) -> Iterator[Item]:
         yield from (Item(d.name, "function", describe(d.type)) for d in process.defs.values())
         return
     t = _type_of(cursor, base, bound)
+    if isinstance(t, Option):  # a test before the cursor makes it its value
+        t = t.elem
     if isinstance(t, Record):
         yield from (Item(n, "field", describe(f)) for n, f in t.fields)
 
