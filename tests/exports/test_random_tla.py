@@ -21,7 +21,8 @@ from spectrace.core.base.errors import BindError
 from spectrace.core.base.source import Source
 from spectrace.core.engines.native.run import Exploration
 from spectrace.core.engines.results import Limits, Result
-from spectrace.core.report.export import Exporter, ExportError
+from spectrace.core.report.export import Exporter, ExportError, steps
+from spectrace.core.report.export.steps import MAX_COPIED
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.instance import Instance
@@ -71,7 +72,7 @@ def compare(text: str, symmetry: bool, folder: Path) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(8))
-def test_tlc_agrees_on_random_specs(chunk: int, tmp_path: Path) -> None:
+def test_tlc_agrees_on_random_specs(chunk: int, tmp_path: Path, monkeypatch) -> None:
     jar()
 
     @seed(SEED * 1000 + chunk)
@@ -84,6 +85,8 @@ def test_tlc_agrees_on_random_specs(chunk: int, tmp_path: Path) -> None:
     )
     @given(st.integers(0, 2**64 - 1), st.booleans())
     def run(number: int, symmetry: bool) -> None:
+        # Half of the specs get the translation of long actions.
+        monkeypatch.setattr(steps, "MAX_COPIED", -1 if number % 2 else MAX_COPIED)
         compare(attempted(random.Random(number).randint), symmetry, tmp_path)
 
     run()

@@ -64,6 +64,12 @@ def test_every_node_of_the_syntax_is_used() -> None:
     assert node_types - used == BASES | NOT_PARSED | NOT_EXPORTED
 
 
+def test_a_loop_grows_only_with_its_iterations() -> None:
+    text = TEXTS["sends_in_loops"] + "instance ten: Node = 10\n"
+    module = export(bind(load_model(Source("loops", text)), "ten"))[0]
+    assert module.count('"Count"') < 30
+
+
 def test_omitted_scenarios_are_mentioned() -> None:
     text = TEXTS["constant"] + "scenario nothing_happens\n    expect true\n"
     model = load_model(Source("constant", text))

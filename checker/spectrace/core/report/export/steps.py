@@ -26,6 +26,7 @@ import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import fields, replace
+from functools import partial
 from itertools import count
 from typing import Any, NamedTuple
 
@@ -36,10 +37,11 @@ from spectrace.core.report.export.values import tla_tuple
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Transition
 from spectrace.core.spec.typed.operators.table import apply, fresh_name
-from spectrace.core.spec.typed.traversal import statements, subst
+from spectrace.core.spec.typed.traversal import assigned_variables, statements, subst
 from spectrace.core.spec.typed.types import Record, Seq, Type, card, values
 
 MAX_ITERATIONS = 256  # of a `for`: they become nested formulas, and TLC's stack is finite
+MAX_COPIED = 6  # the most statements after an `if` that are copied into its branches
 
 Body = tuple[ir.Stmt, ...]
 
@@ -107,9 +109,8 @@ class ActionTranslator:
                 guard = _as_guard(self.expressions.translate(statement.cond, scope))
                 return f"/\\ {guard}\n{self._block(rest, scope)}"
             case ir.Check():
-                success = indent(self._block(rest, scope), 6)
-                cond = self.expressions.translate(statement.cond, scope)
-                return f"/\\ IF {cond}\n   THEN\n{success}\n   ELSE {self._fail()}"
+                success = self._block(rest, scope)
+                return self._check(self.expressions.translate(statement.cond, scope), success)
             # A `let` of a mere name or constant is substituted, and needs no `\E`.
             case ir.LetStmt() if isinstance(statement.value, ir.Local | ir.Const):
                 return self._block(_substitute_all(rest, {statement.name: statement.value}), scope)
@@ -166,6 +167,9 @@ class ActionTranslator:
             if self.has_step_properties:  # last, as it reads the other primed variables
                 conjuncts.append("broken' = Broken")
         return "\n".join(f"/\\ {conjunct}" for conjunct in conjuncts)
+
+    def _check(self, cond: str, success: str) -> str:
+        return f"/\\ IF {cond}\n   THEN\n{indent(success, 6)}\n   ELSE {self._fail()}"
 
     def _fail(self) -> str:
         """The formula for an evaluation error, which sets `fault`."""
@@ -224,13 +228,18 @@ class ActionTranslator:
         """Translates an `if` and the statements after it.
 
         In general `rest` is copied into both branches. If they only assign, each variable gets one
-        `IF` expression instead, and `rest` appears once.
+        `IF` expression instead, and `rest` appears once. Many `if`s in a row would make
+        exponentially many copies, so then the whole statement becomes one expression.
         """
-        cond = self.expressions.translate(statement.cond, scope)
         inner = (*statement.then, *statement.orelse)
-        assignments = [s for s in inner if isinstance(s, ir.Assign)]
-        # A branch has a statement that is no assignment, so `rest` is copied.
-        if len(assignments) < len(inner):
+        only_assigns = all(isinstance(s, ir.Assign) for s in inner)
+        is_long = not self.is_init and len(list(statements(rest))) > MAX_COPIED
+        has_one_outcome = not any(isinstance(s, ir.Choose | ir.Require) for s in statements(inner))
+        if is_long and has_one_outcome and not only_assigns:
+            name, value, scope = self._join(statement, scope)
+            return _let(name, value, self._check(f"{name}[1]", self._block(rest, scope)))
+        cond = self.expressions.translate(statement.cond, scope)
+        if not only_assigns:
             then = indent(self._block((*statement.then, *rest), scope), 6)
             orelse = indent(self._block((*statement.orelse, *rest), scope), 6)
             return f"/\\ IF {cond}\n   THEN\n{then}\n   ELSE\n{orelse}"
@@ -239,7 +248,7 @@ class ActionTranslator:
         after_else = self._apply_assignments(statement.orelse, scope).vars
         # For each assigned variable: the TLA+ name that gets its new value, and that value.
         merged = {}
-        for var in dict.fromkeys(assign.var for assign in assignments):
+        for var in dict.fromkeys(s.var for s in inner if isinstance(s, ir.Assign)):
             name = self._name_for_assignment(var, rest)
             merged[name] = f"IF {cond} THEN {after_then[var]} ELSE {after_else[var]}"
             scope = scope.assign(var, name)
@@ -247,6 +256,47 @@ class ActionTranslator:
         for name, value in reversed(merged.items()):
             formula = _let(name, value, formula)
         return formula
+
+    def _join(self, branch: ir.IfStmt, scope: VariableNames) -> tuple[str, str, VariableNames]:
+        """Returns a name for the outcome of an `if`, its value, and the scope after it."""
+        variables = sorted(assigned_variables([branch]))
+        value = self._compute((branch,), scope, variables)
+        name = self.names.fresh("outcome")
+        for position, var in enumerate(variables, 2):
+            scope = scope.assign(var, f"{name}[{position}]")
+        return name, value, scope
+
+    def _compute(self, body: Body, scope: VariableNames, variables: list[str]) -> str:
+        """The values of the variables afterwards, as `<<TRUE, x, y>>`; `<<FALSE>>` is an error."""
+        if not body:
+            return tla_tuple(["TRUE", *(scope.vars[var] for var in variables)])
+        statement = body[0]
+        rest = body[1:]
+        self.numbers.span = statement.span or self.numbers.span
+        translate = partial(self.expressions.translate, scope=scope)
+        compute = partial(self._compute, variables=variables)
+        match statement:
+            case ir.Check():
+                return f"IF {translate(statement.cond)} THEN {compute(rest, scope)} ELSE <<FALSE>>"
+            case ir.LetStmt():
+                value = translate(statement.value)
+                with self._bind(statement.name) as name:
+                    return f"(LET {name} == {value} IN {compute(rest, scope)})"
+            case ir.Assign():
+                name = self.names.fresh(self.names.vars[statement.var])
+                value = self._assigned_value(statement, scope)
+                scope = scope.assign(statement.var, name)
+                return f"(LET {name} == {value} IN {compute(rest, scope)})"
+            case ir.IfStmt() if rest:
+                name, value, scope = self._join(statement, scope)
+                result = f"IF {name}[1] THEN {compute(rest, scope)} ELSE <<FALSE>>"
+                return f"(LET {name} == {value} IN {result})"
+            case ir.IfStmt():
+                then, orelse = compute(statement.then, scope), compute(statement.orelse, scope)
+                return f"IF {translate(statement.cond)} THEN {then} ELSE {orelse}"
+            case ir.ForAll():
+                return compute((*self._unroll(statement), *rest), scope)
+        raise AssertionError(statement)
 
     def _apply_assignments(self, body: Body, scope: VariableNames) -> VariableNames:
         """The values of the variables after some assignments, as expressions."""
