@@ -148,7 +148,7 @@ def without_sends(
     self: BisimulationClasses, n: int, old: int, whole: Any = BisimulationClasses._non_stuttering
 ) -> Any:
     """A replacement for `_non_stuttering` that ignores what steps send."""
-    return (
+    return frozenset(
         (name, received, 0, to) for name, received, _, to in whole(self, n, old) if to != self.of[n]
     )
 

@@ -22,6 +22,8 @@ order of kernels/search/forget_fields.py. All hash tables probe linearly and are
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from functools import cache
+from itertools import starmap
 
 import numpy as np
 from numpy.typing import NDArray
@@ -157,22 +159,30 @@ class ReductionTables:
         # The indices of the words of a row that have bits of this process.
         at = sorted(w for w, mask in masks.items() if mask)
 
-        def key(local: tuple[Value, ...]) -> list[int]:
+        @cache
+        def pack_variable(i: int, value: Value) -> list[int]:
+            slot, t = cells[i]
             words = [0] * self.row_layout.words
-            for (slot, t), x in zip(cells, local, strict=True):
-                write(words, slot.word, slot.shift, t, x)
+            write(words, slot.word, slot.shift, t, value)
             return [words[w] for w in at]
+
+        @cache
+        def key(local: tuple[Value, ...]) -> list[int]:
+            variables = starmap(pack_variable, enumerate(local))
+            return list(map(sum, zip(*variables, strict=True)))
+
+        @cache
+        def number_mask(useful: frozenset[Rec]) -> int:
+            kept = frozenset(m for m in useful if m.name in self.kinds)
+            return self._masks.setdefault(kept, len(self._masks))
 
         size = 1 << (2 * len(process.states)).bit_length()
         table = np.zeros((size, 1 + 2 * len(at)), np.uint64)
         for local, (other, useful) in process.states.items():
             local_key = key(local)
-            keep = self._masks.setdefault(
-                frozenset(m for m in useful if m.name in self.kinds), len(self._masks)
-            )
             _insert(
                 table,
-                keep + 1,
+                number_mask(useful) + 1,
                 local_key,
                 *(a ^ b for a, b in zip(local_key, key(other), strict=True)),
             )

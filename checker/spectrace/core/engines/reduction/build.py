@@ -97,6 +97,7 @@ def analyse(instance: Instance, strict: bool = False, budget: int | None = None)
             obstacles.append(str(error))
             exceeds_budget |= isinstance(error, TooManySteps)
             del isolated[error.process]
+            budget = budget and budget // 2  # so all attempts together cost at most twice as much
 
     kinds = _find_droppable_kinds(instance, isolated.keys(), observed)
     persistent = _find_persistent_kinds(instance)
@@ -228,9 +229,10 @@ def _make_reductions(
     yield ProcessReduction(variables, me, table)
     for other in others:
         rename = exchange(me, other)
-        renamed_sets = {useful: frozenset(map(rename, useful)) for useful in classes.useful}
+        renamed_sets = {useful: frozenset(map(rename, useful)) for useful in set(classes.useful)}
+        renamed = {state: rename.rename_local(state) for state in table}
         renamed_table = {
-            rename(state): (rename(representative), renamed_sets[useful])
+            renamed[state]: (renamed[representative], renamed_sets[useful])
             for state, (representative, useful) in table.items()
         }
         yield ProcessReduction(variables, other, renamed_table)

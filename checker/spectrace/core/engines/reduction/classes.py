@@ -17,9 +17,10 @@ can use it.
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable, Iterator
+from collections import Counter
+from collections.abc import Hashable, Iterable
 
-from spectrace.core.engines.reduction.graph import LocalGraph, LocalStep
+from spectrace.core.engines.reduction.graph import LocalGraph
 from spectrace.core.engines.reduction.residue import compute_residue, find_roles, find_wholly_read
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.traversal import reads
@@ -49,6 +50,7 @@ class BisimulationClasses:
         self.steps = self._encode_steps()  # for each state, the steps from it
         persistent_messages = [m for m in self.bits if m.name in persistent]
         self.already_sent = self._sent_on_all_paths(self._mask(persistent_messages))
+        self._stable: tuple[int, Messages] | None = None  # the last class and the dead messages
         self.of = _number_keys(_list_observations(graph))  # the class of each state
         # for each class, the messages that it can still use
         self.useful: list[frozenset[Rec]] = [frozenset()] * (max(self.of) + 1)
@@ -59,14 +61,15 @@ class BisimulationClasses:
         Steps have the same label if they agree in action, choices, received message and `effect`,
         which is the number and order of the sends where these matter.
         """
-        labels: dict[Hashable, int] = {}
-
-        def encode(edge: LocalStep) -> PackedStep:
-            label = labels.setdefault(edge.label, len(labels))
-            return label, self._mask((edge.received,)), self._mask(edge.sent), edge.target
-
+        numbers = _number_keys(step.label for step in self.graph.steps)
+        received = [self._mask([step.received]) for step in self.graph.steps]
+        sent = [self._mask(step.sent) for step in self.graph.steps]
         return [
-            [encode(edge) for edge in edges if self.strict or edge.sent or edge.target != state]
+            [
+                (numbers[step], received[step], sent[step], target)
+                for step, target in edges
+                if target != state or sent[step] or self.strict
+            ]
             for state, edges in enumerate(self.graph.edges)
         ]
 
@@ -112,6 +115,8 @@ class BisimulationClasses:
         last_class_before = max(self.of)
         dead_mask = self._mask(dead)
         self.of = _number_keys(zip(self.of, keys, strict=True))
+        if self._stable == (max(self.of), dead_mask):
+            return False
         while True:
             # For each class, the messages that are already sent in all its states; -1 has all bits.
             sent_in_class = [-1] * (max(self.of) + 1)
@@ -119,8 +124,9 @@ class BisimulationClasses:
                 sent_in_class[c] &= self.already_sent[state]
             # A state's signature is the set of its steps that count. States of one class stay
             # together only if their signatures are equal.
+            sizes = Counter(self.of)
             signatures = [
-                frozenset(self._non_stuttering(state, sent_in_class[c] | dead_mask))
+                sizes[c] > 1 and self._non_stuttering(state, sent_in_class[c] | dead_mask)
                 for state, c in enumerate(self.of)
             ]
             finer = _number_keys(zip(self.of, signatures, strict=True))
@@ -129,17 +135,24 @@ class BisimulationClasses:
                 break
             self.of = finer
         # In a stable partition, all states of a class have the same signature.
-        steps_by_class = dict(zip(self.of, signatures, strict=True))
-        self.useful = self._find_receivable([steps_by_class[c] for c in range(len(steps_by_class))])
+        members = {c: state for state, c in enumerate(self.of)}
+        steps_by_class = [
+            signatures[state] or self._non_stuttering(state, sent_in_class[c] | dead_mask)
+            for c, state in members.items()
+        ]
+        self.useful = self._find_receivable(steps_by_class)
+        self._stable = max(self.of), dead_mask
         return max(self.of) > last_class_before
 
-    def _non_stuttering(self, state: int, ignored_sends: Messages) -> Iterator[PackedStep]:
+    def _non_stuttering(self, state: int, ignored_sends: Messages) -> frozenset[PackedStep]:
         """The non-stuttering steps from a state (all if strict), with classes as targets."""
+        steps = []
         for label, received, sent, target in self.steps[state]:
             newly_sent = sent & ~ignored_sends
             target_class = self.of[target] if target >= 0 else -1
             if newly_sent or target_class != self.of[state] or self.strict:
-                yield label, received, newly_sent, target_class
+                steps.append((label, received, newly_sent, target_class))
+        return frozenset(steps)
 
     def _find_receivable(self, steps_by_class: list[frozenset[PackedStep]]) -> list[frozenset[Rec]]:
         """For each class, the messages that it or a class reachable from it receives."""

@@ -10,6 +10,10 @@ order and any number of times. This over-approximates the protocol, but leaves o
 never sent. So each process has an inbox that only grows, and every local state is tried with every
 message in it, until no new state or message appears.
 
+Most actions use few variables, so an action runs only once for each combination of their values:
+`on Vote` has the same steps whatever the log holds. To make that cheap, the values of each variable
+are numbered, and the *code* of a local state is an integer with a field for each number.
+
 A *fault* of a step is an evaluation error. Such a step is an edge without a target. A message is a
 `Rec`. A *note* is a pseudo-message that stands for an assignment to a ghost variable, and has the
 local values that it reads. Notes appear on edges, so that states with different ones are not
@@ -18,10 +22,11 @@ merged, but no process receives them.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import islice, product
-from typing import Any
+from typing import Any, NamedTuple, cast
 
 from spectrace.core.engines.python.compiled import CompiledAction, CompiledInstance
 from spectrace.core.engines.reduction.effects import describe_effect
@@ -33,27 +38,35 @@ from spectrace.core.spec.typed.capacities import Capacity
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.reduction import Local
 from spectrace.core.spec.typed.symmetry import with_free_parameters
-from spectrace.core.spec.typed.traversal import reads
+from spectrace.core.spec.typed.traversal import (
+    assigned_variables,
+    expressions_of,
+    reads,
+    statements,
+)
 from spectrace.core.spec.typed.types import Sort, Type, card, children, values
 from spectrace.core.spec.typed.values import Bag, Map, Rec, Sparse, Value
 
-# the action and its choices, the received message, the sent ones, the next state (None: a fault)
-RawStep = tuple[tuple[Any, ...], Rec | None, Sequence[Rec], State | None]
+# the action and its choices, the sent messages, the next state (None: a fault)
+RawStep = tuple[tuple[Any, ...], Sequence[Rec], State | None]
 # A process is not reduced beyond these limits:
 MAX_LOCAL = 20_000  # local states
 MAX_CONTENTS = 4096  # messages of a kind that may arrive with any content
-MAX_STEPS = 150_000  # steps that are tried
+MAX_STEPS = 500_000  # runs of actions, and other work that takes as long
+# In steps, with the later stages of the analysis:
+STATE_COST = 16
+EDGE_COST = 1 / 2
+MESSAGE_COST = 1 / 32  # for each state that is offered it
+FIELD_BITS = 16  # of a code; a variable has at most as many values as there are states
 
 
-@dataclass(frozen=True)
-class LocalStep:
-    """An edge of a local state graph."""
+class LocalStep(NamedTuple):
+    """What happens on an edge of a local state graph."""
 
     action: tuple[Any, ...]  # its name and its choices
     received: Rec | None
     sent: frozenset[Rec]  # including the notes for ghost updates (local.py)
     effect: Hashable  # the number and order of the sends, where they matter (effects.py)
-    target: int  # -1: a spec fault
 
     @property
     def label(self) -> Hashable:
@@ -67,13 +80,14 @@ class LocalGraph:
 
     `states`, `edges` and `discarded` are indexed by the number of a state. `discarded` has the
     messages for which a handler's `discard` condition, which removes them from the network, is true
-    (True) or faults (False).
+    (True) or faults (False). An edge has the number of its step, and its target or -1 for a fault.
     """
 
     process: IsolatedProcess
     identities: list[Value]  # of the process and its symmetric copies
     states: list[Local] = field(default_factory=list)
-    edges: list[list[LocalStep]] = field(default_factory=list)
+    steps: dict[LocalStep, int] = field(default_factory=dict)  # numbered in their order
+    edges: list[list[tuple[int, int]]] = field(default_factory=list)
     discarded: list[dict[Rec, bool]] = field(default_factory=list)
     starts: int = 0  # the number of initial states, which come first in `states`
 
@@ -84,7 +98,7 @@ class LocalGraph:
     @property
     def sent(self) -> frozenset[Rec]:
         """All messages that the process or a symmetric copy may send."""
-        return self.add_copies(frozenset(m for edges in self.edges for e in edges for m in e.sent))
+        return self.add_copies(frozenset(m for step in self.steps for m in step.sent))
 
     def add_copies(self, messages: frozenset[Rec]) -> frozenset[Rec]:
         """Adds to messages of the process the corresponding ones of its symmetric copies."""
@@ -242,6 +256,32 @@ def _longest_collection(value: Value) -> int:
     return max(map(_longest_collection, parts), default=0)
 
 
+@dataclass
+class _Outcomes:
+    """The steps of an action for some values of its variables, with the messages tried so far."""
+
+    # The number of each step, and the fields of these variables after it, or -1 for a fault. For a
+    # `discard` condition, the number is that of the message in the inbox.
+    steps: list[tuple[int, int]] = field(default_factory=list)
+    ends: list[int] = field(default_factory=lambda: [0])  # the length of `steps` after n messages
+
+
+class _CachedAction:
+    """An action of one process, the messages that it can receive, and its outcomes by code."""
+
+    def __init__(self, step: CompiledAction, variables: Sequence[str], is_discard: bool) -> None:
+        self.step = step
+        self.is_discard = is_discard
+        body = step.action.body
+        read = {v for s in statements(body) for e in expressions_of(s) for v in reads(e)}
+        used = read | assigned_variables(body)
+        self.positions = [i for i, v in enumerate(variables) if v in used]
+        self.mask = sum((1 << FIELD_BITS) - 1 << FIELD_BITS * i for i in self.positions)
+        self.inbox: list[Rec | None] = [] if step.action.receive else [None]
+        self.outcomes: defaultdict[int, _Outcomes] = defaultdict(_Outcomes)
+        self.tried: list[int] = []  # for each state that was expanded, with how many messages
+
+
 class _ProcessExplorer:
     """Builds the local state graph of one process, as messages arrive in its inbox.
 
@@ -266,43 +306,55 @@ class _ProcessExplorer:
         self.handled = {a.receive.message for a in graph.process.actions if a.receive}
         # for each symmetric copy, the function that swaps it with `me` in a message
         self.others = [exchange(graph.me, x) for x in graph.identities[1:]]
-        self.steps = compiled.steps[: len(graph.process.actions)]
-        tests = compiled.steps[len(graph.process.actions) :]
-        self.discard_tests = {s.action.receive.message: s for s in tests if s.action.receive}
-        self.inbox: list[Rec] = []
-        self.number: dict[Local, int] = {}  # the index of each state in the graph
-        # for each state, how many inbox messages were tried; -1: not expanded yet
-        self.tried: list[int] = []
-        self.count = 0  # steps so far, weighted by their cost
+        variables = graph.process.variables
+        self.actions = [
+            _CachedAction(step, variables, i >= len(graph.process.actions))
+            for i, step in enumerate(compiled.steps)
+        ]
+        self.values: list[list[Value]] = [[] for _ in variables]
+        self.value_numbers: list[dict[Value, int]] = [{} for _ in variables]
+        self.codes: list[int] = []  # of the graph's states
+        self.number: dict[int, int] = {}  # the index of each code
+        self.unsent: list[Rec] = []  # the messages of new steps
+        self.count = 0.0  # steps so far, weighted by their cost
         self.max_steps = MAX_STEPS
-        self.weight = 1  # of a step from the state that is being expanded
+        self.has_grown = False
         self.growing = [v for v in graph.process.variables if _grows(instance.vars[v].type)]
         for s in starts:
-            self._add(self._extract_local(s))
+            self._add(self._encode(s, range(len(variables))))
         graph.starts = len(graph.states)
 
-    def _extract_local(self, state: State) -> Local:
-        process = self.graph.process
-        me = self.graph.me
-        # If the process has identities, each of its variables is a map from them to values.
-        if process.keyed:
-            return tuple([state[v][me] for v in process.variables])
-        return tuple([state[v] for v in process.variables])
+    def _encode(self, state: State, positions: Iterable[int]) -> int:
+        """The fields of a code for the variables at these positions."""
+        code = 0
+        for i in positions:
+            value = state[self.graph.process.variables[i]]
+            # If the process has identities, each of its variables is a map from them to values.
+            value = value[self.graph.me] if self.own else value
+            number = self.value_numbers[i].setdefault(value, len(self.values[i]))
+            if number == len(self.values[i]):
+                self._check_size(number)
+                self.values[i].append(value)
+            code |= number << FIELD_BITS * i
+        return code
 
-    def _add(self, local: Local) -> int:
+    def _check_size(self, states: int) -> None:
+        if states >= MAX_LOCAL:
+            name = self.graph.process.name
+            raise TooManyLocalStates(name, f"{name} has more than {MAX_LOCAL:,} local states")
+
+    def _add(self, code: int) -> int:
         """Returns the number of a local state, which is added if it is new."""
-        graph = self.graph
-        number = self.number.setdefault(local, len(graph.states))
-        if number == len(graph.states):
-            if number == MAX_LOCAL:
-                raise TooManyLocalStates(
-                    graph.process.name,
-                    f"{graph.process.name} has more than {MAX_LOCAL:,} local states",
-                )
-            graph.states.append(local)
-            graph.edges.append([])
-            graph.discarded.append({})
-            self.tried.append(-1)
+        number = self.number.setdefault(code, len(self.codes))
+        if number == len(self.codes):
+            self._check_size(number)
+            self.count += STATE_COST
+            self.codes.append(code)
+            mask = (1 << FIELD_BITS) - 1
+            local = [x[code >> FIELD_BITS * i & mask] for i, x in enumerate(self.values)]
+            self.graph.states.append(tuple(local))
+            self.graph.edges.append([])
+            self.graph.discarded.append({})
         return number
 
     def offer(self, message: Rec) -> None:
@@ -313,7 +365,10 @@ class _ProcessExplorer:
         # The values of a message are its payload, then its receiver and its sender if it has them.
         is_addressed = kind.to and self.own
         if not is_addressed or message.values[len(kind.payload.fields)] == self.graph.me:
-            self.inbox.append(message)
+            for action in self.actions:
+                receive = action.step.action.receive
+                if receive and receive.message == message.name:
+                    action.inbox.append(message)
 
     def advance(self, send: Callable[[Iterable[Rec]], None]) -> bool:
         """Expands each state with the steps and messages not yet tried there.
@@ -321,68 +376,79 @@ class _ProcessExplorer:
         Returns whether there were any.
         """
         progressed = False
-        for number, _ in enumerate(self.graph.states):  # `_add` appends to this list
-            if self.tried[number] == len(self.inbox):
-                continue
-            progressed = True
-            edges = self._expand(number)
-            # Only real messages are delivered; notes are not among the instance's.
-            sent = {m for edge in edges for m in edge.sent if m.name in self.instance.messages}
-            send(sent)
-            for rename in self.others:
-                send(map(rename, sent))
+        for number, _ in enumerate(self.codes):  # `_add` appends to this list
+            for action in self.actions:
+                if number == len(action.tried):
+                    action.tried.append(0)
+                if action.tried[number] < len(action.inbox):
+                    progressed = True
+                    self._expand(number, action)
+            while self.unsent:
+                message = self.unsent.pop()
+                send([message, *(rename(message) for rename in self.others)])
         return progressed
 
-    def _expand(self, number: int) -> list[LocalStep]:
-        """Adds the steps of a state that were not tried yet, and returns them."""
-        graph = self.graph
-        is_new = self.tried[number] < 0
-        messages = self.inbox[max(self.tried[number], 0) :]
-        self.tried[number] = len(self.inbox)
+    def _expand(self, number: int, action: _CachedAction) -> None:
+        """Adds to a state the steps of an action with the messages that were not tried there."""
+        code = self.codes[number]
+        outcomes = action.outcomes[code & action.mask]
+        if len(outcomes.ends) <= len(action.inbox):
+            self._complete(outcomes, action, self.graph.states[number])
+        steps = outcomes.steps[outcomes.ends[action.tried[number]] :]
+        messages = len(action.inbox) - action.tried[number]
+        action.tried[number] += messages
+        if action.is_discard:
+            self.graph.discarded[number] |= {cast(Rec, action.inbox[i]): x >= 0 for i, x in steps}
+        elif steps:
+            rest = code & ~action.mask
+            edges = [(step, self._add(rest | new) if new >= 0 else -1) for step, new in steps]
+            self.graph.edges[number] += edges
+        self._count_steps(EDGE_COST * len(steps) + MESSAGE_COST * messages)
 
+    def _complete(self, outcomes: _Outcomes, action: _CachedAction, local: Local) -> None:
+        """Runs an action with the messages that `outcomes` lacks."""
         state = dict(self.base)
         size = 0
-        for name, value in zip(graph.process.variables, graph.states[number], strict=True):
-            state[name] = state[name].set(graph.me, value) if self.own else value
+        for i in action.positions:
+            name = self.graph.process.variables[i]
+            state[name] = state[name].set(self.graph.me, local[i]) if self.own else local[i]
             if name in self.growing:
-                size += _longest_collection(value)
+                size += _longest_collection(local[i])
         # Steps on long collections count as several, so that a collection that grows without bound
         # reaches MAX_STEPS early.
-        self.weight = 1 + size * size // 4
+        weight = 1 + size * size // 4
+        self.has_grown |= weight > 1
+        for i in range(len(outcomes.ends) - 1, len(action.inbox)):
+            self._count_steps(weight)
+            message = action.inbox[i]
+            for choices, sent, successor in self._list_steps(action.step, state, message):
+                self._count_steps(weight)
+                step = i if action.is_discard else self._number_step(choices, message, sent)
+                fields = -1 if successor is None else self._encode(successor, action.positions)
+                outcomes.steps.append((step, fields))
+            outcomes.ends.append(len(outcomes.steps))
 
-        for message in messages:
-            if message.name in self.discard_tests:
-                discarded = self._discards(state, message)
-                if discarded is not None:
-                    graph.discarded[number][message] = discarded
+    def _number_step(
+        self, action: tuple[Any, ...], received: Rec | None, sent: Sequence[Rec]
+    ) -> int:
+        step = LocalStep(action, received, frozenset(sent), describe_effect(self.instance, sent))
+        count = len(self.graph.steps)
+        number = self.graph.steps.setdefault(step, count)
+        if number == count:
+            # Only real messages are delivered; notes are not among the instance's.
+            self.unsent += [m for m in sent if m.name in self.instance.messages]
+        return number
 
-        edges = []
-        for action, received, sent, successor in self._list_steps(state, messages, is_new):
-            target = -1 if successor is None else self._add(self._extract_local(successor))
-            step_effect = describe_effect(self.instance, sent)
-            edges.append(LocalStep(action, received, frozenset(sent), step_effect, target))
-        edges = list(dict.fromkeys(edges))
-        graph.edges[number] += edges
-        return edges
-
-    def _count_steps(self, more: int) -> None:
-        self.count += more * self.weight
+    def _count_steps(self, more: float) -> None:
+        self.count += more
         if self.count <= self.max_steps:
             return
         name = self.graph.process.name
-        if self.weight == 1:
+        if not self.has_grown:
             raise TooManySteps(name, f"{name} has more than {self.max_steps:,} steps")
         variables = ", ".join(f"`{v}`" for v in self.growing)
         condition = f"if {name} receives messages repeatedly and in any order"
         raise TooManySteps(name, f"{variables} can grow too large {condition}")
-
-    def _discards(self, state: State, message: Rec) -> bool | None:
-        """True if the message is discarded, None if it is not, False if the condition faults."""
-        try:
-            result = self._run(self.discard_tests[message.name], state, message)
-        except EvaluationError:
-            return False
-        return None if isinstance(result, int) else True
 
     def _run(self, step: CompiledAction, state: State, message: Rec | None) -> Any:
         """Runs an action that has no choices. Raises EvaluationError.
@@ -399,31 +465,17 @@ class _ProcessExplorer:
         sender = message.values[-1] if receive.sender else None
         return step.run(state, self.own, fields, sender, None)
 
-    def _list_steps(self, state: State, messages: list[Rec], is_new: bool) -> Iterator[RawStep]:
-        """The steps that receive one of `messages`; in a new state also those that receive none."""
-        given = {} if self.graph.me is None else {"self": self.graph.me}
-        for step in self.steps:
-            action = step.action
-            received: Sequence[Rec | None]
-            if action.receive:
-                received = [
-                    message for message in messages if message.name == action.receive.message
-                ]
-            else:
-                received = [None] if is_new else []
-            self._count_steps(len(received))
-            for message in received:
-                # Choices and parameters besides `self` have to be enumerated; else one run is
-                # enough.
-                if step.chooses or len(action.params) > len(self.own):
-                    for outcome in self.compiled.successors(action, state, given, message):
-                        self._count_steps(1)
-                        yield (action.name, outcome.choices), message, outcome.sent, outcome.state
-                    continue
-                try:
-                    result = self._run(step, state, message)
-                except EvaluationError:
-                    yield (action.name,), message, (), None
-                else:
-                    if not isinstance(result, int):
-                        yield (action.name,), message, result[1], result[0]
+    def _list_steps(
+        self, step: CompiledAction, state: State, message: Rec | None
+    ) -> Iterable[RawStep]:
+        action = step.action
+        # Choices and parameters besides `self` have to be enumerated; else one run is enough.
+        if step.chooses or len(action.params) > len(self.own):
+            given = {"self": self.graph.me} if self.own else {}
+            outcomes = self.compiled.successors(action, state, given, message)
+            return (((action.name, x.choices), x.sent, x.state) for x in outcomes)
+        try:
+            result = self._run(step, state, message)
+        except EvaluationError:
+            return [((action.name,), (), None)]
+        return [] if isinstance(result, int) else [((action.name,), result[1], result[0])]

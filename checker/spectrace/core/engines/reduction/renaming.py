@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from itertools import chain, combinations, permutations, product
 
+from spectrace.core.spec.typed.reduction import Local
 from spectrace.core.spec.typed.renaming import rename_identities
 from spectrace.core.spec.typed.values import Id, Value
 
@@ -23,11 +24,14 @@ class Renaming:
         self.cache: dict[Value, Value] = {}
 
     def __call__(self, value: Value) -> Value:
-        if isinstance(value, bool | int | str | None):
-            return value
-        if value not in self.cache:
-            self.cache[value] = rename_identities(value, self.permutation)
-        return self.cache[value]
+        renamed = self.cache.get(value)
+        if renamed is None:
+            renamed = self.cache[value] = rename_identities(value, self.permutation)
+        return renamed
+
+    def rename_local(self, state: Local) -> Local:
+        """Caches by variable, since many local states share each value."""
+        return tuple([self(pair)[1] for pair in enumerate(state)])
 
 
 def exchange(a: Id, b: Id) -> Renaming:

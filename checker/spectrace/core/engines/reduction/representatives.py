@@ -38,7 +38,7 @@ def choose_representatives(
         renamings = all_renamings(sorts, me)
 
     def can_represent(state: Local) -> bool:
-        images = (rename(state) for rename in renamings)
+        images = (renaming.rename_local(state) for renaming in renamings)
         return all(image == state or class_of.get(image) != class_of[state] for image in images)
 
     chosen = {c: candidates[0] for c, candidates in members.items() if len(candidates) == 1}
@@ -50,8 +50,8 @@ def choose_representatives(
             continue
         chosen[c] = representative
         # A class that is a renaming of this one gets the same renaming of its representative.
-        for rename in renamings:
-            image = rename(representative)
+        for renaming in renamings:
+            image = renaming.rename_local(representative)
             if image in class_of:
                 chosen.setdefault(class_of[image], image)
     return chosen
