@@ -5,12 +5,17 @@ from __future__ import annotations
 from collections.abc import Callable
 
 import pytest
+from interpreted_kernel import change_kernel
 from macro_steps import REDUCTION, always_macro_steps, bind_text
 
 import spectrace
 from spectrace.core.base.errors import AuditError, Disagreement
+from spectrace.core.engines.reduction.deadlocks import excludes_deadlock
 from spectrace.core.engines.reduction.independence import Independence
 from spectrace.core.spec.typed.operators.table import FALSE
+
+# ctypes only prints an exception in a changed kernel.
+pytestmark = pytest.mark.filterwarnings("error::pytest.PytestUnraisableExceptionWarning")
 
 Fault = Callable[[pytest.MonkeyPatch], None]
 
@@ -39,6 +44,10 @@ def overlooking(name: str) -> Fault:
         assert rules.visible.pop(name, None) or rules.observed.pop(name)
 
     return lambda patch: patch.setattr(Independence, "__init__", overlook)
+
+
+def changing(right: str, wrong: str) -> Fault:
+    return lambda patch: change_kernel(patch, right, wrong)
 
 
 def without_obstacles(patch: pytest.MonkeyPatch) -> None:
@@ -207,6 +216,98 @@ CASES: dict[str, tuple[list[str], str, Fault]] = {
         "deadlock",
         returning("explore.excludes_deadlock", True),
     ),
+    "a set has a capacity": (
+        [
+            "message M(n: 0..3) capacity 3",
+            process("A", "on M(_); pass", "action Ask; send M(0)"),
+            process("B", "action Tell(n: 1..3); send M(n)"),
+        ],
+        "spec_fault",
+        without_obstacles,
+    ),
+    "it sends": (
+        ["message M", A_RECEIVES, B_SENDS, "invariant I: not a1"],
+        "violated",
+        changing("(f.VISIBLE | f.REVIVES)", "f.REVIVES"),
+    ),
+    "it changes a visible variable": (
+        [A, B, "invariant I: not a1"],
+        "violated",
+        changing("differs_within(node, successor,", "differs_within(node, node,"),
+    ),
+    "it does more than send": (
+        ["message M", A_RECEIVES, B_SENDS, "invariant I: not b1"],
+        "violated",
+        changing("is_equal(first, successor, words)", "True"),
+    ),
+    "an initial state is not saturated": (
+        ["message M", A_RECEIVES, process("B", "action Tell; send M"), "invariant I: not a1"],
+        "violated",
+        changing("failure or n + 1 - is_saturated", "failure or n"),
+    ),
+    "only its messages are new": (
+        ["message M", A_RECEIVES, process("B", "action Tell; send M"), "invariant I: not sent M"],
+        "violated",
+        changing("is_equal(with_sends, without_sends,", "is_equal(with_sends, with_sends,"),
+    ),
+    "no invisible steps lead to the result": (
+        [A, B, "invariant I: not a1"],
+        "violated",
+        changing("if is_nearer", "if True"),
+    ),
+    "a visible step leads from another result to this one": (
+        [
+            process(
+                "A",
+                SETS_A1,
+                SETS_A2,
+                "action Leave; a3 := true",
+                "action Return; require a3; a1 := true; a2 := true; a3 := false",
+            ),
+            B,
+            "invariant I: not a2",
+            "instance i: bound not a3",
+        ],
+        "violated",
+        changing(
+            "not is_visible(space, node, successor):\n            store", "True:\n            store"
+        ),
+    ),
+    "a step fails after an invisible one": (
+        [process("A", SETS_A1, "action Fail; a2 := 1 // (0 if a1 else 1) > 1"), B],
+        "spec_fault",
+        changing("load(load(space, f.EVENT), ERROR_SITE)", "False"),
+    ),
+    "an invisible step violates a step property": (
+        [A, B, "step S: b1 implies b1' != b1"],
+        "violated",
+        changing("check_step(space, row, row) < 0", "False"),
+    ),
+    "a visible step violates a step property": (
+        [A, B, "step S: a1' == a1"],
+        "violated",
+        changing("kept = check_step(space, row, successor)", "kept = 1"),
+    ),
+    "a global step violates a step property": (
+        [A, B, "action Close\n    a3 := true", "step S: a3' == a3"],
+        "violated",
+        changing("load(event, VIOLATED)", "0"),
+    ),
+    "a global step fails": (
+        [A, B, "action Fail\n    a3 := 1 // (0 if a1 else 1) > 1"],
+        "spec_fault",
+        changing("load(event, ERROR_SITE)", "0"),
+    ),
+    "every process can get stuck": (
+        [process("A", SETS_A1), B],
+        "deadlock",
+        changing("load(entry, f.STUCK_NODE) >= 0", "load(entry, f.STUCK_NODE) == 0"),
+    ),
+    "every process is stuck": (
+        [process("A", SETS_A1), B],
+        "deadlock",
+        changing("n if moved else f.FALL_BACK", "n"),
+    ),
 }
 
 
@@ -253,7 +354,16 @@ def test_a_late_forgery_can_violate_a_step_property(tables: bool) -> None:
 
 
 @pytest.mark.slow(drafts=True)
-def test_a_message_is_removed_before_its_discard_ends() -> None:
+@pytest.mark.parametrize(
+    "fault",
+    [
+        returning("macro_programs._revives", FALSE),
+        changing("i > 0 and load(successor, 2 * words) & f.REVIVES", "False"),
+        changing("discard(space, successor)", "pass"),
+    ],
+    ids=["not noticed", "not stored", "not removed"],
+)
+def test_a_message_is_removed_before_its_discard_ends(fault: Fault) -> None:
     reopens = "action Reopen; require a1; a1 := false; a2 := true"
     closes = "action Close; require a3; a1 := true"
     tells = "action Tell; require not a3; a3 := true; send M"
@@ -262,20 +372,59 @@ def test_a_message_is_removed_before_its_discard_ends() -> None:
     lines.append("reachable R: a2")
     with always_macro_steps(tables=False) as patch:
         assert check(lines).verdict == "holds"
-        returning("macro_programs._revives", FALSE)(patch)
+        fault(patch)
         with pytest.raises(Disagreement):
             check(lines)
 
 
 @pytest.mark.slow(drafts=True)
+def test_the_bound_cuts_macro_steps() -> None:
+    lines = [A, B, "invariant I: not a2", "instance i: bound not a1"]
+    with always_macro_steps(tables=False) as patch:
+        assert check(lines).verdict == "holds"
+        change_kernel(patch, "n += kept", "n += 1")
+        with pytest.raises(Disagreement):
+            check(lines)
+
+
+@pytest.mark.slow(drafts=True)
+def test_an_early_send_would_block_a_channel() -> None:
+    waits = process("A", "on M; require a3", "on N; a1 := true")
+    sender = f"{B}\n    action Block\n        send M\n    action Tell\n        require b1\n        send N"
+    instance = bind_text(
+        f"protocol p\nnetwork fifo\nmessage M\nmessage N\n{waits}\n{sender}\n"
+        "invariant I: not a1\nreachable R: b1\n"
+    )
+    limits = spectrace.Limits(max_states=30)
+    with always_macro_steps(tables=False) as patch:
+        assert (
+            spectrace.explore(instance, limits, reduce=True, deadlock=False).verdict == "violated"
+        )
+        patch.setattr(Independence, "has_unobserved_sends", True)
+        patch.setattr(f"{REDUCTION}.explore.ReducedSearch.measure_witnesses", lambda *_: {})
+        assert spectrace.explore(instance, limits, reduce=True, deadlock=False).verdict == "unknown"
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(
-    ("lines", "verdict"),
+    ("action", "terminal", "is_excluded"),
     [
-        ([A, B, "step S: b1 implies b1' != b1"], "violated"),
-        ([process("A", SETS_A1, "action Fail; a2 := 1 // (0 if a1 else 1) > 1"), B], "spec_fault"),
+        ("action Up; require x < 2; x += 1", "forall p: P. x[p] == 2", True),
+        ("action Up; require x < 1; x += 1", "forall p: P. x[p] == 2", False),
+        ("action Up; require x < 2; require self == 0; x += 1", "forall p: P. x[p] == 2", False),
+        ("action Up; require x < 2; x += 1; require x < 2", "forall p: P. x[p] == 2", False),
+        ("action Up; require x < 2; choose n in 1..x; x := n", "forall p: P. x[p] == 2", False),
+        ("on M; require x < 2; x += 1", "forall p: P. x[p] == 2", False),
+        ("action Up; require x < 2; x += 1", "forall p: P. x[p] == 2 and sent M", False),
+        ("action Up; require x < 2; x += 1", "forall p: P. x[p] == 2 and x[1 - p] == 0", False),
+        ("action Up; require x < 2; x += 1", "forall p: 0..2. p < 2 and x[p] == 2", False),
     ],
 )
-def test_an_invisible_step_can_fail(lines: list[str], verdict: str) -> None:
-    with always_macro_steps(tables=False):
-        result = check(lines)
-    assert (result.verdict, result.macro_steps) == (verdict, True)
+def test_a_timeout_excludes_deadlocks(action: str, terminal: str, is_excluded: bool) -> None:
+    action = action.replace("; ", "\n        ")
+    head = "protocol p\nmessage M\ntype P = 0..1\nprocess P\n    var x: 0..2 = 0"
+    instance = bind_text(f"{head}\n    {action}\nterminal: {terminal}\n")
+    assert excludes_deadlock(instance) == is_excluded
+    assert spectrace.explore(instance, engine="python").verdict == (
+        "holds" if is_excluded else "deadlock"
+    )

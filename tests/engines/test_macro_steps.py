@@ -108,6 +108,7 @@ def test_fewer_states_are_stored_and_lines_are_named() -> None:
     result = check(ELECTION)
     assert count(result)[0] < 300
     assert result.witnesses == {"Elected": 11}
+    assert "states after reduction, up to symmetry of Node" in " ".join(result.lines())
     reason = "  Win is not reduced: line 23 assigns `leads`, which line 24 reads"
     assert reason in result.verbose() and reason not in result.lines()
     assert not any("Canvass" in line or "on Grant" in line for line in result.unreduced)
@@ -151,7 +152,7 @@ def test_a_long_search_names_the_flag(monkeypatch: pytest.MonkeyPatch) -> None:
     [
         {f"{SEARCHING}.search.PARALLEL_LEVEL": 2, f"{SEARCHING}.worker.FIRST_CAP": 2},
         {f"{REDUCTION}.macro_search.CACHE_BYTES": 5000},
-        {f"{REDUCTION}.explore.SET_BUDGETS": ((1, 100), (100_000, None))},
+        {f"{REDUCTION}.explore.BUDGETS": ((1, 0), (100_000, 100))},
         long({"spectrace.core.engines.native.jit.compiled.SECONDS_PER_LINE": 0.0}),
     ],
     ids=["threads", "small cache", "late tables", "optimised"],
@@ -168,9 +169,9 @@ def test_a_search_goes_on_if_a_larger_budget_gives_no_tables(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr("spectrace.core.engines.native.carry.MIN_TRANSITIONS", 0)
-    monkeypatch.setattr(f"{REDUCTION}.explore.SET_BUDGETS", ((1, None),))
+    monkeypatch.setattr(f"{REDUCTION}.explore.BUDGETS", ((1, 0),))
     expected = count(check(ELECTION))
-    monkeypatch.setattr(f"{REDUCTION}.explore.SET_BUDGETS", ((1, 50), (2, None)))
+    monkeypatch.setattr(f"{REDUCTION}.explore.BUDGETS", ((1, 0), (2, 50)))
     assert count(check(ELECTION)) == expected
 
 
@@ -180,25 +181,66 @@ def test_too_many_local_steps(nodes: int, saturates: bool, monkeypatch: pytest.M
     monkeypatch.setattr(f"{REDUCTION}.macro_tables.MAX_NODES", nodes)
     result = check(ELECTION)
     assert (result.verdict, result.macro_steps) == ("holds", saturates)
-    assert result.obstacles == ["a process has too many steps to postpone them"]
+    assert result.obstacles == ["there are too many steps to join them"]
 
 
 @pytest.mark.slow(drafts=True)
-def test_endless_sends_hide_no_near_violation() -> None:
-    result = check("""protocol endless
+@pytest.mark.parametrize(
+    "answers", [["n + 1"], long(["n * 8 + 1"]), long(["2 * n + 1", "2 * n + 2"])], ids=str
+)
+def test_endless_sends_hide_no_violation(answers: list[str]) -> None:
+    """It comes after more than 65,536 states."""
+    sends = "".join(f"\n        send Ping({answer})" for answer in answers)
+    result = check(f"""protocol endless
 message Ping(n: int)
-sort Node
+type Node = 1..6
 process Node
     var x: 0..20 = 0
-    action Start
+    action Count
         x := min(20, x + 1)
-        send Ping(0)
-    on Ping(n)
-        send Ping(n + 1)
-invariant Small: forall a: Node. x[a] < 20
-instance two: Node = 2
+        if x == 12
+            send Ping(0)
+single process Echo
+    on Ping(n){sends}
+invariant Small: forall a: Node. x[a] < 18
 """)
-    assert (result.verdict, len(result.trace)) == ("violated", 20)
+    assert (result.verdict, len(result.trace)) == ("violated", 18)
+    assert result.distinct_states > 1 << 16
+
+
+@pytest.mark.long(drafts=True)
+def test_a_trace_through_hundreds_of_early_sends() -> None:
+    text = """protocol relay
+message Hop(lap: 0..9, n: 0..29)
+single process Origin
+    var lap: 0..9 = 0
+    action Start
+        send Hop(lap, 0)
+    on Hop(l, n)
+        require l == lap and n == 29
+        lap += 1
+single process Relay
+    on Hop(l, n)
+        require n < 29
+        send Hop(l, n + 1)
+invariant Short: lap < 9
+"""
+    with always_macro_steps(tables=False):
+        result = check(text)
+    assert (len(result.trace), result.macro_steps) == (9 * 31, True)
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("budget", [2, long(100_000)])
+def test_single_steps_get_a_larger_budget_too(budget: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("spectrace.core.engines.native.carry.MIN_TRANSITIONS", 0)
+    text = ELECTION.replace("Node = 4", "Node = 3")
+    counts = set()
+    for budgets in ([(budget, 0)], [(1, 0), (budget, 20)]):
+        monkeypatch.setattr(f"{REDUCTION}.explore.BUDGETS", budgets)
+        result = check(text, limits=spectrace.Limits(max_depth=100))
+        counts.add((result.verdict, result.distinct_states, result.transitions))
+    assert len(counts) == 1
 
 
 @pytest.mark.slow(drafts=True)

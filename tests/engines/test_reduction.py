@@ -149,6 +149,13 @@ def test_reduced_state_counts(name: str, instance: str, most: int) -> None:
     assert result.distinct_states <= most
 
 
+@pytest.mark.long
+def test_a_timeout_lets_raft_take_sends_at_once() -> None:
+    result = spectrace.check(load("raft"), "crash", reduce=True)
+    assert result.verdict == "holds" and not result.advice
+    assert result.distinct_states <= 1_600
+
+
 # messages stored as a bit mask, and as a list
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("name", ["paxos", "viewstamped_replication"])
@@ -288,7 +295,7 @@ def test_obstacles_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
         "ClientTick changes variables of Client",
     ]
     assert "  not reduced further: ServiceTick changes variables of Service" in result.lines()
-    monkeypatch.setattr("spectrace.core.engines.reduction.explore.SET_BUDGETS", ((100, None),))
+    monkeypatch.setattr("spectrace.core.engines.reduction.explore.BUDGETS", ((100, 0),))
     result = spectrace.check(load("paxos"), "small", reduce=True)
     assert result.verdict == "holds" and "Proposer has more than 50 steps" in result.obstacles
 

@@ -54,6 +54,7 @@ if TYPE_CHECKING:
 
 ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
 SHORTENING_STATES = 1 << 18  # searched for a shorter counterexample than macro steps have given
+RUNAWAY_GROWTH = 8  # of the width of a state, after which macro steps may never stop sending
 RESUMABLE_STOPS = (
     StopCause.STATES,
     StopCause.DEPTH,
@@ -169,11 +170,15 @@ def _search_once(
         # `masks` are capacities that let some sets be stored as bit masks. Not under a view, whose
         # counts depend on the layout.
         masks = None if instance.view or instance.model.capacities else choose_masks(instance)
-        # The fourth argument allows a trial (see `NativeSearch.attempt`), unless the search is
-        # saved.
-        instance, result = widening.explore_with_widening(
-            instance, limits, attempt, checkpoints is None, masks
+        # A search that is saved has no trial (see `NativeSearch.attempt`).
+        explore = partial(
+            widening.explore_with_widening, instance, small=checkpoints is None, masks=masks
         )
+        instance, result = explore(limits, attempt)
+        # Macro steps run ahead, so endless sends can outgrow every size before a near failure.
+        if result.macro_steps and result.stopped_by == StopCause.SIZE:
+            native.options = replace(options, single_steps=True)
+            instance, result = explore(shorten_limits(options.limits, end), attempt)
     if result.macro_steps and result.trace is not None:
         result = native.shorten(instance, result, end)
     has_trace = result.trace is not None or result.witness_traces
@@ -344,6 +349,8 @@ class NativeSearch:
         self._is_long = False  # does the last attempt predict that optimised code will pay?
         self._has_searched = False
         self.reduced: ReducedSearch | None = None
+        # the first instance in which macro steps overflowed, and the words of its states
+        self._narrowest: tuple[Instance, int] | None = None
 
     def attempt(self, instance: Instance, limits: Limits, is_trial: bool) -> Result:
         """Searches once with the capacities of this instance. An overflow is a result too.
@@ -407,12 +414,33 @@ class NativeSearch:
     def shorten(self, instance: Instance, failure: Result, end: float | None) -> Result:
         """Returns the failure that a brief search by single steps finds, or else the given one."""
         self.options = replace(self.options, single_steps=True)
+        assert self.reduced
+        self.reduced.keep_tables()
         self.spill = None
         limits = shorten_limits(self.options.limits, end)
         states = min(SHORTENING_STATES, limits.max_states or SHORTENING_STATES)
         limits = replace(limits, max_states=states)
         _, result = widening.explore_with_widening(instance, limits, self.attempt, small=False)
         return failure if result.trace is None else result
+
+    def _prefers_single_steps(self, overflowed: Exploration) -> bool:
+        """Have macro steps made states far wider, while single steps reach a verdict?
+
+        The wider they get, the longer single steps are tried, so whichever search can end does.
+        """
+        words = overflowed.compiled.layout.words
+        self._narrowest = self._narrowest or (overflowed.instance, words)
+        instance, first_words = self._narrowest
+        if words < RUNAWAY_GROWTH * first_words:
+            return False
+        states = 64 * words**2  # adding messages to a list takes quadratic time
+        limits = self.options.limits
+        limits = replace(limits, max_states=min(states, limits.max_states or states))
+        options = replace(self.options, limits=limits, single_steps=True, disk=False, audit=False)
+        conclusion, _ = _search_once(instance, options, overflowed.end)
+        if conclusion.result.stopped_by == StopCause.INTERRUPT:
+            raise KeyboardInterrupt
+        return conclusion.result.verdict is not Verdict.UNKNOWN
 
     def _adapt_folders(
         self, instance: Instance
@@ -459,6 +487,9 @@ class NativeSearch:
         from spectrace.core.engines.native.graph_checks import check_graph
 
         options = self.options
+        has_run_ahead = result.macro_steps and widening.has_overflowed(result)
+        if has_run_ahead and self._prefers_single_steps(exploration):
+            return widening.give_up(result, StopCause.SIZE, {})
         # An overflow without a trace means that not even the initial states fit.
         if widening.has_overflowed(result) and result.trace is None:
             return result

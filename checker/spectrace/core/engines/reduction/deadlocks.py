@@ -2,12 +2,18 @@
 
 A set network keeps its messages, so a handler without guards is enabled for ever once it has one.
 A deadlock can only come before that, and in most such protocols that leaves a few states to try.
+
+Other protocols have a timeout that is enabled until the process is done, as with `require term < 3`
+and `terminal: forall s: Server. term[s] == 3`. Trying each value of `term[s]` shows that.
 """
 
 from __future__ import annotations
 
-from itertools import islice
+from itertools import islice, product, takewhile
+from math import prod
 
+from spectrace.core.engines.reduction.independence import Independence
+from spectrace.core.engines.reduction.local import find_queried
 from spectrace.core.engines.replay import can_list_initial_values, outcomes
 from spectrace.core.spec.semantics.bounds import is_within_bound
 from spectrace.core.spec.semantics.initial import initial_states
@@ -18,10 +24,12 @@ from spectrace.core.spec.semantics.interpreter import (
     evaluate,
     successors,
 )
-from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.capacities import has_capacities
 from spectrace.core.spec.typed.instance import Instance, Transition
-from spectrace.core.spec.typed.operators.table import TRUE
-from spectrace.core.spec.typed.traversal import reads, statements
+from spectrace.core.spec.typed.operators.table import TRUE, apply
+from spectrace.core.spec.typed.traversal import expressions_of, reads, statements, subst
+from spectrace.core.spec.typed.values import Map, Value
 
 MAX_STATES = 1000
 
@@ -30,8 +38,54 @@ def excludes_deadlock(instance: Instance) -> bool:
     """Is a deadlock certainly impossible? The instance must have unlimited capacities."""
     if instance.terminal == TRUE:
         return True
+    if instance.network != "set":
+        return False
+    rules = Independence(instance, True)
+    if any(_is_enabled_until_terminal(rules, action) for action in rules.local.values()):
+        return True
+    return _reaches_lasting_step(instance)
+
+
+def _is_enabled_until_terminal(rules: Independence, action: Transition) -> bool:
+    """Can some process take this action in each state that is not terminal, reachable or not?"""
+    guards = list(takewhile(lambda s: isinstance(s, ir.Require), action.body))
+    params = dict(action.params)
+    if action.receive or params.keys() != {"self"} or len(guards) < len(_list_guards(action)):
+        return False
+    done = rules.instance.terminal
+    if not (isinstance(done, ir.Quant) and done.kind == "forall") or find_queried(done):
+        return False
+    if done.domain != apply("all", attr=params["self"]):
+        return False
+    is_done = subst(done.body, {done.name: ir.Local(params["self"], "self")})
+    conditions = (
+        ir.If(types.BOOL, is_done, TRUE, e) for guard in guards for e in expressions_of(guard)
+    )
+    return all(_is_always_true(rules, action, condition) for condition in conditions)
+
+
+def _is_always_true(rules: Independence, action: Transition, condition: ir.Expr) -> bool:
+    """Tries all values of the variables of a process, if a condition reads a few and no others."""
+    cells = {}
+    for var, is_own in rules.list_accesses(action, ir.Require(condition)):
+        t = rules.instance.vars[var].type
+        if not (is_own and isinstance(t, types.MapOf)) or has_capacities(t):
+            return False
+        cells[var] = t.val
+    domains = [dict(action.params)["self"], *cells.values()]
+    if prod(map(types.card, domains)) > MAX_STATES:
+        return False
+    for me, *values in product(*map(types.values, domains)):
+        state = {var: Map({me: value}) for var, value in zip(cells, values, strict=True)}
+        if not _is_true(rules.instance, condition, state, self=me):
+            return False
+    return True
+
+
+def _reaches_lasting_step(instance: Instance) -> bool:
+    """Is there no deadlock before some action is enabled for ever?"""
     lasting = list(filter(_stays_enabled, instance.actions))
-    if instance.network != "set" or not lasting or not can_list_initial_values(instance):
+    if not lasting or not can_list_initial_values(instance):
         return False
     queue = list(islice(initial_states(instance), MAX_STATES + 1))
     seen = {frozenset(state.items()) for state in queue}
@@ -42,7 +96,7 @@ def excludes_deadlock(instance: Instance) -> bool:
         if is_live or not is_within_bound(instance, state):
             continue
         targets = [outcome.state for _, outcome in outcomes(instance, state)]
-        if not targets and not _is_terminal(instance, state):
+        if not targets and not _is_true(instance, instance.terminal, state):
             return False
         for target in filter(None, targets):
             if (key := frozenset(target.items())) not in seen:
@@ -54,14 +108,17 @@ def excludes_deadlock(instance: Instance) -> bool:
 def _stays_enabled(action: Transition) -> bool:
     """Has it no guard, other than that its process is not Byzantine? `discard` is a guard."""
     constant = {f"byzantine {action.process}"}
-    return not any(
-        isinstance(s, ir.Choose) or (isinstance(s, ir.Require) and reads(s.cond) != constant)
-        for s in statements(action.body)
+    return all(
+        isinstance(s, ir.Require) and reads(s.cond) == constant for s in _list_guards(action)
     )
 
 
-def _is_terminal(instance: Instance, state: State) -> bool:
+def _list_guards(action: Transition) -> list[ir.Stmt]:
+    return [s for s in statements(action.body) if isinstance(s, ir.Require | ir.Choose)]
+
+
+def _is_true(instance: Instance, condition: ir.Expr, state: State, **names: Value) -> bool:
     try:
-        return bool(evaluate(instance.terminal, {}, EvaluationScope(instance, state)))
+        return bool(evaluate(condition, names, EvaluationScope(instance, state)))
     except EvaluationError:
         return False

@@ -4,7 +4,7 @@ The *tables* (__init__.py) merge equivalent states of each process, and drop mes
 can use. A search with these alone takes *single* steps, and finds shortest traces. Unless it ends
 within FEW_STATES, one by *macro* steps follows (macro_search.py).
 
-That one is often much quicker than the analysis that makes the tables. So the analysis first gets
+Either is often much quicker than the analysis that makes the tables. So the analysis first gets
 a small budget, and a larger one whenever the search has grown enough to pay for it. All these
 decisions depend on counts and not on time, so that every run gives the same result.
 """
@@ -35,24 +35,23 @@ from spectrace.core.engines.reduction.build import build_reduction
 from spectrace.core.engines.reduction.deadlocks import excludes_deadlock
 from spectrace.core.engines.reduction.explanations import explain_actions, list_postponed
 from spectrace.core.engines.reduction.independence import Independence
-from spectrace.core.engines.reduction.macro_search import MacroExploration, TooManyLocalSteps
+from spectrace.core.engines.reduction.macro_search import MacroExploration
 from spectrace.core.engines.reduction.single_search import ReducedExploration
 from spectrace.core.engines.results import Result, Trace, Verdict
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import ErrorKind
 from spectrace.core.spec.typed.reduction import Reduction
 from spectrace.core.system.clocks import perf_counter
 
 FEW_STATES = 500
 WITNESS_STATES = 1 << 14  # searched by single steps for shorter witnesses
-MANY_MESSAGES = 200  # a network that outgrows this may be filled by endless sends
-FAILURE_STATES = 1 << 16  # searched by single steps for a failure in that case
-# The local steps that the analysis may try, each with the states after which the next is due.
-# Tables drop no messages from a bag or a channel, so they gain less there.
-SET_BUDGETS = ((50_000, 1 << 19), (400_000, 1 << 22), (1_500_000, None))
-OTHER_BUDGETS = ((20_000, 1 << 23), (400_000, None))
+# The local steps that the analysis may try, each with the states after which it is due.
+BUDGETS = ((120_000, 0), (400_000, 1 << 19), (3_000_000, 1 << 23))
+# They are due this many times later with single steps, which are quicker, and with bags or
+# channels, from which tables drop no messages.
+DELAY = 4
 
 Explored = tuple[Exploration, Result]
+MakeSearch = Callable[[bool], ReducedExploration]  # its argument is `strict`
 
 
 class ReducedSearch:
@@ -76,9 +75,7 @@ class ReducedSearch:
         self.progress = progress
         self.takes_macro_steps = True
         self._postpones = True
-        self._has_sought_failure = False
-        self._budgets = list(SET_BUDGETS if plain.network == "set" else OTHER_BUDGETS)
-        self._budget: int | None = None
+        self._budgets = list(BUDGETS)  # from the current one on
         self._reductions: dict[object, tuple[Reduction, list[str]]] = {}
         self._witnesses: dict[str, Trace] = {}
 
@@ -105,13 +102,17 @@ class ReducedSearch:
             return exploration, result.with_(obstacles=[f"{names[0]} needs the full state graph"])
         with self._within_limits():
             self._rules = rules = Independence(instance, self._may_deadlock)
-        exploration, result = self._try_macro_steps() or self._explore(self._run_single)
+        exploration, result = self._try_macro_steps() or self._explore(self._make_single)
         if not self._postpones:
-            result.obstacles = [*result.obstacles, "a process has too many steps to postpone them"]
+            result.obstacles = [*result.obstacles, "there are too many steps to join them"]
         result.unreduced = list(explain_actions(rules))
         if rules.deadlock and not rules.obstacle and result.trace is None:
             result.advice = advise_no_deadlock(instance)
         return exploration, result
+
+    def keep_tables(self) -> None:
+        """Gives the analysis no further budget."""
+        del self._budgets[1:]
 
     def measure_witnesses(self, exploration: Exploration, result: Result) -> dict[str, int]:
         """The single steps to each witness of a search by macro steps; the least if it is near."""
@@ -142,19 +143,20 @@ class ReducedSearch:
     def _limit_states(self, max_states: int | None) -> Limits:
         return replace(self._limits, max_states=max_states, time_limit=seconds_until(self._end))
 
-    def _analyse(self, strict: bool) -> tuple[Reduction, list[str]]:
+    def _analyse(self, strict: bool, stage: int = 0) -> tuple[Reduction, list[str]]:
         """Returns the tables and the obstacles, which the size of the network does not affect."""
         instance = self._instance
         variables = [v.type for v in instance.vars.values() if v.hidden != "network"]
-        key = strict, self._budget, *variables, *instance.records.values(), *instance.depths.items()
+        budget, _ = self._budgets[stage]
+        key = strict, budget, *variables, *instance.records.values(), *instance.depths.items()
         if key not in self._reductions:
             with self._within_limits():
-                self._reductions[key] = build_reduction(instance, strict, self._budget)
+                self._reductions[key] = build_reduction(instance, strict, budget)
         return self._reductions[key]
 
-    def _explore(self, run: Callable[[bool], Explored], strict: bool = False) -> Explored:
+    def _explore(self, make: MakeSearch, strict: bool = False) -> Explored:
         """Searches without stuttering steps, and again with them (`strict`) if they may matter."""
-        exploration, result = run(strict)
+        exploration, result = self._run_in_stages(make, strict)
         result = result.with_(reduced=True, obstacles=self._analyse(strict)[1])
         if strict or not exploration.search or result.stopped_by == StopCause.INTERRUPT:
             return exploration, result
@@ -165,7 +167,37 @@ class ReducedSearch:
         except STOPS as stop:
             return exploration, result.with_(verdict=Verdict.UNKNOWN, stopped_by=name_stop(stop))
         exploration.close()
-        return self._explore(run, strict=True)
+        return self._explore(make, strict=True)
+
+    def _run_in_stages(
+        self, make: MakeSearch, strict: bool, earlier: PreviousSearch | None = None
+    ) -> Explored:
+        """Searches until the next budget is due. It starts over only if that changes the tables."""
+        exploration = make(strict)
+        exploration.earlier = earlier
+        pause = self._find_pause(exploration)
+        max_states = min(filter(None, (pause, self._limits.max_states)), default=None)
+        result = self._run(exploration, max_states)
+        if result.stopped_by != StopCause.STATES or pause is None:
+            return exploration, result
+        try:
+            is_same = self._analyse(strict, 1)[0].processes == exploration.reduction.processes
+        except STOPS as stop:
+            return exploration, result.with_(stopped_by=name_stop(stop))
+        del self._budgets[0]
+        if is_same and max_states == self._limits.max_states:
+            return exploration, result
+        earlier = exploration.finished_levels() if is_same and not exploration.disk_folder else None
+        exploration.close()
+        return self._run_in_stages(make, strict, earlier)
+
+    def _find_pause(self, exploration: ReducedExploration) -> int | None:
+        """The states after which the analysis gets its next budget, if that may help."""
+        if len(self._budgets) == 1 or self._is_trial or not exploration.reduction.exceeds_budget:
+            return None
+        _, due = self._budgets[1]
+        pays_soon = isinstance(exploration, MacroExploration) and self.plain.network == "set"
+        return due if pays_soon else DELAY * due
 
     def _run(self, exploration: Exploration, max_states: int | None) -> Result:
         exploration.is_trial = self._is_trial
@@ -187,10 +219,6 @@ class ReducedSearch:
             single.share_code(self._compiled.setdefault(id(tables), single))
         return single
 
-    def _run_single(self, strict: bool) -> Explored:
-        single = self._make_single(strict)
-        return single, self._run(single, self._limits.max_states)
-
     def _run_briefly(self, single: Exploration, states: int) -> Result:
         """Searches the first states, in memory. Raises KeyboardInterrupt."""
         result = single.run(self._limit_states(states))
@@ -209,62 +237,22 @@ class ReducedSearch:
         is_allowed = self.takes_macro_steps and self._limits.max_depth is None
         if not is_allowed or rules.obstacle or not (saturates or postpones):
             return None
-        self._budget = self._budgets[0][0]
         with closing(self._make_single(self._is_strict)) as single:
             if self._run_briefly(single, FEW_STATES).stopped_by != StopCause.STATES:
                 return None
         if has_shared_bits(single.program):
-            self._budget = None
             return None
-        try:
-            exploration, result = self._explore(self._run_macro_steps, self._is_strict)
-        except TooManyLocalSteps:
-            self._budget = None
-            self.takes_macro_steps = self._postpones
+        exploration, result = self._explore(self._make_macro, self._is_strict)
+        if result.stopped_by == StopCause.SIZE and self._postpones:
             self._postpones = False
-            return self._try_macro_steps()
-        if saturates and self._hides_near_failure(result):
-            exploration.close()
-            self.takes_macro_steps = False
-            return None
-        return exploration, result
+            if saturates and postpones:
+                exploration.close()
+                return self._try_macro_steps()
+        return exploration, result.with_(macro_steps=True)
 
-    def _hides_near_failure(self, result: Result) -> bool:
-        """Has saturation exceeded a capacity, while single steps soon reach a failure?
-
-        If the handler of `Ping(n)` sends `Ping(n + 1)`, the first saturation would never end.
-        """
-        if self._has_sought_failure or result.error_kind is not ErrorKind.OVERFLOW:
-            return False
-        if result.growing and max(result.growing.values()) <= MANY_MESSAGES:
-            return False  # the first guesses for the network are often too small
-        with closing(self._make_single(self._is_strict)) as single:
-            found = self._run_briefly(single, FAILURE_STATES)
-        self._has_sought_failure = found.error_kind is not ErrorKind.OVERFLOW
-        return self._has_sought_failure and found.trace is not None
-
-    def _run_macro_steps(self, strict: bool, earlier: PreviousSearch | None = None) -> Explored:
-        """Searches until the next budget is due. It starts over only if that changes the tables."""
+    def _make_macro(self, strict: bool) -> MacroExploration:
         single = self._make_single(strict)
         with self._within_limits():
             exploration = MacroExploration(single, self._rules, self._postpones)
         exploration.witness_traces = self._witnesses
-        exploration.earlier = earlier
-        budget, due = self._budgets[0]
-        pause = due if single.reduction.exceeds_budget and not self._is_trial else None
-        max_states = min(filter(None, (pause, self._limits.max_states)), default=None)
-        result = self._run(exploration, max_states).with_(macro_steps=True)
-        if result.stopped_by != StopCause.STATES or pause is None:
-            return exploration, result
-        self._budget = self._budgets[1][0]
-        try:
-            is_same = self._analyse(strict)[0].processes == single.reduction.processes
-        except STOPS as stop:
-            self._budget = budget
-            return exploration, result.with_(stopped_by=name_stop(stop))
-        del self._budgets[0]
-        if is_same and max_states == self._limits.max_states:
-            return exploration, result
-        earlier = exploration.finished_levels() if is_same and not exploration.disk_folder else None
-        exploration.close()
-        return self._run_macro_steps(strict, earlier)
+        return exploration

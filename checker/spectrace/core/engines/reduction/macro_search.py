@@ -14,6 +14,7 @@ from functools import cached_property, partial
 
 import numpy as np
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.engines.native.codegen.compile import compile_program, generate_ir
 from spectrace.core.engines.native.jit.background import BackgroundOptimiser
 from spectrace.core.engines.native.jit.compiled import MachineCode
@@ -51,10 +52,6 @@ CACHE_SHARE = 1 / 16  # of the memory, for all threads
 # About what share of the time a piece of code takes, which decides when it is optimised.
 TIME_SHARE = 0.3
 CACHED_TIME_SHARE = 0.08  # for the local steps
-
-
-class TooManyLocalSteps(Exception):
-    """The steps of one process from one state do not fit into the workspace."""
 
 
 class MacroExploration(ReducedExploration):
@@ -166,11 +163,10 @@ class MacroExploration(ReducedExploration):
     # failures and traces
 
     def _report_events(self, result: Result, events: Sequence[SearchEvent]) -> Result:
-        """Raises TooManyLocalSteps."""
         first = len(self.compiled.sites)
         failures = [e.which - first for e in events if e.kind == "fault" and e.which >= first]
-        if 0 in failures:
-            raise TooManyLocalSteps
+        if 0 in failures:  # TOO_LARGE
+            return result.with_(verdict=Verdict.UNKNOWN, stopped_by=StopCause.SIZE, witnesses={})
         if failures:
             full = [self._tables.capacities[failure - 1] for failure in failures]
             return result.with_(
@@ -187,6 +183,10 @@ class MacroExploration(ReducedExploration):
     def _list_failures(self, state: State) -> list[object]:
         """All that the search could report about a state."""
         plain = self.plain
+        claims = (prop for prop in plain.properties if prop.kind in ("invariant", "lemma"))
+        violated = [prop for prop in claims if evaluate_property(plain, prop, state) is False]
+        if any(prop.kind == "invariant" for prop in violated):  # it hides the other failures
+            return [prop.name for prop in violated]
         failures: list[object] = [*find_errors(plain, state)]
         for prop in dict.fromkeys([*plain.properties, *(prop for prop, _ in plain.asked())]):
             failures += find_errors(plain, state, prop)

@@ -10,20 +10,17 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
-from operator import attrgetter
 from typing import NamedTuple
 
 from spectrace.core.engines.reduction.independence import Independence, Process
 from spectrace.core.engines.replay import Disagreement, format_state
 from spectrace.core.spec.semantics.bounds import is_within_bound
-from spectrace.core.spec.semantics.interpreter import ActionOutcome, State, successors
+from spectrace.core.spec.semantics.interpreter import ActionOutcome, State, replay, successors
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Instance, Transition
 from spectrace.core.spec.typed.operators.table import apply
 from spectrace.core.spec.typed.reduction import Reduction
 from spectrace.core.spec.typed.values import Value
-
-LABEL = attrgetter("choices", "received")  # tells apart the steps of one action
 
 
 class Move(NamedTuple):
@@ -100,7 +97,10 @@ class SingleSteps:
         networks = self.rules.networks
         while state != target:
             before = state
+            missing = set().union(*(target[var] - state[var] for var in networks))
             for move in self.list_moves(before, self.plain.actions):
+                if missing.isdisjoint(move.outcome.sent):
+                    continue
                 after = self.reduce(move.target)
                 if not all(
                     value <= target[var] if var in networks else value == target[var]
@@ -117,12 +117,15 @@ class SingleSteps:
         """The same steps from another state; None if one is disabled, fails or is cut."""
         replayed = []
         for action, wanted, _ in moves:
-            candidates = self.list_moves(state, [action])
-            move = next((m for m in candidates if LABEL(m.outcome) == LABEL(wanted)), None)
-            if move is None or not is_within_bound(self.plain, move.target):
+            outcome = next(replay(self.plain, action, state, wanted.choices, wanted.received), None)
+            if (
+                not outcome
+                or outcome.state is None
+                or not is_within_bound(self.plain, outcome.state)
+            ):
                 return None
-            replayed.append(move)
-            state = move.target
+            state = outcome.state
+            replayed.append(Move(action, outcome, state))
         return replayed
 
     def prune(

@@ -169,11 +169,11 @@ def format_states(instance: Instance, result: Result, noun: str = "state") -> st
     equivalences = []
     if result.symmetry:
         equivalences.append(f"symmetry of {' and '.join(symmetric_sorts(instance))}")
-    if result.reduced:
-        equivalences.append("reduction")
     if result.viewed:
         equivalences.append("the view")
     states = format_count(result.distinct_states, noun)
+    if result.reduced:
+        states += " after reduction," if equivalences else " after reduction"
     return f"{states} up to {' and '.join(equivalences)}" if equivalences else states
 
 

@@ -107,7 +107,7 @@ def saturate(space, row, is_source_saturated):
     view = load(space, f.VIEW)
     copy_row(load(space, f.SOURCE_VIEWS), load(space, f.LAST_VIEWS), processes * words)
     skips_unchanged = is_source_saturated
-    while True:
+    for _ in range(f.MAX_ROUNDS):
         copy_row(row, before, words)
         for p in range(processes):
             make_view(space, get_process(space, p), before, view)
@@ -127,6 +127,7 @@ def saturate(space, row, is_source_saturated):
         if is_equal(row, before, words):
             return 0
         skips_unchanged = np.int64(1)
+    return f.TOO_LARGE
 
 
 @called

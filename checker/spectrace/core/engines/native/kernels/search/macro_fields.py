@@ -55,6 +55,7 @@ OUTPUT = next(_index)  # two nodes, or the output of `forget`
 FIELDS = next(_index)
 
 SET, BAG, FIFO = range(3)
+MAX_ROUNDS = 32  # of one saturation, which need not end
 NODE_SLOTS = 1 << 16
 CACHE_SLOTS = 1 << 17
 
@@ -91,4 +92,4 @@ STUCK = 3  # it is needed only if a deadlock may follow
 
 # Failures. Lower numbers say that a list has exceeded a guessed capacity.
 FALL_BACK = -1  # the state needs its single steps
-TOO_LARGE = -2  # a process has more than MAX_NODES nodes
+TOO_LARGE = -2  # a process has more than MAX_NODES nodes, or saturation more than MAX_ROUNDS

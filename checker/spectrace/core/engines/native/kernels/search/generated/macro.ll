@@ -1,4 +1,4 @@
-; made from 827b720fa486b9a2d4a7f19c678d5fae968cad4b46664a68cfa673b2c5e9ae7e
+; made from bbebaca501c295ab64c8341b6c158ba98e4bf592d21d8d5e3d84055a74767490
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 16
@@ -269,476 +269,481 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %112 = inttoptr i64 %111 to ptr
   br label %113
 113:
-  %114 = phi i1 [ %63, %62 ], [ false, %465 ]
-  br i1 %64, label %115, label %126
-115:
-  %116 = phi i64 [ %123, %115 ], [ 0, %113 ]
-  %117 = shl nsw i64 %116, 3
-  %118 = add nsw i64 %117, %2
-  %119 = add nsw i64 %117, %16
-  %120 = inttoptr i64 %118 to ptr
-  %121 = load <4 x i64>, ptr %120, align 8
-  %122 = inttoptr i64 %119 to ptr
-  store <4 x i64> %121, ptr %122, align 8
-  %123 = add nuw nsw i64 %116, 4
-  %124 = add nuw nsw i64 %116, 8
-  %125 = icmp sgt i64 %124, %10
-  br i1 %125, label %126, label %115
-126:
-  %127 = phi i64 [ 0, %113 ], [ %123, %115 ]
-  br i1 %66, label %136, label %128
-128:
-  %129 = shl nsw i64 %127, 3
-  %130 = add nsw i64 %129, %2
-  %131 = add nsw i64 %129, %16
-  %132 = inttoptr i64 %130 to ptr
-  %133 = load <2 x i64>, ptr %132, align 8
-  %134 = inttoptr i64 %131 to ptr
-  store <2 x i64> %133, ptr %134, align 8
-  %135 = add nsw i64 %127, 2
-  br label %136
-136:
-  %137 = phi i64 [ %135, %128 ], [ %127, %126 ]
-  br i1 %68, label %145, label %138
-138:
-  %139 = shl i64 %137, 3
-  %140 = add i64 %139, %2
-  %141 = inttoptr i64 %140 to ptr
-  %142 = load i64, ptr %141, align 8
-  %143 = add i64 %139, %16
-  %144 = inttoptr i64 %143 to ptr
-  store i64 %142, ptr %144, align 8
-  br label %145
-145:
-  br i1 %69, label %275, label %470
-146:
-  br i1 %64, label %147, label %204
-147:
-  br i1 %77, label %181, label %148
-148:
-  %149 = phi i64 [ %178, %148 ], [ 0, %147 ]
-  %150 = phi i64 [ %179, %148 ], [ 0, %147 ]
-  %151 = shl nsw i64 %150, 3
-  %152 = add nsw i64 %151, %19
-  %153 = add nsw i64 %151, %502
-  %154 = inttoptr i64 %152 to ptr
-  %155 = load <4 x i64>, ptr %154, align 8
-  %156 = add i64 %152, 32
-  %157 = inttoptr i64 %156 to ptr
-  %158 = load <4 x i64>, ptr %157, align 8
-  %159 = add i64 %152, 64
-  %160 = inttoptr i64 %159 to ptr
-  %161 = load <4 x i64>, ptr %160, align 8
-  %162 = inttoptr i64 %153 to ptr
-  %163 = load <4 x i64>, ptr %162, align 8
-  %164 = add i64 %153, 32
-  %165 = inttoptr i64 %164 to ptr
-  %166 = load <4 x i64>, ptr %165, align 8
-  %167 = add i64 %153, 64
-  %168 = inttoptr i64 %167 to ptr
-  %169 = load <4 x i64>, ptr %168, align 8
-  %170 = icmp ne <4 x i64> %155, %163
-  %171 = icmp ne <4 x i64> %158, %166
-  %172 = or <4 x i1> %170, %171
-  %173 = icmp ne <4 x i64> %161, %169
-  %174 = or <4 x i1> %172, %173
-  %175 = bitcast <4 x i1> %174 to i4
-  %176 = icmp ne i4 %175, 0
-  %177 = zext i1 %176 to i64
-  %178 = or i64 %149, %177
-  %179 = add nuw nsw i64 %150, 12
-  %180 = icmp slt i64 %179, %76
-  br i1 %180, label %148, label %181
-181:
-  %182 = phi i64 [ 0, %147 ], [ %178, %148 ]
-  %183 = add nsw i64 %502, %78
-  %184 = load <4 x i64>, ptr %82, align 8
-  %185 = load <4 x i64>, ptr %86, align 8
-  %186 = load <4 x i64>, ptr %89, align 8
-  %187 = inttoptr i64 %183 to ptr
-  %188 = load <4 x i64>, ptr %187, align 8
-  %189 = add i64 %183, %84
-  %190 = inttoptr i64 %189 to ptr
-  %191 = load <4 x i64>, ptr %190, align 8
-  %192 = add i64 %183, %87
-  %193 = inttoptr i64 %192 to ptr
-  %194 = load <4 x i64>, ptr %193, align 8
-  %195 = icmp ne <4 x i64> %184, %188
-  %196 = icmp ne <4 x i64> %185, %191
-  %197 = or <4 x i1> %195, %196
-  %198 = icmp ne <4 x i64> %186, %194
-  %199 = or <4 x i1> %197, %198
-  %200 = bitcast <4 x i1> %199 to i4
-  %201 = icmp ne i4 %200, 0
-  %202 = zext i1 %201 to i64
-  %203 = or i64 %182, %202
-  br label %225
-204:
-  br i1 %66, label %212, label %205
-205:
-  %206 = load <2 x i64>, ptr %75, align 8
-  %207 = inttoptr i64 %502 to ptr
-  %208 = load <2 x i64>, ptr %207, align 8
-  %209 = icmp ne <2 x i64> %206, %208
-  %210 = bitcast <2 x i1> %209 to i2
-  %211 = zext i2 %210 to i64
-  br label %212
-212:
-  %213 = phi i64 [ %211, %205 ], [ 0, %204 ]
-  %214 = phi i64 [ 16, %205 ], [ 0, %204 ]
-  br i1 %68, label %225, label %215
-215:
-  %216 = add i64 %214, %19
-  %217 = inttoptr i64 %216 to ptr
-  %218 = load i64, ptr %217, align 8
-  %219 = add i64 %214, %502
-  %220 = inttoptr i64 %219 to ptr
-  %221 = load i64, ptr %220, align 8
-  %222 = icmp ne i64 %218, %221
-  %223 = zext i1 %222 to i64
-  %224 = or i64 %213, %223
-  br label %225
-225:
-  %226 = phi i64 [ %203, %181 ], [ %224, %215 ], [ %213, %212 ]
-  %227 = icmp eq i64 %226, 0
-  br i1 %227, label %468, label %228
-228:
-  br i1 %64, label %229, label %240
-229:
-  %230 = phi i64 [ %237, %229 ], [ 0, %228 ]
-  %231 = shl nsw i64 %230, 3
-  %232 = add nsw i64 %231, %19
-  %233 = add nsw i64 %231, %502
-  %234 = inttoptr i64 %232 to ptr
-  %235 = load <4 x i64>, ptr %234, align 8
-  %236 = inttoptr i64 %233 to ptr
-  store <4 x i64> %235, ptr %236, align 8
-  %237 = add nuw nsw i64 %230, 4
-  %238 = add nuw nsw i64 %230, 8
-  %239 = icmp sgt i64 %238, %10
-  br i1 %239, label %240, label %229
-240:
-  %241 = phi i64 [ 0, %228 ], [ %237, %229 ]
-  br i1 %66, label %250, label %242
-242:
-  %243 = shl nsw i64 %241, 3
-  %244 = add nsw i64 %243, %19
-  %245 = add nsw i64 %243, %502
-  %246 = inttoptr i64 %244 to ptr
-  %247 = load <2 x i64>, ptr %246, align 8
-  %248 = inttoptr i64 %245 to ptr
-  store <2 x i64> %247, ptr %248, align 8
-  %249 = add nsw i64 %241, 2
-  br label %250
-250:
-  %251 = phi i64 [ %249, %242 ], [ %241, %240 ]
-  br i1 %68, label %259, label %252
-252:
-  %253 = shl i64 %251, 3
-  %254 = add i64 %253, %19
-  %255 = inttoptr i64 %254 to ptr
-  %256 = load i64, ptr %255, align 8
-  %257 = add i64 %253, %502
-  %258 = inttoptr i64 %257 to ptr
-  store i64 %256, ptr %258, align 8
-  br label %259
-259:
-  %260 = load i64, ptr %71, align 8
-  %261 = add nsw i64 %260, %473
-  %262 = inttoptr i64 %261 to ptr
-  %263 = load i64, ptr %262, align 8
-  %264 = or i64 %263, 4
+  %114 = phi i64 [ 32, %62 ], [ %442, %436 ]
+  %115 = phi i1 [ %63, %62 ], [ false, %436 ]
+  %116 = icmp eq i64 %114, 0
+  br i1 %116, label %244, label %441
+117:
+  br i1 %64, label %118, label %175
+118:
+  br i1 %77, label %152, label %119
+119:
+  %120 = phi i64 [ %149, %119 ], [ 0, %118 ]
+  %121 = phi i64 [ %150, %119 ], [ 0, %118 ]
+  %122 = shl nsw i64 %121, 3
+  %123 = add nsw i64 %122, %19
+  %124 = add nsw i64 %122, %506
+  %125 = inttoptr i64 %123 to ptr
+  %126 = load <4 x i64>, ptr %125, align 8
+  %127 = add i64 %123, 32
+  %128 = inttoptr i64 %127 to ptr
+  %129 = load <4 x i64>, ptr %128, align 8
+  %130 = add i64 %123, 64
+  %131 = inttoptr i64 %130 to ptr
+  %132 = load <4 x i64>, ptr %131, align 8
+  %133 = inttoptr i64 %124 to ptr
+  %134 = load <4 x i64>, ptr %133, align 8
+  %135 = add i64 %124, 32
+  %136 = inttoptr i64 %135 to ptr
+  %137 = load <4 x i64>, ptr %136, align 8
+  %138 = add i64 %124, 64
+  %139 = inttoptr i64 %138 to ptr
+  %140 = load <4 x i64>, ptr %139, align 8
+  %141 = icmp ne <4 x i64> %126, %134
+  %142 = icmp ne <4 x i64> %129, %137
+  %143 = or <4 x i1> %141, %142
+  %144 = icmp ne <4 x i64> %132, %140
+  %145 = or <4 x i1> %143, %144
+  %146 = bitcast <4 x i1> %145 to i4
+  %147 = icmp ne i4 %146, 0
+  %148 = zext i1 %147 to i64
+  %149 = or i64 %120, %148
+  %150 = add nuw nsw i64 %121, 12
+  %151 = icmp slt i64 %150, %76
+  br i1 %151, label %119, label %152
+152:
+  %153 = phi i64 [ 0, %118 ], [ %149, %119 ]
+  %154 = add nsw i64 %506, %78
+  %155 = load <4 x i64>, ptr %82, align 8
+  %156 = load <4 x i64>, ptr %86, align 8
+  %157 = load <4 x i64>, ptr %89, align 8
+  %158 = inttoptr i64 %154 to ptr
+  %159 = load <4 x i64>, ptr %158, align 8
+  %160 = add i64 %154, %84
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load <4 x i64>, ptr %161, align 8
+  %163 = add i64 %154, %87
+  %164 = inttoptr i64 %163 to ptr
+  %165 = load <4 x i64>, ptr %164, align 8
+  %166 = icmp ne <4 x i64> %155, %159
+  %167 = icmp ne <4 x i64> %156, %162
+  %168 = or <4 x i1> %166, %167
+  %169 = icmp ne <4 x i64> %157, %165
+  %170 = or <4 x i1> %168, %169
+  %171 = bitcast <4 x i1> %170 to i4
+  %172 = icmp ne i4 %171, 0
+  %173 = zext i1 %172 to i64
+  %174 = or i64 %153, %173
+  br label %196
+175:
+  br i1 %66, label %183, label %176
+176:
+  %177 = load <2 x i64>, ptr %75, align 8
+  %178 = inttoptr i64 %506 to ptr
+  %179 = load <2 x i64>, ptr %178, align 8
+  %180 = icmp ne <2 x i64> %177, %179
+  %181 = bitcast <2 x i1> %180 to i2
+  %182 = zext i2 %181 to i64
+  br label %183
+183:
+  %184 = phi i64 [ %182, %176 ], [ 0, %175 ]
+  %185 = phi i64 [ 16, %176 ], [ 0, %175 ]
+  br i1 %68, label %196, label %186
+186:
+  %187 = add i64 %185, %19
+  %188 = inttoptr i64 %187 to ptr
+  %189 = load i64, ptr %188, align 8
+  %190 = add i64 %185, %506
+  %191 = inttoptr i64 %190 to ptr
+  %192 = load i64, ptr %191, align 8
+  %193 = icmp ne i64 %189, %192
+  %194 = zext i1 %193 to i64
+  %195 = or i64 %184, %194
+  br label %196
+196:
+  %197 = phi i64 [ %174, %152 ], [ %195, %186 ], [ %184, %183 ]
+  %198 = icmp eq i64 %197, 0
+  br i1 %198, label %439, label %199
+199:
+  br i1 %64, label %200, label %211
+200:
+  %201 = phi i64 [ %208, %200 ], [ 0, %199 ]
+  %202 = shl nsw i64 %201, 3
+  %203 = add nsw i64 %202, %19
+  %204 = add nsw i64 %202, %506
+  %205 = inttoptr i64 %203 to ptr
+  %206 = load <4 x i64>, ptr %205, align 8
+  %207 = inttoptr i64 %204 to ptr
+  store <4 x i64> %206, ptr %207, align 8
+  %208 = add nuw nsw i64 %201, 4
+  %209 = add nuw nsw i64 %201, 8
+  %210 = icmp sgt i64 %209, %10
+  br i1 %210, label %211, label %200
+211:
+  %212 = phi i64 [ 0, %199 ], [ %208, %200 ]
+  br i1 %66, label %221, label %213
+213:
+  %214 = shl nsw i64 %212, 3
+  %215 = add nsw i64 %214, %19
+  %216 = add nsw i64 %214, %506
+  %217 = inttoptr i64 %215 to ptr
+  %218 = load <2 x i64>, ptr %217, align 8
+  %219 = inttoptr i64 %216 to ptr
+  store <2 x i64> %218, ptr %219, align 8
+  %220 = add nsw i64 %212, 2
+  br label %221
+221:
+  %222 = phi i64 [ %220, %213 ], [ %212, %211 ]
+  br i1 %68, label %230, label %223
+223:
+  %224 = shl i64 %222, 3
+  %225 = add i64 %224, %19
+  %226 = inttoptr i64 %225 to ptr
+  %227 = load i64, ptr %226, align 8
+  %228 = add i64 %224, %506
+  %229 = inttoptr i64 %228 to ptr
+  store i64 %227, ptr %229, align 8
+  br label %230
+230:
+  %231 = load i64, ptr %71, align 8
+  %232 = add nsw i64 %231, %477
+  %233 = inttoptr i64 %232 to ptr
+  %234 = load i64, ptr %233, align 8
+  %235 = or i64 %234, 4
   store i64 0, ptr %6, align 8
-  call fastcc void @3(ptr %6, i64 %1, i64 %19, i64 %264)
-  %265 = load i64, ptr %6, align 8
-  %266 = add i64 %265, 16
-  %267 = inttoptr i64 %266 to ptr
-  %268 = load i64, ptr %267, align 8
-  %269 = icmp sgt i64 %268, 0
-  br i1 %269, label %503, label %270
-270:
-  %271 = phi i64 [ %510, %503 ], [ %268, %259 ]
-  %272 = icmp eq i64 %271, 0
-  br i1 %272, label %468, label %273
-273:
-  %274 = phi i64 [ %271, %270 ], [ 0, %465 ]
-  store i64 %274, ptr %0, align 8
+  call fastcc void @3(ptr %6, i64 %1, i64 %19, i64 %235)
+  %236 = load i64, ptr %6, align 8
+  %237 = add i64 %236, 16
+  %238 = inttoptr i64 %237 to ptr
+  %239 = load i64, ptr %238, align 8
+  %240 = icmp sgt i64 %239, 0
+  br i1 %240, label %507, label %241
+241:
+  %242 = phi i64 [ %514, %507 ], [ %239, %230 ]
+  %243 = icmp eq i64 %242, 0
+  br i1 %243, label %439, label %244
+244:
+  %245 = phi i64 [ %242, %241 ], [ -2, %113 ], [ 0, %436 ]
+  store i64 %245, ptr %0, align 8
   ret void
-275:
-  br i1 %64, label %276, label %327
-276:
-  br i1 %77, label %310, label %277
-277:
-  %278 = phi i64 [ %307, %277 ], [ 0, %276 ]
-  %279 = phi i64 [ %308, %277 ], [ 0, %276 ]
-  %280 = shl nsw i64 %279, 3
-  %281 = add nsw i64 %280, %2
-  %282 = add nsw i64 %280, %16
-  %283 = inttoptr i64 %281 to ptr
-  %284 = load <4 x i64>, ptr %283, align 8
-  %285 = add i64 %281, 32
-  %286 = inttoptr i64 %285 to ptr
-  %287 = load <4 x i64>, ptr %286, align 8
-  %288 = add i64 %281, 64
-  %289 = inttoptr i64 %288 to ptr
-  %290 = load <4 x i64>, ptr %289, align 8
-  %291 = inttoptr i64 %282 to ptr
-  %292 = load <4 x i64>, ptr %291, align 8
-  %293 = add i64 %282, 32
-  %294 = inttoptr i64 %293 to ptr
-  %295 = load <4 x i64>, ptr %294, align 8
-  %296 = add i64 %282, 64
-  %297 = inttoptr i64 %296 to ptr
-  %298 = load <4 x i64>, ptr %297, align 8
-  %299 = icmp ne <4 x i64> %284, %292
-  %300 = icmp ne <4 x i64> %287, %295
-  %301 = or <4 x i1> %299, %300
-  %302 = icmp ne <4 x i64> %290, %298
-  %303 = or <4 x i1> %301, %302
-  %304 = bitcast <4 x i1> %303 to i4
-  %305 = icmp ne i4 %304, 0
-  %306 = zext i1 %305 to i64
-  %307 = or i64 %278, %306
-  %308 = add nuw nsw i64 %279, 12
-  %309 = icmp slt i64 %308, %76
-  br i1 %309, label %277, label %310
-310:
-  %311 = phi i64 [ 0, %276 ], [ %307, %277 ]
-  %312 = load <4 x i64>, ptr %97, align 8
-  %313 = load <4 x i64>, ptr %99, align 8
-  %314 = load <4 x i64>, ptr %101, align 8
-  %315 = load <4 x i64>, ptr %102, align 8
-  %316 = load <4 x i64>, ptr %104, align 8
-  %317 = load <4 x i64>, ptr %106, align 8
-  %318 = icmp ne <4 x i64> %312, %315
-  %319 = icmp ne <4 x i64> %313, %316
-  %320 = or <4 x i1> %318, %319
-  %321 = icmp ne <4 x i64> %314, %317
-  %322 = or <4 x i1> %320, %321
-  %323 = bitcast <4 x i1> %322 to i4
-  %324 = icmp ne i4 %323, 0
-  %325 = zext i1 %324 to i64
-  %326 = or i64 %311, %325
-  br label %347
-327:
-  br i1 %66, label %334, label %328
-328:
-  %329 = load <2 x i64>, ptr %93, align 8
-  %330 = load <2 x i64>, ptr %94, align 8
-  %331 = icmp ne <2 x i64> %329, %330
-  %332 = bitcast <2 x i1> %331 to i2
-  %333 = zext i2 %332 to i64
-  br label %334
-334:
-  %335 = phi i64 [ %333, %328 ], [ 0, %327 ]
-  %336 = phi i64 [ 16, %328 ], [ 0, %327 ]
-  br i1 %68, label %347, label %337
-337:
-  %338 = add i64 %336, %2
-  %339 = inttoptr i64 %338 to ptr
-  %340 = load i64, ptr %339, align 8
-  %341 = add i64 %336, %16
-  %342 = inttoptr i64 %341 to ptr
-  %343 = load i64, ptr %342, align 8
-  %344 = icmp ne i64 %340, %343
-  %345 = zext i1 %344 to i64
-  %346 = or i64 %335, %345
-  br label %347
-347:
-  %348 = phi i64 [ %326, %310 ], [ %346, %337 ], [ %335, %334 ]
-  %349 = icmp eq i64 %348, 0
-  br i1 %349, label %393, label %350
-350:
+246:
+  br i1 %64, label %247, label %298
+247:
+  br i1 %77, label %281, label %248
+248:
+  %249 = phi i64 [ %278, %248 ], [ 0, %247 ]
+  %250 = phi i64 [ %279, %248 ], [ 0, %247 ]
+  %251 = shl nsw i64 %250, 3
+  %252 = add nsw i64 %251, %2
+  %253 = add nsw i64 %251, %16
+  %254 = inttoptr i64 %252 to ptr
+  %255 = load <4 x i64>, ptr %254, align 8
+  %256 = add i64 %252, 32
+  %257 = inttoptr i64 %256 to ptr
+  %258 = load <4 x i64>, ptr %257, align 8
+  %259 = add i64 %252, 64
+  %260 = inttoptr i64 %259 to ptr
+  %261 = load <4 x i64>, ptr %260, align 8
+  %262 = inttoptr i64 %253 to ptr
+  %263 = load <4 x i64>, ptr %262, align 8
+  %264 = add i64 %253, 32
+  %265 = inttoptr i64 %264 to ptr
+  %266 = load <4 x i64>, ptr %265, align 8
+  %267 = add i64 %253, 64
+  %268 = inttoptr i64 %267 to ptr
+  %269 = load <4 x i64>, ptr %268, align 8
+  %270 = icmp ne <4 x i64> %255, %263
+  %271 = icmp ne <4 x i64> %258, %266
+  %272 = or <4 x i1> %270, %271
+  %273 = icmp ne <4 x i64> %261, %269
+  %274 = or <4 x i1> %272, %273
+  %275 = bitcast <4 x i1> %274 to i4
+  %276 = icmp ne i4 %275, 0
+  %277 = zext i1 %276 to i64
+  %278 = or i64 %249, %277
+  %279 = add nuw nsw i64 %250, 12
+  %280 = icmp slt i64 %279, %76
+  br i1 %280, label %248, label %281
+281:
+  %282 = phi i64 [ 0, %247 ], [ %278, %248 ]
+  %283 = load <4 x i64>, ptr %97, align 8
+  %284 = load <4 x i64>, ptr %99, align 8
+  %285 = load <4 x i64>, ptr %101, align 8
+  %286 = load <4 x i64>, ptr %102, align 8
+  %287 = load <4 x i64>, ptr %104, align 8
+  %288 = load <4 x i64>, ptr %106, align 8
+  %289 = icmp ne <4 x i64> %283, %286
+  %290 = icmp ne <4 x i64> %284, %287
+  %291 = or <4 x i1> %289, %290
+  %292 = icmp ne <4 x i64> %285, %288
+  %293 = or <4 x i1> %291, %292
+  %294 = bitcast <4 x i1> %293 to i4
+  %295 = icmp ne i4 %294, 0
+  %296 = zext i1 %295 to i64
+  %297 = or i64 %282, %296
+  br label %318
+298:
+  br i1 %66, label %305, label %299
+299:
+  %300 = load <2 x i64>, ptr %93, align 8
+  %301 = load <2 x i64>, ptr %94, align 8
+  %302 = icmp ne <2 x i64> %300, %301
+  %303 = bitcast <2 x i1> %302 to i2
+  %304 = zext i2 %303 to i64
+  br label %305
+305:
+  %306 = phi i64 [ %304, %299 ], [ 0, %298 ]
+  %307 = phi i64 [ 16, %299 ], [ 0, %298 ]
+  br i1 %68, label %318, label %308
+308:
+  %309 = add i64 %307, %2
+  %310 = inttoptr i64 %309 to ptr
+  %311 = load i64, ptr %310, align 8
+  %312 = add i64 %307, %16
+  %313 = inttoptr i64 %312 to ptr
+  %314 = load i64, ptr %313, align 8
+  %315 = icmp ne i64 %311, %314
+  %316 = zext i1 %315 to i64
+  %317 = or i64 %306, %316
+  br label %318
+318:
+  %319 = phi i64 [ %297, %281 ], [ %317, %308 ], [ %306, %305 ]
+  %320 = icmp eq i64 %319, 0
+  br i1 %320, label %364, label %321
+321:
   call fastcc void @2(ptr %8, i64 %1, i64 %2)
-  %351 = load i64, ptr %108, align 8
-  %352 = load i64, ptr %110, align 8
-  %353 = load i64, ptr %112, align 8
-  %354 = inttoptr i64 %351 to ptr
-  %355 = tail call i64 %354(i64 %2, i64 %352, i64 %353)
-  %356 = load i64, ptr %110, align 8
-  %357 = load i64, ptr %9, align 8
-  %358 = icmp sgt i64 %357, 3
-  br i1 %358, label %359, label %370
-359:
-  %360 = phi i64 [ %367, %359 ], [ 0, %350 ]
-  %361 = shl nsw i64 %360, 3
-  %362 = add nsw i64 %361, %356
-  %363 = add nsw i64 %361, %2
-  %364 = inttoptr i64 %362 to ptr
-  %365 = load <4 x i64>, ptr %364, align 8
-  %366 = inttoptr i64 %363 to ptr
-  store <4 x i64> %365, ptr %366, align 8
-  %367 = add nuw nsw i64 %360, 4
-  %368 = add nuw nsw i64 %360, 8
-  %369 = icmp sgt i64 %368, %357
-  br i1 %369, label %370, label %359
-370:
-  %371 = phi i64 [ 0, %350 ], [ %367, %359 ]
-  %372 = and i64 %357, 2
-  %373 = icmp eq i64 %372, 0
-  br i1 %373, label %382, label %374
-374:
-  %375 = shl nsw i64 %371, 3
-  %376 = add nsw i64 %375, %356
-  %377 = add nsw i64 %375, %2
-  %378 = inttoptr i64 %376 to ptr
-  %379 = load <2 x i64>, ptr %378, align 8
-  %380 = inttoptr i64 %377 to ptr
-  store <2 x i64> %379, ptr %380, align 8
-  %381 = add nsw i64 %371, 2
-  br label %382
-382:
-  %383 = phi i64 [ %381, %374 ], [ %371, %370 ]
-  %384 = and i64 %357, 1
-  %385 = icmp eq i64 %384, 0
-  br i1 %385, label %393, label %386
-386:
-  %387 = shl i64 %383, 3
-  %388 = add i64 %387, %356
-  %389 = inttoptr i64 %388 to ptr
-  %390 = load i64, ptr %389, align 8
-  %391 = add i64 %387, %2
-  %392 = inttoptr i64 %391 to ptr
-  store i64 %390, ptr %392, align 8
-  br label %393
-393:
-  br i1 %64, label %394, label %445
-394:
-  br i1 %77, label %428, label %395
-395:
-  %396 = phi i64 [ %425, %395 ], [ 0, %394 ]
-  %397 = phi i64 [ %426, %395 ], [ 0, %394 ]
-  %398 = shl nsw i64 %397, 3
-  %399 = add nsw i64 %398, %2
-  %400 = add nsw i64 %398, %16
-  %401 = inttoptr i64 %399 to ptr
-  %402 = load <4 x i64>, ptr %401, align 8
-  %403 = add i64 %399, 32
-  %404 = inttoptr i64 %403 to ptr
-  %405 = load <4 x i64>, ptr %404, align 8
-  %406 = add i64 %399, 64
-  %407 = inttoptr i64 %406 to ptr
-  %408 = load <4 x i64>, ptr %407, align 8
-  %409 = inttoptr i64 %400 to ptr
-  %410 = load <4 x i64>, ptr %409, align 8
-  %411 = add i64 %400, 32
-  %412 = inttoptr i64 %411 to ptr
-  %413 = load <4 x i64>, ptr %412, align 8
-  %414 = add i64 %400, 64
-  %415 = inttoptr i64 %414 to ptr
-  %416 = load <4 x i64>, ptr %415, align 8
-  %417 = icmp ne <4 x i64> %402, %410
-  %418 = icmp ne <4 x i64> %405, %413
-  %419 = or <4 x i1> %417, %418
-  %420 = icmp ne <4 x i64> %408, %416
-  %421 = or <4 x i1> %419, %420
-  %422 = bitcast <4 x i1> %421 to i4
-  %423 = icmp ne i4 %422, 0
-  %424 = zext i1 %423 to i64
-  %425 = or i64 %396, %424
-  %426 = add nuw nsw i64 %397, 12
-  %427 = icmp slt i64 %426, %76
-  br i1 %427, label %395, label %428
-428:
-  %429 = phi i64 [ 0, %394 ], [ %425, %395 ]
-  %430 = load <4 x i64>, ptr %97, align 8
-  %431 = load <4 x i64>, ptr %99, align 8
-  %432 = load <4 x i64>, ptr %101, align 8
-  %433 = load <4 x i64>, ptr %102, align 8
-  %434 = load <4 x i64>, ptr %104, align 8
-  %435 = load <4 x i64>, ptr %106, align 8
-  %436 = icmp ne <4 x i64> %430, %433
-  %437 = icmp ne <4 x i64> %431, %434
-  %438 = or <4 x i1> %436, %437
-  %439 = icmp ne <4 x i64> %432, %435
-  %440 = or <4 x i1> %438, %439
-  %441 = bitcast <4 x i1> %440 to i4
-  %442 = icmp ne i4 %441, 0
-  %443 = zext i1 %442 to i64
-  %444 = or i64 %429, %443
-  br label %465
-445:
-  br i1 %66, label %452, label %446
-446:
-  %447 = load <2 x i64>, ptr %93, align 8
-  %448 = load <2 x i64>, ptr %94, align 8
-  %449 = icmp ne <2 x i64> %447, %448
-  %450 = bitcast <2 x i1> %449 to i2
-  %451 = zext i2 %450 to i64
-  br label %452
-452:
-  %453 = phi i64 [ %451, %446 ], [ 0, %445 ]
-  %454 = phi i64 [ 16, %446 ], [ 0, %445 ]
-  br i1 %68, label %465, label %455
-455:
-  %456 = add i64 %454, %2
-  %457 = inttoptr i64 %456 to ptr
-  %458 = load i64, ptr %457, align 8
-  %459 = add i64 %454, %16
-  %460 = inttoptr i64 %459 to ptr
-  %461 = load i64, ptr %460, align 8
-  %462 = icmp ne i64 %458, %461
-  %463 = zext i1 %462 to i64
-  %464 = or i64 %453, %463
-  br label %465
-465:
-  %466 = phi i64 [ %444, %428 ], [ %464, %455 ], [ %453, %452 ]
-  %467 = icmp eq i64 %466, 0
-  br i1 %467, label %273, label %113
-468:
-  %469 = icmp eq i64 %13, %472
-  br i1 %469, label %275, label %470
-470:
-  %471 = phi i64 [ %472, %468 ], [ 0, %145 ]
-  %472 = add nuw nsw i64 %471, 1
-  %473 = mul nuw nsw i64 %471, 24
-  %474 = load i64, ptr %71, align 8
-  %475 = add nsw i64 %474, %473
-  %476 = add i64 %475, 8
-  %477 = inttoptr i64 %476 to ptr
-  %478 = load i64, ptr %477, align 8
-  %479 = load i64, ptr %9, align 8
-  %480 = icmp slt i64 %479, 1
-  br i1 %480, label %481, label %485
-481:
-  %482 = load i64, ptr %73, align 8
-  %483 = icmp eq i64 %482, 2
-  br i1 %483, label %499, label %484
-484:
-  call fastcc void @11(ptr %5, i64 %1, i64 %475, i64 %16, i64 %19, i64 1)
-  br label %499
+  %322 = load i64, ptr %108, align 8
+  %323 = load i64, ptr %110, align 8
+  %324 = load i64, ptr %112, align 8
+  %325 = inttoptr i64 %322 to ptr
+  %326 = tail call i64 %325(i64 %2, i64 %323, i64 %324)
+  %327 = load i64, ptr %110, align 8
+  %328 = load i64, ptr %9, align 8
+  %329 = icmp sgt i64 %328, 3
+  br i1 %329, label %330, label %341
+330:
+  %331 = phi i64 [ %338, %330 ], [ 0, %321 ]
+  %332 = shl nsw i64 %331, 3
+  %333 = add nsw i64 %332, %327
+  %334 = add nsw i64 %332, %2
+  %335 = inttoptr i64 %333 to ptr
+  %336 = load <4 x i64>, ptr %335, align 8
+  %337 = inttoptr i64 %334 to ptr
+  store <4 x i64> %336, ptr %337, align 8
+  %338 = add nuw nsw i64 %331, 4
+  %339 = add nuw nsw i64 %331, 8
+  %340 = icmp sgt i64 %339, %328
+  br i1 %340, label %341, label %330
+341:
+  %342 = phi i64 [ 0, %321 ], [ %338, %330 ]
+  %343 = and i64 %328, 2
+  %344 = icmp eq i64 %343, 0
+  br i1 %344, label %353, label %345
+345:
+  %346 = shl nsw i64 %342, 3
+  %347 = add nsw i64 %346, %327
+  %348 = add nsw i64 %346, %2
+  %349 = inttoptr i64 %347 to ptr
+  %350 = load <2 x i64>, ptr %349, align 8
+  %351 = inttoptr i64 %348 to ptr
+  store <2 x i64> %350, ptr %351, align 8
+  %352 = add nsw i64 %342, 2
+  br label %353
+353:
+  %354 = phi i64 [ %352, %345 ], [ %342, %341 ]
+  %355 = and i64 %328, 1
+  %356 = icmp eq i64 %355, 0
+  br i1 %356, label %364, label %357
+357:
+  %358 = shl i64 %354, 3
+  %359 = add i64 %358, %327
+  %360 = inttoptr i64 %359 to ptr
+  %361 = load i64, ptr %360, align 8
+  %362 = add i64 %358, %2
+  %363 = inttoptr i64 %362 to ptr
+  store i64 %361, ptr %363, align 8
+  br label %364
+364:
+  br i1 %64, label %365, label %416
+365:
+  br i1 %77, label %399, label %366
+366:
+  %367 = phi i64 [ %396, %366 ], [ 0, %365 ]
+  %368 = phi i64 [ %397, %366 ], [ 0, %365 ]
+  %369 = shl nsw i64 %368, 3
+  %370 = add nsw i64 %369, %2
+  %371 = add nsw i64 %369, %16
+  %372 = inttoptr i64 %370 to ptr
+  %373 = load <4 x i64>, ptr %372, align 8
+  %374 = add i64 %370, 32
+  %375 = inttoptr i64 %374 to ptr
+  %376 = load <4 x i64>, ptr %375, align 8
+  %377 = add i64 %370, 64
+  %378 = inttoptr i64 %377 to ptr
+  %379 = load <4 x i64>, ptr %378, align 8
+  %380 = inttoptr i64 %371 to ptr
+  %381 = load <4 x i64>, ptr %380, align 8
+  %382 = add i64 %371, 32
+  %383 = inttoptr i64 %382 to ptr
+  %384 = load <4 x i64>, ptr %383, align 8
+  %385 = add i64 %371, 64
+  %386 = inttoptr i64 %385 to ptr
+  %387 = load <4 x i64>, ptr %386, align 8
+  %388 = icmp ne <4 x i64> %373, %381
+  %389 = icmp ne <4 x i64> %376, %384
+  %390 = or <4 x i1> %388, %389
+  %391 = icmp ne <4 x i64> %379, %387
+  %392 = or <4 x i1> %390, %391
+  %393 = bitcast <4 x i1> %392 to i4
+  %394 = icmp ne i4 %393, 0
+  %395 = zext i1 %394 to i64
+  %396 = or i64 %367, %395
+  %397 = add nuw nsw i64 %368, 12
+  %398 = icmp slt i64 %397, %76
+  br i1 %398, label %366, label %399
+399:
+  %400 = phi i64 [ 0, %365 ], [ %396, %366 ]
+  %401 = load <4 x i64>, ptr %97, align 8
+  %402 = load <4 x i64>, ptr %99, align 8
+  %403 = load <4 x i64>, ptr %101, align 8
+  %404 = load <4 x i64>, ptr %102, align 8
+  %405 = load <4 x i64>, ptr %104, align 8
+  %406 = load <4 x i64>, ptr %106, align 8
+  %407 = icmp ne <4 x i64> %401, %404
+  %408 = icmp ne <4 x i64> %402, %405
+  %409 = or <4 x i1> %407, %408
+  %410 = icmp ne <4 x i64> %403, %406
+  %411 = or <4 x i1> %409, %410
+  %412 = bitcast <4 x i1> %411 to i4
+  %413 = icmp ne i4 %412, 0
+  %414 = zext i1 %413 to i64
+  %415 = or i64 %400, %414
+  br label %436
+416:
+  br i1 %66, label %423, label %417
+417:
+  %418 = load <2 x i64>, ptr %93, align 8
+  %419 = load <2 x i64>, ptr %94, align 8
+  %420 = icmp ne <2 x i64> %418, %419
+  %421 = bitcast <2 x i1> %420 to i2
+  %422 = zext i2 %421 to i64
+  br label %423
+423:
+  %424 = phi i64 [ %422, %417 ], [ 0, %416 ]
+  %425 = phi i64 [ 16, %417 ], [ 0, %416 ]
+  br i1 %68, label %436, label %426
+426:
+  %427 = add i64 %425, %2
+  %428 = inttoptr i64 %427 to ptr
+  %429 = load i64, ptr %428, align 8
+  %430 = add i64 %425, %16
+  %431 = inttoptr i64 %430 to ptr
+  %432 = load i64, ptr %431, align 8
+  %433 = icmp ne i64 %429, %432
+  %434 = zext i1 %433 to i64
+  %435 = or i64 %424, %434
+  br label %436
+436:
+  %437 = phi i64 [ %415, %399 ], [ %435, %426 ], [ %424, %423 ]
+  %438 = icmp eq i64 %437, 0
+  br i1 %438, label %244, label %113
+439:
+  %440 = icmp eq i64 %13, %476
+  br i1 %440, label %246, label %474
+441:
+  %442 = add nsw i64 %114, -1
+  br i1 %64, label %443, label %454
+443:
+  %444 = phi i64 [ %451, %443 ], [ 0, %441 ]
+  %445 = shl nsw i64 %444, 3
+  %446 = add nsw i64 %445, %2
+  %447 = add nsw i64 %445, %16
+  %448 = inttoptr i64 %446 to ptr
+  %449 = load <4 x i64>, ptr %448, align 8
+  %450 = inttoptr i64 %447 to ptr
+  store <4 x i64> %449, ptr %450, align 8
+  %451 = add nuw nsw i64 %444, 4
+  %452 = add nuw nsw i64 %444, 8
+  %453 = icmp sgt i64 %452, %10
+  br i1 %453, label %454, label %443
+454:
+  %455 = phi i64 [ 0, %441 ], [ %451, %443 ]
+  br i1 %66, label %464, label %456
+456:
+  %457 = shl nsw i64 %455, 3
+  %458 = add nsw i64 %457, %2
+  %459 = add nsw i64 %457, %16
+  %460 = inttoptr i64 %458 to ptr
+  %461 = load <2 x i64>, ptr %460, align 8
+  %462 = inttoptr i64 %459 to ptr
+  store <2 x i64> %461, ptr %462, align 8
+  %463 = add nsw i64 %455, 2
+  br label %464
+464:
+  %465 = phi i64 [ %463, %456 ], [ %455, %454 ]
+  br i1 %68, label %473, label %466
+466:
+  %467 = shl i64 %465, 3
+  %468 = add i64 %467, %2
+  %469 = inttoptr i64 %468 to ptr
+  %470 = load i64, ptr %469, align 8
+  %471 = add i64 %467, %16
+  %472 = inttoptr i64 %471 to ptr
+  store i64 %470, ptr %472, align 8
+  br label %473
+473:
+  br i1 %69, label %246, label %474
+474:
+  %475 = phi i64 [ %476, %439 ], [ 0, %473 ]
+  %476 = add nuw nsw i64 %475, 1
+  %477 = mul nuw nsw i64 %475, 24
+  %478 = load i64, ptr %71, align 8
+  %479 = add nsw i64 %478, %477
+  %480 = add i64 %479, 8
+  %481 = inttoptr i64 %480 to ptr
+  %482 = load i64, ptr %481, align 8
+  %483 = load i64, ptr %9, align 8
+  %484 = icmp slt i64 %483, 1
+  br i1 %484, label %485, label %489
 485:
-  %486 = phi i64 [ %487, %485 ], [ 0, %470 ]
-  %487 = add nuw nsw i64 %486, 1
-  %488 = shl i64 %486, 3
-  %489 = add i64 %488, %16
-  %490 = inttoptr i64 %489 to ptr
-  %491 = load i64, ptr %490, align 8
-  %492 = add i64 %488, %478
-  %493 = inttoptr i64 %492 to ptr
-  %494 = load i64, ptr %493, align 8
-  %495 = and i64 %494, %491
-  %496 = add i64 %488, %19
+  %486 = load i64, ptr %73, align 8
+  %487 = icmp eq i64 %486, 2
+  br i1 %487, label %503, label %488
+488:
+  call fastcc void @11(ptr %5, i64 %1, i64 %479, i64 %16, i64 %19, i64 1)
+  br label %503
+489:
+  %490 = phi i64 [ %491, %489 ], [ 0, %474 ]
+  %491 = add nuw nsw i64 %490, 1
+  %492 = shl i64 %490, 3
+  %493 = add i64 %492, %16
+  %494 = inttoptr i64 %493 to ptr
+  %495 = load i64, ptr %494, align 8
+  %496 = add i64 %492, %482
   %497 = inttoptr i64 %496 to ptr
-  store i64 %495, ptr %497, align 8
-  %498 = icmp eq i64 %479, %487
-  br i1 %498, label %481, label %485
-499:
-  %500 = load i64, ptr %24, align 8
-  %501 = mul nsw i64 %471, %74
-  %502 = add nsw i64 %500, %501
-  br i1 %114, label %228, label %146
+  %498 = load i64, ptr %497, align 8
+  %499 = and i64 %498, %495
+  %500 = add i64 %492, %19
+  %501 = inttoptr i64 %500 to ptr
+  store i64 %499, ptr %501, align 8
+  %502 = icmp eq i64 %483, %491
+  br i1 %502, label %485, label %489
 503:
-  %504 = load i64, ptr %9, align 8
-  %505 = load i64, ptr %91, align 8
-  %506 = add i64 %505, %504
-  %507 = shl i64 %506, 3
-  %508 = add i64 %92, %265
-  %509 = add i64 %508, %507
+  %504 = load i64, ptr %24, align 8
+  %505 = mul nsw i64 %475, %74
+  %506 = add nsw i64 %504, %505
+  br i1 %115, label %199, label %117
+507:
+  %508 = load i64, ptr %9, align 8
+  %509 = load i64, ptr %91, align 8
+  %510 = add i64 %509, %508
+  %511 = shl i64 %510, 3
+  %512 = add i64 %92, %236
+  %513 = add i64 %512, %511
   store i64 0, ptr %7, align 8
-  call fastcc void @4(ptr %7, i64 %1, i64 %509, i64 %2)
-  %510 = load i64, ptr %7, align 8
-  br label %270
+  call fastcc void @4(ptr %7, i64 %1, i64 %513, i64 %2)
+  %514 = load i64, ptr %7, align 8
+  br label %241
 }
 define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = add i64 %1, 304
