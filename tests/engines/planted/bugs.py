@@ -262,3 +262,26 @@ AREAS = {
     "memos": MEMOS,
     "code": CODE,
 }
+
+RULES = "core.engines.reduction.independence"
+MASKS = "core.engines.reduction.macro_tables"
+PROGRAMS = "core.engines.reduction.macro_programs"
+MACRO_STEPS = {
+    "the first property observes nothing": Bug(
+        RULES, "for prop in instance.properties:", "for prop in instance.properties[1:]:"
+    ),
+    "the first process is left out": Bug(
+        RULES, "else types.values(t))", "else [*types.values(t)][1:])"
+    ),
+    "a send is invisible": Bug(PROGRAMS, "isinstance(s, ir.Send) or rules", "rules"),
+    "the else of a local action is lost": Bug(PROGRAMS, "action, s.orelse)", "action, ())"),
+    "a visible variable is not in the mask": Bug(
+        MASKS, "row.mask(rules.visible)", "row.mask(sorted(rules.visible)[1:])"
+    ),
+    "a view lacks a type of message": Bug(
+        MASKS, "for message in messages:", "for message in messages[1:]:"
+    ),
+    "a view has the outgoing channels": Bug(MASKS, "yield receiver, ", "yield sender, "),
+    "a view lacks the last content": Bug(MASKS, "(1 << contents) - 1", "(1 << contents - 1) - 1"),
+    "the last list is not delivered": Bug(MASKS, "f.LISTS: len(lists)", "f.LISTS: len(lists[:-1])"),
+}

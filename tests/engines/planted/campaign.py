@@ -2,6 +2,7 @@
 
     python tests/engines/planted/campaign.py          the pairs in wrong.json
     python tests/engines/planted/campaign.py --all    all pairs; writes wrong.json
+    python tests/engines/planted/campaign.py --macro  the bugs of `--reduce`, with macro steps
 
 wrong.json has the pairs of a bug and a model whose result the bug changes, whether or not that is
 stopped. To save time, it has only the first false trace of each bug. Each check runs in a process of
@@ -18,7 +19,7 @@ from functools import cache
 from pathlib import Path
 from types import CodeType, FunctionType
 
-from bugs import AREAS, TLA
+from bugs import AREAS, MACRO_STEPS, REDUCTION, TLA
 
 import spectrace
 from spectrace.core.base import cache as disk_cache
@@ -32,13 +33,23 @@ HERE = Path(__file__).parent
 WRONG = HERE / "wrong.json"
 MAX_STATES = 200_000  # a bug may make the search endless
 MAX_CPU_SECONDS = 60
-REDUCED = {"reduce": True, "max_depth": 1000}  # single steps, for which all tables are built
+REDUCED = {"reduce": True, "max_depth": 1000}  # single steps
 
 SPECS = {
     "raft": {"spec": "raft", "instance": "small"},
     "raft, violated": {"spec": "raft", "instance": "any_log"},
     "paxos_commit": {"spec": "paxos_commit", "instance": "small"},
     "paxos, violated": {"spec": "paxos", "instance": "amnesia"},
+}
+PLAIN = HERE.parents[2] / "benchmarks" / "plain" / "development"
+MACRO_SPECS = {
+    "paxos, reduced": {"spec": "paxos", "instance": "three_ballots", "reduce": True},
+    "hermes": {
+        "spec": PLAIN / "hermes.spec",
+        "sizes": {"nodes": 3, "max_version": 1},
+        "reduce": True,
+    },
+    "maekawa, violated": {"spec": PLAIN / "maekawa.spec", "instance": "flawed", "reduce": True},
 }
 MODULES = {
     config: {
@@ -109,7 +120,7 @@ def check(model, area, bug):
         return run_audit(self, *limits)
 
     audit.SearchAudit.run = record_and_run
-    request = (SPECS | MODULES)[model] | (REDUCED if area == "reduction" else {})
+    request = (SPECS | MACRO_SPECS | MODULES)[model] | (REDUCED if area == "reduction" else {})
     try:
         result = spectrace.check(**request, threads=1, swarm=False, max_states=MAX_STATES)
     except Disagreement:
@@ -163,7 +174,21 @@ def classify(model, area, bug):
     return "false trace" if stopped_by or right[0] == "holds" else "right", stopped_by
 
 
-def main(tries_all):
+def report(model, area, name, bug):
+    """Prints a line for a pair, and returns what is wrong with its result."""
+    kind, stopped_by = classify(model, area, bug)
+    case = {"area": area, "bug": name, "model": model}
+    print(json.dumps(case | {"result": kind, "stopped_by": stopped_by}), flush=True)
+    return kind
+
+
+def try_macro_steps():
+    for name, bug in (MACRO_STEPS | REDUCTION).items():
+        for model in MACRO_SPECS:
+            report(model, "macro steps", name, bug)
+
+
+def import_checkers():
     for module in ("spec.audit", "tla.audit"):  # imported once, and not in each child
         importlib.import_module(f"spectrace.core.checking.{module}")
     for module in (
@@ -172,6 +197,9 @@ def main(tries_all):
         "core.engines.native.codegen.compile",
     ):
         importlib.import_module(f"spectrace.{module}")
+
+
+def main(tries_all):
     listed = {} if tries_all else json.loads(WRONG.read_text())
     wrong = {}
     has_false_trace = set()
@@ -179,9 +207,7 @@ def main(tries_all):
         for name, bug in bugs.items():
             models = MODULES if bug.module.startswith(TLA) else SPECS
             for model in models if tries_all else listed.get(name, ()):
-                kind, stopped_by = classify(model, area, bug)
-                case = {"area": area, "bug": name, "model": model}
-                print(json.dumps(case | {"result": kind, "stopped_by": stopped_by}), flush=True)
+                kind = report(model, area, name, bug)
                 is_first = kind == "false trace" and name not in has_false_trace
                 if is_first:
                     has_false_trace.add(name)
@@ -194,4 +220,8 @@ def main(tries_all):
 if __name__ == "__main__":
     if os.environ.get("PYTHONHASHSEED") != "0":  # what some bugs do depends on the order in sets
         os.execve(sys.executable, [sys.executable, *sys.argv], os.environ | {"PYTHONHASHSEED": "0"})
-    main("--all" in sys.argv)
+    import_checkers()
+    if "--macro" in sys.argv:
+        try_macro_steps()
+    else:
+        main("--all" in sys.argv)
