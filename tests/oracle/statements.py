@@ -11,7 +11,7 @@ from oracle.datatypes import fit, make_record
 from oracle.expressions import Environment, State, evaluate_global
 from oracle.model import Actor, Spec, Variable
 from oracle.syntax import Node
-from oracle.values import ANY, Fault, Invalid, Map, ensure, list_elements, replace_part
+from oracle.values import ANY, Fault, Invalid, Map, Unspecified, ensure, list_elements, replace_part
 
 MAX_PERMUTED = 4  # a longer loop runs only forwards and backwards
 
@@ -25,6 +25,7 @@ class Outcome(NamedTuple):
     assigned: frozenset[Variable] = frozenset()
     overflowed: bool = False  # a value did not fit, and so the bound cuts the step
     failed: bool = False
+    goes_on: bool = False  # after an overflow, to see whether an error would follow
 
     def fail(self) -> Outcome:
         return self._replace(state=None, failed=True)
@@ -35,7 +36,7 @@ def run(block: list[Node], env: Environment, outcome: Outcome) -> list[Outcome]:
         return [outcome]
     statement, *rest = block
     env = env.at(outcome.state)
-    if outcome.overflowed and _uses_bounded(statement, env, outcome):
+    if outcome.overflowed and not outcome.goes_on and _uses_bounded(statement, env, outcome):
         return [outcome._replace(state=None)]
     try:
         match statement:
@@ -103,10 +104,15 @@ def _run_loop(body: list[Node], iterations: list[Environment], start: Outcome) -
         outcome = start
         for env in order:
             (outcome,) = run(body, env, outcome)
-            if outcome.overflowed and not start.overflowed:
+            if outcome.overflowed and not start.overflowed and not start.goes_on:
                 outcome = outcome._replace(state=None)
-        ensure(not outcome.failed)
         ends.append(outcome)
+    if any(end.overflowed for end in ends) and not start.goes_on:
+        try:
+            _run_loop(body, iterations, start._replace(goes_on=True))
+        except Fault:
+            raise Unspecified("a loop has both an overflow and an error") from None
+    ensure(not any(end.failed for end in ends))
     unfinished = [end for end in ends if end.state is None]
     if not unfinished and any(end.state != ends[0].state for end in ends):
         raise Invalid("the result of a loop depends on its order")
