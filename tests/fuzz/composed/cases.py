@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import re
+from contextlib import AbstractContextManager, nullcontext
 from functools import cached_property
 from pathlib import Path
 from random import Random
+from unittest.mock import patch
 
 from oracle import verdicts
 from oracle.graph import FAULT, TooLarge
@@ -23,6 +25,7 @@ from fuzz.composed.themes import draw_theme
 from fuzz.product import Finding, Outcome, Workspace
 from fuzz.tree import Rendered, Switches
 from fuzz.trials import Trial
+from spectrace.core.spec.language import model_cache
 
 MAX_STATES = 30
 MAX_CHARACTERS = 1800
@@ -75,6 +78,7 @@ class ComposedCase:
         self.theme = draw_theme(rng)
         self.invalid: Rendered | None = None  # a draft that the oracle has refused
         self.is_refused = False
+        self.cache: dict[str, object] = {}
         while not self._draw(rng):
             pass
         self.thresholds = self._draw_thresholds(rng)
@@ -173,7 +177,7 @@ class ComposedCase:
         path, lowered = self.path, self.thresholds
         if lowered and comparison == "default options":
             path, lowered = self._write(self.text), {}  # instances are cached by their path
-        with thresholds.lowered(lowered):
+        with thresholds.lowered(lowered), self._choose_cache():
             actual = self.workspace.run(command, self.text, path, **options)
         is_proof = command is spectrace.prove
         if actual.result is None:
@@ -191,6 +195,16 @@ class ComposedCase:
         elif actual.verdict == "holds" and self.expected.safety != ("deadlock", None):
             compare_proof(self.expected, actual)
         return True
+
+    def _choose_cache(self) -> AbstractContextManager:
+        """Pickling a spec is slow beside interpreting it, so runs that only do that skip it."""
+        if any(trial.command not in ("interpreter", "compiled Python") for trial in self.trials):
+            return nullcontext()
+        return patch.multiple(
+            model_cache,
+            _read=lambda name, _: self.cache.get(name),
+            _write=lambda name, value, _: self.cache.update({name: value}),
+        )
 
     def _draw_thresholds(self, rng: Random) -> thresholds.Values:
         """Some specs are instantiated like large ones."""
