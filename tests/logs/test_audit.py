@@ -201,6 +201,23 @@ def test_a_property_that_is_too_costly_is_named():
 
 
 def test_the_trails_of_candidates_that_never_merge_are_cut():
-    result = validate("meter.spec", [{"flat": "a"}, *uses(*[0] * 800)], audit=0.001)
-    assert result.result.explanations == 9 and result.audit.total_steps == 801
+    result = validate("meter.spec", [{"flat": "a"}, *uses(*[0] * 1000)], audit=0.001)
+    assert result.result.explanations == 9 and result.audit.total_steps == 1001
     assert max(len(config.trail.unwind()) for config in result.result.search.frontier) < 520
+
+
+def test_a_short_log_is_replayed_in_full():
+    lines = [{"flat": f"f{n % 90}", "n": 1} for n in range(501)]
+    assert validate("meter.spec", lines[:500]).audit.complete
+    assert 0 < validate("meter.spec", lines).audit.steps < 100
+
+
+def test_steps_and_properties_over_huge_types_are_audited(blind):
+    Path("ids.spec").write_text(
+        "protocol ids\ntype Id = 0..1000000000000\nvar uses: map Id -> 0..9 = {i: 0 for i in Id}\n"
+        "action Use(n: Id)\n    require n + 1 in Id and len({i for i in Id if uses[i] != 0}) < 9\n"
+        "    uses[n] += 1\ninvariant Once: forall i: Id. uses[i] != 0 implies uses[i] == 1\n"
+    )
+    binding = 'event = [{ do = "Use(n = n)" }]'
+    assert validate("ids.spec", uses(5, 10**9), binding).audit.complete
+    assert_stopped("Once is false at log:3", "ids.spec", uses(10**9, 5, 10**9), binding)

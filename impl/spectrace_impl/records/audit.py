@@ -7,14 +7,19 @@ can evaluate `sent` in a property.
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
+from itertools import islice
 
+from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import Step
 from spectrace.core.interface.runtime import Budget
 from spectrace.core.interface.spec import MESSAGE_FAULTS, Bag, State, Value
 from spectrace.logs.compiled.steps import CompiledMachine
+from spectrace.logs.files.lines import Log
 from spectrace.logs.spec.reference import SpecReference
-from spectrace.logs.validation.audit import Audit, LogAudit
+from spectrace.logs.validation.audit import SHORT_LOG, Audit, LogAudit
 from spectrace_impl.records.follower import Follower, MessageLog, TakenStep
+from spectrace_impl.records.lines import read_record
 
 STEPS_PER_LINE = 3  # a line takes as long as this many steps of a simple log
 
@@ -28,12 +33,14 @@ class RecordReference(SpecReference):
 class RecordAudit:
     """The audit of one record. Its methods raise AuditError."""
 
-    def __init__(self, follower: Follower, budget: Budget) -> None:
+    def __init__(self, follower: Follower, budget: Budget, logs: list[Log]) -> None:
         self._follower = follower
         self._machine = CompiledMachine(follower.instance, network_outside=True)
         reference = RecordReference(self._machine, self._list_unchecked)
         reference.has_own_values = True
         self._audit = Audit(reference, budget)
+        if sum(map(_count_first_lines, logs)) > SHORT_LOG:
+            self._audit.ration()
         self._last: TakenStep | None = None
         self._is_at_end = False
 
@@ -76,3 +83,9 @@ class RecordAudit:
             for message in counts:  # `sent` depends neither on their order nor on copies
                 state = self._machine.add_message(state, message)
         return state
+
+
+def _count_first_lines(log: Log) -> int:
+    with suppress(UsageError):  # the validation reports it, unless it rejects an earlier line
+        return sum(1 for _ in islice(read_record(log), SHORT_LOG + 1))
+    return 0

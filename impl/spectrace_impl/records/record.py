@@ -112,7 +112,7 @@ def validate_record(
     replay = Replay(model, header)
     result = RecordResult(replay.instance)
     last = header
-    audit = budget and RecordAudit(replay.follower, budget)
+    audit = budget and RecordAudit(replay.follower, budget, logs)
     try:
         for event in watch(events):
             last = event.lines[0]

@@ -3,12 +3,24 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
+from dataclasses import replace
 
 from spectrace.core.interface.machine import Expression, Property, Step
 from spectrace.core.interface.runtime import active_meter
-from spectrace.core.interface.spec import Bag, Id, Map, Rec, Sparse, SpecMachine, State, Value
+from spectrace.core.interface.spec import (
+    Bag,
+    Id,
+    Map,
+    Rec,
+    Sparse,
+    SpecMachine,
+    State,
+    Transition,
+    Value,
+)
 from spectrace.logs.compiled.layered import LayeredMap
 from spectrace.logs.compiled.steps import CompiledMachine
+from spectrace.logs.spec.huge_types import adapt_action, adapt_property, giving_up
 from spectrace.logs.validation.audit import Reference
 
 SCALARS = frozenset([bool, int, str, Id, type(None)])
@@ -22,6 +34,8 @@ class SpecReference(Reference):
     ) -> None:
         self.machine = SpecMachine(compiled.instance)
         self.name = compiled.name
+        self._properties = [adapt_property(self.machine, p) for p in self.machine.properties]
+        self._actions: dict[int, tuple[Transition, Transition]] = {}  # by id: each, and adapted
         self.consumes_messages = compiled.instance.network != "set"
         self.has_own_values = compiled.has_large_maps  # some are not of the interpreter's classes
         self._compiled = compiled
@@ -33,17 +47,28 @@ class SpecReference(Reference):
 
     def list_properties(self) -> list[Property]:
         unchecked = self._list_unchecked()
-        return [prop for prop in self.machine.properties if prop.name not in unchecked]
+        return [prop for prop in self._properties if prop.name not in unchecked]
 
     def allows(self, before: State, step: Step, after: State, given: Mapping[str, Value]) -> bool:
         is_outside = self._compiled.network_outside
         if is_outside and step.received is not None:
             before = self._compiled.add_message(before, step.received)
-        replayed = self.machine.replay(before, step, given)
+        replayed = self._replay(before, step, given)
         if replayed is None:
             return False
         compared = self.machine.variables.keys() - (self._networks if is_outside else ())
         return all(replayed[name] == after[name] for name in compared)
+
+    def _replay(self, before: State, step: Step, given: Mapping[str, Value]) -> State | None:
+        action = step.action.origin
+        if id(action) not in self._actions:
+            self._actions[id(action)] = action, adapt_action(action)
+        _, adapted = self._actions[id(action)]
+        if adapted is action:
+            return self.machine.replay(before, step, given)
+        step = replace(step, action=replace(step.action, origin=adapted))
+        with giving_up():
+            return self.machine.replay(before, step, given)
 
     def is_same(self, one: State, other: State) -> bool:
         # Between two steps, the network may get a duplicate or a message from outside the log.
@@ -67,7 +92,7 @@ def _simplify(value: Value) -> Value:
     if type(value) in SCALARS or not isinstance(value, tuple | frozenset | Map | Bag):
         return value
     if type(value) is LayeredMap and SCALARS.issuperset(map(type, value.values())):
-        return Map(value.items())
+        return Map(value.whole())
     if meter := active_meter():
         meter.spend(2 + 2 * len(value))
     if isinstance(value, Rec):

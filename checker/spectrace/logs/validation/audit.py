@@ -4,10 +4,10 @@ The search runs generated code, caches steps, and checks only the parts of a pro
 may affect. The audit does none of that. It takes each step of a trail (trail.py) again, compares
 the state and the logged values, and evaluates the whole properties.
 
-A step is replayed from the state that the search had before it, so any can be left out. The budget
-grows with the work of the search, and steps are replayed while some of it is left. A long log thus
-gets its beginning, steps spread over the rest, and its last state. The budget is counted in units
-of the interpreter's work, about a microsecond each, so every run replays the same steps.
+A short log is replayed in full. A step is replayed from the state that the search had before it, so
+any can be left out of a long one. There the budget grows with the work of the search, and steps are
+replayed while some of it is left: the first ones, some of the rest, and the last state. The budget
+counts units of the interpreter's work, about a microsecond each, so every run replays the same.
 """
 
 from __future__ import annotations
@@ -28,12 +28,14 @@ from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.validation.rules import DecodedEvent
 from spectrace.logs.validation.trail import Checkpoint, Trail
 
-FIRST_UNITS = 100_000  # the default budget at the start, and the most for one evaluation
-FINISHING_UNITS = 300_000  # more for the end of a log of which no step was left out
+SHORT_LOG = 500  # events
+SHORT_UNITS = 3_000_000  # the default budget for a short log
+EVALUATION_UNITS = 100_000  # the most of it for one evaluation
+LONG_UNITS = 15_000  # that at the start of a long one, and the most for one evaluation in a step
 UNITS_PER_STEP = 0.7  # what a step of the search adds to the default budget
 REPLAY_UNITS = 30  # the cost of replaying a step, besides what the interpreter counts
 CALL_UNITS = 4  # likewise, of any call of the interpreter
-LAST_UNITS_PER_ITEM = 30  # for an invariant in the last state, for each item of that state
+LAST_UNITS_PER_ITEM = 60  # for an invariant in the last state, for each item of that state
 MAX_UNITS = 3_000_000  # for one evaluation, as a quantifier may range over billions of values
 INVARIANTS = ("invariant", "lemma")
 
@@ -98,12 +100,19 @@ class Audit:
 
     def __init__(self, reference: Reference, budget: Budget) -> None:
         self.reference = reference
-        self._is_default = budget.seconds is None
-        self.units = FIRST_UNITS if self._is_default else budget.units()  # what is left
-        self._limit = min(self.units, MAX_UNITS)
+        self._may_ration = budget.seconds is None
+        self.units = SHORT_UNITS if self._may_ration else budget.units()  # what is left
+        self._limit = EVALUATION_UNITS if self._may_ration else min(self.units, MAX_UNITS)
         self.steps = 0
         self._replayed = 0
         self._skipped: dict[str, None] = {}
+
+    def ration(self) -> None:
+        """Cuts the default budget to that of a long log."""
+        if self._may_ration:
+            self._may_ration = False
+            self.units = min(self.units, LONG_UNITS)
+            self._limit = LONG_UNITS
 
     def earn(self, steps: int) -> None:
         """Raises the budget for some steps of the search."""
@@ -119,11 +128,9 @@ class Audit:
 
     def add(self, trail: Trail, events: int | None = None) -> None:
         """Audits a trail, which has all `events` of a log if these are given. Raises AuditError."""
-        links = trail.unwind(to_checkpoint=True)
-        if events is not None and self._is_default:
-            so_far = links[0].checkpoint or Checkpoint()
-            self.units += FINISHING_UNITS if so_far.replayed == so_far.steps else 0
-        end = self.follow(links)
+        if self.steps >= SHORT_LOG:
+            self.ration()
+        end = self.follow(trail.unwind(to_checkpoint=True))
         if events not in (None, end.events):
             raise self._report(f"the explanation has {end.events:,} of the {events:,} events")
         if end.disagreement:
@@ -166,7 +173,7 @@ class Audit:
         if self.steps and self._replayed == self.steps and not self._skipped:
             return LogAudit(self.steps, self.steps, complete=True, last_state=True, skipped=[])
         state = self._simplify(last)
-        limit = self._limit + LAST_UNITS_PER_ITEM * _count_items(state)
+        limit = max(self._limit, EVALUATION_UNITS) + LAST_UNITS_PER_ITEM * _count_items(state)
         invariants = [p for p in self.reference.list_properties() if p.kind in INVARIANTS]
         try:
             evaluated = [self._check_property(p, None, state, limit) for p in invariants]
@@ -183,7 +190,7 @@ class Audit:
         for source, step, given in link.moves:
             before = self._simplify(source)
             after = self._simplify(step.require_state())
-            self.units -= REPLAY_UNITS + _count_items(after) // 2
+            self.units -= REPLAY_UNITS + _count_items(after)
             if not reference.is_same(state, before):
                 raise _Refuted(f"{step.action.name} begins in another state")
             is_allowed = partial(reference.allows, before, step, after, given)

@@ -62,7 +62,7 @@ from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import FieldCompiler
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log, LogLine, MemoryLog, no_lines_error
-from spectrace.logs.validation.audit import Audit, Reference
+from spectrace.logs.validation.audit import SHORT_LOG, Audit, Reference
 from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.explanation import Explanation
 from spectrace.logs.validation.footprints import Refusal, RefusedMessage
@@ -87,6 +87,7 @@ MANY_CANDIDATES = 200
 # The trails of several candidates are audited and cut after so many events, or so many links.
 MAX_TRAIL_EVENTS = 256
 MAX_TRAIL_LINKS = 100_000
+MAX_DRAWN_LINKS = 100  # without --explain
 
 
 @dataclass(slots=True)
@@ -192,7 +193,9 @@ class Validation(ABC):
         trail = choose_config(search.frontier).trail
         if trail is None:
             return None
-        start, *links = trail.unwind()
+        kept = trail.unwind()
+        cut = 0 if self.explains else max(0, len(kept) - 1 - MAX_DRAWN_LINKS)
+        start, *links = kept[cut:]
         first = start.state
         steps: list[Step] = []
         places: list[str | None] = []
@@ -204,7 +207,7 @@ class Validation(ABC):
             for _, step, _ in link.moves:
                 steps.append(replace(step, state=link.state) if link.is_earlier else step)
                 places.append(link.decoded.event.origin if link.decoded else None)
-        omitted = start.checkpoint.events if start.checkpoint else 0
+        omitted = _count_events(kept[: cut + 1]).events
         return Explanation(self.presenter, first, steps, places, omitted)
 
     @abstractmethod
@@ -601,27 +604,34 @@ class Validation(ABC):
 class TrailKeeper:
     """Has the trails of a search audited in parts, and cuts them so that memory stays bounded.
 
-    It prefers a moment with one candidate, as the others' steps would waste the audit's budget.
+    It prefers a moment with one candidate, as the others' steps would waste the audit's budget. The
+    first cut waits until the log has turned out to be long, since that decides the budget.
     """
 
     def __init__(self, initial: list[Config], audit: Audit | None, keeps_all: bool) -> None:
         for config in initial:
             config.trail = Trail(None, config.state, is_replayed=config.is_wrong_start)
-        self._follow = audit.follow if audit else _count_events
+        self._audit = audit
         self._keeps_all = keeps_all
-        self._events = self._links = 0  # since the last cut
+        self._events = 0
+        self._last_cut = SHORT_LOG - DIAGNOSIS_EVENTS
+        self._links = 0  # since then
 
     def shorten(self, frontier: list[Config]) -> None:
         self._events += 1
         self._links += len(frontier)
         most_events = MAX_TRAIL_EVENTS if len(frontier) > 1 else DIAGNOSIS_EVENTS
-        if self._events <= most_events and self._links <= MAX_TRAIL_LINKS:
+        if self._events - self._last_cut <= most_events and self._links <= MAX_TRAIL_LINKS:
             return
-        self._events = self._links = 0
+        self._last_cut = self._events
+        self._links = 0
+        if self._audit and self._events > SHORT_LOG:
+            self._audit.ration()
+        follow = self._audit.follow if self._audit else _count_events
         for trail in [config.trail for config in frontier if config.trail]:
             if trail.checkpoint is None:
                 links = trail.unwind(to_checkpoint=True)
-                trail.checkpoint = self._follow(links)
+                trail.checkpoint = follow(links)
                 if not self._keeps_all:
                     links[0].previous = None
 

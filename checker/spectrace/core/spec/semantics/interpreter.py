@@ -18,7 +18,7 @@ stopped at the same point on every machine.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from itertools import compress
+from itertools import compress, tee
 from typing import Any
 
 from spectrace.core.base.fast_dataclass import dataclass, replace
@@ -207,7 +207,8 @@ def _select(
     e: ir.SetOf | ir.Fold, domain: Iterable[Value], env: Env, scope: EvaluationScope
 ) -> list[Value]:
     """The value of the body for each element that satisfies `where`."""
-    kept = compress(domain, _for_each(e.where, e.name, domain, env, scope))
+    tested, elements = tee(domain)  # the audit of a log has domains that can be listed only once
+    kept = compress(elements, _for_each(e.where, e.name, tested, env, scope))
     return _for_each(e.body, e.name, kept, env, scope)
 
 
