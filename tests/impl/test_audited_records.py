@@ -38,6 +38,7 @@ def test_a_record_is_audited_and_explained(network, monkeypatch, tmp_path):
     assert result.audit.complete and result.audit.steps == len(result.explanation.trace) == 12
     assert "(run.ndjson:" in str(result) and "(run.ndjson:" in str(spectrace.show("t.itf.json"))
     assert result.data()["explanation"][-1]["place"]
+    assert spectrace.explorer(spec, start="t.itf.json").labels == result.explanation.labels
 
     spec.write_text(text + "invariant Quiet: not sent Ring(2)\n")
     assert "Quiet is violated" in str(spectrace.validate(spec, "run.ndjson"))

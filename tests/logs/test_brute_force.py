@@ -68,6 +68,18 @@ class Case:
             verdicts.append("accept")  # it tries kept messages only where nothing else fits
         assert self.answer.verdict in verdicts
 
+    def check_duplications(self, seen: Counter[str]) -> None:
+        """With its inferred duplications, the explanation is a behaviour of the spec."""
+        result = self.answer.result
+        if not result.search.delivery.inferred or "unlogged" in self.setup.features():
+            return
+        explanation = result.validation.explain(result.search)
+        state = explanation.first
+        for step in explanation.steps:
+            assert step.state in (x.state for x in explanation.presenter.machine.steps(state))
+            state = step.state
+            seen[f"{step.action.kind} step"] += 1
+
     def check_diagnosis(self, seen: Counter[str]) -> None:
         diagnosis = self.answer.diagnosis
         line = self.by_place[diagnosis.place]
@@ -244,6 +256,7 @@ def compare(seed: int, folder: Path, seen: Counter[Any]) -> None:
         case = Case(setup, draw_files(rng, setup), folder)
         try:
             case.check_verdict()
+            case.check_duplications(seen)
             if case.answer.verdict == "reject":
                 case.check_diagnosis(seen)
         except Exception as error:

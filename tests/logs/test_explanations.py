@@ -10,6 +10,7 @@ import pytest
 
 import spectrace
 from spectrace.core.base.errors import UsageError
+from spectrace.core.explorer.page import render_view
 from spectrace.core.tla.semantics.values import find_layers
 from spectrace.logs.files import encodings
 from spectrace.logs.tla import validation
@@ -80,7 +81,8 @@ def test_an_explanation_has_all_steps_and_can_be_opened(spec, per):
     assert [row["place"] for row in result.data()["explanation"][-2:]] == [None, "log:3"]
     assert labels[2] in str(result) and labels[2] in str(spectrace.show("t.itf.json"))
     assert "(not logged)" in result.html()
-    assert len(spectrace.explorer(spec, start="t.itf.json")) == 4
+    run = spectrace.explorer(spec, start="t.itf.json")
+    assert len(run) == 4 and run.next
     assert len(spectrace.explorer(spec, start="t.itf.json", step=1)) == 1
 
 
@@ -91,7 +93,40 @@ def test_an_explanation_with_messages_is_a_behaviour(log):
     spec = log.partition("/")[0]
     result = spectrace.validate(spec, TRACES / f"{log}.ndjson", output="t.itf.json")
     assert spectrace.validate(spec, "t.itf.json").verdict == "accept"
-    assert len(spectrace.explorer(spec, start="t.itf.json")) == result.audit.total_steps
+    run = spectrace.explorer(spec, start="t.itf.json")
+    assert len(run) == result.audit.total_steps and run.properties
+
+
+def test_steps_that_the_spec_cannot_list_are_shown_as_they_are():
+    Path("Loans.tla").write_text(MODULE.replace("1..9", "Nat"))
+    labels = validate("Loans.tla", LINES, SILENT, output="t.itf.json").explanation.labels
+    run = spectrace.explorer("Loans.tla", start="t.itf.json")
+    assert (run.labels, run.state["out.emma"], run.next) == (labels, "3", [])
+    assert "step 1 of the trace is not possible" in str(run)
+    assert (
+        render_view(run.back())["next"][0]["label"] == run.data()["next"][0]["label"] == labels[3]
+    )
+    with pytest.raises(UsageError, match="only the steps"):
+        run.reach("late = 1")
+    run.save("three.itf.json")
+    assert spectrace.explorer("three.itf.json").go([0] * 4).state == run.state
+
+
+@pytest.mark.parametrize("network", ["bag", "fifo"])
+def test_an_inferred_duplication_is_a_step(network):
+    Path("bell.spec").write_text(
+        f"protocol bell\nnetwork {network}\nmessage Ring\nsingle process Door\n"
+        "    action Press\n        send Ring\n    on Ring\n        require true\n"
+    )
+    binding = """faults = ["duplication <= 2"]
+receive = { when = "has(got)", message = "got" }
+event = [{ when = "not has(got)", do = "Press" }]
+"""
+    lines = [{}, *[{"got": {"type": "Ring"}}] * 3]
+    explanation = validate("bell.spec", lines, binding, output="t.itf.json").explanation
+    assert explanation.places == ["log:1", None, "log:2", None, "log:3", "log:4"]
+    run = spectrace.explorer("bell.spec", start="t.itf.json")
+    assert run.trace.steps[1].kind == "duplication"
 
 
 @pytest.mark.parametrize("spec", ["loans.spec", "Loans.tla"])
@@ -160,6 +195,12 @@ def test_an_unused_rule_needs_a_declaration_if_its_lines_may_be_swallowed(ignore
         "loans.spec", [LINES[0], {"ev": "x", "level": "debug"}], f'{rules}ignore = ["{ignore}"]'
     )
     assert list_open(result) == listed
+
+
+def test_a_rule_for_lines_without_a_field_loses_none_to_a_rule_for_its_value():
+    rules = LEND.replace("has(days)", "days == 2")
+    rules = rules.replace("}]", '}, { when = "not has(days)", do = "Return" }]')
+    assert list_open(validate("loans.spec", LINES[:1], rules)) == []
 
 
 def test_a_rule_behind_a_wider_one_needs_a_declaration():

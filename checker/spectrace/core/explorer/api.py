@@ -12,10 +12,11 @@ from spectrace.core.base.spec_files import load_bytes
 from spectrace.core.base.toml_file import TomlFile
 from spectrace.core.checking.any_spec import AnySpec
 from spectrace.core.checking.loading import choose_loader
-from spectrace.core.engines.results import Trace
+from spectrace.core.engines.results import State, Trace
 from spectrace.core.explorer.session import Explorer
 from spectrace.core.models.loading.instances import locating_errors
 from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
+from spectrace.core.models.presenter import Presenter
 from spectrace.core.models.spec.presenter import SpecPresenter
 from spectrace.core.report.trace import read_itf
 
@@ -40,7 +41,8 @@ def explorer(
         run.reach("tm == done_commit")
 
     Args:
-        spec: A file, the name of a shipped spec, a model or an instance.
+        spec: A file, the name of a shipped spec, a model or an instance. An ITF file (.json) has
+            only its own steps.
         start: A trace or an ITF file whose steps are taken first, or a log to resume from.
         step: Resume after this step of `start`, or this line of a log. The default is the last.
 
@@ -51,11 +53,15 @@ def explorer(
     if step is not None and (start is None or step < 0):
         raise UsageError(f"step={step!r}: it must be the number of a step or line of `start`")
     loading = LoadOptions(instance, sizes, faults, **tla)
+    if isinstance(spec, str | Path) and str(spec).endswith(".json"):
+        if start or binding or instance or sizes or faults or any(tla.values()):
+            raise UsageError(f"{spec} is a trace, and these options need a spec")
+        document = read_itf(load_bytes(Path(spec)), str(spec))
+        return _follow_explanation(document, None, str(spec), 0)
     if isinstance(start, str | Path) and isinstance(spec, str | Path) and not (faults or binding):
-        explained = hooks.open_explanation(spec, loading, str(start), step)
+        explained = hooks.open_explanation(spec, loading, str(start))
         if explained:
-            presenter, first, data = explained
-            return Explorer(presenter, [first]).replay(data)
+            return _follow_explanation(*explained, str(start), step)
     presenter = choose_loader(spec, loading, binding=binding).open_presenter()
     if start is None:
         return Explorer(presenter)
@@ -71,6 +77,22 @@ def explorer(
     if step is not None:
         data["states"] = data["states"][: step + 1]
     return Explorer(presenter).replay(data)
+
+
+def _follow_explanation(
+    document: dict[str, Any], start: tuple[Presenter, State] | None, file: str, step: int | None
+) -> Explorer:
+    """Takes the steps of a file in the spec or, failing that, shows the file's own states."""
+    from spectrace.core.explorer.recorded import RecordedExplorer  # slow to import
+
+    if start is None:
+        return RecordedExplorer(document, file, step, "no spec is run for this file")
+    presenter, first = start
+    states = document["states"][: None if step is None else step + 1]
+    try:
+        return Explorer(presenter, [first]).replay(document | {"states": states})
+    except UsageError as error:
+        return RecordedExplorer(document, file, step, f"without its log, {error.text}")
 
 
 def _follow_trace(run: Explorer, trace: Trace, step: int | None) -> Explorer:

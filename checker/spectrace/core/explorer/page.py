@@ -44,7 +44,7 @@ def render_page(explorer: Explorer, token: str, command: str) -> str:
         token: The secret that the script must send with each request.
         command: The command line that opens the same spec again.
     """
-    title = explorer.presenter.title
+    title = explorer.title
     sizes = explorer.sizes_text()
     body = [*render_header(title, [sizes] if sizes else []), BODY]
     data = {

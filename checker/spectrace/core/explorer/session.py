@@ -94,6 +94,7 @@ class Explorer:
         run.back()
 
     Attributes:
+        names: The names of the spec and of the instance.
         starts: The states to start from; by default the initial ones.
         begin: A description of those states.
         choices: The index of the start and of each step. `go(choices)` restores this trace.
@@ -104,12 +105,17 @@ class Explorer:
     ) -> None:
         self.presenter = presenter
         self.machine = presenter.machine
-        self.begin = begin
+        self.title = presenter.title
+        self.names = presenter.names
         if starts is None:
             starts = list(islice(self._iterate_initial(), MAX_LISTED))
+        self._start(starts, begin)
+
+    def _start(self, starts: Sequence[State], begin: str) -> None:
+        self.begin = begin
         self.starts = list(starts)
         if not self.starts:
-            raise UsageError(f"{self.presenter.title} has no initial state")
+            raise UsageError(f"{self.title} has no initial state")
         self.choices: list[int] = [0]
         # These states are in the exported form; `_state` converts the last one for the machine.
         # There is one state for each choice, and `_steps[i]` leads from `_states[i]` to the next.
@@ -150,14 +156,9 @@ class Explorer:
         return Trace(self._states[0], tuple(self._steps))
 
     @property
-    def names(self) -> tuple[str, str]:
-        """The names of the spec and of the instance."""
-        return self.presenter.names
-
-    @property
     def instance(self) -> Any:
         """What `spectrace.bind` returns, for a `.spec` file."""
-        return cast(SpecMachine, self.machine).instance
+        return cast(SpecMachine, self.presenter.machine).instance
 
     @property
     def _shown(self) -> ShownTrace:
@@ -367,7 +368,8 @@ class Explorer:
         if not matches:
             message = f"step {len(self) + 1} of the trace is not possible"
             raise UsageError(f"{message}: {label}" if label else message)
-        self.take(next((i for i in matches if moves[i].label == label), matches[0]))
+        wanted = label and label.partition("  (")[0]  # without the line of a log
+        self.take(next((i for i in matches if moves[i].label == wanted), matches[0]))
 
     def _begin(self, values: State) -> None:
         """Goes to the initial state with these values, even if it is not among the listed ones."""
@@ -402,6 +404,15 @@ class Explorer:
         """The messages in transit and the budgets of faults, as text."""
         return self.presenter.format_network(self._state)
 
+    def _format_state(self) -> list[tuple[str, str]]:
+        return self.presenter.format_state(self._state)
+
+    def _encode_state(self) -> dict[str, Any]:
+        return self.presenter.encode_state(self._state)
+
+    def _encode_trace(self) -> dict[str, Any]:
+        return self._shown.itf()
+
     @arguments.validate_arguments
     def save(self, file: str | Path) -> None:
         """Writes the trace as an ITF file, from which `spectrace explore --from` resumes."""
@@ -409,7 +420,7 @@ class Explorer:
 
     def itf(self) -> str:
         """The trace as the text of an ITF file."""
-        encoded = msgspec.json.encode(self._shown.itf())
+        encoded = msgspec.json.encode(self._encode_trace())
         return msgspec.json.format(encoded, indent=1).decode() + "\n"
 
     def data(self) -> dict[str, Any]:
@@ -420,7 +431,7 @@ class Explorer:
             "instance": instance,
             "choices": self.choices,
             "steps": self.labels,
-            "state": self.presenter.encode_state(self._state),
+            "state": self._encode_state(),
             "next": [
                 {
                     "step": index,
@@ -442,7 +453,7 @@ class Explorer:
     def lines(self) -> list[str]:
         """The violations, the state, the enabled steps, and why the others are disabled."""
         sizes = self.sizes_text()
-        lines = [f"{self.presenter.title} ({sizes})" if sizes else self.presenter.title]
+        lines = [f"{self.title} ({sizes})" if sizes else self.title]
         lines.append(f"after {format_count(len(self), 'step')}" if self._steps else self.begin)
         violated = [p for p in self.properties if p.kind != "reachable" and not p.holds]
         for prop in violated:
@@ -452,7 +463,7 @@ class Explorer:
         lines += [f"    {line}" for prop in violated for line in prop.why]
         if violated:  # it comes first, since a state can fill the screen
             lines.append("in the state")
-        for name, value in (*self.presenter.format_state(self._state), *self.network()):
+        for name, value in (*self._format_state(), *self.network()):
             lines.append(f"    {name}: {value}")
 
         if moves := self.moves:
@@ -470,13 +481,13 @@ class Explorer:
         """A page that shows the trace so far."""
         from spectrace.core.report.diagrams.page import render_html
 
-        return render_html(self.diagram(title=self.presenter.title))
+        return render_html(self.diagram(title=self.title))
 
     def __str__(self) -> str:
         return "\n".join(self.lines())
 
     def __repr__(self) -> str:
-        return f"<Explorer of {self.presenter.title} after {format_count(len(self), 'step')}>"
+        return f"<Explorer of {self.title} after {format_count(len(self), 'step')}>"
 
     def _repr_html_(self) -> str:
         """The representation in notebooks."""

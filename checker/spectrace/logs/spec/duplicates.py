@@ -13,8 +13,10 @@ the network.
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 from typing import Any
 
+from spectrace.core.interface.machine import Step
 from spectrace.core.interface.spec import (
     Rec,
     State,
@@ -28,6 +30,7 @@ from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.spec.in_flight import Delivered, MessagesById
 from spectrace.logs.spec.messages import WantedMessage
 from spectrace.logs.validation.configs import Config, EventProgress
+from spectrace.logs.validation.explanation import Explanation
 
 
 class Duplicates:
@@ -82,3 +85,30 @@ class Duplicates:
             if target in ("", m.name) and types.is_member(count, self.instance.vars[counter].type):
                 states.append({**self.machine.with_message(state, m), counter: count})
         return states
+
+    def insert_steps(self, explanation: Explanation) -> None:
+        """Shows each inferred duplication as a step, just before the original is received."""
+        states = [explanation.first, *(step.require_state() for step in explanation.steps)]
+        rows: list[tuple[Step, str | None]] = []
+        for before, step, place in zip(states, explanation.steps, explanation.places):
+            for counter in self.counters:
+                if step.received and step.require_state()[counter] > before[counter]:
+                    self._insert_step(rows, explanation.first, step.received, counter)
+            rows.append((step, place))
+        explanation.steps = [step for step, _ in rows]
+        explanation.places = [place for _, place in rows]
+
+    def _insert_step(
+        self, rows: list[tuple[Step, str | None]], first: State, m: Rec, counter: str
+    ) -> None:
+        def add_copy(state: State) -> State:
+            return {**self.machine.with_message(state, m), counter: state[counter] + 1}
+
+        at = next((n for n in reversed(range(len(rows))) if rows[n][0].received == m), 0)
+        before = rows[at - 1][0].require_state() if at else first
+        actions = (action for action in self.machine.actions if action.kind == "duplication")
+        steps = (step for action in actions for step in self.machine.steps(before, action))
+        # There is none if the original was received before the steps that are kept.
+        if copying := next((step for step in steps if step.state == add_copy(before)), None):
+            later = [(replace(x, state=add_copy(x.require_state())), y) for x, y in rows[at:]]
+            rows[at:] = [(copying, None), *later]

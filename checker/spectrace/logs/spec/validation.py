@@ -212,6 +212,8 @@ class SpecValidation(Validation):
             sizes = {x: list(instance.names.get(x, ())) or n for x, n in instance.sizes.items()}
             explanation.instance = {key: getattr(self.binding, key) for key in INSTANCE_KEYS}
             explanation.instance |= {"instance": self.chosen, "sizes": sizes}
+            if search.delivery.inferred:
+                search.delivery.inferred.insert_steps(explanation)
             if search.machine.network_outside:
                 explanation.unknown_variables = {m.var for m in instance.messages.values()}
         return explanation

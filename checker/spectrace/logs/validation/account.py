@@ -109,6 +109,9 @@ def _are_exclusive(one: str, other: str) -> bool:
     """Do two conditions plainly require different values of some expression?"""
     first = dict(map(_find_required, _list_conjuncts(one).values()))
     second = dict(map(_find_required, _list_conjuncts(other).values()))
+    for required in (first, second):  # a field that has a value is there
+        fields = [x for x, values in required.items() if x.isidentifier() and None not in values]
+        required |= {f"bool(has({name}))": {True} for name in fields}
     return any(first[text].isdisjoint(second[text]) for text in first.keys() & second.keys())
 
 

@@ -13,7 +13,8 @@ from spectrace.logs.events.binding import Binding, make_binding
 if TYPE_CHECKING:
     from spectrace.core.interface.diagrams import Diagram
 
-INSTANCE_KEY = "validatedIn"  # in the `#meta` of ITF: the keys of a binding that give the instance
+# In the `#meta` of ITF: the keys of a binding that give the instance; null if there is no binding.
+INSTANCE_KEY = "validatedIn"
 
 
 @dataclass(repr=False, eq=False)
@@ -63,9 +64,8 @@ class Explanation:
 
     def itf(self) -> dict[str, Any]:
         document = self._shown.itf()
-        if self.instance:
-            keys = {key: value for key, value in self.instance.items() if value}
-            document["#meta"] = {INSTANCE_KEY: keys, **document["#meta"]}
+        keys = {key: value for key, value in self.instance.items() if value}
+        document["#meta"] = {INSTANCE_KEY: keys if self.instance else None, **document["#meta"]}
         document["vars"] = [x for x in document["vars"] if x not in self.unknown_variables]
         kept = ["#meta", *document["vars"]]
         document["states"] = [{key: state[key] for key in kept} for state in document["states"]]
