@@ -206,6 +206,8 @@ def test_the_explanation_is_the_order(least, check, monkeypatch, tmp_path):
     assert "write(9)" in str(spectrace.show(tmp_path / "order.itf.json"))
     assert [row["label"] for row in data["explanation"]] == ["write(9)", "write(1)", "read() → 1"]
     assert data["audit"]["complete"]
+    run = spectrace.explorer("register", start=tmp_path / "order.itf.json", step=1)
+    assert run.state["state"].endswith("9") and run.take(0).state["state"].endswith("1")
 
 
 def test_the_search_ends_before_the_memory_does(check, monkeypatch):

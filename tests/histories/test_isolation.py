@@ -10,8 +10,11 @@ import pytest
 
 import spectrace
 from spectrace.cli import run
+from spectrace.core.base.errors import AuditError
 from spectrace.histories.isolation import check, orders, runs
 from spectrace.histories.isolation.anomalies import LEVELS
+from spectrace.histories.isolation.audit import Execution, audit_execution
+from spectrace.histories.objects.initial_values import InitialValues
 
 from .isolation_histories import (
     draw_history,
@@ -173,8 +176,8 @@ def test_a_strictly_serializable_store_has_each_level(level, values, tmp_path, m
 
 
 def test_the_long_strict_search_is_the_last_resort(tmp_path, monkeypatch):
-    search = Mock(wraps=check._is_strictly_serializable)
-    monkeypatch.setattr(check, "_is_strictly_serializable", search)
+    search = Mock(wraps=check._find_strict_execution)
+    monkeypatch.setattr(check, "_find_strict_execution", search)
     monkeypatch.setattr(check, "FIRST_CONFIGURATIONS", 0)
     monkeypatch.setattr(check, "MAX_TRIED_TRANSACTIONS", 0)
     path = write_events(tmp_path / "h.ndjson", simulate_registers(random.Random(2), 60, 2))
@@ -243,3 +246,29 @@ def test_lists_are_empty_if_nothing_is_appended(tmp_path, value, verdict):
     transactions = [("ok", [["r", "x", []]]), ("ok", [["r", "x", None], ["r", "y", value]])]
     path = write_history(tmp_path / "history.ndjson", transactions)
     assert spectrace.linearizable(path, isolation="serializable").verdict == verdict
+
+
+@pytest.mark.parametrize(("text", "weakest"), [(row[0], row[3]) for row in ANOMALIES[:-1]])
+def test_the_audit_refuses_every_order_for_an_anomaly(text, weakest, tmp_path):
+    path = write_history(tmp_path / "h.ndjson", parse(text))
+    transactions = spectrace.linearizable(path, isolation=LEVELS[weakest]).transactions
+    rng = random.Random(0)
+    for _ in range(40):
+        order = [t for t in transactions if t.status == "ok" or rng.random() < 0.5]
+        order += rng.sample(order, rng.choice([0, len(order)]))
+        rng.shuffle(order)
+        with pytest.raises(AuditError):
+            audit_execution(Execution(InitialValues(), order), transactions, LEVELS[weakest])
+
+
+def test_an_accepted_history_is_audited_and_explained(tmp_path, monkeypatch):
+    path = write_history(tmp_path / "h.ndjson", parse("rx_ ry_ wx1 | rx_ ry_ wy1"))
+    trace = tmp_path / "t.itf.json"
+    result = spectrace.linearizable(path, isolation="si", explain=True, output=trace)
+    assert "audited: 2 of 2" in str(result) and result.data()["audit"]["complete"]
+    for text in (result, result.html(), spectrace.show(trace), spectrace.explorer(trace)):
+        assert "take a snapshot" in str(text)
+    monkeypatch.setattr(runs.Run, "precede", lambda *_, **__: ())
+    assert spectrace.linearizable(path, isolation="serializable", audit=False).verdict == "accept"
+    with pytest.raises(AuditError, match="reads another value"):
+        spectrace.linearizable(path, isolation="serializable")

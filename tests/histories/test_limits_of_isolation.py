@@ -49,7 +49,7 @@ def test_only_a_strict_order_makes_up_for_a_limit(is_strict, verdict, tmp_path, 
     def order_runs(graph, groups, transactions, deadline, _):
         return orders.order_runs(graph, groups, transactions, deadline, lambda: is_strict)
 
-    monkeypatch.setattr(check, "_is_strictly_serializable", lambda *_: False)
+    monkeypatch.setattr(check, "_find_strict_execution", lambda *_: None)
     monkeypatch.setattr(check, "order_runs", order_runs)
     monkeypatch.setattr(orders._Part, "find_conflict", give_up)
     monkeypatch.setattr(orders, "MAX_NODES", 0)

@@ -30,6 +30,13 @@ from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.histories.objects.operations import History
 from spectrace.histories.objects.unread import list_unread_fields
 from spectrace.logs.api.text import Report, ReportedResult
+from spectrace.logs.validation.audit import LogAudit
+
+
+def format_row(row: dict[str, Any]) -> str:
+    """An operation of an explanation, such as `3: write(1)  (history.edn:7)`."""
+    client = "" if row["process"] is None else f"{row['process']}: "
+    return f"{client}{row['label']}  ({row['place']})"
 
 INTERRUPTED = "interrupted"  # the `reason` of a result after Ctrl-C
 
@@ -39,6 +46,8 @@ class AccountedResult(ReportedResult):
 
     history: History
     warnings: list[str]
+    audit: LogAudit | None = None
+    explanation: list[dict[str, Any]] | None = None
     intended: Sequence[str] = ()
     """The patterns of the entries that the user has declared with `--not-checked`."""
 
@@ -94,6 +103,9 @@ class AccountedResult(ReportedResult):
         return {"operations": operations, "dropped": history.failed + lost_reads}
 
     def _make_report(self, spec: str, claim: str, details: list[str], verbose: bool) -> Report:
+        if audit := self.audit:
+            answered = format_count(audit.total_steps, "answered operation")
+            details = [*details, f"audited: {audit.steps:,} of {answered} replayed"]
         if self.verdict == "accept":
             totals = self._count_totals()
             operations = format_count(totals["operations"], "operation")

@@ -23,7 +23,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from pathlib import Path
-from typing import Unpack
+from typing import Any, Unpack
 
 from spectrace.core.interface.errors import NoReplyError, UsageError, arguments
 from spectrace.core.interface.files import spec_files
@@ -35,8 +35,8 @@ from spectrace.core.interface.runtime import (
     perf_counter,
 )
 from spectrace.core.interface.spec import Model
-from spectrace.histories.accounted import INTERRUPTED
-from spectrace.histories.audit import audit_history
+from spectrace.histories.accounted import INTERRUPTED, format_row
+from spectrace.histories.audit import audit_history, describe_states
 from spectrace.histories.choice import choose_objects, decide_collections, make_subhistories
 from spectrace.histories.isolation_result import IsolationResult, check_isolation, parse_level
 from spectrace.histories.objects.clock import length_of
@@ -55,6 +55,7 @@ from spectrace.histories.objects.spec_object import SpecObject
 from spectrace.histories.result import MAX_STATES, HistoryResult
 from spectrace.logs.files.lines import Log, json_text
 from spectrace.logs.files.output import check_output
+from spectrace.logs.validation.explanation import INSTANCE_KEY
 
 # The limit on the configurations (an object's state with the set of linearized operations) in the
 # first search of each key, and its factor for each retry.
@@ -119,8 +120,6 @@ def linearizable(
     module = find_tla_options(object, LoadOptions(instance, **tla))
     if level and (object or instance):
         raise UsageError("--isolation takes neither --object nor --instance")
-    if level and (explain or output or (budget and budget.seconds)):
-        raise UsageError("--isolation finds no linearization for --audit, --explain or --output")
 
     started = perf_counter()
     deadline = None if seconds is None else started + seconds
@@ -190,7 +189,7 @@ def linearizable(
         return _reconcile(result, second)
 
     result = _judge_absent_replies(judge, set(map(str, null_reply)))
-    if isinstance(result, HistoryResult) and result.verdict == "accept":
+    if result.verdict == "accept":
         try:
             result.audit = audit_history(result, budget, deadline) if budget else None
         except KeyboardInterrupt:
@@ -199,8 +198,23 @@ def linearizable(
             return result
         result.explanation = result.list_order() if explain else None
         if output is not None:
-            spec_files.write(Path(output), json_text(result.itf()) + "\n")
+            spec_files.write(Path(output), json_text(_encode_order(result)) + "\n")
     return result
+
+
+def _encode_order(result: HistoryResult | IsolationResult) -> dict[str, Any]:
+    """The explanation as an ITF trace. Its variable has what each operation leaves in its keys."""
+    if isinstance(result, HistoryResult):
+        rows = result.list_order(describe_states(result))
+    else:
+        rows = result.list_order()
+    variables = ["state"] if rows and "state" in rows[0] else []
+    states = [{"#meta": {"index": 0}, **dict.fromkeys(variables, "initial")}]
+    for index, row in enumerate(rows, 1):
+        meta = {"index": index, "label": format_row(row)}
+        states.append({"#meta": meta, **{name: row[name] for name in variables}})
+    meta = {INSTANCE_KEY: None, "format": "ITF", "description": result.history.name}
+    return {"#meta": meta, "vars": variables, "states": states}
 
 
 def _is_searched(key: DecidedKey | None) -> bool:

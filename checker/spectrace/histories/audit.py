@@ -10,7 +10,7 @@ own, are replayed in full by the few lines here.
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from math import inf
 from typing import Any
@@ -23,10 +23,12 @@ from spectrace.core.interface.runtime import (
     enforce_deadline,
     report_bug,
 )
+from spectrace.histories.isolation.audit import audit_execution
+from spectrace.histories.isolation_result import IsolationResult
 from spectrace.histories.objects import results
 from spectrace.histories.objects.decided import CollectionCall, DecidedKey
 from spectrace.histories.objects.fields import possible_actions
-from spectrace.histories.objects.json_values import identity_name
+from spectrace.histories.objects.json_values import format_key, identity_name, value_text
 from spectrace.histories.objects.linearize import Subhistory
 from spectrace.histories.objects.operations import ClientOperation
 from spectrace.histories.objects.spec_object import SpecObject
@@ -37,10 +39,19 @@ from spectrace.logs.validation.audit import MAX_UNITS, LogAudit
 
 SECONDS_PER_OPERATION = 1e-4  # an estimate for the search, from which the budget follows
 UNITS_PER_OPERATION = 30
+MAX_SHOWN_ITEMS = 20
+
+# For each operation: does the object give its result? The function describes the current state.
+Outcomes = Iterator[tuple[bool, Callable[[], str]]]
 
 
-def audit_history(result: HistoryResult, budget: Budget, deadline: float | None) -> LogAudit:
+def audit_history(
+    result: HistoryResult | IsolationResult, budget: Budget, deadline: float | None
+) -> LogAudit:
     """Returns how many of the answered operations were replayed. Raises AuditError."""
+    if isinstance(result, IsolationResult):
+        audit_execution(result.execution, result.transactions, result.isolation)
+        return LogAudit(result.outcomes["ok"], result.outcomes["ok"], True, True, [])
     operations = result.history.operations
     replayed = 0
     meter = Meter(budget.units(SECONDS_PER_OPERATION * len(operations)))
@@ -49,11 +60,23 @@ def audit_history(result: HistoryResult, budget: Budget, deadline: float | None)
             order = result.find_order(key)
             _check_order(part.operations, order)
             with suppress(WorkLimitExceeded):
-                for operation, fits in zip(order, _replay(result, part, order, meter), strict=True):
+                outcomes = _replay(result, part, order, meter)
+                for operation, (fits, _) in zip(order, outcomes, strict=True):
                     _require(fits, operation, "cannot have its result at its place in the order")
                     replayed += operation.known
     total = len(operations) - result.history.unknown
     return LogAudit(replayed, total, replayed == total, replayed == total, [])
+
+
+def describe_states(result: HistoryResult) -> dict[int, str]:
+    """The state of the object after each operation of the linearization, by the operation's id."""
+    states = {}
+    for key, part in result.all_parts.items():
+        order = result.find_order(key)
+        with suppress(WorkLimitExceeded):
+            for operation, (_, describe) in zip(order, _replay(result, part, order, Meter(inf))):
+                states[id(operation)] = describe() + format_key(operation.key)
+    return states
 
 
 def _require(holds: bool, operation: ClientOperation, otherwise: str) -> None:
@@ -76,11 +99,10 @@ def _check_order(operations: list[ClientOperation], order: list[ClientOperation]
 
 def _replay(
     result: HistoryResult, part: Subhistory | DecidedKey, order: list[ClientOperation], meter: Meter
-) -> Iterator[bool]:
-    """Yields, for each operation, whether the object gives its result."""
+) -> Outcomes:
     if isinstance(part, DecidedKey):
-        if part.calls:
-            return _replay_collection(part.calls)
+        if part.calls and part.object:
+            return _replay_collection(part.object, part.calls)
         return _replay_register(order, part.initial, result.object.name == "append_register")
     if isinstance(part.object, StoreObject):
         return part.object.replay(order)
@@ -90,8 +112,12 @@ def _replay(
 
 def _replay_spec(
     obj: SpecObject, initial: list[int], order: list[ClientOperation], meter: Meter
-) -> Iterator[bool]:
+) -> Outcomes:
     states = [obj.states[s] for s in initial]
+
+    def describe() -> str:
+        return " or ".join(map(obj.format_state, states))
+
     for operation in order:
         meter.spend(UNITS_PER_OPERATION * len(states))
         call = obj.read_call(operation)
@@ -105,12 +131,18 @@ def _replay_spec(
             own.limit = inf  # the evaluator of TLA+ keeps its last meter
         distinct = {tuple(s[n] for n in obj.shown): s for s in after if s is not None}
         states = list(distinct.values())
-        yield bool(states)
+        yield bool(states), describe
 
 
-def _replay_collection(calls: list[CollectionCall]) -> Iterator[bool]:
+def _replay_collection(obj: SpecObject, calls: list[CollectionCall]) -> Outcomes:
     elements = set[Any]()
     queue = deque[Any]()
+
+    def describe() -> str:
+        if (size := len(elements or queue)) > MAX_SHOWN_ITEMS:
+            return f"{size:,} elements"
+        return ", ".join(sorted(map(obj.value, elements)) or map(obj.value, queue)) or "empty"
+
     for _, action, item, logged in calls:
         result: Any = MISSING
         match action:
@@ -125,24 +157,28 @@ def _replay_collection(calls: list[CollectionCall]) -> Iterator[bool]:
                 queue.append(item)
             case "Dequeue":
                 result = queue.popleft() if queue else None
-        yield logged is MISSING or logged == result
+        yield logged is MISSING or logged == result, describe
 
 
-def _replay_register(order: list[ClientOperation], value: Any, is_text: bool) -> Iterator[bool]:
+def _replay_register(order: list[ClientOperation], value: Any, is_text: bool) -> Outcomes:
     def is_value(other: Any) -> bool:
         if is_text:
             return (other or "") == (value or "")
         return other == value or identity_name(other) == identity_name(value)
 
+    def describe() -> str:
+        return value_text(value)
+
     for operation in order:
         actions = possible_actions(operation.f)
         if "read" in actions:
-            yield is_value(operation.answer)
+            fits = is_value(operation.answer)
         elif "cas" in actions:
             old, new = operation.given
-            yield not operation.known or results.succeeded(operation) == is_value(old)
+            fits = not operation.known or results.succeeded(operation) == is_value(old)
             value = new if is_value(old) else value
         else:
             appends = is_text and "append" in actions
             value = (value or "") + (operation.given or "") if appends else operation.given
-            yield True
+            fits = True
+        yield fits, describe

@@ -16,12 +16,13 @@ from __future__ import annotations
 
 import re
 from collections import Counter
+from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.errors import Exit, UsageError, suggest_name
 from spectrace.core.interface.reports import NotChecked, Unchecked, format_count, format_seconds
 from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline, perf_counter
-from spectrace.histories.accounted import INTERRUPTED, AccountedResult
+from spectrace.histories.accounted import INTERRUPTED, AccountedResult, format_row
 from spectrace.histories.isolation.anomalies import (
     LEVELS,
     READ_COMMITTED,
@@ -31,7 +32,8 @@ from spectrace.histories.isolation.anomalies import (
     Dependency,
 )
 from spectrace.histories.isolation.any_initial import find_anomaly_from_any_start
-from spectrace.histories.isolation.check import find_anomaly
+from spectrace.histories.isolation.audit import Execution
+from spectrace.histories.isolation.check import decide_level
 from spectrace.histories.isolation.runs import TooManyOrders
 from spectrace.histories.isolation.transactions import (
     Transaction,
@@ -94,14 +96,27 @@ class IsolationResult(AccountedResult):
         warnings: what else limits the verdict.
     """
 
+    execution: Execution  # of an accepted history
+
     def __init__(self, history: History, transactions: list[Transaction], isolation: str) -> None:
         self.verdict = "accept"
         self.history = history
         self.isolation = isolation
+        self.transactions = transactions
         self.outcomes = Counter(transaction.status for transaction in transactions)
         self.anomaly: Anomaly | None = None
         self.reason: str | None = None
         self.seconds = 0.0
+
+    def list_order(self) -> list[dict[str, Any]]:
+        """The rows of the starts and commits that explain an accepted history."""
+        order = [transaction for transaction, _ in groupby(self.execution.order)]
+        commits = {transaction: n for n, transaction in enumerate(order)}
+        rows = []
+        for n, t in enumerate(order):
+            label = ", ".join(map(str, t.accesses)) if n == commits[t] else "take a snapshot"
+            rows.append({"label": label, "place": t.place, "process": t.operation.process})
+        return rows
 
     def _names(self) -> dict[Transaction, str]:
         """Names the transactions of the anomaly T1, T2, and so on."""
@@ -165,6 +180,8 @@ class IsolationResult(AccountedResult):
                 heading = "shortest cycle:" if anomaly.is_shortest else "a short cycle:"
             report.body = section(heading, self._explanation()) + section("transactions:", rows)
             report.place = anomaly.transactions[0].place
+        elif self.explanation:
+            report.body = section("an execution:", list(map(format_row, self.explanation)))
         return report
 
     @property
@@ -187,6 +204,8 @@ class IsolationResult(AccountedResult):
             "warnings": self.warnings,
             "not_checked": self.not_checked_data(),
             "anomaly": self.anomaly and self._anomaly_data(self.anomaly),
+            "audit": self.audit and self.audit._asdict(),
+            "explanation": self.explanation,
         }
 
     def _anomaly_data(self, anomaly: Anomaly) -> dict[str, Any]:
@@ -236,7 +255,10 @@ class IsolationResult(AccountedResult):
 
         report = self.report()
         if self.anomaly is None:
-            return Diagram(report.files, report.claim, False, report.facts)
+            rows = self.explanation or ()
+            events = [TraceEvent(str(row["process"]), "action", row["label"]) for row in rows]
+            drawn = list(map(DrawnStep, map(format_row, rows), events))
+            return Diagram(report.files, report.claim, False, report.facts, steps=drawn)
         names = self._names()
         cycle = self.anomaly.cycle
         steps = []
@@ -287,9 +309,13 @@ def check_isolation(
         with enforce_deadline(deadline):
             if initial.anything:
                 found = find_anomaly_from_any_start(transactions, level, initial, deadline)
-                result.anomaly, result.reason, assumptions = found
+                evidence, result.reason, assumptions = found
             else:
-                result.anomaly = find_anomaly(transactions, level, initial, deadline)
+                evidence = decide_level(transactions, level, initial, deadline)
+        if isinstance(evidence, Anomaly):
+            result.anomaly = evidence
+        else:
+            result.execution = evidence
     except TimeLimitExceeded:
         result.reason = "time limit reached"
     except KeyboardInterrupt:

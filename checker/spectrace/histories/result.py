@@ -64,7 +64,6 @@ from spectrace.histories.objects.transactions import kind
 from spectrace.logs.api.text import Report, section
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.look_alikes import is_same
-from spectrace.logs.validation.audit import LogAudit
 
 if TYPE_CHECKING:
     from spectrace.core.interface.diagrams import OperationBar, Timeline
@@ -122,9 +121,6 @@ class HistoryResult(AccountedResult):
         audit: how much of an accepted linearization was replayed.
         explanation: with `explain`, the operations of each key in the order of a linearization.
     """
-
-    audit: LogAudit | None = None
-    explanation: list[dict[str, Any]] | None = None
 
     def __init__(
         self,
@@ -196,11 +192,13 @@ class HistoryResult(AccountedResult):
         part = self.all_parts[key]
         if isinstance(part, DecidedKey):
             return part.order
-        ((_, last),) = self.found[key].ends
-        return [part.operations[link.number] for link in part.order(steps(last))]
+        return part.list_linearization(self.found[key])
 
-    def list_order(self) -> list[dict[str, Any]]:
-        """The rows of all operations that have taken effect, in one order that respects time."""
+    def list_order(self, states: dict[int, str] | None = None) -> list[dict[str, Any]]:
+        """The rows of all operations that have taken effect, in one order that respects time.
+
+        states: the state after each operation, by its `id`.
+        """
         timed = []
         for key, part in self.all_parts.items():
             order = self.find_order(key)
@@ -209,17 +207,11 @@ class HistoryResult(AccountedResult):
         rows = []
         for _, part, operation in sorted(timed, key=itemgetter(0)):
             row = self._describe(part, operation)
+            if states:
+                row["state"] = states.get(id(operation), "(too costly to compute)")
             label = row["operation"] + format_key(operation.key)
             rows.append({"label": label, "place": operation.at.place, "key": operation.key, **row})
         return rows
-
-    def itf(self) -> dict[str, Any]:
-        """The linearization as an ITF trace, whose only variable is the place in the history."""
-        states = [{"#meta": {"index": 0}, "line": ""}]
-        for index, row in enumerate(self.list_order(), 1):
-            states.append({"#meta": {"index": index, "action": row["label"]}, "line": row["place"]})
-        meta = {"format": "ITF", "description": f"a linearization of {self.history.name}"}
-        return {"#meta": meta, "vars": ["line"], "states": states}
 
     # ── the witness ──
 
@@ -509,9 +501,6 @@ class HistoryResult(AccountedResult):
             configurations = sum(found.configurations for found in self.found.values())
             size += f", {format_count(configurations, 'configuration')}"
         details.append(f"{size}, {format_seconds(self.seconds)}")
-        if audit := self.audit:
-            answered = format_count(audit.total_steps, "answered operation")
-            details.append(f"audited: {audit.steps:,} of {answered} replayed")
         report = self._make_report(self.names, self._claim(), details, verbose)
         if witness := self.witness:
             row = witness.operation

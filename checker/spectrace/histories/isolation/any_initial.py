@@ -24,7 +24,8 @@ from itertools import count, product
 from typing import Any, NamedTuple
 
 from spectrace.histories.isolation.anomalies import Anomaly
-from spectrace.histories.isolation.check import MAX_TRIED_TRANSACTIONS, find_anomaly
+from spectrace.histories.isolation.audit import Execution
+from spectrace.histories.isolation.check import MAX_TRIED_TRANSACTIONS, decide_level
 from spectrace.histories.isolation.runs import TooManyOrders
 from spectrace.histories.isolation.transactions import (
     Access,
@@ -44,9 +45,9 @@ Choice = tuple[tuple[Any, Any], ...]  # keys with their initial values
 
 
 class Outcome(NamedTuple):
-    """The anomaly, or why the result is inconclusive, or else the assumptions that were needed."""
+    """What was found, why that is inconclusive if it is, and the assumptions that were needed."""
 
-    anomaly: Anomaly | None
+    evidence: Anomaly | Execution
     reason: str | None
     warnings: list[str]
 
@@ -61,34 +62,35 @@ def find_anomaly_from_any_start(
     known = replace(initial, keys=(*initial.keys, *_find_unwritten(transactions, initial)))
     checks = count()
 
-    def check(history: list[Transaction], choice: Choice) -> Anomaly | None:
+    def check(history: list[Transaction], choice: Choice) -> Anomaly | Execution:
         if next(checks) > max(MIN_CHECKS, MAX_TRIED_TRANSACTIONS // (len(history) + 1)):
             raise TooManyOrders("the initial values are not known; give them with --initial")
-        return find_anomaly(history, level, replace(known, keys=(*known.keys, *choice)), deadline)
+        return decide_level(history, level, replace(known, keys=(*known.keys, *choice)), deadline)
 
-    first = anomaly = check(transactions, ())
+    first = found = check(transactions, ())
     # There is nothing to choose if the only choice is the empty one.
     if not any(_list_choices(transactions, known)):
-        return Outcome(anomaly, None, [])
+        return Outcome(found, None, [])
     suspects: set[int] = set()
     choice: Choice | None = ()
-    while anomaly is not None:
-        numbers = {t.number for t in anomaly.transactions}
+    while isinstance(found, Anomaly):
+        numbers = {t.number for t in found.transactions}
         # An anomaly without a new suspect would bring no progress, so all become suspects then.
         suspects |= {t.number for t in transactions} if numbers <= suspects else numbers
         reduced = [t if t.number in suspects else _without_reads(t) for t in transactions]
-        choice = next((c for c in _list_choices(reduced, known) if not check(reduced, c)), None)
+        choices = _list_choices(reduced, known)
+        choice = next((c for c in choices if isinstance(check(reduced, c), Execution)), None)
         if choice is None:
-            return Outcome(anomaly, None, [])
-        anomaly = check(transactions, choice)
-    if first is None or not choice:
-        return Outcome(None, None, [])
+            return Outcome(found, None, [])
+        found = check(transactions, choice)
+    if isinstance(first, Execution) or not choice:
+        return Outcome(found, None, [])
     values = " and ".join(f"{key_text(key)} began with {abbreviate(x)}" for key, x in choice[:3])
     # Without the choice, an aborted (G1a) or intermediate (G1b) write was read. That is far
     # likelier than a key that happened to begin with the same value, so the result is inconclusive.
     if first.name in ("G1a", "G1b"):
-        return Outcome(None, f"{first.description}, unless {values}; give --initial", [])
-    return Outcome(None, None, [f"this assumes that {values} (also written in the history)"])
+        return Outcome(found, f"{first.description}, unless {values}; give --initial", [])
+    return Outcome(found, None, [f"this assumes that {values} (also written in the history)"])
 
 
 def _list_outer_reads(transactions: Collection[Transaction]) -> Iterator[Access]:

@@ -38,6 +38,7 @@ from spectrace.histories.isolation.anomalies import (
     Dependency,
     name_cycle,
 )
+from spectrace.histories.isolation.audit import Execution
 from spectrace.histories.isolation.graph import DependencyGraph
 from spectrace.histories.isolation.orders import order_runs
 from spectrace.histories.isolation.runs import Run, TooManyOrders
@@ -59,10 +60,10 @@ FIRST_CONFIGURATIONS = 50  # for each transaction, in that first short search
 Readers = dict[Writer, list[Transaction]]  # for each version of one key, who has read it
 
 
-def find_anomaly(
+def decide_level(
     transactions: list[Transaction], level: str, initial: InitialValues, deadline: float | None
-) -> Anomaly | None:
-    """Returns the anomaly that shows that the history lacks the level; None if it has the level.
+) -> Anomaly | Execution:
+    """Returns the anomaly that shows that the history lacks the level, or an execution with it.
 
     Raises TooManyOrders if a search hits its limit, and UsageError.
     """
@@ -70,8 +71,8 @@ def find_anomaly(
         keys = find_versions(transactions, initial)
     except Anomaly as direct:
         return direct
-    is_strict_within = partial(_is_strictly_serializable, transactions, initial)
-    is_strict = cache(lambda: is_strict_within(MAX_CONFIGURATIONS))
+    search_strictly = partial(_find_strict_execution, transactions, initial)
+    find_strict = cache(lambda: search_strictly(MAX_CONFIGURATIONS))
     # If every choice of sources has an anomaly, the mildest is reported: the one that the fewest
     # levels forbid. An anomaly's `level` is the weakest that forbids it, and LEVELS begins with the
     # weakest. Between choices, this list holds only the mildest so far.
@@ -80,19 +81,20 @@ def find_anomaly(
     # The first strict search is kept short: where many transactions overlap, it is by far harder
     # than the search for cycles.
     first_limit = min(MAX_CONFIGURATIONS, FIRST_CONFIGURATIONS * len(transactions))
-    if is_ambiguous and len(transactions) > FEW_TRANSACTIONS and is_strict_within(first_limit):
-        return None
+    has_many_choices = is_ambiguous and len(transactions) > FEW_TRANSACTIONS
+    if has_many_choices and (execution := search_strictly(first_limit)):
+        return execution
     try:
         for readers in _choose_sources(keys, len(transactions)):
-            history = _History(transactions, keys, readers, deadline, is_strict)
+            history = _History(transactions, keys, readers, deadline, find_strict)
             anomaly = history.check(level)
             if anomaly is None:
-                return None
+                return history.strict or Execution(initial, history.list_order())
             mildest.append((history, anomaly))
             mildest = [max(mildest, key=lambda pair: LEVELS.index(pair[1].level))]
     except TooManyOrders:
-        if is_strict():
-            return None
+        if execution := find_strict():
+            return execution
         raise
     history, anomaly = mildest[0]
     if is_ambiguous:
@@ -102,16 +104,23 @@ def find_anomaly(
     return next(filter(None, weaker), anomaly)
 
 
-def _is_strictly_serializable(
+def _find_strict_execution(
     transactions: list[Transaction], initial: InitialValues, limit: int
-) -> bool:
-    """Is the history known to be strictly serializable, which implies every level?"""
+) -> Execution | None:
+    """Searches for a serial order that respects real time, which implies every level."""
     if initial.anything:  # some keys may start with any value
-        return False
+        return None
     operations = [t.operation for t in transactions if t.status != "fail"]
     store = StoreObject(operations, initial)
-    groups = components(store, list(filter(store.matters, operations)))
-    return all(Subhistory(store, g).search(limit).verdict == "accept" for g in groups)
+    by_operation = {id(t.operation): t for t in transactions}
+    order = []
+    for group in components(store, list(filter(store.matters, operations))):
+        part = Subhistory(store, group)
+        found = part.search(limit)
+        if found.verdict != "accept":
+            return None
+        order += [by_operation[id(operation)] for operation in part.list_linearization(found)]
+    return Execution(initial, order)
 
 
 def _choose_sources(keys: list[KeyVersions], transaction_count: int) -> Iterator[list[Readers]]:
@@ -137,12 +146,13 @@ class _History:
         keys: list[KeyVersions],
         readers: list[Readers],
         deadline: float | None,
-        is_strict: Callable[[], bool],
+        find_strict: Callable[[], Execution | None],
     ) -> None:
         self.transactions = transactions
         self.keys = list(zip(keys, readers, strict=True))
         self.deadline = deadline
-        self.is_strict = is_strict
+        self._find_strict = find_strict
+        self.strict: Execution | None = None  # if `check` has needed one
         # A transaction with an unknown outcome is taken to have committed only if a read has seen
         # its write. The keys of `by_source` are the writers that were read from.
         self.committed = {t for t in transactions if t.status == "ok"}
@@ -154,7 +164,7 @@ class _History:
 
         Without `solve`, only cycles that need no search for an order are found.
         """
-        graph = DependencyGraph(level)
+        graph = self.graph = DependencyGraph(level)
         for transaction in self.transactions:
             if transaction in self.committed:
                 graph.add_transaction(transaction)
@@ -170,7 +180,15 @@ class _History:
             return anomaly
         if not solve or level == READ_COMMITTED:  # any topological order of the writes will do
             return None
-        return order_runs(graph, groups, self.transactions, self.deadline, self.is_strict)
+        return order_runs(graph, groups, self.transactions, self.deadline, self._is_strict)
+
+    def _is_strict(self) -> bool:
+        self.strict = self._find_strict()
+        return self.strict is not None
+
+    def list_order(self) -> list[Transaction]:
+        """The starts and commits, after a `check` that has found no anomaly."""
+        return [self.transactions[node // 2] for node in self.graph.sort() or ()]
 
     def _add_key(self, graph: DependencyGraph, key: KeyVersions, readers: Readers) -> list[Run]:
         """Adds the known dependencies of a key, and returns the runs whose order is open.

@@ -48,6 +48,8 @@ def order_runs(
 ) -> Anomaly | None:
     """Returns an anomaly if every order of the runs in each group gives a cycle, and else None.
 
+    The edges of the order that is found are added to the graph.
+
     `is_strict` tries to show strict serializability, which implies that there is an order. Raises
     TooManyOrders at a limit.
     """
@@ -77,10 +79,13 @@ def order_runs(
             if is_strict():
                 return None
             conflict = part
-        if conflict is None:
-            continue
-        if anomaly := (part if len(parts[index]) <= SMALL_PART else conflict).solve():
+        if conflict and len(parts[index]) > SMALL_PART:
+            part = conflict
+        if conflict and (anomaly := part.solve()):
             return anomaly
+        for a, b in part.list_neighbors():
+            for edge in a.precede(b):
+                graph.add(edge)
     return None
 
 
@@ -115,9 +120,9 @@ class _Part(OpenOrders):
 
     def _guess(self) -> DependencyGraph:
         """Returns the graph with the runs in the order of real time, where dependencies allow."""
-        position = {node: i for i, node in enumerate(self.graph.sort(self._time) or ())}
+        self.position = {node: i for i, node in enumerate(self.graph.sort(self._time) or ())}
         graph = self.graph.copy()
-        for a, b in self.list_neighbors(position):
+        for a, b in self.list_neighbors():
             for edge in self.dependencies(a, b):
                 graph.add(edge)
         return graph
@@ -174,4 +179,8 @@ class _Part(OpenOrders):
         answer = solver.check()
         if answer == z3.unknown:
             raise TooManyOrders
+        if answer == z3.sat:
+            model = solver.model()
+            times = {int(name.name()[1:]): model[name].as_long() for name in model}
+            self.position = defaultdict(int, times)
         return bool(answer == z3.sat)

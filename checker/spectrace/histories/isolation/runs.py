@@ -25,7 +25,7 @@ the transaction n // 2.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from itertools import pairwise
 from typing import Any, Self
 
@@ -78,6 +78,7 @@ class OpenOrders:
     graph: DependencyGraph
     groups: list[list[Run]]
     transactions: list[Transaction]
+    position: dict[int, int] = field(init=False)  # of each node, in the order that was last tried
 
     def dependencies(self, a: Run, b: Run) -> list[Dependency]:
         """Returns the dependencies if `a` precedes `b`, except those from outside this graph."""
@@ -87,12 +88,12 @@ class OpenOrders:
         """Returns the same as `dependencies`, as pairs of nodes."""
         return [edge for edge in map(self.graph.ends, a.precede(b)) if edge[0] in self.graph.edges]
 
-    def list_neighbors(self, position: dict[int, int]) -> Iterator[Pair]:
+    def list_neighbors(self) -> Iterator[Pair]:
         """Yields the pairs of a key's runs that are adjacent when sorted by their first commits."""
 
         def committed_at(run: Run) -> int:
             assert run.first is not None
-            return position[self.graph.commit(run.first)]
+            return self.position[self.graph.commit(run.first)]
 
         for group in self.groups:
             yield from pairwise(sorted(group, key=committed_at))
@@ -164,13 +165,14 @@ class OpenOrders:
                     latest[node] = latest[target]
         # The sort is stable, so the order stays topological.
         position = {node: i for i, node in enumerate(sorted(order, key=latest.__getitem__))}
+        self.position = position
 
         # The slack of an order is the time left for the tightest of its edges. It is negative if
         # that edge contradicts the recorded times.
         def find_slack(pair: Pair) -> int:
             return min(latest[target] - earliest[source] for source, target in self.edges(*pair))
 
-        for a, b in self.list_neighbors(position):
+        for a, b in self.list_neighbors():
             if any(position[source] > position[target] for source, target in self.edges(a, b)):
                 better = max((a, b), (b, a), key=find_slack)
                 yield better, 1 if find_slack(better[::-1]) >= 0 else AGAINST_REAL_TIME

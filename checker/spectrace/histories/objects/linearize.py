@@ -458,6 +458,10 @@ class Subhistory:
                         rows.append((level, (applied, done, used | first), s, longer, state, False))
         return rows
 
+    def list_linearization(self, accepted: LinearizationResult) -> list[ClientOperation]:
+        ((_, last),) = accepted.ends
+        return [self.operations[link.number] for link in self.order(steps(last))]
+
     def order(self, links: list[OrderLink]) -> list[OrderLink]:
         """Returns a linearization for the report, from the list that the function `steps` gives.
 

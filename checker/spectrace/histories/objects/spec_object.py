@@ -194,5 +194,7 @@ class SpecObject(CallReader):
         return f"{operation.title}({'' if operation.written_as else ', '.join(given)}){answer}"
 
     def state(self, s: int) -> str:
-        values = self.states[s]
+        return self.format_state(self.states[s])
+
+    def format_state(self, values: State) -> str:
         return ", ".join(f"{n} = {self.value(values[n])}" for n in self.shown)

@@ -26,7 +26,7 @@ false, the transaction has no effect; so a compare-and-set is one condition and 
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from itertools import product
 from typing import Any
@@ -306,17 +306,22 @@ class StoreObject:
             table[s] = self._outcome(s, self.calls[c], set())
         return table[s]
 
-    def replay(self, order: list[ClientOperation]) -> Iterator[bool]:
-        """Runs operations on a plain dict, and yields whether each gives its reply."""
+    def replay(self, order: list[ClientOperation]) -> Iterator[tuple[bool, Callable[[], str]]]:
+        """Runs operations on a plain dict. Yields `Outcomes`, as ../audit.py has them."""
         pairs = {k: self.value_of(self.initial[0], k) for op in order for k in self.touched(op)}
 
         def append(key: int, item: int) -> None:
             pairs[key] = self._append(pairs[key], item)
 
+        def describe() -> str:
+            names = {k: value_text(self.spellings[k]) for k in call.txn.keys}
+            return ", ".join(f"{names[k]} = {self._value_text(pairs[k])}" for k in names)
+
         for operation in order:
             call = self.call_of[id(operation)]
             read = call.txn.run(pairs.get, pairs.__setitem__, append)
-            yield call.done is None or read == (list(call.read_values) if call.done else None)
+            logged = list(call.read_values) if call.done else None
+            yield call.done is None or read == logged, describe
 
     def find_contradicting_reads(
         self, states: Iterable[int], classes: Iterable[int], operations: list[ClientOperation]
