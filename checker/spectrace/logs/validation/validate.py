@@ -616,8 +616,12 @@ class TrailKeeper:
         self._events = 0
         self._last_cut = SHORT_LOG - DIAGNOSIS_EVENTS
         self._links = 0  # since then
+        self._cut_off: Trail | None = None
 
     def shorten(self, frontier: list[Config]) -> None:
+        # One link is freed for each event. If objects piled up between cuts, they would start
+        # Python's garbage collector again and again, which costs a sixth of the time.
+        self._cut_off = self._cut_off and self._cut_off.previous
         self._events += 1
         self._links += len(frontier)
         most_events = MAX_TRAIL_EVENTS if len(frontier) > 1 else DIAGNOSIS_EVENTS
@@ -633,6 +637,7 @@ class TrailKeeper:
                 links = trail.unwind(to_checkpoint=True)
                 trail.checkpoint = follow(links)
                 if not self._keeps_all:
+                    self._cut_off = links[0].previous
                     links[0].previous = None
 
 
