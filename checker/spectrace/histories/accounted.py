@@ -32,13 +32,13 @@ from spectrace.histories.objects.unread import list_unread_fields
 from spectrace.logs.api.text import Report, ReportedResult
 from spectrace.logs.validation.audit import LogAudit
 
+INTERRUPTED = "interrupted"  # the `reason` of a result after Ctrl-C
+
 
 def format_row(row: dict[str, Any]) -> str:
     """An operation of an explanation, such as `3: write(1)  (history.edn:7)`."""
     client = "" if row["process"] is None else f"{row['process']}: "
     return f"{client}{row['label']}  ({row['place']})"
-
-INTERRUPTED = "interrupted"  # the `reason` of a result after Ctrl-C
 
 
 class AccountedResult(ReportedResult):
