@@ -52,10 +52,15 @@ STAGES = ("first ever", "unchanged", "comment edited", "rule edited")
 GUARD = re.compile(r"^( +require )([^#\n]*[^#\s])", re.MULTILINE)
 
 
-def measure_series(command: list[str], folder: Path) -> list[Measurement]:
-    """The first runs of a command. Exits if one does not end with `holds`."""
+def empty_cache(folder: Path) -> None:
+    """Gives later commands a new cache of compiled code, inside the folder."""
     shutil.rmtree(folder / "cache", ignore_errors=True)
     os.environ["SPECTRACE_CACHE_DIR"] = str(folder / "cache")
+
+
+def measure_series(command: list[str], folder: Path) -> list[Measurement]:
+    """The first runs of a command. Exits if one does not end with `holds`."""
+    empty_cache(folder)
     runs = [measure(command) for _ in RUNS]
     for run in runs:
         if run.exit_code:

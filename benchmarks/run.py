@@ -253,7 +253,7 @@ def describe_machine() -> str:
     cpuinfo = Path("/proc/cpuinfo")
     models = re.findall(r"model name\s*: (.*)", cpuinfo.read_text()) if cpuinfo.exists() else []
     processor = models[0] if models else "unknown processor"
-    return f"{processor}, {os.cpu_count()} cores, load {os.getloadavg()[0]:.1f}"
+    return f"{processor}, {os.cpu_count()} cores"
 
 
 def one_of(names: Iterable[str]) -> Callable[[str], str]:
@@ -306,7 +306,7 @@ def parse_arguments() -> argparse.Namespace:
 
 def main() -> int:
     options = parse_arguments()
-    print(describe_machine(), end="\n\n")
+    print(f"{describe_machine()}, load {os.getloadavg()[0]:.1f}", end="\n\n")
     with tempfile.TemporaryDirectory() as folder:
         agreed = [compare(name, options, Path(folder)) for name in options.instances]
     return 0 if all(agreed) else 1
