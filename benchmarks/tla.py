@@ -186,7 +186,7 @@ def write_models(folder: Path, listing: Path, only: list[str]) -> Iterator[Model
         given = checkout / entry["config"] if "config" in entry else original.with_suffix(".cfg")
         text = given.read_text(encoding="utf-8") if given.is_file() else ""
         for constant, value in entry.get("constants", {}).items():
-            text = re.sub(rf"\b{constant}\s*=.*", f"{constant} = {value}", text)
+            text = re.sub(rf"\b{constant}\s*(=|<-).*", f"{constant} = {value}", text)
         config.write_text(f"{text}\n{entry.get('settings', '')}\n", encoding="utf-8")
         header = f"---- MODULE {module.stem} ----\nEXTENDS {original.stem}"
         module.write_text(f"{header}\n{entry.get('definitions', '')}\n====\n", encoding="utf-8")
@@ -236,7 +236,11 @@ def run_spectrace(model: Model, folder: Path, options: argparse.Namespace, *flag
         command.append("--no-deadlock")
     for library in options.library:
         command += ["--library", str(library.resolve())]
-    run = measure([*command, *flags], folder, options.time_limit + GRACE_SECONDS)
+    return read_answer(measure([*command, *flags], folder, options.time_limit + GRACE_SECONDS))
+
+
+def read_answer(run: Measurement) -> Answer:
+    """Reads the output of `spectrace check --json`."""
     answer = _start_answer(run, OUR_VERDICTS)
     if not run.stdout.startswith("{"):
         return replace(answer, remark=run.stderr.strip().rpartition("\n")[2])
@@ -246,7 +250,7 @@ def run_spectrace(model: Model, folder: Path, options: argparse.Namespace, *flag
     return replace(
         answer,
         distinct=report["distinct_states"],
-        generated=report["generated_states"],
+        generated=report.get("generated_states"),  # only for TLA+
         remark=report["message"],
         length=len(report["trace"]) if report["trace"] else None,
     )
