@@ -260,7 +260,7 @@ def run_reduced(model: Model, folder: Path, options: argparse.Namespace) -> Answ
     return run_spectrace(model, folder, options, "--reduce")
 
 
-def run_tlc(model: Model, folder: Path, options: argparse.Namespace) -> Answer:
+def run_tlc(model: Model, folder: Path, options: argparse.Namespace, *flags: str) -> Answer:
     module = folder / model.module
     if starts_programs(module, set()):
         return model.recorded
@@ -271,7 +271,7 @@ def run_tlc(model: Model, folder: Path, options: argparse.Namespace) -> Answer:
         command += ["-config", os.path.relpath(folder / model.config, module.parent)]
         if not model.deadlock:
             command.append("-deadlock")
-        run = measure([*command, str(module)], folder, options.tlc_time_limit)
+        run = measure([*command, *flags, str(module)], folder, options.tlc_time_limit)
     answer = _start_answer(run, TLC_VERDICTS)
     if answer.verdict == "unknown":
         return replace(model.recorded, cpu=None, remark=f"over {run.cpu:.0f}")
