@@ -125,7 +125,7 @@ def tabulate_edits(name: str, row: dict[str, float]) -> dict[str, str]:
 def link_models() -> dict[str, str]:
     listing = tomllib.loads(LISTING.read_text(encoding="utf-8"))
     return {
-        name: f"[{name}](https://github.com/{entry['repository']}): {entry['subject']}"
+        name: f"[{name}](https://github.com/{entry['repository']})"
         for name, entry in listing.items()
     }
 
@@ -169,7 +169,7 @@ def list_losses(rows: Rows, cost: str, words: str) -> Iterator[str]:
                 continue
             building = row[tool].get("build", 0) if cost == "wall" else 0
             factor = row["spectrace"][cost] / (row[tool][cost] + building)
-            if not has_passed(row["spectrace"]):
+            if not has_passed(row["spectrace"]) and (cost == "wall" or factor > 1):
                 losses.append(f"`{name}` (unfinished)")
             elif factor > 1:
                 losses.append(f"`{name}` ({format_number(factor)}×)")
