@@ -149,7 +149,6 @@ def test_a_recursive_call_after_the_check_of_a_step_property() -> None:
     assert spectrace.check(spec, engine="native", threads=1).distinct_states == 10
 
 
-def test_a_proof_for_any_size_names_the_key_that_it_refuses() -> None:
+def test_a_proof_for_any_size_takes_a_key() -> None:
     text = "var s: set[(int, int)] = {(1, 2)}\ninvariant I: max(s, key = lambda x: x[0]) in s\n"
-    with pytest.raises(UnsupportedError, match="`max` with a key"):
-        spectrace.prove(load(text), unbounded=True)
+    assert spectrace.prove(load(text), unbounded=True, jobs=1, audit=False).verdict == "holds"

@@ -15,6 +15,8 @@ from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.proofs.any_size import prepare
 from spectrace.proofs.proof import Settings
+from spectrace.proofs.smt.unbounded.fixed.unrolling import check_fixed
+from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 from spectrace.proofs.smt.unbounded.theories.choice import choose_element
 
 SPEC = """protocol bids
@@ -74,6 +76,14 @@ def load(**parts):
 def test_true_claims_are_proved(claim):
     result = spectrace.prove(load(claim=claim), unbounded=True, jobs=1, audit=False)
     assert result.verdict == "holds"
+
+
+@pytest.mark.long
+def test_a_bounded_check_with_fixed_sizes_finds_the_shortest_trace():
+    instance = spectrace.bind(load(best="b", claim="heard not in Most"))
+    assert len(check_fixed(instance, 3, None).trace.steps) == 2
+    with pytest.raises(NotEncodable, match="a single element"):
+        check_fixed(spectrace.bind(load()), 3, None)
 
 
 @pytest.mark.long

@@ -21,10 +21,14 @@ from spectrace.proofs.smt.unbounded.terms.shapes import Members, NotEncodable, V
 from spectrace.proofs.smt.unbounded.theories.parameters import is_finite
 from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
+HINT = "in an action, choose it: `choose x in S where forall y in S. y <= x`"
+
 
 def choose_element(theory: Theory, members: Members, kind: str) -> Value:
     """Returns an element of a set, if it has one. kind: "min", "max" or "any"."""
     t = members.elem
+    if theory.has_fixed_sizes:  # a bounded check needs a model, which the axioms prevent
+        raise NotEncodable(f"a single element of a set of {types.show(t)}", HINT)
     bound = theory.bound_values(t)
     if not bound:
         return theory.undefined(t)
@@ -59,8 +63,7 @@ def choose_element(theory: Theory, members: Members, kind: str) -> Value:
     finite = []
     if theory.numbers and not is_ground(about):
         if not is_finite(theory, t):
-            hint = "in an action, choose it: `choose x in S where forall y in S. y <= x`"
-            raise NotEncodable(f"the {kind} of computed values of type {types.show(t)}", hint)
+            raise NotEncodable(f"the {kind} of computed values of type {types.show(t)}", HINT)
         finite = for_members(lambda x: theory.fits(t, x))
     family.axiom([], finite, *for_members(is_no_better))
     return chosen
