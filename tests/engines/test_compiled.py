@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import math
 from collections import Counter
+from itertools import product
 from random import Random
 from typing import Any
 
@@ -474,3 +475,23 @@ def test_a_value_that_no_message_carries_can_still_fault() -> None:
             if expected == "fault":
                 faulty.add(p.property.name)
     assert faulty == {"Guard", "Witness", "Argument", "Domain"}
+
+
+def test_a_condition_as_an_operand_is_not_chained() -> None:
+    conditions = ["b", "x in Low", "x in 1..2", "x < 2", "s in Short", "x in s", "x not in Low"]
+    text = """protocol operands
+type Low = 0..1
+type Short = seq[0..3, 1]
+var b: bool = false
+var x: 0..3 = 0
+var s: seq[0..3, 2] = []
+action Set(c: bool, y: 0..3)
+    b := c
+    x := y
+    s := [y, y] if y % 2 == 0 else []
+"""
+    for n, (left, sign, right) in enumerate(product(conditions, ["==", "!="], conditions)):
+        text += f"invariant P{n}: ({left}) {sign} ({right})\n"
+    instance = bind(load_model(Source("operands", text)))
+    outcomes = successors(instance, instance.actions[0], {"b": False, "x": 0, "s": ()})
+    assert agree(instance, [outcome.state for outcome in outcomes]) == 64

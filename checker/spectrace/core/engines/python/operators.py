@@ -78,12 +78,12 @@ def format_type_test(
         case _, types.Option(new):
             return format_type_test(x, source, new, module)
         case types.Int(), types.Int(int(lo), int(hi)):
-            return f"{lo} <= {x} <= {hi}"
+            return f"({lo} <= {x} <= {hi})"
         case (types.Seq(old, _), types.Seq(new, int(capacity))) | (
             types.Set(old, _),
             types.Set(new, int(capacity)),
         ) if is_subtype(old, new):
-            return f"len({x}) <= {capacity}"
+            return f"(len({x}) <= {capacity})"
     return f"is_member({x}, {module.add_type(target)})"
 
 
