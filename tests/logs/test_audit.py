@@ -221,3 +221,4 @@ def test_steps_and_properties_over_huge_types_are_audited(blind):
     binding = 'event = [{ do = "Use(n = n)" }]'
     assert validate("ids.spec", uses(5, 10**9), binding).audit.complete
     assert_stopped("Once is false at log:3", "ids.spec", uses(10**9, 5, 10**9), binding)
+    assert "n + 1 in Id" in str(validate("ids.spec", uses(10**12), binding))  # `Id` is not listed

@@ -115,16 +115,14 @@ def _replace_domain(e: ir.Expr) -> ir.Expr:
             domain = ir.Const(e.domain.type, _Domain(t))
             selected = ir.SetOf(domain.type, e.name, domain, e.where, ir.Local(t, e.name))
             return replace(e, domain=selected, where=TRUE)
-        case ir.Apply(op="member", args=(item, ir.Apply(op="all", attr=t))) if _is_huge(t):
-            return replace(e, args=(item, ir.Const(types.Set(t), _Domain(t))))
     return e
 
 
 def _replace_lookup(e: ir.Expr) -> ir.Expr:
     """Turns a look-up into comparisons, since a generic value has no hash."""
     match e:
-        case ir.Apply(op="member", args=(_, ir.Const(value=_Domain()))):
-            pass
+        case ir.Apply(op="member", args=(item, ir.Apply(op="all", attr=t))) if _is_huge(t):
+            return ir.Apply(e.type, "fits", (item,), t)
         case ir.Apply(op="member", args=(item, collection)):
             return _look_up(e, item, collection, FALSE)
         case ir.Apply(op="index", args=(ir.Expr(type=types.MapOf() as t) as table, key)):
@@ -205,9 +203,6 @@ class _Domain:
     """Yields a generic value and, once the body has been evaluated for it, its exceptions."""
 
     type: types.Type
-
-    def __contains__(self, value: Value) -> bool:
-        return types.is_member(value, self.type)
 
     def __iter__(self) -> Iterator[Value]:
         generic = _Generic(self.type)

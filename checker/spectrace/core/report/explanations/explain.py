@@ -40,6 +40,7 @@ from spectrace.core.spec.semantics.interpreter import (
     EvaluationError,
     EvaluationScope,
     evaluate,
+    is_huge_type,
 )
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Instance
@@ -199,6 +200,8 @@ class Explainer:
 
     def value(self, e: ir.Expr, env: Env, world: EvaluationScope) -> Iterator[Pair]:
         """Yields an expression with its value, unless it is a literal or has no value."""
+        if is_huge_type(e):
+            return
         text = ir.base_name(e.name) if isinstance(e, ir.Local) else self._quote(e)
         try:
             value = evaluate(e, env, world)

@@ -89,6 +89,8 @@ def evaluate(e: ir.Expr, env: Env, scope: EvaluationScope = EMPTY_SCOPE) -> Valu
         args = e.args
         try:
             if len(args) == 2:  # a call with a list of arguments takes much longer
+                if e.op == "member" and is_huge_type(args[1]):
+                    return _is_element(evaluate(args[0], env, scope), args[1], env, scope)
                 return meaning(e, evaluate(args[0], env, scope), evaluate(args[1], env, scope))
             if len(args) == 1:
                 return meaning(e, evaluate(args[0], env, scope))
@@ -522,6 +524,11 @@ def _choose(
         choices = (*so_far.choices, (s.name, x))
         chosen = ActionOutcome(so_far.state, choices, so_far.received, so_far.sent)
         yield from _run(body, inner, scope, chosen)
+
+
+def is_huge_type(e: ir.Expr) -> bool:
+    """Is it the name of a type with too many values to list?"""
+    return type(e) is Apply and e.op == "all" and types.card(e.attr) > types.MAX_DENSE_KEYS
 
 
 def _is_element(x: Value, domain: ir.Expr, env: Env, scope: EvaluationScope) -> bool:
