@@ -278,6 +278,16 @@ def test_assumptions_about_sizes_are_reported() -> None:
     assert "every two Most meet, whatever the sizes" in scope
 
 
+def test_an_assumption_about_numbered_quorums_says_where_it_fails() -> None:
+    text = (
+        "param seats: int = 3\ntype Seat = 1..seats\n"
+        "quorum Pair(q) of Seat where len(q) >= 2 meets Pair\n"
+        "var s: set[Seat] = {}\ninvariant I: s == {}"
+    )
+    scope = "\n".join(encode_instance(bind_text(text)).scope())
+    assert "every two Pair meet (not at seats = 4)" in scope
+
+
 REMAINDERS = {
     "a known divisor": ("n % 2 == 1", True),
     "a negative divisor": ("n % (-2) == -1", True),

@@ -16,7 +16,7 @@ from typing import Any
 import z3
 
 from spectrace.core.interface.spec import Model, find_recursive_definitions, ir, types
-from spectrace.proofs.smt.unbounded.terms import names
+from spectrace.proofs.smt.unbounded.terms import formula, names
 
 # The work that the solver may do on one question. Unlike a time-out, it gives the same encoding on
 # a busy machine.
@@ -120,19 +120,20 @@ class SizeArithmetic:
             self._proved[key] = solver.check() == z3.unsat
         return self._proved[key]
 
-    def smallest(self, conditions: list[Any], sort: str) -> list[str]:
-        """Returns sizes that satisfy the conditions, as `name = value`, with `sort` as small as
+    def smallest(self, conditions: list[Any], total: Any) -> list[str]:
+        """Returns sizes that satisfy the conditions, as `name = value`, with `total` as small as
         possible. The list is empty if the solver finds none."""
         solver = z3.Optimize()
         solver.set("rlimit", RESOURCES)
         solver.add(*self.assumptions, *conditions)
-        solver.minimize(z3.Int(names.size(sort)))
+        solver.minimize(total)
         if solver.check() != z3.sat:
             return []
         witness = solver.model()
         values = {decl.name(): witness[decl] for decl in witness.decls()}
+        counted = {symbol.name() for symbol in formula.symbols([total])}
         symbols = {
-            sort: names.size(sort),
+            **{x: names.size(x) for x in self.model.sorts if names.size(x) in counted},
             **{name: names.param(name) for name in self.model.params},
         }
         return [

@@ -328,9 +328,7 @@ class Quorums:
         assumption = f"assuming the claim that {claim}"
         if one.condition is None or other.condition is None:
             return assumption
-        if not isinstance(one.member, types.Sort):
-            return assumption
         # Look for sizes at which two quorums can be disjoint, to show where the claim is false.
         disjoint = [*one.has_size(ONE), *other.has_size(OTHER), one.total >= ONE + OTHER]
-        sizes = self.arithmetic.smallest(disjoint, one.member.name)
+        sizes = self.arithmetic.smallest(disjoint, one.total)
         return f"{assumption} (not at {', '.join(sizes)})" if sizes else assumption
