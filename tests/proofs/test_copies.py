@@ -253,6 +253,15 @@ def test_lemmas_about_order_are_found_and_stored_in_a_lemma_file(tmp_path, text)
 
 
 @pytest.mark.long
+def test_a_large_instance_gets_no_lemmas_that_its_next_proof_would_ignore(tmp_path, monkeypatch):
+    monkeypatch.setattr("spectrace.proofs.api.MAX_TERMS", 1)
+    path = tmp_path / "a.spec"
+    path.write_text(LAMP)
+    result = spectrace.prove(path, find_lemmas=True, write=True, deadlock=False, jobs=1)
+    assert result.lemma_search and not path.with_suffix(".lemmas").exists()
+
+
+@pytest.mark.long
 def test_the_smallest_instance_is_sampled_if_the_others_take_too_long(monkeypatch):
     def encode(finder, instance, original=Finder._encode):
         if instance.sizes["Runner"] > 1:

@@ -209,6 +209,29 @@ def test_the_number_of_terms_decides_whether_deadlock_is_checked(monkeypatch, te
     assert (result.verdict, result.data()["deadlock_checked"]) == ("holds", is_checked)
 
 
+ALARM = """protocol alarm
+param guards: int
+var is_open: bool = false
+var rings: bool = false
+var seen: set[1..3] = {}
+action Open
+    is_open := guards < 4
+action Sense
+    rings := is_open
+action See(door: 1..3)
+    seen += {door}
+invariant Quiet: not rings or len(seen) == 2
+instance five: guards = 5
+"""
+
+
+@pytest.mark.long
+def test_lemmas_that_hold_only_at_the_given_sizes_are_found(monkeypatch, short_search):
+    monkeypatch.setattr(api, "MAX_TERMS", 1)
+    result = spectrace.prove(load(ALARM), jobs=1, find_lemmas=True, audit=False)
+    assert result.verdict == "holds"
+
+
 def compare_with_induction(text, size):
     """Returns whether a counterexample to induction is found, which must be one for Booleans."""
     model = load(text)

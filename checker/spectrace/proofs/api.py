@@ -372,7 +372,7 @@ def _prove_instance(
             with suppress(WorkLimitExceeded):
                 return _prove_finite(options, instance, progress, MAX_TERMS)
             with suppress(NotEncodable):
-                if not _may_need_booleans(prove_generally().proof, instance):
+                if not _may_need_booleans(prove_generally(), instance):
                     return prove_generally()
         return _prove_finite(options, instance, progress)
     except TooLarge as error:
@@ -380,9 +380,13 @@ def _prove_instance(
             return prove_generally()
 
 
-def _may_need_booleans(proof: Proof, instance: Instance) -> bool:
-    """Could the Boolean encoding succeed, where that for any size has given this proof?"""
-    if proof.verdict is Verdict.NOT_INDUCTIVE:  # its state may be beyond the real capacities
+def _may_need_booleans(result: Inductive, instance: Instance) -> bool:
+    """Could the Boolean encoding succeed, where that for any size has given this result?"""
+    proof = result.proof
+    if proof.verdict is Verdict.NOT_INDUCTIVE:
+        if result.lemma_search and result.lemma_search.is_exhausted:  # but only at other sizes
+            return True
+        # The state may be beyond the real capacities.
         measured, is_confirmed = with_trial_capacities(instance)
         return is_confirmed and bool(capacities_of(measured))
     return proof.verdict is Verdict.UNKNOWN and not proof.stopped

@@ -91,6 +91,7 @@ INTERRUPTED_SECONDS = 5.0  # after Ctrl-C, for sorting out the lemmas, and again
 # The reasons why a search ends without a proof, as the report states them.
 INTERRUPTED = "interrupted"
 OUT_OF_TIME = "time limit reached"
+OUT_OF_MEMORY = "memory limit reached"
 VIOLATED = "a property is violated"
 ARTEFACT = "the encoding for any size allows a violation that the spec does not"
 NO_INSTANCE = "no small instance has an initial state, and fits into the solver in time"
@@ -135,6 +136,11 @@ class FoundLemmas:
     @property
     def is_out_of_time(self) -> bool:
         return self.failure == OUT_OF_TIME
+
+    @property
+    def is_exhausted(self) -> bool:
+        """Has the search failed for another reason than the effort that it takes?"""
+        return self.failure not in ("", INTERRUPTED, OUT_OF_TIME, OUT_OF_MEMORY, SWAMPED)
 
     @property
     def can_be_written(self) -> bool:
@@ -347,7 +353,7 @@ class Finder:
         except TimeLimitExceeded:
             self.result.failure = OUT_OF_TIME
         except MemoryLimitExceeded:
-            self.result.failure = "memory limit reached"
+            self.result.failure = OUT_OF_MEMORY
         except KeyboardInterrupt:
             self.result.failure = INTERRUPTED
             self.last_end = min(self.last_end, perf_counter() + INTERRUPTED_SECONDS)
@@ -481,6 +487,8 @@ class Finder:
                     raise
 
     def _can_use_order(self) -> bool:
+        if self.settings.fixes_sizes:  # a proof of one instance ignores a lemma file with ghosts
+            return False
         decl = self.model.instances.get(self.instance.name, InstanceDecl(self.instance.name))
         return keeps_order(replace(self.model, has_channel_ghosts=True), decl)
 
