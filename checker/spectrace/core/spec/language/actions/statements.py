@@ -202,12 +202,12 @@ class Statements:
             self.infer.expr(stmt.value)
             return
         v, steps = target
+        # Only an assignment to a ghost may read ghosts.
+        before = self.scope.ghosts
+        self.scope.ghosts = v.ghost
         path, t = self._path(v, steps)
         self.names.uses.types[stmt.target.place] = t
         v.written = True
-        # Only the new value of a ghost may read ghosts.
-        before = self.scope.ghosts
-        self.scope.ghosts = v.ghost
         value = self._value(stmt, v, path, t)
         self.scope.ghosts = before
         assignment = ir.Assign(v.key, tuple(path), value, span=stmt.span)
