@@ -186,6 +186,9 @@ def _declare_steps(line: Line, counter: m.ProgramCounter, fairness: Fairness | N
     occurrences = Counter()
     for stage, continuation in list_steps(counter.stages, []):
         _, header, body = stage
+        if header.name == "Await":  # these are numbered throughout the spec
+            earlier = sum(x.label.partition("_")[0] == "Await" for x in scope.spec.actions)
+            header = header._replace(name=f"Await_{earlier + 1}" if earlier else "Await")
         occurrences[header.name] += 1
         number = occurrences[header.name]
         label = f"{header.name}_{number}" if number > 1 else header.name
