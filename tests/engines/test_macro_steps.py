@@ -94,14 +94,16 @@ def test_all_mutants(name: str, sizes: dict[str, int]) -> None:
     model = load_file(PLAIN / name, ()) if name.endswith(".spec") else load(name)
     declaration = next(iter(model.instances.values()))
     mutants = generate_mutants(model, declaration)
-    compared = 0
+    left_out = []
     for i, mutant in enumerate(mutants):
         with suppress(BindError), always_macro_steps() as patch:
             patch.setattr("macro_steps.MAX_AUDITED", 0)
             instance = bind(mutant.model, declaration.name, sizes)
-            compared += compare(replace(instance, temporal=(), refinements=()), i % 2 == 0)
-    print(f"{name}: {compared} of {len(mutants)}")
-    assert compared > len(mutants) / 3
+            instance = replace(instance, temporal=(), refinements=())
+            if not compare(instance, i % 2 == 0, most=50_000):
+                left_out.append(mutant.edit.text)
+    print(f"{name}: of {len(mutants)} mutants, these were not compared: {left_out}")
+    assert len(left_out) < len(mutants) / 10
 
 
 def test_fewer_states_are_stored_and_lines_are_named() -> None:

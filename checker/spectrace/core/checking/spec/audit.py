@@ -54,6 +54,8 @@ if TYPE_CHECKING:
 # The duration of a search is estimated from its counts, so that the audit is the same in every run.
 SECONDS_PER_TRANSITION = 3e-9
 SECONDS_PER_WORD = 10e-9  # of each successor
+# A search by macro steps is audited like a longer one, since finding covers is slow.
+MIN_MACRO_SECONDS = 5.0
 
 # The compiled successor function: (row, out, room in `out`, steps, event) -> number of successors.
 EXPAND = ctypes.CFUNCTYPE(*[ctypes.c_int64] * 6)
@@ -68,6 +70,8 @@ def audit_instance(
     """
     words = exploration.compiled.layout.words
     seconds = result.transitions * (SECONDS_PER_TRANSITION + SECONDS_PER_WORD * words)
+    if result.macro_steps:
+        seconds = max(seconds, MIN_MACRO_SECONDS)
     meter = Meter(budget.units(seconds))
     plain = widening.with_unlimited_capacities(instance)
     if result.verdict is not Verdict.HOLDS:  # then the search has not checked these

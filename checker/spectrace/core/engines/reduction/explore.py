@@ -45,10 +45,8 @@ from spectrace.core.system.clocks import perf_counter
 FEW_STATES = 500
 WITNESS_STATES = 1 << 14  # searched by single steps for shorter witnesses
 # The local steps that the analysis may try, each with the states after which it is due.
-BUDGETS = ((120_000, 0), (400_000, 1 << 19), (3_000_000, 1 << 23))
-# They are due this many times later with single steps, which are quicker, and with bags or
-# channels, from which tables drop no messages.
-DELAY = 4
+# A step takes about as long as a state of a plain search, of whose time the analysis gets a fifth.
+BUDGETS = ((120_000, 0), (400_000, 1 << 21), (3_000_000, 1 << 24))
 
 Explored = tuple[Exploration, Result]
 MakeSearch = Callable[[bool], ReducedExploration]  # its argument is `strict`
@@ -149,9 +147,15 @@ class ReducedSearch:
         variables = [v.type for v in instance.vars.values() if v.hidden != "network"]
         budget, _ = self._budgets[stage]
         key = strict, budget, *variables, *instance.records.values(), *instance.depths.items()
+        if (strict, budget) in self._reductions:
+            return self._reductions[strict, budget]
         if key not in self._reductions:
             with self._within_limits():
                 self._reductions[key] = build_reduction(instance, strict, budget)
+        tables, _ = self._reductions[key]
+        # After the trial, capacities only grow, so an analysis that gave nothing would fail again.
+        if not (self._is_trial or tables.processes or tables.kinds):
+            self._reductions[strict, budget] = self._reductions[key]
         return self._reductions[key]
 
     def _explore(self, make: MakeSearch, strict: bool = False) -> Explored:
@@ -196,8 +200,7 @@ class ReducedSearch:
         if len(self._budgets) == 1 or self._is_trial or not exploration.reduction.exceeds_budget:
             return None
         _, due = self._budgets[1]
-        pays_soon = isinstance(exploration, MacroExploration) and self.plain.network == "set"
-        return due if pays_soon else DELAY * due
+        return due
 
     def _run(self, exploration: Exploration, max_states: int | None) -> Result:
         exploration.is_trial = self._is_trial
