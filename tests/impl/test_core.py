@@ -13,7 +13,7 @@ from spectrace.core.base.source import Source
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.semantics.interpreter import EvaluationError
 from spectrace.core.spec.typed.values import Rec
-from spectrace_impl.runtime.core import ALWAYS_KEPT, KEPT_CHANGES, Core, SpecFault
+from spectrace_impl.runtime.core import ALWAYS_KEPT, FIRST_CHOICES, KEPT_CHANGES, Core, SpecFault
 from spectrace_impl.runtime.plan import Envelope, make_plan
 
 
@@ -159,3 +159,22 @@ single process P
     with ThreadPoolExecutor(1) as pool:
         assert pool.submit(core.poll).result() is None
     assert not core.inbox
+
+
+def test_choices_that_are_mostly_blocked_are_not_all_tried() -> None:
+    """Any `lane` but the first leads to a billion blocked outcomes."""
+    spec = """protocol lanes
+single process Picker
+    var picked: 0..999999999 = 0
+    action Pick
+        choose lane in 0..99
+        choose a in 0..999, b in 0..999, c in 0..999
+        require lane * (a + b + c + 1) == 0
+        picked := (a * 1000 + b) * 1000 + c
+"""
+    core = core_of(spec, "Picker")
+    picked = set()
+    for _ in range(30):
+        core.attempt("Pick")
+        picked.add(core.state["picked"])
+    assert max(picked) >= FIRST_CHOICES

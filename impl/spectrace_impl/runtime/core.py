@@ -399,8 +399,10 @@ class Core:
             if len(outcomes) == FIRST_CHOICES and self.rng.random() < FURTHER_CHANCE:
                 outcomes += islice(steps, MAX_OUTCOMES - FIRST_CHOICES)
                 if next(steps, None):
-                    steps = (x for x in run(reorder=self._shuffle) if isinstance(x, LocalStep))
-                    outcomes = [next(steps)]
+                    # After an unlucky first choice, all of the later ones may be blocked.
+                    drawn = islice(run(reorder=self._shuffle), MAX_CHOICES)
+                    steps = (x for x in drawn if isinstance(x, LocalStep))
+                    outcomes = list(islice(steps, 1)) or outcomes
         except EvaluationError as fault:
             raise SpecFault(self.address.name, action.action.name, fault) from None
         if not outcomes:
