@@ -97,6 +97,26 @@ def test_a_step_may_rely_on_an_earlier_test(use, other, verdict):
     assert spectrace.check(text, engine="python").verdict == verdict
 
 
+def test_a_step_relies_only_on_the_tests_that_it_needs(tmp_path):
+    (path := tmp_path / "pair.spec").write_text("""protocol pair
+var kept: 0..2? = 0
+var lost: 0..2? = 0
+var copy: 0..2? = none
+steps walk
+    await kept != none and lost != none
+    action Use
+        kept += 1
+        let current = lost
+        copy := current
+action Lose
+    lost := none
+terminal: true
+""")
+    result = spectrace.check(path, engine="python")
+    assert result.verdict == "holds"
+    assert result.distinct_states == verdicts.check(verdicts.load(path)).counts["states"]
+
+
 def test_an_optional_address_gets_one_error_that_shows_what_to_write():
     text = """
         protocol forward

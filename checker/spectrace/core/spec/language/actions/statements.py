@@ -30,7 +30,7 @@ from spectrace.core.spec.language.rules.lookup import (
     report_missing_field,
 )
 from spectrace.core.spec.language.rules.operators import report_bare_element, resolve_overload
-from spectrace.core.spec.language.rules.options import find_present, unwrap_if_present
+from spectrace.core.spec.language.rules.options import Present, find_present, unwrap_if_present
 from spectrace.core.spec.language.rules.quantifiers import check_elements
 from spectrace.core.spec.language.scope import LET_NAME, element
 from spectrace.core.spec.language.wording import a_kind, describe_fields, kind_of, pluralize
@@ -89,15 +89,17 @@ class Statements:
         """The block of a step, which may rely on the conditions that have led to it.
 
         Another process may have assigned `none` since, and then using the value is an evaluation
-        error. So a block that is well typed without the conditions must keep its options.
+        error. So an option stays an option if the block is well typed without its test.
         """
         with self.infer.nested_scope(), self.report.try_out():
             self.scope.locals = {n: x for n, x in self.scope.locals.items() if n in tested.params}
             for test in tested.tests:
                 self._assume_earlier(test)
             present = self.scope.present
-        if present != self.scope.present and not self._is_well_typed(body):
-            self.scope.present = present
+        earlier = present - self.scope.present
+        if earlier and not self._is_well_typed(body, self.scope.present):
+            needed = {x for x in earlier if not self._is_well_typed(body, present - {x})}
+            self.scope.present |= needed
         return self.block(body)
 
     def _assume_earlier(self, test: Test) -> None:
@@ -106,9 +108,10 @@ class Statements:
             if read.isdisjoint(test.assigned):
                 self.scope.present |= {option}
 
-    def _is_well_typed(self, body: list[s.Stmt]) -> bool:
+    def _is_well_typed(self, body: list[s.Stmt], present: Present) -> bool:
         sends = [(message, len(message.sends)) for message in self.names.messages.values()]
         with self.infer.nested_scope(), self.report.try_out() as errors:
+            self.scope.present = present
             self.block(body)
         for message, count in sends:
             del message.sends[count:]
