@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.core.base.errors import UnsupportedError
+from spectrace.core.base.errors import SpecErrors, UnsupportedError
 from spectrace.core.base.source import Source
 from spectrace.core.spec.language.format import format_text
 from spectrace.core.spec.language.load import load_model
@@ -152,3 +152,25 @@ def test_a_recursive_call_after_the_check_of_a_step_property() -> None:
 def test_a_proof_for_any_size_takes_a_key() -> None:
     text = "var s: set[(int, int)] = {(1, 2)}\ninvariant I: max(s, key = lambda x: x[0]) in s\n"
     assert spectrace.prove(load(text), unbounded=True, jobs=1, audit=False).verdict == "holds"
+
+
+@pytest.mark.parametrize(
+    "python",
+    [
+        "any(x == 0 or x == 1 for x in range(3) if x > 1)",
+        "all(x == 2 for x in range(3) if x > 1)",
+        "any(a + b == c for a, b in {(1, 2)} if a < b for c in range(4))",
+    ],
+)
+def test_the_hint_for_any_and_all_means_what_python_does(python: str) -> None:
+    with pytest.raises(SpecErrors) as raised:
+        load(f"invariant I: {python}\n")
+    hint = str(raised.value.diagnostics[0].hint).strip("`")
+    model = load(f"terminal: true\ninvariant I: {hint}\n")
+    assert spectrace.check(model).verdict == ("holds" if eval(python) else "violated")
+
+
+@pytest.mark.parametrize("items", ["(x for x in range(3))", "x for x in range(3)"])
+def test_a_generator_before_a_key_is_told_its_brackets(items: str) -> None:
+    with pytest.raises(SpecErrors, match="a comprehension needs"):
+        load(f"invariant I: max({items}, key = lambda x: -x) == 0\n")

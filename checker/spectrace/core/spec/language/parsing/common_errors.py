@@ -151,6 +151,18 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         "`lambda p: p[0]`, `lambda total, x: total + x`",
     ),
     (
+        r"\b(?:min|max|sorted|sum|reduce)\((?:.*,)?\s*\(.*[\w)\]}]\s+$",
+        r"for\b",
+        "a comprehension needs `{…}` or `[…]` here",
+        "`{e for x in S}` is a set, and `[e for x in q]` a sequence",
+    ),
+    (
+        r"\bfor\b[^()\[\]{}]*(?:(?:\([^()]*\)|\[[^\[\]]*\])[^()\[\]{}]*)*$",
+        r",\s*(?:key|default)\s*=",
+        "a comprehension needs `{…}` or `[…]` before another argument",
+        "`max({x for x in S if c}, key = lambda x: …)`",
+    ),
+    (
         r"\[[^\]]*:[^\]]*$",
         r":\s*-?\w+\]",
         "a slice has no step",

@@ -67,11 +67,9 @@ def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
         return _report_not_callable(checker, e, checker.scope.locals[name].what)
     if e.generators and name not in (*FOLDS, *SET_FUNCTIONS):
         body = checker.text(e.args[0])
-        g = e.generators[0]
-        over = f"{g.names[0].name} in {checker.text(g.domain)}"
         hint = {
-            "any": f"`exists {over}. {body}`",
-            "all": f"`forall {over}. {body}`",
+            "any": _suggest_quantifier(checker, e, "exists", "and"),
+            "all": _suggest_quantifier(checker, e, "forall", "implies"),
             "sorted": f"`sorted({{{body} for …}})`",
             "list": f"a sequence is `[{body} for …]`",
             "tuple": f"a sequence is `[{body} for …]`",
@@ -97,6 +95,18 @@ def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
     if name in checker.names.symbols and checker.names.symbols[name].kind == "record":
         return check_record(checker, e)
     return _call_out_of_scope(checker, e)
+
+
+def _suggest_quantifier(checker: TypeChecker, e: s.Call, quantifier: str, connective: str) -> str:
+    """Rewrites Python's `any(…)` or `all(…)`, with every `for` and `if` in it."""
+    text = checker.text(e.args[0])
+    for g in reversed(e.generators or []):
+        if g.where:
+            text = f"({checker.text(g.where)}) {connective} ({text})"
+        names = ", ".join(name.name for name in g.names)
+        pattern = f"({names})" if len(g.names) > 1 else names
+        text = f"{quantifier} {pattern} in {checker.text(g.domain)}. {text}"
+    return f"`{text}`"
 
 
 def _call_out_of_scope(checker: TypeChecker, e: s.Call) -> ir.Expr:
