@@ -268,6 +268,7 @@ def test_an_accepted_history_is_audited_and_explained(tmp_path, monkeypatch):
     assert "audited: 2 of 2" in str(result) and result.data()["audit"]["complete"]
     for text in (result, result.html(), spectrace.show(trace), spectrace.explorer(trace)):
         assert "take a snapshot" in str(text)
+    assert "→ x = 1" in str(spectrace.show(trace))
     monkeypatch.setattr(runs.Run, "precede", lambda *_, **__: ())
     assert spectrace.linearizable(path, isolation="serializable", audit=False).verdict == "accept"
     with pytest.raises(AuditError, match="reads another value"):

@@ -207,7 +207,7 @@ def _encode_order(result: HistoryResult | IsolationResult) -> dict[str, Any]:
     if isinstance(result, HistoryResult):
         rows = result.list_order(describe_states(result))
     else:
-        rows = result.list_order()
+        rows = result.list_order(with_states=True)
     variables = ["state"] if rows and "state" in rows[0] else []
     states = [{"#meta": {"index": 0}, **dict.fromkeys(variables, "initial")}]
     for index, row in enumerate(rows, 1):

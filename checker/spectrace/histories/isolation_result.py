@@ -37,6 +37,7 @@ from spectrace.histories.isolation.check import decide_level
 from spectrace.histories.isolation.runs import TooManyOrders
 from spectrace.histories.isolation.transactions import (
     Transaction,
+    abbreviate,
     has_observed_write,
     key_text,
     read_transactions,
@@ -85,6 +86,19 @@ def parse_level(text: str | None) -> str | None:
     return None if name == STRICT else name
 
 
+def _commit(transaction: Transaction, lists: dict[str, list[Any]]) -> str:
+    """Applies the writes of a transaction, and describes what they leave in their keys."""
+    written = {}
+    for kind, key, value in transaction.accesses:
+        name = key_text(key)
+        if kind == "append":
+            lists.setdefault(name, []).append(value)
+            written[name] = lists[name]
+        elif kind == "w":
+            written[name] = value
+    return ", ".join(f"{name} = {abbreviate(value)}" for name, value in written.items())
+
+
 class IsolationResult(AccountedResult):
     """The result of `linearizable` with an isolation level.
 
@@ -108,14 +122,20 @@ class IsolationResult(AccountedResult):
         self.reason: str | None = None
         self.seconds = 0.0
 
-    def list_order(self) -> list[dict[str, Any]]:
+    def list_order(self, with_states: bool = False) -> list[dict[str, Any]]:
         """The rows of the starts and commits that explain an accepted history."""
         order = [transaction for transaction, _ in groupby(self.execution.order)]
         commits = {transaction: n for n, transaction in enumerate(order)}
         rows = []
+        lists: dict[str, list[Any]] = {}
+        state = "initial"
         for n, t in enumerate(order):
             label = ", ".join(map(str, t.accesses)) if n == commits[t] else "take a snapshot"
             rows.append({"label": label, "place": t.place, "process": t.operation.process})
+            if with_states:
+                if n == commits[t]:
+                    state = _commit(t, lists) or state
+                rows[-1]["state"] = state
         return rows
 
     def _names(self) -> dict[Transaction, str]:
