@@ -112,3 +112,17 @@ def test_what_cannot_be_received(cli):
         "line 36: `phase == holding` is false, as phase = idle",
     )
     assert "Request" not in rows
+
+
+def test_a_flag_of_a_process_is_not_shown_as_a_map():
+    spec = """
+        protocol flags
+        type Node = 0..1
+        process Node
+            var ready: bool = false
+            action Go
+                require ready
+                ready := false
+    """
+    (blocked,) = spectrace.check(spec).data()["reason"]["blocked"]
+    assert blocked["why"].endswith("`ready` is false")

@@ -321,6 +321,8 @@ def operands(node: Any) -> list[ir.Expr]:
             return operands(node.then)
         case ir.Apply(op="not"):
             return operands(node.args[0])
+        case ir.Apply(op="index", args=(ir.Read(), ir.Local(name="self", span=None))):
+            return []  # a process's own variable, which its text does not index
         case ir.Apply():
             return [_strip_fit(e) for e in node.args]
         case ir.Fit():
