@@ -109,3 +109,43 @@ def test_the_encoding_allows_the_steps_of_random_specs(monkeypatch, chunk):
         for n in (2, 3):
             for event in rng.sample(list(events(spectrace.bind(model, sizes={"n": n}))), 2):
                 assert excluded(encoded, event) is None, (event, parts)
+
+
+HANDOVER = """protocol handover
+param n: int
+type Txn = 1..n
+sort Key
+var holder: map Key -> Txn? = {{k: none for k in Key}}
+var wants: map Txn -> Key? = {{t: none for t in Txn}}
+var missed: bool = false
+action Wait(t: Txn, k: Key)
+    require holder[k] == none
+    wants[t] := k
+action Wake(k: Key)
+    let waiting = {{t for t in Txn if wants[t] == k}}
+    let next = none if waiting == {{}} else {extreme}(waiting)
+    if next == none
+        missed := true
+    else
+        holder[k] := next
+        wants[next] := none
+invariant I: {claim}
+instance two: n = 2, Key = 1
+"""
+OLDER = "forall t: Txn. wants[t] == none or holder[wants[t]] == none or holder[wants[t]] - t > 0"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("extreme", "claim", "verdict"),
+    [
+        ("max", OLDER, "holds"),
+        ("min", OLDER, "violated"),
+        ("max", f"not missed and {OLDER}", "violated"),
+    ],
+    ids=["right", "wrong", "absent"],
+)
+def test_an_optional_extreme_with_a_name(extreme, claim, verdict):
+    text = HANDOVER.format(extreme=extreme, claim=claim)
+    model = load_model(Source("handover.spec", text))
+    assert spectrace.prove(model, unbounded=True, jobs=1).verdict == verdict

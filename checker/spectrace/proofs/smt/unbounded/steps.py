@@ -42,11 +42,12 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
     all_of,
     both,
     fresh_const,
+    implies,
     is_false,
     negation,
 )
 from spectrace.proofs.smt.unbounded.terms.network import WILDCARD
-from spectrace.proofs.smt.unbounded.terms.shapes import Cut, Term, Value, located_at
+from spectrace.proofs.smt.unbounded.terms.shapes import Cut, Opt, Term, Value, located_at
 from spectrace.proofs.smt.unbounded.theories.byzantine import is_byzantine
 
 
@@ -244,12 +245,16 @@ class SymbolicExecutor(SymbolicLoops):
         """
         path = self._require_defined(path, s.value)
         value = self._here(path).value(s.value, path.env)
+        number = value.value if isinstance(value, Opt) else value
         # `theory.numbers` says that ranges are encoded as the solver's integers.
-        if not (isinstance(value, Cut) and self.theory.numbers):
+        if not (isinstance(number, Cut) and self.theory.numbers):
             return path.bind(s.name, value)
-        constant = fresh_const(value.sort, ir.base_name(s.name))
-        named = path.assume(self.theory.equals_term(value, constant))
-        return named.bind(s.name, Term(constant), [constant])
+        constant = fresh_const(number.sort, ir.base_name(s.name))
+        is_equal = self.theory.equals_term(number, constant)
+        if isinstance(value, Opt):  # an absent maximum equals no number
+            named = path.assume(implies(value.present, is_equal))
+            return named.bind(s.name, Opt(value.present, Term(constant)), [constant])
+        return path.assume(is_equal).bind(s.name, Term(constant), [constant])
 
     def _filter(self, path: ActionPath, condition: ir.Expr) -> ActionPath:
         """The path on which a condition is defined and true."""
