@@ -45,3 +45,14 @@ def test_a_record_is_audited_and_explained(network, monkeypatch, tmp_path):
     monkeypatch.setattr(Follower, "_check", lambda *_: None)
     with pytest.raises(AuditError, match="Quiet is false"):
         spectrace.validate(spec, "run.ndjson")
+
+
+def test_the_report_names_the_crashes_of_a_record(tmp_path):
+    record = tmp_path / "run.ndjson"
+    spec = tmp_path / "lamps.spec"
+    spec.write_text(
+        "protocol lamps\ntype Lamp = 0..2\nprocess Lamp\n"
+        "    var lit: bool = false\n    action Flip\n        lit := not lit\n"
+    )
+    spectrace.run(spec, seed=0, faults="crash", duration=4, record=record)
+    assert spectrace.validate(spec, record).instance.faults == ["crashes as recorded"]

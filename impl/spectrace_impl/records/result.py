@@ -56,6 +56,14 @@ def report_itf_of_run(
     return answer
 
 
+def _describe_run(result: record.RecordResult) -> UsedInstance:
+    """The instance of a record, in which nodes may crash whatever faults the spec declares."""
+    used = describe_instance(result.instance, result.instance.name)
+    if result.counts["crash"] or result.counts["restart"]:
+        return used._replace(faults=[*(used.faults or ()), "crashes as recorded"])
+    return used
+
+
 class RecordAnswer(Validated):
     """The result for a record of `spectrace run`."""
 
@@ -71,7 +79,7 @@ class RecordAnswer(Validated):
         self.seconds = seconds
         self.verdict = result.verdict
         self.logs = logs
-        self.instance: UsedInstance = describe_instance(result.instance, result.instance.name)
+        self.instance = _describe_run(result)
         self.audit = None if result.rejected else result.audit
 
     @property
