@@ -82,7 +82,7 @@ FLAGS = [
     ),
     Flag("--audit TIME", "How long the linearization is replayed: 10s, `full` or `off`."),
     Flag("--explain", "Also print the order of the operations."),
-    Flag("--output -o FILE", "Write that order as an ITF trace.", kind=Path),
+    Flag("--output -o FILE", "After an ACCEPT, write that order as an ITF trace.", kind=Path),
     *REPORT_FLAGS,
 ]
 
