@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+import pytest
 from called import REPO, Command
 
 from spectrace.core.base.command_result import BRIEF_LINES, fit_to_page
@@ -71,6 +72,7 @@ def test_brief_diagnostics(cli: Command, tmp_path: Path) -> None:
     assert len(cli("check", spec, "--brief").err.splitlines()) == 31
 
 
+@pytest.mark.slow
 def test_the_guide_has_all_of_the_language(cli: Command, tmp_path: Path) -> None:
     text = cli("guide").out
     words = {t.pattern.value for t in parser().terminals if t.pattern.value.isidentifier()}

@@ -57,6 +57,7 @@ def test_a_spec_that_is_wrong_is_a_failure(cli):
     assert "broken.spec:6: unknown name `y`" in outcome.json["instances"][0]["problems"][0]
 
 
+@pytest.mark.slow
 def test_states_are_counted_without_symmetry_and_orbits_with_it(cli, tmp_path):
     spec = tmp_path / "both.spec"
     text = (
@@ -112,7 +113,7 @@ instance large: limit = 2000000000
 """.replace("10^9", str(10**9))
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize(
     ("limit", "why"),
     [(("--time-limit", "1s"), "time limit"), (("--max-memory", "20M"), "memory limit")],
@@ -297,6 +298,7 @@ def test_show_says_who_sends_what_to_whom(cli):
 # ── new and fmt ──
 
 
+@pytest.mark.slow
 def test_the_starter_spec_works(cli, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     assert cli("new", "my_lock").code == 0

@@ -35,6 +35,7 @@ def labels(instance):
     return found
 
 
+@pytest.mark.slow
 def test_labels_of_actions_handlers_and_faults(faults):
     assert labels(faults) == {
         *(f"Id {i}: Tell({n})" for i in (0, 1) for n in (0, 1)),

@@ -130,6 +130,7 @@ def test_the_texts_of_results_and_errors_escape_them() -> None:
         assert not RAW.search(str(raised.value))
 
 
+@pytest.mark.slow
 def test_formatting_keeps_them(cli: Command) -> None:
     Path("flag.spec").write_text(SPEC.replace(" := ", ":="), encoding="utf-8")
     assert cli("fmt", "flag.spec", "-o", "-").out.count(BAD) == 2

@@ -112,6 +112,7 @@ def test_nesting_in_tla(cli: Command, before: str, after: str, limit: int) -> No
     assert len(outcome.err) < 1000
 
 
+@pytest.mark.slow
 def test_what_is_long_but_flat_is_read() -> None:
     infix = " /\\ ".join(["n < 3", "(n >= 0)", "<<n>> # <<>>", '"(" # ""'] * MAX_LISTS)
     lists = " \\/ ".join(["(/\\ TRUE)"] * (MAX_LISTS + 1))
@@ -121,6 +122,7 @@ def test_what_is_long_but_flat_is_read() -> None:
     assert load("Test.tla").expression(f"1 {comments} \\* (((").data == 1
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     "body, line",
     [
@@ -139,6 +141,7 @@ def test_other_nesting_in_tla(cli: Command, body: str, line: int, request) -> No
     assert re.search(rf"E109.*\n *--> Test.tla:{line}:", cli("check", "Test.tla").err)
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     "body",
     [

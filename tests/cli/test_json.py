@@ -111,6 +111,7 @@ def test_check(cli, spec, engine):
     assert data.verdict in ("holds", "violated", "deadlock", "spec_fault", "unknown")
 
 
+@pytest.mark.slow
 def test_counts(cli):
     data = read(cli("check", "two_phase_commit", "-i", "three", "--no-symmetry", "--json").out)
     assert (data.spec, data.instance, data.sizes["RM"]) == ("two_phase_commit", "three", 3)

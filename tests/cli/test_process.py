@@ -111,6 +111,7 @@ def test_interrupt_during_imports(begin: str):
     assert (done.returncode, done.stdout, done.stderr) == (130, "", "error: interrupted\n")
 
 
+@pytest.mark.slow
 def test_interrupt_before_the_search_is_reported_like_a_limit():
     late = EARLY.replace("spectrace.cli", "spectrace.core.engines.native.searching.search")
     made = [
@@ -297,6 +298,7 @@ def test_version(process):
     assert (outcome.code, outcome.out) == (0, f"spectrace {__version__}\n")
 
 
+@pytest.mark.slow
 def test_no_colour_and_no_progress_in_a_pipe(process):
     outcome = process("check", "lock.spec", "-i", "careless", "--engine", "python")
     assert "\x1b" not in outcome.out and "\r" not in outcome.out

@@ -304,6 +304,7 @@ def test_the_audit_notices_a_missing_state(cli: Command, monkeypatch: pytest.Mon
     assert "has not explored" in outcome.err and "spectrace check Lock.tla" in outcome.err
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("sampled", [False, True])
 def test_the_audit_notices_a_missed_violation(
     cli: Command, monkeypatch: pytest.MonkeyPatch, sampled: bool
@@ -493,6 +494,7 @@ def test_wrong_code_is_rejected() -> None:
     assert [step.action for step in result.trace][:2] == ["Take", "Take"]
 
 
+@pytest.mark.slow
 def test_a_counterexample_is_replayed_in_the_code() -> None:
     found = spectrace.check("LockCareless.cfg")
     result = spectrace.drive(make_driver(), replay=found, saved=False)

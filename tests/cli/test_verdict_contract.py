@@ -79,7 +79,7 @@ COMMANDS = [
 KEYS = {"kind", "subject", "reason", "remedy", "place", "intended"}
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("command", COMMANDS)
 def test_the_account(
     command: str, cli: Command, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

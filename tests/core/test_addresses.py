@@ -93,6 +93,7 @@ invariant OnlyCalled: (forall f: Front. rang[f] implies f in called) and (forall
 RANGES = [("0..1", "2..3", "{1, 3}"), ("2..n + 1", "1..n", "{1, 2}"), ("5..6", "0..1", "{0, 6}")]
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(("front", "back", "numbers"), RANGES)
 def test_a_message_reaches_the_handlers_that_have_its_address(
     tmp_path: Path, front: str, back: str, numbers: str

@@ -70,6 +70,7 @@ def process_states(oracle: ReferenceSearch) -> set[str]:
     return {f"{render(s['term'])} {render(s['acks'])}" for _, _, s in oracle.states.values()}
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("large", [False, True])
 def test_processes_reach_the_same_states(large: bool) -> None:
     kept = states("require not (", ")", large)

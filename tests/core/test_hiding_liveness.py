@@ -35,6 +35,7 @@ def written(tmp_path, text):
     return path
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("ghost", "fairness", "claim", "engine", "verdict"),
     [

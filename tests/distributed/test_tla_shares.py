@@ -120,6 +120,7 @@ def compare(module, config, rng, folder):
     return True
 
 
+@pytest.mark.slow
 def test_shares_agree_on_new_strings_and_numbers(tmp_path):
     assert compare(NEW_ATOMS, BARE, random.Random(5), tmp_path)
 

@@ -148,7 +148,7 @@ def alone(monkeypatch):
     gc.collect()  # the traceback of a failure has kept the objects of its behaviour
 
 
-@pytest.mark.mostly_slow(every=9)
+@pytest.mark.mostly_slow(every=18)
 @pytest.mark.parametrize("name", FAULTS)
 def test_an_exception_is_a_failure_and_is_shrunk(drive_shelf, name):
     hooks = list_hooks()
@@ -161,6 +161,7 @@ def test_an_exception_is_a_failure_and_is_shrunk(drive_shelf, name):
         thread.join()
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("name", ["thread", "job", "finalizer"])
 def test_in_teardown_and_in_a_replay(drive_shelf, name):
     def teardown(self):
@@ -180,6 +181,7 @@ def test_allowed_errors_reach_the_usual_hooks(drive_shelf, name, monkeypatch):
     assert (result.verdict, result.warnings, bool(seen)) == ("accept", [], name != "job")
 
 
+@pytest.mark.slow
 def test_a_hook_of_the_code_is_called_and_hides_nothing(drive_shelf, monkeypatch):
     seen = []
 
@@ -280,6 +282,7 @@ def test_threads_that_never_end(drive_shelf, monkeypatch):
     assert result.verdict == "accept" and "that `Put` starts has ended" in result.warnings[0]
 
 
+@pytest.mark.slow
 def test_a_timer_that_no_step_lets_fire(drive_shelf):
     def set_timer(callback):
         return when_full(lambda driver: asyncio.get_running_loop().call_later(30, callback))

@@ -93,6 +93,7 @@ def list_gaps(result):
     return {entry.subject: entry.reason for entry in result.not_checked if not entry.intended}
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("file", ["relay.spec", "Relay.tla"])
 def test_right_code_passes_with_messages_of_its_own(lead, file):
     result = lead({"outputs": ["Take"] if file.endswith("tla") else []}, file, strict=True)
@@ -114,7 +115,7 @@ def test_a_violation_is_shrunk_saved_and_drawn(lead, file, tmp_path):
     assert (again.found_by, again.inputs) == ("saved", result.inputs)
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize(
     ("network", "faults", "expected"),
     [
@@ -140,6 +141,7 @@ def test_the_network_is_that_of_the_instance(lead, network, faults, expected):
     assert found == expected
 
 
+@pytest.mark.slow
 def test_only_a_parameter_that_is_not_unbounded_limits_the_run(lead, tmp_path):
     text = RELAY.replace("got < alarm", "forall n: 0..most. n == 12 implies got < n")
     assert lead(text=text).violation == "Quiet"
@@ -163,6 +165,7 @@ def test_sent_is_known_if_the_messages_translate(lead):
     assert lead(members, text=text).violation == "One"
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("file", ["relay.spec", "Relay.tla"])
 def test_what_could_not_fail_is_listed(lead, file):
     partial = lead({"observe": lambda self: {"got": self.got, "made": ...}}, file, strict=True)
@@ -171,6 +174,7 @@ def test_what_could_not_fail_is_listed(lead, file):
     assert frozen.verdict == "inconclusive" and "no step could" in list_gaps(frozen)["Behind"]
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("member", ["setup", "deliver", "observe", "teardown"])
 def test_an_exception_fails(lead, member):
     async def fail(self, *args):
@@ -278,6 +282,7 @@ def test_a_choice_from_a_large_unobserved_set_has_a_value(lead):
     assert picked and picked <= set(range(301))
 
 
+@pytest.mark.slow
 def test_mistakes(lead):
     with pytest.raises(DriverError, match="cannot be an address"):
         lead({"Make": lambda self: self.network.send("Sink", "1", sender=["host", 1])})

@@ -127,6 +127,7 @@ def test_the_lock_of_asyncio_is_accepted(folder: Path, settle: bool) -> None:
     assert result.verdict == "accept" and not result.never_taken, result
 
 
+@pytest.mark.slow
 def test_only_single_turns_show_a_race_of_cancellation(folder: Path) -> None:
     members = {"make_lock": HandOverLock}
     assert drive(Mutex, folder / "mutex.spec", members).verdict == "accept"
@@ -178,6 +179,7 @@ def test_crashes_loss_and_duplication_in_an_async_test(folder: Path) -> None:
     assert result.verdict == "accept" and result.transitions_taken == result.transitions, result
 
 
+@pytest.mark.slow
 def test_a_cancellation_is_no_crash(folder: Path) -> None:
     def crash(self: Saver, process: str) -> None:
         if self.held("append"):

@@ -27,12 +27,14 @@ def test_the_specs_hold(spec) -> None:
     assert spectrace.test(spec).exit == 0
 
 
+@pytest.mark.slow
 def test_aiorwlock_leaves_a_reader_asleep_behind_a_cancelled_writer() -> None:
     result = drive("drive_aiorwlock.py:Lock", steps=1000)
     assert "a wake-up is lost" in result.failure.text
     assert len(result.inputs) == 4 and any(step.startswith("Cancel") for step in result.inputs)
 
 
+@pytest.mark.slow
 def test_aiorwlock_is_corrupted_by_a_cancelled_waiter_until_it_was_fixed() -> None:
     result = drive("drive_aiorwlock.py:Races", steps=1000)
     assert result.verdict == {"1.4.0": "reject", "1.5.1": "accept"}[version("aiorwlock")]
@@ -44,6 +46,7 @@ def test_aiorwlock_is_correct_without_cancellation() -> None:
         assert spectrace.drive(patient, steps=500, saved=False).verdict == "accept"
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("file", ["drive_async_lru.py", "drive_cachetools.py"])
 def test_the_caches_take_every_transition(file: str) -> None:
     result = drive(file, steps=500, strict=True)

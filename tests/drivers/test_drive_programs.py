@@ -86,7 +86,7 @@ def test_a_failure_is_shrunk(cli: Command, trouble: str, text: str) -> None:
     wait_until_none_is_left()
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize(
     ("trouble", "text"),
     [
@@ -149,6 +149,7 @@ def test_a_program_that_fails_as_it_ends(cli: Command) -> None:
     assert "exits with code 1 after the last step" in warning and "not flushed" in warning
 
 
+@pytest.mark.slow
 def test_outputs_of_a_program(cli: Command) -> None:
     Path("tally.spec").write_text(
         SPEC.replace("action Clear", "fair action Clear\n    require total == 3")
@@ -223,6 +224,7 @@ class Bad(Good):
 """
 
 
+@pytest.mark.slow
 def test_a_driver_in_a_file(cli: Command) -> None:
     Path("code").mkdir()
     Path("code/queue.py").write_text(DRIVERS)

@@ -79,7 +79,7 @@ def test_the_code_may_refuse_or_delay_what_the_spec_holds_back(early):
     assert result.refused_count and result.transitions_taken == result.transitions
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize(
     ("bug", "length", "text"),
     [
@@ -312,6 +312,7 @@ def test_a_time_out_that_outlives_its_answer_is_listed():
     assert list_subjects(result) == {"time-outs"}
 
 
+@pytest.mark.slow
 def test_a_replay_lists_a_history_that_is_not_decided(monkeypatch):
     steps = ["Primary: Read(none)"]
     assert not list_subjects(spectrace.drive(Served, replay=steps))

@@ -157,6 +157,7 @@ def test_a_counterexample_shows_whether_the_code_has_its_bug(tmp_path):
 # strategies
 
 
+@pytest.mark.slow
 def test_equal_seeds_give_equal_runs_and_leave_random_alone(counter):
     random.seed(5)
     wanted = random.Random(5).random()
@@ -176,6 +177,7 @@ def test_the_tour_alone_finds_a_bug_in_one_transition(counter):
     assert (result.failure.expected, result.failure.actual) == ("398", "399")
 
 
+@pytest.mark.slow
 def test_walks_find_a_bug_in_private_state(counter):
     class Worn(counter):
         clears = 0
@@ -214,6 +216,7 @@ def test_guided_walks_find_what_random_walks_do_not(specs, seed):
     assert result.verdict == "reject" and list(result.phases) == ["walks", "guided"]
 
 
+@pytest.mark.slow
 def test_numbers_may_outgrow_the_packed_states(counter, tmp_path):
     spec = tmp_path / "open.spec"
     spec.write_text(COUNTER.replace("total: 0..top", "total: int"))
@@ -297,6 +300,7 @@ def dice(specs):
     return Dice
 
 
+@pytest.mark.slow
 def test_the_code_may_take_any_outcome(dice):
     assert spectrace.drive(dice, **QUICK).verdict == "accept"
 
@@ -358,6 +362,7 @@ def test_the_test_makes_the_choices_that_the_driver_asks_for(dice):
 # outputs
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("bug", "text"),
     [
@@ -432,6 +437,7 @@ def pipe(specs):
     return Pipe
 
 
+@pytest.mark.slow
 def test_faults_are_steps(pipe):
     result = spectrace.drive(pipe, "faulty", **QUICK)
     assert result.verdict == "accept" and result.transitions_taken == result.transitions
@@ -443,6 +449,7 @@ def test_faults_are_steps(pipe):
     assert spectrace.drive(Forgetful, "faulty", **QUICK).inputs[-1] == "Sink crashes and restarts"
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("sent", "text"),
     [
@@ -460,6 +467,7 @@ def test_wrong_messages(pipe, sent, text):
     assert text in spectrace.drive(Wrong, **QUICK).failure.text
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("message", [{"n": 0}, {"type": "Item", "m": 0}, ("Item", "0"), ("Item",)])
 def test_a_message_of_the_wrong_shape_is_an_error_even_if_the_code_catches_all(pipe, message):
     class Careless(pipe):

@@ -59,7 +59,7 @@ BLIND = {
 }
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @LANGUAGES
 @pytest.mark.parametrize("name", BLIND)
 def test_comparing_nothing_is_an_error(drive_shelf, name, language):
@@ -67,6 +67,7 @@ def test_comparing_nothing_is_an_error(drive_shelf, name, language):
         drive_shelf(BLIND[name], language)
 
 
+@pytest.mark.slow
 def test_a_blind_replay_does_not_show_a_bug(drive_shelf):
     with pytest.raises(DriverError, match="nothing was checked"):
         drive_shelf(BLIND["unknown"], replay=["Put(0)"])
@@ -74,6 +75,7 @@ def test_a_blind_replay_does_not_show_a_bug(drive_shelf):
     assert "compared: stock" in str(drive_shelf({}, replay=["Put(0)"]))
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("observe", "text"),
     [
@@ -97,6 +99,7 @@ def check_count(count):
         raise OverflowError
 
 
+@pytest.mark.slow
 def test_assertions_may_be_the_test(drive_shelf):
     def asserting(self, i):
         assert self.counts[i] <= 2
@@ -127,6 +130,7 @@ def test_outputs_count_once_they_are_reported(drive_shelf):
     assert f"the steps reported ({result.output_count})" in str(result)
 
 
+@pytest.mark.slow
 def test_a_run_that_is_cut_short(drive_shelf):
     result = drive_shelf({}, time_limit=1e-9, depth=3)
     assert "the time limit" in only_warning(result, "inconclusive") and result.exit == 20
@@ -167,6 +171,7 @@ def test_a_call_that_waits_for_a_timeout(drive_shelf):
     assert "`self.advance()` if it waits for a timeout" in only_warning(result, "inconclusive")
 
 
+@pytest.mark.slow
 def test_a_change_shows_only_from_another_initial_state(tmp_path):
     spec = tmp_path / "lamp.spec"
     spec.write_text("protocol lamp\nvar lit: bool in {false, true}\naction Off\n    lit := false\n")
@@ -187,6 +192,7 @@ def test_a_change_shows_only_from_another_initial_state(tmp_path):
         assert (result.compared, result.unchanged, result.warnings) == (["lit"], [], [])
 
 
+@pytest.mark.slow
 def test_the_report_has_a_location(drive_shelf):
     wrong = drive_shelf({"observe": lambda self: {"rooms": 2 - self.steps}}, shrink=False)
     assert re.fullmatch(r".*conftest.py:\d+: REJECT: Shelf differs .*", wrong.lines()[-1])
@@ -239,6 +245,7 @@ async def store():
     pass
 
 
+@pytest.mark.slow
 def test_a_forgotten_await(drive_shelf):
     async def forget(self, i):
         store()
@@ -283,6 +290,7 @@ async def generate_async(self, i):
     yield
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("method", [generate, generate_async, contextlib.contextmanager(generate)])
 def test_a_generator_that_never_runs(drive_shelf, method):
     with pytest.raises(DriverError, match="would never run"):
@@ -312,6 +320,7 @@ def test_code_that_takes_all_steps_by_itself(shelves):
         spectrace.drive(AtTheStart, steps=10, saved=False)
 
 
+@pytest.mark.slow
 def test_the_fixture_passes_none_of_this_plainly(shelves, tmp_path):
     checker = Checker(tmp_path)
     options = {"saved": False, "steps": 40}

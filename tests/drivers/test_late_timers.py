@@ -81,6 +81,7 @@ def test_only_an_armed_timer_fires_late(drive):
     assert result.verdict == "accept" and result.refused_count and not result.not_checked
 
 
+@pytest.mark.mostly_slow(every=2)
 def test_a_timer_fires_in_each_later_state(drive):
     result = drive(expiring=("held", "shipped"))
     assert [step.partition("(")[0] for step in result.inputs] == ["Hold", "Pay", "Ship", "Expire"]

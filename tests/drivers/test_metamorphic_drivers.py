@@ -112,7 +112,7 @@ def break_hook(case: Counters, x: str, rng: random.Random) -> str:
 BREAKS = [break_value, break_result, break_idle_action, break_invariant, break_hook]
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_break_one_thing(seed: int, tmp_path: Path) -> None:
     rng = random.Random(seed)

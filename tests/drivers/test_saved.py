@@ -40,6 +40,7 @@ def read(folder):
     return [entry for file in folder.glob("*.json") for entry in json.loads(file.read_text())]
 
 
+@pytest.mark.slow
 def test_only_the_shrunk_failure_is_kept(drive, tmp_path):
     for _ in range(2):
         result = drive(4, shrink=True)
@@ -67,6 +68,7 @@ def test_parallel_tests_keep_each_others_failures(drive, tmp_path, monkeypatch):
         assert drive(bad).phases == {"saved": len(inputs)}
 
 
+@pytest.mark.slow
 def test_a_test_keeps_its_latest_failures(drive_shelf, tmp_path, monkeypatch):
     monkeypatch.setattr(saved, "MAX_SAVED", 2)
     for counts in ([1, 0], [0, 1], [0, 2]):

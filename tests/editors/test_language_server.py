@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from editing import MUTEX, Editor, File
 
 
@@ -103,6 +104,7 @@ def test_format_and_outline(spec: File) -> None:
     assert outline["Take"]["range"]["end"]["line"] == outline["Take"]["range"]["start"]["line"] + 3
 
 
+@pytest.mark.slow
 def test_verdicts(spec: File, editor: Editor) -> None:
     """The code lens of a checked instance shows its verdict; an edit marks the verdict as
     outdated.

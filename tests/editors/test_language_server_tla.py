@@ -107,6 +107,7 @@ def test_the_outline_and_definitions(open_module):
     assert find("Natu|rals") is None
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("is_translated", [False, True])
 def test_pluscal(open_module, is_translated):
     text = ALGORITHM

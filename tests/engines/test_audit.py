@@ -327,6 +327,7 @@ def test_states_that_the_search_has_lost(write, monkeypatch):
     assert_stopped(spec, "the search has not explored")
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_lost_overflow(write, miscompile):
     spec = write("""
         protocol narrow
@@ -404,6 +405,7 @@ def test_a_reduction_that_forgets_an_effect(write, monkeypatch, forgotten, netwo
     assert_stopped(spec, "Claim is false", reduce=True)
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_reduction_that_takes_every_process_for_the_parameter(write, monkeypatch):
     spec = write("""
         protocol chief
@@ -459,6 +461,7 @@ def home_only(write, claim):
     )
 
 
+@pytest.mark.slow(drafts=True)
 def test_liveness_that_is_checked_for_the_parameter_only(write, monkeypatch):
     spec = home_only(write, "liveness Everywhere: forall t: Town. eventually t in visited")
     assert spectrace.check(spec, symmetry=False).verdict == "violated"
@@ -466,6 +469,7 @@ def test_liveness_that_is_checked_for_the_parameter_only(write, monkeypatch):
     assert_stopped(spec, "Everywhere is violated", symmetry=False)
 
 
+@pytest.mark.slow(drafts=True)
 def test_abstract_fairness_that_is_checked_for_the_parameter_only(write, monkeypatch):
     write(
         VISITS.format(

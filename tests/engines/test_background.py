@@ -44,6 +44,7 @@ def wait_for_code(optimiser: BackgroundOptimiser) -> None:
     pytest.fail("no optimised code")
 
 
+@pytest.mark.slow(drafts=True)
 def test_code_improves_step_by_step_and_is_cached(explore_again, monkeypatch):
     monkeypatch.setattr(background, "FULL_FACTOR", 0)
     monkeypatch.setattr(child_process, "compile_with", only_unoptimised)  # in this process
@@ -84,6 +85,7 @@ def test_a_search_that_ends_first_leaves_a_note_and_no_process(explore_again, mo
     assert starts(250.0, 250.0)
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.usefixtures("quick_code")
 def test_the_second_search_waits_for_its_code(explore_again, monkeypatch):
     monkeypatch.setattr(background, "MAX_WAIT_SECONDS", 60.0)
@@ -96,6 +98,7 @@ def test_the_second_search_waits_for_its_code(explore_again, monkeypatch):
     assert explore_again().compiled.efforts == [Effort.FULL]
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.usefixtures("quick_code")
 def test_the_second_search_reads_the_ir_from_the_cache(explore_again, monkeypatch):
     expected = numbers(explore_again().run())

@@ -42,6 +42,7 @@ instance i: Node = 2
 """
 
 
+@pytest.mark.slow(drafts=True)
 def test_compiled_calls_have_the_same_values_and_faults(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(recursion, "MAX_DIRECT_DEPTH", 3)
     monkeypatch.setattr(recursion, "CACHED_CALLS", 4)

@@ -58,7 +58,7 @@ def random_names(sorts: tuple[int, ...], rng: random.Random) -> tuple[int, ...]:
 # exhaustive
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize(("n", "count"), [(1, 2), (2, 10), (3, 104), (4, 3044)])
 def test_directed_graphs_up_to_isomorphism(n: int, count: int) -> None:
     """OEIS A000595."""
@@ -66,7 +66,7 @@ def test_directed_graphs_up_to_isomorphism(n: int, count: int) -> None:
     assert len({form(graph) for graph in rows}) == count
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize(("n", "count"), [(3, 2), (4, 4), (5, 12), (6, 56)])
 def test_tournaments_up_to_isomorphism(n: int, count: int) -> None:
     """OEIS A000568."""

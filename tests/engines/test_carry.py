@@ -265,6 +265,7 @@ def test_saved_levels_outlast_a_restart_that_ends_early(
     assert min(on_disk) == 6
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("failing", ["sorted", "index", "checkpoint.json"])
 def test_a_crash_while_the_files_are_replaced(
     on_disk: list[int], tmp_path: Path, monkeypatch: pytest.MonkeyPatch, failing: str

@@ -53,7 +53,7 @@ def eager(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 40)
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.usefixtures("eager")
 @pytest.mark.parametrize("before, after", [(1, 1), (1, 2), (2, 1), (3, 2)])
 @pytest.mark.parametrize("symmetry", [True, False])
@@ -67,6 +67,7 @@ def test_other_numbers_of_threads(tmp_path: Path, before: int, after: int, symme
     )
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.usefixtures("eager")
 @pytest.mark.parametrize(
     "spec, instance, symmetry", [("two_phase_commit", "hasty", False), ("paxos", "amnesia", True)]
@@ -120,6 +121,7 @@ def test_a_search_that_is_refused_changes_nothing(tmp_path: Path) -> None:
     assert {path: path.read_bytes() for path in tmp_path.iterdir()} == before
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.usefixtures("eager")
 def test_a_changed_setting_is_named(tmp_path: Path) -> None:
     folder = tmp_path / "levels"
@@ -267,6 +269,7 @@ def test_a_folder_that_cannot_be_used_is_named_at_once(tmp_path: Path) -> None:
         spectrace.check("two_phase_commit", disk=file)
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.usefixtures("eager")
 def test_saved_states_that_no_longer_fit_into_memory(
     tmp_path: Path, whole: spectrace.Result, monkeypatch: pytest.MonkeyPatch
@@ -277,6 +280,7 @@ def test_saved_states_that_no_longer_fit_into_memory(
     assert outcome(result) == outcome(whole)
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_trace_that_was_found_on_disk(tmp_path: Path, whole: spectrace.Result) -> None:
     part = spectrace.check(
         **LARGE, max_memory=LITTLE_MEMORY, disk=tmp_path / "levels", witnesses=["Committed"]
@@ -286,6 +290,7 @@ def test_a_trace_that_was_found_on_disk(tmp_path: Path, whole: spectrace.Result)
     assert len(disk) == len(memory) == 22 and disk.states == memory.states
 
 
+@pytest.mark.slow(drafts=True)
 def test_only_one_search_can_use_a_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.core.engines.native.searching.running.PROGRESS_SECONDS", 0.0)
     seen = []

@@ -191,7 +191,7 @@ def runnable() -> list[str]:
     return [name for name in shipped_specs() if not find_obstacles(load(name))]
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("name", runnable())
 def test_nodes_of_shipped_specs(name: str) -> None:
     instance = bind(load(name))
@@ -213,7 +213,7 @@ def test_many_random_specs(chunk: int, text: str) -> None:
     check(text, 100)
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("name", shipped_specs())
 def test_shipped_specs(name: str) -> None:
     instance = bind(load(name))
@@ -405,6 +405,7 @@ def test_loop_invariants_are_hoisted() -> None:
     assert all(True in x for x in says.values())
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("name", ["paxos", "multi_paxos"])
 def test_properties_over_an_indexed_message_log(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """Properties over a message log visit only the messages that matter, with the same results for

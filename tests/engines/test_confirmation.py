@@ -92,7 +92,7 @@ def miscompile(tmp_path, monkeypatch):
     return install
 
 
-@pytest.mark.mostly_slow(every=5)
+@pytest.mark.mostly_slow(every=10)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize(
     ("right", "wrong", "finding"),
@@ -189,7 +189,7 @@ def test_a_false_violation_of_abstract_fairness(refining, monkeypatch, steps, fi
         spectrace.check(refining)
 
 
-@pytest.mark.mostly_slow(every=5)
+@pytest.mark.mostly_slow(every=10)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize(
     ("right", "wrong", "finding"),

@@ -152,6 +152,7 @@ COPY = """
 """
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     "rest",
     ["copy := n", "require n > copy\n        copy += 1", "copy += 1 // (n - copy)", "copy += 1"],

@@ -95,6 +95,7 @@ def test_damage_during_a_search_from_disk_is_noticed(tmp_path, monkeypatch):
         spectrace.check(**REQUEST, resume=tmp_path)
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("words", [1, 3])
 def test_every_bit_of_a_block_is_covered(words, tmp_path):
     rows = np.arange(9 * words, dtype=np.uint64).reshape(-1, words) ** 5

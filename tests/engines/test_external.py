@@ -79,6 +79,7 @@ def test_two_phase_commit(tmp_path: Path, threads: int, symmetry: str) -> None:
     disk.close()
 
 
+@pytest.mark.mostly_slow(every=2)
 def test_violations_faults_and_limits_end_a_search_as_in_memory(
     tmp_path: Path, threads: int
 ) -> None:
@@ -112,6 +113,7 @@ def test_violations_faults_and_limits_end_a_search_as_in_memory(
             assert results[0] == results[1]
 
 
+@pytest.mark.mostly_slow(every=2)
 def test_path_find_and_sweep(tmp_path: Path, threads: int) -> None:
     kernel = two_phase_kernel(5)
     memory, _ = in_memory(kernel)

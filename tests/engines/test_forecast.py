@@ -24,6 +24,7 @@ def test_no_estimate_while_levels_grow_steadily() -> None:
     )
 
 
+@pytest.mark.slow(drafts=True)
 def test_levels_that_grow_less_and_less() -> None:
     """After just over half of the states, the forecast gives the number of the rest within a factor
     of two, and their memory.
@@ -61,6 +62,7 @@ def test_a_search_that_was_stopped_near_its_end() -> None:
     assert f"about {found.left:,} states remain" in str(part)
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("threads", [1, 2])
 def test_progress_reports_the_last_levels(threads: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.core.engines.native.searching.running.PROGRESS_SECONDS", 0.0)

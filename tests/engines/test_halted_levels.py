@@ -25,6 +25,7 @@ instance main:
 """
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("phases", range(1, 11))
 def test_the_states_of_a_halted_round_are_not_lost(phases, tmp_path, monkeypatch):
     (tmp_path / "counters.spec").write_text(SPEC)

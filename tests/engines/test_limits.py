@@ -102,6 +102,7 @@ def test_states_of_50_kb_are_searched_in_20_mb() -> None:
     assert result.peak_memory_bytes < 400 * 50_000
 
 
+@pytest.mark.slow(drafts=True)
 def test_thousands_of_identities() -> None:
     text = "sort N\nvar x: N? = none\naction Take(n: N)\n    require x == none\n    x := n\n"
     text += "terminal: true\ninstance main: N = 4000\n"
@@ -124,6 +125,7 @@ instance main: N = 2
         run(text, Limits())
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_long_module_is_compiled_in_a_subprocess(
     monkeypatch: pytest.MonkeyPatch, tmp_path: object
 ) -> None:

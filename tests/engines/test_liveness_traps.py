@@ -98,6 +98,7 @@ def test_a_limit_hides_behaviours(engine: str) -> None:
     assert (actual.verdict, actual.stopped_by) == (Verdict.UNKNOWN, "states")
 
 
+@pytest.mark.slow(drafts=True)
 def test_edges_count_against_the_memory_limit() -> None:
     bound = bind("peterson", "served", {"Thread": 4})
     safety = explore(replace(bound, temporal=()), symmetry=False)

@@ -106,6 +106,7 @@ def test_all_mutants(name: str, sizes: dict[str, int]) -> None:
     assert len(left_out) < len(mutants) / 10
 
 
+@pytest.mark.slow(drafts=True)
 def test_fewer_states_are_stored_and_lines_are_named() -> None:
     result = check(ELECTION)
     assert count(result)[0] < 300

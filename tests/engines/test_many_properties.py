@@ -59,6 +59,7 @@ FAILURES = {
 QUICK = ("mirrored invariant", "mirrored step")
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize(
     "failure",
     [name if name in QUICK else pytest.param(name, marks=pytest.mark.slow) for name in FAILURES],

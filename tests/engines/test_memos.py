@@ -67,6 +67,7 @@ def eager(small_tables, monkeypatch):
     monkeypatch.setattr(Exploration, "_make_kernel", optimised)
 
 
+@pytest.mark.mostly_slow(every=2)
 def test_guards_and_properties(eager, extracts):
     assert agree(VOTES).result.property == "Low"
 

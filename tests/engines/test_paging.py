@@ -134,6 +134,7 @@ def test_the_steps_of_one_state_may_exceed_the_memory(tmp_path: Path, view: str)
     assert result.generated_states == 120_002 and not (tmp_path / "disk").exists()
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("symmetry", [False, True])
 def test_a_spec_gives_the_result_of_ample_memory(tmp_path: Path, symmetry: bool) -> None:
     expected = spectrace.check("peterson", "served", symmetry=symmetry)

@@ -41,6 +41,7 @@ def spec(tmp_path):
     return path
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_counts_are_those_of_the_reference_interpreter(spec):
     reference = ReferenceSearch(instance_of(SPEC), Limits(), True)
     reference.run()

@@ -64,6 +64,7 @@ def compare(text: str) -> None:
     event("fewer orbits than states" if is_reduced else "no symmetry")
 
 
+@pytest.mark.slow(drafts=True)
 @settings(COMMON, max_examples=6, derandomize=True, phases=[Phase.generate])
 @given(specs())
 def test_random_specs(text: str) -> None:

@@ -71,6 +71,7 @@ def compare(text: str) -> None:
         assert len(result.result.trace) >= len(whole.trace), text
 
 
+@pytest.mark.slow(drafts=True)
 def test_random_specs() -> None:
     settings(COMMON, max_examples=5)(seed(1)(given(specs())(compare)))()
 

@@ -288,6 +288,7 @@ def test_a_mistake_of_the_analysis_is_noticed() -> None:
         check(instance, broken(found))
 
 
+@pytest.mark.slow(drafts=True)
 def test_obstacles_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     result = spectrace.check(load("lease_clock"), "margin", reduce=True)
     assert result.obstacles == [

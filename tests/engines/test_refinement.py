@@ -226,6 +226,7 @@ def test_an_undefined_mapping_is_an_evaluation_error(tmp_path: Path) -> None:
         )
 
 
+@pytest.mark.slow(drafts=True)
 def test_every_wrong_mapping_of_two_phase_commit_is_found() -> None:
     """Each variable of atomic commit is mapped to the managers in a certain state."""
     source = shipped("two_phase_commit").source

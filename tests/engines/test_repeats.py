@@ -64,6 +64,7 @@ def compare(seeds: range, monkeypatch: pytest.MonkeyPatch) -> None:
         agree(GRAPH.format(invariant=draw_condition(rng, ["a", "b"]), **holes), max_states=8)
 
 
+@pytest.mark.slow(drafts=True)
 def test_tables_change_no_result(monkeypatch):
     compare(range(1), monkeypatch)
 

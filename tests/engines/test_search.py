@@ -326,6 +326,7 @@ def test_an_unreached_max_depth_changes_nothing(threads: int) -> None:
     )
 
 
+@pytest.mark.mostly_slow(every=2)
 def test_memory_ends_the_search_within_its_limit(threads: int) -> None:
     limit = 6_000_000 * threads
     outcome = explore(two_phase_kernel(9), threads, max_memory=limit)
@@ -433,6 +434,7 @@ def test_every_path_is_a_shortest_one(threads: int, monkeypatch: pytest.MonkeyPa
     assert lengths.tolist() == levels
 
 
+@pytest.mark.mostly_slow(every=2)
 def test_find_returns_only_reached_states(threads: int) -> None:
     search = MemorySearch(two_phase_kernel(5), Limits(), threads)
     search.run()
@@ -506,6 +508,7 @@ def test_a_search_is_that_of_one_thread(threads: int) -> None:
         assert np.array_equal(rows, others)
 
 
+@pytest.mark.slow(drafts=True)
 def test_threads_agree_on_events(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(native, "PARALLEL_LEVEL", 2)
     cases: list[tuple[dict[str, int], dict[str, Any], dict[str, Any]]] = [

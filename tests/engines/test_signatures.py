@@ -92,6 +92,7 @@ def random_value(t, rng):
     return rng.choice(list(types.values(t))[:3])
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("shapes", VARIABLES)
 @pytest.mark.parametrize("optimised", [False, pytest.param(True, marks=pytest.mark.slow)])
 def test_an_orbit_has_one_form(shapes, optimised):
@@ -146,6 +147,7 @@ def test_permute_renames_every_identity(shapes, extracts):
             assert image.tolist() == code.layout.pack(expected)
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_search_that_was_saved_with_other_forms_is_not_resumed(tmp_path, monkeypatch):
     assert spectrace.check("raft", max_depth=3, save=tmp_path).verdict == "unknown"
     assert spectrace.check("raft", max_depth=4, resume=tmp_path).depth == 4

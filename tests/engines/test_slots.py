@@ -72,6 +72,7 @@ def test_bags(bits, capacity):
     )
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("condition", CONDITIONS)
 def test_optimised_sets(eager, condition):  # noqa: F811
     assert agree(sets(7, 20, condition)).result.verdict == "holds"

@@ -98,6 +98,7 @@ def test_misplaced_options() -> None:
         spectrace.simulate("two_phase_commit", swarm=True, engine="python")
 
 
+@pytest.mark.slow(drafts=True)
 def test_small_buffers_change_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
     instance = instance_of(SPEC.replace("30", "8"))
     expected = comparable(spectrace.simulate(instance, swarm=True, traces=50_000, seed=1))

@@ -258,6 +258,7 @@ def test_growing_sizes_are_named_if_a_limit_follows_a_restart() -> None:
     assert list(result.growing.values()) == [64]
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("claim, verdict", [("n <= 300", "holds"), ("n != 150", "not_inductive")])
 def test_a_proof_uses_the_smallest_capacities(claim: str, verdict: str) -> None:
     text = (

@@ -25,6 +25,7 @@ def count_rows(store: Path) -> int:
         return int(base.execute("SELECT count(*) FROM runs").fetchone()[0])
 
 
+@pytest.mark.slow
 def test_a_row_is_stored_before_it_is_reported(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

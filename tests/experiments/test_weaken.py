@@ -120,6 +120,7 @@ def states(instance: Instance) -> tuple[Result, set[object]]:
     return explorer.run(), {*explorer.states}
 
 
+@pytest.mark.slow
 def test_the_example_of_the_guide() -> None:
     """The spec of the guide, and the properties that the guide adds to it."""
     guide = (ROOT / "docs/how-to/weaken.md").read_text(encoding="utf-8")

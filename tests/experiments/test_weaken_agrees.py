@@ -61,7 +61,7 @@ SPECS = {
 }
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("name", SPECS)
 def test_a_line_that_is_left_out(name):
     lines = SPECS[name].splitlines()

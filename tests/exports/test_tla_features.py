@@ -79,6 +79,7 @@ def test_omitted_scenarios_are_mentioned() -> None:
     )
 
 
+@pytest.mark.slow
 def test_every_operator_is_used() -> None:
     used = {
         x.op
@@ -99,12 +100,14 @@ def test_every_fault_and_network_is_used() -> None:
     assert {x.kind.name for x in trees if isinstance(x, s.NetworkDecl)} == {"set", "bag", "fifo"}
 
 
+@pytest.mark.slow
 def test_every_feature_is_exported() -> None:
     for name, instance in INSTANCES:
         module, configuration = export(bind(load_model(Source(name, TEXTS[name])), instance))
         assert module and configuration
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("name", ["together", "waiting"])
 def test_features_combine(name: str) -> None:
     model = load_model(Source(name, TEXTS[name]))

@@ -24,7 +24,7 @@ def assert_reports(result, word):
         assert word in str(report)
 
 
-@pytest.mark.mostly_slow(every=21)
+@pytest.mark.mostly_slow(every=42)
 @pytest.mark.parametrize("seed", chunks(100, always=COVERING_SEEDS))
 @pytest.mark.parametrize("language", ["spec", "tla"])
 def test_a_model_has_the_computed_states(language, seed, tmp_path):

@@ -133,7 +133,7 @@ def test_random_edits(seed, tmp_path):
             file.write_text(before)
 
 
-@pytest.mark.mostly_slow(every=8)
+@pytest.mark.mostly_slow(every=16)
 @pytest.mark.parametrize("name", sorted(shipped_specs())[::4])
 def test_every_location_moves_with_its_code(name, tmp_path):
     shipped = shipped_specs()[name]
@@ -180,6 +180,7 @@ def test_a_search_that_is_saved_after_an_edit_of_comments_resumes_without_the_ca
     assert resumed.distinct_states == spectrace.check(path, engine="python").distinct_states
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("before", "after"),
     [
@@ -209,6 +210,7 @@ def test_only_a_new_action_is_compiled(path):
     assert {"k#" in str(call.args[1]) for call in emitter.call_args_list} == {True}
 
 
+@pytest.mark.slow
 def test_a_full_library_starts_afresh(path, monkeypatch):
     monkeypatch.setattr(incremental, "MAX_OBJECTS", 2)
     for guard in ("n < 2", "n < 4", "n != 1", "n < 2"):

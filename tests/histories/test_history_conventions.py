@@ -88,6 +88,7 @@ def check(tmp_path: Path) -> Any:
     return check_rows
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("count", [20, pytest.param(120, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("semantics", OBJECTS)
 def test_agrees_with_brute_force(check: Any, semantics: Semantics, count: int) -> None:
@@ -109,6 +110,7 @@ def test_agrees_with_brute_force(check: Any, semantics: Semantics, count: int) -
     assert len(verdicts) == 2
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("count", [20, pytest.param(80, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("semantics", OBJECTS)
 def test_a_changed_result_is_noticed(check: Any, semantics: Semantics, count: int) -> None:

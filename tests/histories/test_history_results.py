@@ -100,6 +100,7 @@ def test_a_refused_cas(check: Any, spec: str, said: dict[str, Any]) -> None:
     assert check(in_turn(PUT, op("cas", {"to": 5, "from": 4}, **said)), spec).verdict == "reject"
 
 
+@pytest.mark.slow
 def test_outcomes_in_the_place_of_results(check: Any) -> None:
     def verdicts(**said: Any) -> list[str]:
         writes = [op("put", 4, success=True), op("put", 5, **said)]

@@ -149,6 +149,7 @@ def test_the_solver_decides_what_no_single_order_of_two_writes_does(tmp_path, mo
     assert set(answers) == {True, False}
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("kind", ["append", "w"])
 def test_a_store_with_snapshots_has_snapshot_isolation_and_is_not_serializable(kind, tmp_path):
     path = tmp_path / "h.ndjson"
@@ -166,6 +167,7 @@ def write_events(path, events):
     return path
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("values", [None, 4])
 @pytest.mark.parametrize("level", LEVELS[1:])
 def test_a_strictly_serializable_store_has_each_level(level, values, tmp_path, monkeypatch):

@@ -170,6 +170,7 @@ def queues(draw: Any) -> list[ClientOperation]:
     return sorted(ops, key=lambda operation: operation.call)
 
 
+@pytest.mark.slow
 @tried(40, 400, queues())
 def test_queues(ops: list[ClientOperation]) -> None:
     obj = history_objects._load_object("fifo_queue", ops, None, InitialValues())
@@ -212,6 +213,7 @@ def texts(draw: Any) -> list[ClientOperation]:
     return sorted(ops, key=lambda operation: operation.call)
 
 
+@pytest.mark.slow
 @tried(60, 600, texts())
 def test_merging_unread_texts_keeps_the_verdict(ops: list[ClientOperation]) -> None:
     obj = TypedObject(TEXT, ops)
@@ -233,6 +235,7 @@ def test_states_are_not_merged_if_the_length_is_read(write: Any, tmp_path: Path)
     assert linearizable(write(rows), str(tmp_path / "s.spec")).verdict == "reject"
 
 
+@pytest.mark.slow
 @settings(max_examples=30, deadline=None)
 @given(st.lists(histories(), min_size=2, max_size=3))
 def test_a_short_first_search_changes_no_verdict(parts: list[list[ClientOperation]]) -> None:
@@ -288,6 +291,7 @@ def dense(n: int, clients: int, values: int, unknown: float) -> list[ClientOpera
     return ops
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(("clients", "values"), [(20, 5), (50, 5), (5, 10_000)])
 def test_many_concurrent_operations_need_few_configurations(clients: int, values: int) -> None:
     ops = dense(500, clients, values, 0.05)
@@ -295,6 +299,7 @@ def test_many_concurrent_operations_need_few_configurations(clients: int, values
     assert result.verdict == "accept"
 
 
+@pytest.mark.slow
 @tried(50, 500, histories())
 def test_leaving_out_an_operation_agrees_with_brute_force(ops: list[ClientOperation]) -> None:
     part = Subhistory(TypedObject(REGISTER, ops), ops)

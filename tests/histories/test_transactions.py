@@ -114,7 +114,7 @@ def histories(draw: Any, kinds: list[str], conditions: bool) -> list[ClientOpera
     return sorted(ops.values(), key=lambda operation: operation.call)
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("examples", [40, pytest.param(400, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("conditions", [False, True])
 @pytest.mark.parametrize("kind", ["w", "append"])

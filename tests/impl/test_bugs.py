@@ -161,7 +161,7 @@ def test_run_and_validate_agree(bug: str, tmp_path: Path) -> None:
         assert bool(result.exit) == bool(validated.exit), (seed, str(result), str(validated))
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("scenario", [RAFT, ZAB, LOCK, LOSSY], ids=["raft", "zab", "lock", "lossy"])
 def test_without_a_bug_nothing_is_found(scenario: Scenario, tmp_path: Path) -> None:
     assert checks_that_find(None, scenario, {"record", "anything"}, range(1), tmp_path) == set()

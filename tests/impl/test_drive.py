@@ -128,6 +128,7 @@ def test_faults_choices_and_several_initial_states(network: str) -> None:
     }
 
 
+@pytest.mark.slow
 def test_nodes_of_a_different_spec_are_detected() -> None:
     """Acceptors that do not raise their promise when they accept."""
     model = load("paxos")

@@ -63,6 +63,7 @@ def test_commands_come_again_after_a_restart(tmp_path: Path) -> None:
     run(main())
 
 
+@pytest.mark.slow
 def test_an_exception_of_the_state_machine_stops_its_node(tmp_path: Path) -> None:
     (name,) = prepare_cluster("raft", data=tmp_path, nodes=1)
 

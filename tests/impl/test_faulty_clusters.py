@@ -7,7 +7,7 @@ import spectrace
 FAULTS = ["crash", "loss", "partition"]
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize(
     ("spec", "nodes", "goal"),
     [

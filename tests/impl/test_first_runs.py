@@ -20,6 +20,7 @@ def tally(folder, settings):
     return shutil.copy(OWN / "tally.spec", folder)
 
 
+@pytest.mark.slow
 def test_an_eager_action_that_stays_enabled_is_a_fault(tmp_path):
     spec = tally(tmp_path, ADD + 'timers.Gossip = "eager"')
     result = spectrace.run(spec, duration=0.01, record=tmp_path / "r")

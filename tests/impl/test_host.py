@@ -238,6 +238,7 @@ def test_a_node_with_a_full_disk_stops_and_records_nothing(tmp_path: Path) -> No
     assert not any(b'"node":"Acceptor1"' in x for x in lines)
 
 
+@pytest.mark.slow
 def test_a_node_ends_with_its_parent(tmp_path: Path) -> None:
     """Its standard input and output are closed.  It writes no error."""
     plan = make_plan(load("paxos"), None, None)
@@ -313,6 +314,7 @@ TYPES: list[Type] = [
 ]
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=10)
 @given(
     st.lists(

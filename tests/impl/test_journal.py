@@ -6,6 +6,7 @@ import json
 from pathlib import Path
 from typing import Any
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -16,6 +17,7 @@ def line(n: int, **more: Any) -> bytes:
     return json.dumps({"n": n, **more}).encode() + b"\n"
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=60)
 @given(st.data())
 def test_the_record_has_all_committed_lines_after_any_crash(

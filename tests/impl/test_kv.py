@@ -211,6 +211,7 @@ def test_the_search_of_these_tests_rejects_a_history() -> None:
     assert linearizable(history)
 
 
+@pytest.mark.slow
 def test_a_run_reports_every_history_that_is_not_linearizable() -> None:
     plan = make_plan(load("raft"), None, 3)
     refused = 0

@@ -66,7 +66,7 @@ def assert_records_are_accepted(simulate: Any, tmp_path: Path, name: str, seeds:
         assert result.lines == len(lines) > 5
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_records_are_accepted(simulate: Any, tmp_path: Path, name: str) -> None:
     assert_records_are_accepted(simulate, tmp_path, name, range(2))
@@ -268,6 +268,7 @@ def test_a_node_can_crash_during_a_restart(simulate: Any, tmp_path: Path) -> Non
     )
 
 
+@pytest.mark.slow
 def test_a_broken_property_is_found_in_the_record(simulate: Any, tmp_path: Path) -> None:
     for seed in range(4):
         outcome, raw, _ = simulate("paxos", "amnesia", seed, "crash=0.3,loss", 20)
@@ -291,6 +292,7 @@ def with_cause(lines: list[dict[str, Any]], at: int, cause: Any) -> list[dict[st
     ]
 
 
+@pytest.mark.slow
 def test_each_spontaneous_step_has_a_cause(simulate: Any, tmp_path: Path) -> None:
     """A timer, or an earlier request of a client."""
     lines = [
@@ -357,6 +359,7 @@ def test_requests_and_answers_are_compared_with_the_steps_of_nodes(
     ), result.rejected
 
 
+@pytest.mark.slow
 def test_an_answer_before_its_command_is_executed_is_rejected(
     simulate: Any, tmp_path: Path
 ) -> None:

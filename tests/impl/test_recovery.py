@@ -74,7 +74,7 @@ class Outage(Simulator):
         self.end = self.now
 
 
-@pytest.mark.mostly_slow(every=5)
+@pytest.mark.mostly_slow(every=10)
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("nodes", [3, 5])
 @pytest.mark.parametrize("spec", PROTOCOLS)

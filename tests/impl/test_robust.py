@@ -69,6 +69,7 @@ def invalid_connections() -> list[tuple[str | None, bytes]]:
     ]
 
 
+@pytest.mark.slow
 def test_invalid_frames_are_reported_and_harmless(tmp_path: Path) -> None:
     lines: list[bytes] = []
     nodes = hosts(make_plan(load("paxos"), None, None), tmp_path, lines)

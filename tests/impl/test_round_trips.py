@@ -121,6 +121,7 @@ def test_a_service_with_requests(seed, tmp_path):
         assert wrong.verdict == "reject" and "Write(" in wrong.inputs[-1] and "table" in str(wrong)
 
 
+@pytest.mark.slow
 def test_a_driver_that_lists_its_keys_and_meets_no_crash(tmp_path):
     class Listing(Passive):
         def setup(self):
@@ -249,6 +250,7 @@ def itf(tmp_path_factory):
     return file
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("edit", "reason"),
     [
@@ -277,6 +279,7 @@ def test_code_that_chooses_otherwise_is_not_rejected(itf):
     assert replay(Steady, MIRROR, itf).verdict == "inconclusive"
 
 
+@pytest.mark.slow
 def test_a_choice_that_nothing_shows_does_not_end_the_replay(tmp_path):
     spec = draw_mirror(random.Random(0), tmp_path)
     chosen = "        choose n in 0..2\n        shown := latest\n"
@@ -298,6 +301,7 @@ def test_code_may_take_recorded_steps_by_itself(itf):
     assert result.verdict == "accept" and result.output_count
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("name", FORMATS)
 def test_the_violation_of_a_run_is_reproduced(name, tmp_path):
     spec = draw_mirror(random.Random(0), tmp_path)

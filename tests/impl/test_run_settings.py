@@ -183,6 +183,7 @@ def test_a_stored_run_depends_on_its_detector_and_its_object(tmp_path: Path) -> 
         assert file.name in str(find_changed_data(hashes))
 
 
+@pytest.mark.slow
 def test_a_first_line_cannot_replace_a_shipped_spec_or_its_store_unnoticed(tmp_path: Path) -> None:
     file = tmp_path / "r"
     spectrace.run("raft", clients=1, duration=0.5, record=file)

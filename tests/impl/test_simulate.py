@@ -44,6 +44,7 @@ def test_paxos_without_bounds(simulate: Any) -> None:
     assert outcome.finding is None and outcome.counts["Propose"] and b'"vote":{"bal"' in recorded
 
 
+@pytest.mark.slow
 def test_leaders_are_replaced(simulate: Any) -> None:
     """Only leaders crash.
 

@@ -52,6 +52,7 @@ def mutated_specs(draw: st.DrawFn) -> str:
     return "".join(parts)
 
 
+@pytest.mark.slow
 @tried(25, 250, mutated_specs())
 def test_mutated_specs(text: str) -> None:
     load_and_check_errors(text)
@@ -62,11 +63,13 @@ def test_words_in_any_order(text: str) -> None:
     load_and_check_errors(text)
 
 
+@pytest.mark.slow
 @tried(8, 250, trees.files)
 def test_random_syntax_trees(tree: object) -> None:
     load_and_check_errors(trees.format_tree(tree))  # type: ignore[arg-type]
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("part", ["not ", "-", "forall x in A. "])
 @pytest.mark.parametrize("function", [load_model, format_text])
 def test_too_deep(part: str, function: Callable[[Source], object]) -> None:

@@ -118,6 +118,7 @@ terminal: true
     assert spectrace.check(load(text), engine="python").verdict == "holds"
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("largest", [100, 255])  # the words have bits to spare, or none
 def test_slices_across_words(largest: int) -> None:
     spec = f"""

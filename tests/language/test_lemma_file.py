@@ -56,6 +56,7 @@ def write(folder: Path, lemmas: str | None, spec: str = SPEC) -> Path:
     return path
 
 
+@pytest.mark.slow
 def test_a_proof_uses_the_lemma_file_and_says_so(tmp_path):
     result = spectrace.prove(write(tmp_path, LEMMAS), unbounded=True, jobs=1, audit=False)
     assert result.verdict == "holds"

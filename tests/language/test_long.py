@@ -63,6 +63,7 @@ def test_a_long_chain_of_definitions_is_refused() -> None:
         bind(model)
 
 
+@pytest.mark.slow
 def test_a_text_that_is_not_a_spec(monkeypatch: pytest.MonkeyPatch) -> None:
     """A log that is given as a spec: the front end stops after a hundred errors, and calls the
     parser few times.

@@ -193,6 +193,7 @@ def test_a_time_may_be_any_real_number():
     assert s.check("two_phase_commit", time_limit=Fraction(601, 2)).verdict == "holds"
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("huge", [sys.maxsize, 10**30])
 def test_a_huge_limit_is_no_limit(huge):
     assert s.check("two_phase_commit", max_states=huge, max_depth=huge, max_memory=huge).exhaustive

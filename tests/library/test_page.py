@@ -44,6 +44,7 @@ def store(monkeypatch: pytest.MonkeyPatch) -> None:
     )
 
 
+@pytest.mark.slow
 def test_the_page(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     examples = [block.text for block in read_blocks(PAGE, "python")]
@@ -79,7 +80,7 @@ def files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.parametrize("name", FUNCTIONS)
-@pytest.mark.mostly_slow(every=5)
+@pytest.mark.mostly_slow(every=10)
 def test_a_docstring(name: str, files: None) -> None:
     (example,) = examples(inspect.cleandoc(getattr(spectrace, name).__doc__) + "\n")
     exec(example, {"spectrace": spectrace})

@@ -80,6 +80,7 @@ def test_last_failed_and_other_processes(project: pytest.Pytester) -> None:
     project.runpytest("--lf").assert_outcomes(failed=1)
 
 
+@pytest.mark.slow
 def test_the_fixture(project: pytest.Pytester) -> None:
     log = Path(__file__).parents[2] / "traces" / "two_phase_commit"
     (project.path / "tests").mkdir()

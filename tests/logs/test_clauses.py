@@ -116,7 +116,7 @@ def changes(state: State, rng: random.Random) -> Iterator[State]:
         yield state
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=8)
 def test_clauses_agree_with_the_interpreter(instance: Instance) -> None:
     (p,) = instance.properties
     properties = PropertyChecker(Valuations(instance), [])
@@ -173,7 +173,7 @@ def draw_condition(rng: random.Random, nodes: list[str], depth: int) -> str:
     )
 
 
-@pytest.mark.mostly_slow(every=10)
+@pytest.mark.mostly_slow(every=20)
 @pytest.mark.parametrize("seed", range(40))
 def test_random_scans_agree_with_the_interpreter(seed: int, tmp_path: Path) -> None:
     rng = random.Random(seed)

@@ -126,6 +126,7 @@ when = 'event == "Up"'
     assert "the invariant Low" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_itf(capsys: Any, tmp_path: Path) -> None:
     file = tmp_path / "walk.itf.json"
     assert (

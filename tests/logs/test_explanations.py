@@ -261,7 +261,7 @@ def test_an_overlong_line_is_refused(monkeypatch):
         spectrace.linearizable("log")
 
 
-@pytest.mark.mostly_slow(every=7)
+@pytest.mark.mostly_slow(every=14)
 @pytest.mark.parametrize("seed", range(14))
 def test_layered_functions_give_the_report_of_plain_ones(seed, monkeypatch):
     rng = random.Random(seed)

@@ -9,6 +9,8 @@ import tomllib
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from spectrace.cli import run
 from spectrace.logs import EventLog
 from spectrace.logs.events.binding import parse_binding
@@ -16,6 +18,7 @@ from spectrace.logs.events.binding import parse_binding
 TRACES = Path(__file__).parents[2] / "traces"
 
 
+@pytest.mark.slow
 def test_it_finds_events_fields_variables_and_clocks(capsys: Any) -> None:
     assert (
         run(
@@ -207,6 +210,7 @@ def test_the_binding_for_an_event_log_works_unchanged(tmp_path: Path, capsys: An
     assert "Traceback" not in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_a_log_that_names_only_the_ids_of_messages(tmp_path: Path, capsys: Any) -> None:
     """A log as in the guide: lines do not repeat the received message, and events have arbitrary
     names.

@@ -93,7 +93,7 @@ def is_behaviour(lines, has_silent_takes):
     return bool(states)
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("has_silent_takes", [False, True])
 @pytest.mark.parametrize("has_clocks", [False, True])
 def test_random_logs_agree_with_a_model_in_python(has_silent_takes, has_clocks):
@@ -246,6 +246,7 @@ RUN = [
 ]
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("at", "change"),
     [
@@ -263,6 +264,7 @@ def test_each_part_of_a_binding_is_checked(at, change):
     assert validate(changed, RULES).place == f"log.ndjson:{at + 1}"
 
 
+@pytest.mark.slow
 def test_mutate_notices_a_missing_initial_state():
     validate(RUN, RULES)
     scores = spectrace.mutate("Bank.tla", "log.ndjson", "b.toml", kinds=["drop"], jobs=1)

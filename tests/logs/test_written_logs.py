@@ -159,6 +159,7 @@ def test_a_step_that_next_lacks_is_listed():
         validate([{"ev": "Refund", "node": "a"}], RULES)
 
 
+@pytest.mark.slow
 def test_a_line_may_name_a_definition_of_the_binding():
     binding = """definitions = '''
     Apply(F(_), x) == F(x)

@@ -5,6 +5,8 @@ It is tested like an operator.
 
 from __future__ import annotations
 
+import pytest
+
 from spectrace.core.spec.typed.ir import Fit, Read
 from spectrace.core.spec.typed.types import show
 
@@ -12,5 +14,6 @@ from .cases import FITS, Case
 from .test_rows import check_cases
 
 
+@pytest.mark.slow
 def test_fit() -> None:
     check_cases([Case(f"{show(a)} as {show(b)}", Fit(b, Read(a, "a")), {"a": a}) for a, b in FITS])

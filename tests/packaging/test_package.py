@@ -211,6 +211,7 @@ def test_starting_python_imports_little(python: Path, tmp_path: Path) -> None:
     }
 
 
+@pytest.mark.slow
 def test_the_import_paths_of_earlier_releases(python: Path, tmp_path: Path) -> None:
     program = """
 import spectrace, spectrace.checker.conformance, spectrace.pytest_plugin
@@ -227,6 +228,7 @@ print(spectrace.checker.conformance.EventLog is spectrace.EventLog, BindError is
     assert "ray" in (process.stdout + process.stderr).lower() and "Traceback" not in process.stderr
 
 
+@pytest.mark.slow
 def test_a_users_protocol_in_the_old_location(python: Path, tmp_path: Path) -> None:
     own_python = installed.fresh(tmp_path / "own")
     packages = installed.packages(tmp_path / "own")

@@ -54,6 +54,7 @@ def test_truncated_and_wrapped_text_fits(text: str, cells: int) -> None:
     assert re.sub(r"\s", "", "".join(lines)) == re.sub(r"\s", "", 2 * escape_invisible(text))
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("form", FORMATS)
 def test_text_cannot_inject_markup(form: str) -> None:
     """The structure of a diagram does not depend on the text in it."""

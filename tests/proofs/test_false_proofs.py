@@ -177,7 +177,7 @@ def test_violated_properties_are_not_proved(first: int) -> None:
     assert [x for x in map(false_proof, range(first, first + 4)) if x] == []
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("problem", [*ANY_SIZE, *ONE_SIZE])
 def test_each_injected_encoding_bug_is_found(monkeypatch: pytest.MonkeyPatch, problem: str) -> None:
     """If the generator changes, search from 0 for the first seed that detects the defect."""

@@ -306,7 +306,7 @@ PROVED = [
 ]
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize(("spec", "name"), PROVED)
 def test_shipped_lemmas_are_inductive(spec: str, name: str) -> None:
     proof = prove(spectrace.bind(spec, name), Settings(timeout=60, deadlock=name != "blocking"))
@@ -338,6 +338,7 @@ instance two: Node = 2
 """
 
 
+@pytest.mark.slow
 def test_counterexamples_with_channels_can_be_replayed() -> None:
     induction = Induction(instance_of(CHANNELS), k=2, deadlock=False)
     for q in induction.plan.rest(frozenset()):

@@ -95,7 +95,7 @@ INDUCTION = {
 }
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("case", INDUCTION)
 def test_induction(cli, prove, case):
     args, code = INDUCTION[case]
@@ -343,6 +343,7 @@ FOUND = {
 }
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("case", FOUND)
 def test_exit_codes_and_json_of_find_lemmas(prove, case):
     args, code = FOUND[case]

@@ -257,7 +257,7 @@ WRONG = {
 }
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("case", WRONG)
 def test_small_bugs_are_found(case: str) -> None:
     proof = prove_any(bind_text(WRONG[case]), Settings(timeout=60))

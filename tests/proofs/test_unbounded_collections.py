@@ -847,14 +847,14 @@ def test_what_is_false_is_refuted(case: str) -> None:
     assert proof.verdict in (Verdict.VIOLATED, Verdict.SPEC_FAULT)
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("case", RIGHT)
 def test_what_is_true_is_proved(case: str) -> None:
     proof = prove_any(model_of(RIGHT[case]), Settings(timeout=60, jobs=1))
     assert (proof.verdict, proof.impossible) == (Verdict.HOLDS, [])
 
 
-@pytest.mark.mostly_slow(every=12)
+@pytest.mark.mostly_slow(every=24)
 @pytest.mark.parametrize(
     "case",
     [*FALSE, *(pytest.param(c, marks=pytest.mark.slow) for c in WRONG | RIGHT if c not in FALSE)],

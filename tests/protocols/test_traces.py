@@ -57,7 +57,7 @@ def in_the_root_folder(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(TRACES.parent)
 
 
-@pytest.mark.mostly_slow(every=8)
+@pytest.mark.mostly_slow(every=16)
 @pytest.mark.parametrize(
     "path", shipped_logs("accepted"), ids=lambda p: f"{p.parents[1].name}-{p.name}"
 )

@@ -33,6 +33,7 @@ def test_the_cause_is_the_one_attribute_that_matters(seed):
     assert result.cause.subject == f"the attribute `SimpleNamespace.{cause}`"
 
 
+@pytest.mark.slow
 def test_no_cause_is_named_if_a_switch_cannot_separate_two():
     async def draw(desk):
         number, desk.is_busy = desk.number, True
@@ -44,6 +45,7 @@ def test_no_cause_is_named_if_a_switch_cannot_separate_two():
     assert (result.verdict, result.cause) == ("reject", None)
 
 
+@pytest.mark.slow
 def test_a_deadlock_names_its_locks():
     def forward(x):
         with x.left:
@@ -95,6 +97,7 @@ def test_a_side_effect_has_switches():
     assert race(set_up, *[lambda x: x.hook(x) and None] * 2, observe=lambda x: x.count).exit == 14
 
 
+@pytest.mark.slow
 def test_a_lazy_object_reaches_the_calls_untouched():
     class Settings:
         loads = 0
@@ -108,6 +111,7 @@ def test_a_lazy_object_reaches_the_calls_untouched():
     assert race(Settings, Settings.load, Settings.load, observe=lambda x: x.loads).exit == 14
 
 
+@pytest.mark.slow
 def test_no_cause_is_sought_after_the_time_limit(monkeypatch):
     def add(counts):
         counts[0] += 1

@@ -74,7 +74,7 @@ def object_to_an_abort():
     raise AssertionError("planted") from KeyError()
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize(
     "mistake",
     [
@@ -96,6 +96,7 @@ def test_with_threads(drive, mistake):
     assert result.verdict == "reject" and "planted" in result.failure.text
 
 
+@pytest.mark.slow
 def test_an_unread_job_of_overlapping_async_calls(drive):
     async def add(self):
         await asyncio.sleep(0)

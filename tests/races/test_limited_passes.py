@@ -57,11 +57,13 @@ def test_too_many_orders_are_refused(monkeypatch):
         race(Counter, Counter.add, Counter.take_ticket)
 
 
+@pytest.mark.slow
 def test_a_call_that_always_raises_is_refused():
     with pytest.raises(DriverError, match=r"in every order, .* AttributeError"):
         race(Counter, Counter.add, lambda counter: counter.misspelt(), observe=Counter.read)
 
 
+@pytest.mark.slow
 def test_calls_that_wait_for_each_other_are_refused():
     def meet(barrier):
         barrier.wait()
@@ -70,6 +72,7 @@ def test_calls_that_wait_for_each_other_are_refused():
         race(lambda: threading.Barrier(2), meet, meet)
 
 
+@pytest.mark.slow
 def test_an_order_in_which_a_call_waits_is_no_failure():
     def enter(counter):
         counter.opened.wait()
@@ -93,6 +96,7 @@ def test_a_pass_without_a_compared_state(call, observe, subjects):
     assert list_subjects(race(Counter, call, call, observe=observe)) == subjects
 
 
+@pytest.mark.slow
 def test_a_pass_without_a_complete_bound_is_listed():
     def add_often(counter):
         for _ in range(5):
@@ -112,6 +116,7 @@ def test_a_plain_call_beside_an_async_one_is_listed():
     assert "plain_calls" in list_subjects(result)
 
 
+@pytest.mark.slow
 def test_a_timer_that_outlasts_the_patience_is_listed():
     def add_much_later(counter):
         counter.add()
@@ -131,6 +136,7 @@ def test_a_callback_that_outlasts_the_patience_is_listed():
     assert "delayed_work" in list_subjects(result)
 
 
+@pytest.mark.slow
 def test_a_time_limit_before_most_schedules_is_inconclusive(monkeypatch):
     runs = []
 
@@ -147,12 +153,14 @@ def test_a_time_limit_before_most_schedules_is_inconclusive(monkeypatch):
     assert (result.verdict, result.stopped_by) == ("inconclusive", "time")
 
 
+@pytest.mark.slow
 def test_switches_only_at_the_locks_of_libraries_are_listed(monkeypatch):
     monkeypatch.setattr(runner, "list_sites", lambda _: {SwitchSite(Kind.LOCK, "flask", True)})
     options = {"observe": Counter.read, "switch_in": [__name__], "schedules": 5}
     assert "own_code" in list_subjects(race(Counter, Counter.add, Counter.add, **options))
 
 
+@pytest.mark.slow
 def test_a_sleep_that_the_clock_of_a_database_misses_is_listed():
     def ask_and_sleep(counter):
         with closing(sqlite3.connect(":memory:")) as database:

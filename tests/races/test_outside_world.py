@@ -133,6 +133,7 @@ def test_workers_from_before_the_run_are_scheduled_and_released(check_race):
         assert pool.submit(int).result(60) == 0
 
 
+@pytest.mark.slow
 def test_a_worker_that_starts_only_once_is_a_limit(drive):
     jobs, started = queue.Queue(), []
 
@@ -161,6 +162,7 @@ def test_a_lock_of_a_module_serves_many_runs(check_race):
         check_race(lambda self: ASYNC_LOCK, Add=add)
 
 
+@pytest.mark.slow
 def test_callbacks_and_equal_timers_keep_their_order(drive):
     posted, run = [], []
 
@@ -175,6 +177,7 @@ def test_callbacks_and_equal_timers_keep_their_order(drive):
     assert sorted(run, key=lambda token: token[0]) == sorted(posted)
 
 
+@pytest.mark.slow
 def test_the_controls_of_async_drivers_work(drive):
     async def fail():
         await asyncio.sleep(6)
@@ -197,6 +200,7 @@ def test_the_controls_of_async_drivers_work(drive):
     assert result.verdict == "accept", result
 
 
+@pytest.mark.slow
 def test_an_error_of_a_task_that_nobody_awaits_fails(drive):
     async def add(self):
         self.spawn(asyncio.sleep("long"))
@@ -457,6 +461,7 @@ def test_a_lock_of_multiprocessing_is_scheduled(check_race):
     check_race(guard)
 
 
+@pytest.mark.slow
 def test_logging_imports_and_resources_are_no_switch(drive, tmp_path, monkeypatch):
     (tmp_path / "late.py").write_text("import threading\nwith threading.Lock(): pass")
     monkeypatch.syspath_prepend(tmp_path)
@@ -481,6 +486,7 @@ def test_child_processes_that_may_overlap_are_a_limit(drive):
     assert "runs `sleep 0.01` in a child process" in drive(4, add=add).reason
 
 
+@pytest.mark.slow
 def test_a_pass_names_its_switches_and_native_extensions(drive):
     import numpy
 
@@ -489,12 +495,14 @@ def test_a_pass_names_its_switches_and_native_extensions(drive):
     assert "switches at locks: test_outside_world.py" in str(result)
 
 
+@pytest.mark.slow
 def test_an_unknown_version_is_refused(drive, monkeypatch):
     monkeypatch.delattr(asyncio.BaseEventLoop, "_run_once")
     with pytest.raises(DriverError, match="has no `_run_once`"):
         drive()
 
 
+@pytest.mark.slow
 def test_an_unknown_opcode_of_raise_is_named(drive, monkeypatch):
     others = {name: code for name, code in dis.opmap.items() if name != "RAISE_VARARGS"}
     monkeypatch.setattr(dis, "opmap", others)
@@ -502,6 +510,7 @@ def test_an_unknown_opcode_of_raise_is_named(drive, monkeypatch):
         drive(observe=Driver.observe)
 
 
+@pytest.mark.slow
 def test_a_stop_that_arrives_late_is_not_printed(drive, monkeypatch):
     def stop():
         raise Stop
@@ -527,6 +536,7 @@ def test_an_interrupt_can_be_deferred():
     assert has_finished
 
 
+@pytest.mark.slow
 def test_the_time_limit_applies_with_frozen_clocks(tmp_path, monkeypatch):
     (tmp_path / "counter.spec").write_text(SPEC)
     driver = type("Frozen", (Counter,), {"guard": locked}, spec=tmp_path / "counter.spec")
@@ -534,6 +544,7 @@ def test_the_time_limit_applies_with_frozen_clocks(tmp_path, monkeypatch):
     assert spectrace.drive(driver, threads=2, time_limit=0.001, saved=False).stopped_by == "time"
 
 
+@pytest.mark.slow
 def test_all_clocks_agree_and_never_go_back(drive):
     clocks = [lambda: time.monotonic_ns() / 1e9, lambda: time.mktime(time.localtime())]
     clocks.append(lambda: datetime.now(UTC).timestamp())
@@ -548,6 +559,7 @@ def test_all_clocks_agree_and_never_go_back(drive):
     assert drive(add=add, guard=locked).verdict == "accept"
 
 
+@pytest.mark.slow
 def test_clocks_that_were_kept_before_the_run_follow_and_are_restored(drive):
     from time import monotonic as now
     from time import sleep as pause
@@ -572,6 +584,7 @@ def test_clocks_that_were_kept_before_the_run_follow_and_are_restored(drive):
     assert cache.list_clocks() == originals
 
 
+@pytest.mark.slow
 def test_earlier_schedules_let_no_token_expire(drive):
     def add(self):
         time.sleep(1000)
@@ -621,6 +634,7 @@ def test_a_call_may_wait_for_a_timer(drive, add):
     assert drive(Add=add).verdict == "accept"
 
 
+@pytest.mark.slow
 def test_a_heartbeat_hides_no_lost_wake_up(drive):
     def beat():
         while True:

@@ -141,6 +141,7 @@ def test_results_alone_show_a_race(drive):
     assert "Buy → false" in result.failure.expected
 
 
+@pytest.mark.slow
 def test_results_are_compared_without_threads(drive):
     options = {"threads": None, "schedules": None, "steps": 30}
     assert drive(Tickets, {"observe": Driver.observe}, **options).verdict == "accept"
@@ -152,7 +153,7 @@ async def sell_async(self, result):
     return Tickets.Buy(self) or True
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize(
     "buy",
     [
@@ -169,6 +170,7 @@ def test_a_wrong_value_that_is_not_compared_is_a_warning(drive, buy):
     assert not drive(Tickets, {"Buy": lambda self, result: Tickets.Buy(self)}, **options).warnings
 
 
+@pytest.mark.slow
 def test_a_value_of_an_action_without_a_result_is_a_warning(drive):
     members = {"Give": lambda self, c: Pool.Give(self, c) or "given"}
     members["wake"] = lambda self: EARLY_CONDITION.notify_all()
@@ -202,6 +204,7 @@ def test_the_first_observe_hides_no_race(drive, tmp_path):
     assert (second.found_by, second.schedules) == ("saved", 1)
 
 
+@pytest.mark.slow
 def test_a_driver_may_rely_on_the_first_observe(drive):
     def observe(self):
         return {"sold": vars(self).setdefault("sold", 0)}
@@ -227,6 +230,7 @@ def test_lines_switch_only_in_named_modules(drive):
         drive(Tickets, {"pause": lambda self: None})
 
 
+@pytest.mark.slow
 def test_a_client_of_the_user(drive):
     class Store:
         def get(self, key):
@@ -254,13 +258,14 @@ class Atomic(Tickets):
         pass
 
 
+@pytest.mark.slow
 def test_a_line_switches_between_its_calls(drive):
     code = {"__name__": "shop"}
     exec("def buy(x): return [x.sold < 3, setattr(x, 'sold', min(x.sold + 1, 3))][0]", code)
     assert drive(Tickets, {"Buy": code["buy"], "switch_in": ["shop"]}).inputs == ["Buy", "Buy"]
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize(
     ("acquire", "verdict"),
     [
@@ -358,6 +363,7 @@ def test_an_async_error_is_stale_when_the_code_uses_it(drive):
     assert drive(Refused).inputs == ["Buy", "Buy"]
 
 
+@pytest.mark.slow
 def test_a_loop_within_a_line_switches(drive):
     code = {"__name__": "shop"}
     exec("def read(x): return {x.sold for _ in 'ab'}", code)
@@ -368,6 +374,7 @@ def test_a_loop_within_a_line_switches(drive):
     assert drive(Atomic, {"Buy": buy, "switch_in": ["shop"]}).inputs == ["Buy", "Buy"]
 
 
+@pytest.mark.slow
 def test_sleeping_takes_no_real_time(drive):
     assert drive(Tickets, {"pause": lambda self: sleep(3600)}).inputs == ["Buy", "Buy"]
 
@@ -398,6 +405,7 @@ def test_an_exception_in_the_background_fails(drive, start):
     assert drive(Tickets, allowing, schedules=6).verdict == "accept"
 
 
+@pytest.mark.slow
 def test_a_deadlock_is_a_failure_and_frees_its_locks(drive):
     other = threading.Lock()
 
@@ -567,6 +575,7 @@ def test_a_statement_is_shown_with_its_values(statement, values, shown):
     assert describe(statement, values) == shown
 
 
+@pytest.mark.slow
 def test_a_transaction_that_setup_leaves_open_is_no_fault_of_the_code(drive, tmp_path):
     def setup(self, file):
         db.rollback()
@@ -617,6 +626,7 @@ def test_a_short_async_timeout_may_pass(drive, seconds, verdict):
     assert drive(AsyncTickets, {"Buy": buy, "delay": 0}, shrink=False).verdict == verdict
 
 
+@pytest.mark.slow
 def test_an_async_client_of_the_user_may_use_sockets(drive):
     class Echo(Tickets):
         async def echo(self, number):
@@ -635,6 +645,7 @@ def test_an_async_client_of_the_user_may_use_sockets(drive):
     assert [x.text for x in result.lanes if x.kind == "step"] == ["echo(0)", "echo(0)"]
 
 
+@pytest.mark.slow
 def test_an_async_call_that_never_ends_is_a_failure(drive):
     async def buy(self):
         await asyncio.Event().wait()
@@ -695,6 +706,7 @@ def test_a_thread_from_before_the_run_may_end_a_wait(drive):
     assert (result.verdict, result.warnings) == ("accept", [])
 
 
+@pytest.mark.slow
 def test_a_class_may_keep_the_patched_clock(drive):
     def pause(self):
         clock = type("Clock", (), {"now": time.monotonic})()
@@ -706,6 +718,7 @@ def test_a_class_may_keep_the_patched_clock(drive):
     assert drive(Tickets, members, schedules=10).verdict == "accept"
 
 
+@pytest.mark.slow
 def test_ctrl_c_stops_all_threads(drive):
     if threading.current_thread() is not threading.main_thread():
         pytest.skip("only the main thread gets signals")
@@ -719,7 +732,7 @@ def test_ctrl_c_stops_all_threads(drive):
         drive(Tickets, {"pause": interrupt, "guard": lambda self: EARLY_LOCK})
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize(
     ("members", "options", "text"),
     [

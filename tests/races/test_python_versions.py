@@ -140,6 +140,7 @@ def use_database(mode, seed):
     return history
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("mode", MODES, ids=str)
 def test_sqlite_has_the_same_transactions_under_the_scheduler(drive, mode):
     histories = []
@@ -152,6 +153,7 @@ def test_sqlite_has_the_same_transactions_under_the_scheduler(drive, mode):
     assert histories == [use_database(mode, seed) for seed in range(40)]
 
 
+@pytest.mark.slow
 def test_copies_blobs_and_implied_commits_wait_for_a_locked_database(drive, tmp_path):
     def connect():
         return closing(sqlite3.connect(tmp_path / "db", timeout=1000))

@@ -55,6 +55,7 @@ class Shop:
         return self.stock
 
 
+@pytest.mark.slow
 def test_a_race_is_shown_with_the_outcomes_of_the_orders():
     result = race(Shop, Shop.buy, lambda shop: shop.buy())
     assert (result.verdict, result.exit, result.failure_switches) == ("reject", 14, 1)
@@ -63,6 +64,7 @@ def test_a_race_is_shown_with_the_outcomes_of_the_orders():
     assert "spec" not in str(result).replace("spectrace", "")
 
 
+@pytest.mark.slow
 def test_the_fix_passes_strictly():
     result = race(Shop, *[Shop.buy_locked] * 8, observe=Shop.count, strict=True, schedules=10)
     assert (result.exit, result.orders, len(result.raised)) == (0, 1, 1)
@@ -133,7 +135,7 @@ MISTAKES = {
 }
 
 
-@pytest.mark.mostly_slow(every=5)
+@pytest.mark.mostly_slow(every=10)
 @pytest.mark.parametrize("name", MISTAKES)
 def test_a_mistake_is_explained(name):
     calls, options, message = MISTAKES[name]

@@ -216,6 +216,7 @@ def test_a_loop_over_equal_items_is_no_spin(loop):
     assert "KeyError" in result.failure.text
 
 
+@pytest.mark.slow
 def test_a_thread_is_started_twice():
     def start(thread):
         if thread.ident is None:
@@ -299,7 +300,7 @@ RACES = {
 }  # fmt: skip
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("name", RACES)
 def test_a_race_is_found_wherever_the_state_is(name):
     result = race(*RACES[name], shrink=False)
@@ -338,6 +339,7 @@ def test_the_loop_of_a_worker_is_traced(is_older):
     assert result.verdict == "reject"
 
 
+@pytest.mark.slow
 def test_tracing_keeps_no_object_alive():
     def drop(box):
         boxes = [Box()]
@@ -384,6 +386,7 @@ def test_the_first_use_of_a_library_is_listed(library):
     assert list_subjects(race(Box, *calls, invariant=bool)) == []
 
 
+@pytest.mark.slow
 def test_a_first_use_within_a_line_is_listed():
     shared = {}
 
@@ -457,6 +460,7 @@ def test_fields_that_equality_ignores_are_compared():
     assert list_subjects(race(Row, Box.add, lambda _: 0, observe=lambda row: row)) == ["stamp"]
 
 
+@pytest.mark.slow
 def test_the_fields_of_a_key_are_compared():
     @dataclass(unsafe_hash=True)
     class Key:
@@ -466,6 +470,7 @@ def test_the_fields_of_a_key_are_compared():
     assert result.verdict == "reject"
 
 
+@pytest.mark.slow
 def test_a_field_that_equality_uses_is_left_to_it():
     class Bag:
         def __init__(self):
@@ -552,6 +557,7 @@ def test_a_saved_failure_names_its_points_for_another_process(tmp_path):
     assert run([sys.executable, "twice.py"]) == "saved 1\n"
 
 
+@pytest.mark.slow
 def test_a_long_test_shows_its_progress(monkeypatch, capsys):
     monkeypatch.setattr(runner, "PROGRESS_SECONDS", 0)
     race(Box, Box.add, Box.read)

@@ -86,6 +86,7 @@ def test_strict_needs_the_lines_to_be_switched_or_declared(drive):
     assert drive(strict=True, switch_in=[__name__], Add=add_atomically).exit == 0
 
 
+@pytest.mark.slow
 def test_an_action_that_was_never_taken_asks_for_more_schedules(tmp_path):
     (tmp_path / "idle.spec").write_text(SPEC + "action Reset\n    require n == 7\n    n := 0\n")
     members = {"Reset": action("Reset")(lambda self: None), "preconditions": ["Reset"]}
@@ -99,6 +100,7 @@ def add_atomically(self):
         self.n = self.n + 1
 
 
+@pytest.mark.slow
 def test_a_module_that_runs_and_is_not_in_switch_in_is_listed(drive, tmp_path):
     helper = {"__name__": "helper"}
     exec(compile("def run(): pass", str(tmp_path / "helper.py"), "exec"), helper)
@@ -116,6 +118,7 @@ def test_an_async_driver_lacks_lines_only_if_it_uses_a_thread(drive, uses_thread
     assert ("no switches at lines" in str(drive(Add=add))) == uses_thread
 
 
+@pytest.mark.slow
 def test_a_worker_that_only_runs_jobs_has_no_rows(drive):
     async def add(self):
         n = self.n
@@ -173,6 +176,7 @@ def test_output_and_databases_are_no_native_writes(drive, tmp_path, journal):
     assert not list_entries(drive(work=work))
 
 
+@pytest.mark.slow
 def test_a_map_that_a_call_makes_is_a_limit(drive):
     def work(self):
         with mmap.mmap(-1, 1) as memory:
@@ -181,6 +185,7 @@ def test_a_map_that_a_call_makes_is_a_limit(drive):
     assert "uses `mmap`" in drive(work=work).reason
 
 
+@pytest.mark.slow
 def test_a_function_of_os_switches_under_any_name(drive, tmp_path):
     def add(self):
         n = self.n
@@ -239,6 +244,7 @@ def test_work_for_an_older_child_is_listed_and_must_not_overlap(drive, kind):
         assert "child process" in drive(work=lambda self: job()).reason
 
 
+@pytest.mark.slow
 def test_a_pipe_within_the_process_is_not_listed(drive):
     def work(self):
         os.write(writer, b"x")
@@ -323,6 +329,7 @@ def test_a_failure_that_does_not_repeat_is_kept(drive, statement):
     assert result.lanes
 
 
+@pytest.mark.slow
 def test_a_file_is_new_when_it_is_written_however_much_time_was_skipped(drive, tmp_path):
     def work(self):
         with LOCK:
@@ -336,6 +343,7 @@ def test_a_file_is_new_when_it_is_written_however_much_time_was_skipped(drive, t
     assert result.verdict == "accept" and not list_entries(result), result
 
 
+@pytest.mark.slow
 def test_the_date_stays_ahead_for_code_that_remembers_it(drive):
     seen = [0.0]
 
@@ -363,6 +371,7 @@ def test_random_keys_that_collide_are_an_error_of_the_driver(drive, method):
         drive(**{method: insert})
 
 
+@pytest.mark.slow
 def test_a_bug_that_needs_a_random_value_is_a_failure(drive):
     def work(self):
         assert random.random() < 0.7
@@ -370,12 +379,14 @@ def test_a_bug_that_needs_a_random_value_is_a_failure(drive):
     assert drive(60, work=work).verdict == "reject"
 
 
+@pytest.mark.slow
 def test_a_failure_without_overlap_names_the_empty_context(drive):
     tenant = ContextVar("tenant")
     result = drive(setup=lambda self: tenant.set("a"), work=lambda self: tenant.get())
     assert result.verdict == "reject" and "empty context" in result.warnings[0]
 
 
+@pytest.mark.slow
 def test_each_thread_has_its_own_flag_for_a_task_of_celery(drive):
     module = ModuleType("result")
     module.task_join_will_block = lambda: False
@@ -434,6 +445,7 @@ def test_a_run_leaves_no_hook_behind(tmp_path):
 # CPUs
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not hasattr(os, "sched_getaffinity"), reason="threads are pinned on Linux")
 def test_the_code_keeps_all_its_cpus(drive):
     cpus = os.sched_getaffinity(0)

@@ -42,10 +42,12 @@ def observe_count(self):
     return {"n": self.n % 8}
 
 
+@pytest.mark.slow
 def test_a_driver_that_observes_only_a_constant_is_listed(drive):
     assert "changes" in drive(add_after_a_switch, lambda _: {"size": 0})
 
 
+@pytest.mark.slow
 def test_a_round_trip_to_a_server_is_listed(drive):
     with socket.create_server(("127.0.0.1", 0), backlog=128) as server:
 
@@ -57,6 +59,7 @@ def test_a_round_trip_to_a_server_is_listed(drive):
         assert any(subject.startswith("server:") for subject in drive(add, observe_count))
 
 
+@pytest.mark.slow
 def test_a_bound_is_not_claimed_beyond_a_call_that_was_interrupted_unasked(monkeypatch):
     def add_often(counter):
         for _ in range(2):
@@ -67,6 +70,7 @@ def test_a_bound_is_not_claimed_beyond_a_call_that_was_interrupted_unasked(monke
     assert result.preemption_bound is None and "schedules" in list_subjects(result)
 
 
+@pytest.mark.slow
 def test_a_call_that_fails_in_one_order_needs_no_schedule():
     def add_first(counter):
         assert counter.count == 0
@@ -76,6 +80,7 @@ def test_a_call_that_fails_in_one_order_needs_no_schedule():
     assert result.verdict == "reject"
 
 
+@pytest.mark.slow
 def test_blocking_statements_on_a_shared_loop_are_listed():
     loops = []
 

@@ -37,7 +37,7 @@ FOLDERS = sorted(p.name.removesuffix(".tar.xz") for p in (DATA / "folders").glob
 
 
 @pytest.mark.parametrize("path", RECORDS, ids=lambda p: p.name.removesuffix(".ndjson.gz"))
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=8)
 def test_records_are_accepted(path: Path) -> None:
     name = NAME_PREFIX.sub("", path.name.removesuffix(".ndjson.gz"))
     result = validate_record(load(name), [Log(str(path))])

@@ -44,6 +44,7 @@ def test_failures_of_version_1_are_replayed(name: str, tmp_path: Path) -> None:
     assert all(entry in json.loads(file.read_text()) for entry in released)
 
 
+@pytest.mark.slow
 def test_a_saved_schedule_is_replayed(tmp_path: Path) -> None:
     shutil.copytree(DATA / "v1", tmp_path, dirs_exist_ok=True)
     driver = f"{Path(__file__).parent}/specs/tickets_driver.py:Racy"
@@ -51,6 +52,7 @@ def test_a_saved_schedule_is_replayed(tmp_path: Path) -> None:
     assert (result.found_by, result.inputs) == ("saved", ["Buy", "Buy"])
 
 
+@pytest.mark.slow
 def test_a_saved_race_is_replayed(tmp_path: Path) -> None:
     shutil.copytree(DATA / "v1", tmp_path, dirs_exist_ok=True)
     till = runpy.run_path(str(DATA / "tills.py"), run_name="tills")["Till"]

@@ -47,7 +47,7 @@ def load_commands() -> dict[str, list[Any]]:
     return commands
 
 
-@pytest.mark.mostly_slow(every=12)
+@pytest.mark.mostly_slow(every=24)
 @pytest.mark.parametrize("line", load_commands())
 def test_a_command_line(line: str, tmp_path: Path, ask: recorded.Ask):
     if line.startswith("spectrace run commit.spec"):  # it used to get these settings by its name
@@ -117,7 +117,7 @@ def _callable_as_before(old: list[list[Any]], new: list[list[Any]]) -> bool:
     return all(optional for _, _, optional in remaining.values())
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize(
     "program",
     [p for r in RELEASES for p in recorded.programs(r)],

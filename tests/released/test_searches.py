@@ -105,7 +105,7 @@ def resume_in_two_steps(name, where):
     assert (result.verdict, result.distinct_states, result.transitions) == expected
 
 
-@pytest.mark.mostly_slow(every=5)
+@pytest.mark.mostly_slow(every=10)
 @pytest.mark.parametrize("name", [name for name in SEARCHES if "machines" not in name])
 def test_a_saved_search_resumes(name, tmp_path):
     resume_in_two_steps(name, tmp_path)

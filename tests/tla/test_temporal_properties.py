@@ -204,6 +204,7 @@ def test_a_trace_spec_that_reads_the_queue(tmp_path, engine, last, exit_code):
     assert result.exit == exit_code
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("engine", ["python", "compiled"])
 @pytest.mark.parametrize("symmetry", ["", "SYMMETRY Clients"])
 def test_the_audit_notices_a_missed_cycle(tmp_path, monkeypatch, engine, symmetry):

@@ -271,6 +271,7 @@ def test_a_register_that_collects_values(start: int, has_archive: bool) -> None:
     assert evaluator.context.registers[1] == expected
 
 
+@pytest.mark.slow
 def test_the_fingerprint_of_a_set_is_not_confused_with_its_part() -> None:
     """Both are cached, and with these pivots under the same two operands."""
 

@@ -126,6 +126,7 @@ def test_new_strings_and_big_numbers_are_resumed(write, tmp_path: Path) -> None:
     assert (resumed.verdict, resumed.distinct_states) == ("holds", 127)
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     "stop",
     [
@@ -314,6 +315,7 @@ Ends == x[1] < Len(Logs)"""
     assert actual.verdict == "spec_fault" or "CausalOrder" not in actual.advice
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("test", ["TRUE", "TLCModelValue(ToString(x % 3)) # 1"])
 def test_a_slow_audit_covers_the_same_states(test: str, write, monkeypatch) -> None:
     """It gets memos, unless these would save calls of the reference evaluator."""

@@ -191,6 +191,7 @@ def test_random_configurations_and_specs(chunk: int, tmp_path: Path) -> None:
     assert compared
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("threads", [1, 5])
 @pytest.mark.parametrize("is_sorted", [False, True])
 def test_the_counts_after_an_error(
@@ -263,6 +264,7 @@ def test_a_stopped_search_resumes(tmp_path: Path, cause: str, writes: int) -> No
     assert explore(MESSAGES, REDUCED, tmp_path) == expected
 
 
+@pytest.mark.slow
 def test_a_search_resumes_with_too_little_memory_for_its_initial_states(tmp_path: Path) -> None:
     module = module_text("VARIABLE x\nInit == x \\in 1..200000\nNext == x' = 0")
     check(tmp_path, module, save=tmp_path / "saved", max_depth=1)

@@ -178,6 +178,7 @@ def test_permuted_strings_stay_in_their_parts(early: str, late: str, tmp_path: P
     assert chosen and native.reduced and native.distinct_states == reference.distinct_states
 
 
+@pytest.mark.slow
 def test_a_domain_that_grows_late_is_left_to_general_code() -> None:
     exploration = compare(POST, CONFIG + "SYMMETRY Swaps", EAGER)
     assert exploration and len(exploration.machine.partitions.listed) == 2

@@ -92,6 +92,7 @@ def compare_random_specs(seeds: range, mistakes: float = 0) -> None:
         compare(module, config + "CHECK_DEADLOCK FALSE\n" * (seed % 4 > 0), draw_tuning(rng))
 
 
+@pytest.mark.slow
 def test_some_random_specs() -> None:
     compare_random_specs(range(5))
 
@@ -237,6 +238,7 @@ View == <<sent, round>>
 """
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize(
     "setting",
     ["SYMMETRY Swaps", "SYMMETRY Swaps VIEW View", pytest.param("", marks=pytest.mark.slow)],

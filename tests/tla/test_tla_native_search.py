@@ -103,6 +103,7 @@ def folder_at(path: Path, resumes: bool = False) -> SearchFolder:
     return SearchFolder(path, resumes, {}, {}, "test")
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.usefixtures("early_threads")
 @pytest.mark.parametrize("more", ["", "SYMMETRY Swaps", "INVARIANT Small", "CONSTRAINT Small"])
 def test_threads_share_the_heap(run: Run, more: str) -> None:
@@ -132,6 +133,7 @@ def test_the_counts_end_at_the_first_error(run: Run, fault: int, wrong: int) -> 
         assert outcome.generated == 3000 + sum(outcome.fired) == len(expected.states)
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.usefixtures("early_threads")
 @pytest.mark.parametrize("threads", [1, 2])
 @pytest.mark.parametrize("more", ["INVARIANT Small", "SYMMETRY Swaps"])

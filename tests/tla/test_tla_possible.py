@@ -31,7 +31,7 @@ def write_model(folder, goal, *sections):
     return folder / "Jars.tla"
 
 
-@pytest.mark.mostly_slow(every=5)
+@pytest.mark.mostly_slow(every=10)
 @pytest.mark.parametrize("goal", GOALS)
 def test_both_engines_agree(goal, tmp_path):
     rng = Random(goal)

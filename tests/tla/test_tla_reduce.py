@@ -263,7 +263,7 @@ def test_operators_without_a_choice_keep_the_sets(test, tmp_path):
     assert {"Ring", "Idle"} <= {entry.subject for entry in result.not_checked}
 
 
-@pytest.mark.mostly_slow(every=5)
+@pytest.mark.mostly_slow(every=10)
 @pytest.mark.parametrize("test", SPECIAL + ORDERED + UNATTRIBUTED)
 def test_each_asymmetry_is_found_and_located(test, tmp_path):
     result = compare(write_model(tmp_path, test))

@@ -212,6 +212,7 @@ def test_too_many_states_are_drawn(
     assert (result.engine, result.property, result.warnings) == ("native", "Small", [warning])
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("draws_values", [False, True])
 def test_sampling_can_give_every_step_and_no_other(draws_values: bool) -> None:
     compared = 0

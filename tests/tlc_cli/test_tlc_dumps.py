@@ -140,6 +140,7 @@ def test_a_depth_first_search_is_dumped_in_its_order():
     assert re.search(r"^\d+ -> ", Path("graph.dot").read_text(), re.M)[0] == "2 -> "
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("failure", ["INVARIANT Few", "PROPERTY Ends"])
 def test_trace_files_have_the_printed_trace(failure):
     configure(failure)

@@ -136,7 +136,7 @@ def verdict_in_process(
     return watcher.verdict
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("mode", ["live", "late"])
 def test_spans_in_process(model: spectrace.Model, mode: str, seed: int) -> None:

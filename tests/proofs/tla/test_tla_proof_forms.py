@@ -66,6 +66,7 @@ def test_the_middle_state_of_a_composition_is_not_confused_with_the_first(prove)
         prove(rf"{module} Next == A \cdot (A \cdot A) Safe == x # 3")
 
 
+@pytest.mark.slow
 def test_a_domain_with_a_gap_needs_no_lemma(prove):
     module = r"""CONSTANT N ASSUME N > 0 VARIABLE pc
         Init == pc = [p \in 1..N \cup {N + 5} |-> "a"]
@@ -75,6 +76,7 @@ def test_a_domain_with_a_gap_needs_no_lemma(prove):
     assert prove(module, "CONSTANT N = 2").verdict == "holds"
 
 
+@pytest.mark.slow
 def test_an_infinite_set_may_have_no_initial_value(prove):
     module = r"VARIABLE x Init == x \in Nat /\ x < 0 Next == x' = x Safe == x = 5"
     assert prove(module).verdict == "unknown"

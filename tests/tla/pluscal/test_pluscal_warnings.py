@@ -63,6 +63,7 @@ def test_every_command_shows_it(tmp_path: Path) -> None:
     assert warning in str(spectrace.tlc(["-nowarning", str(path)]))
 
 
+@pytest.mark.slow
 def test_no_parameter_is_lost_without_a_warning(tmp_path: Path) -> None:
     """Each procedure of a random program asserts that a call has not changed its parameter."""
     random = Random(0)
