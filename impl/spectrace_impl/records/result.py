@@ -156,7 +156,7 @@ class RecordAnswer(Validated):
             details.append(f"{requests} of clients, {answers}{served}")
         steps = format_count(recorded.steps, "step")
         details.append(f"a record of `spectrace run`; {steps}, {format_seconds(self.seconds)}")
-        details += wrap(self.instance.describe(), MAX_WIDTH - 2)
+        details += wrap(self.instance.describe(), MAX_WIDTH - 2) if self.instance else []
         details += [self.audit.describe()] if self.audit else []
         spec = recorded.instance.model.name
         files = ", ".join(self.traces)

@@ -436,7 +436,7 @@ class NativeSearch:
         states = 64 * words**2  # adding messages to a list takes quadratic time
         limits = self.options.limits
         limits = replace(limits, max_states=min(states, limits.max_states or states))
-        options = replace(self.options, limits=limits, single_steps=True, disk=False, audit=False)
+        options = replace(self.options, limits=limits, single_steps=True, disk=False, audit=None)
         conclusion, _ = _search_once(instance, options, overflowed.end)
         if conclusion.result.stopped_by == StopCause.INTERRUPT:
             raise KeyboardInterrupt

@@ -449,7 +449,7 @@ class _Overflows:
         for check in reversed(checks):
             operands = _find_operands(check.cond)
             causes = [self._oversized(name) for name in values if values[name].name in operands]
-            has_cause: ir.Expr = reduce(either, map(is_nonempty, causes), FALSE)
+            has_cause = reduce(either, map(is_nonempty, causes)) if causes else FALSE
             is_excused = ir.If(types.BOOL, check.cond, is_excused, has_cause)
         return either(is_excused, condition) if checks else condition
 
