@@ -287,3 +287,10 @@ def test_random_specs_agree_with_the_search(chunk):
             with suppress(spectrace.SpecErrors, spectrace.BindError, NotEncodable, TooLarge):
                 decided += compare_with_search(text, 1 + seed % 3)
     assert decided >= 3
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("jobs", [1, 2])
+@pytest.mark.parametrize("name", ["raft", "multi_paxos"])
+def test_fixed_sizes_do_not_spoil_a_proof_for_any_size(name, jobs):
+    assert spectrace.prove(name, jobs=jobs).verdict == "holds"

@@ -212,6 +212,8 @@ class Assume(Node):
     text: str
     default_of: str = ""
     """The parameter, if the prover has added this to keep it at its default."""
+    fixes_size: bool = False
+    """Whether the prover has added this to prove one instance."""
 
 
 @dataclass(frozen=True)

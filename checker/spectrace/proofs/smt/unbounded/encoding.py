@@ -31,6 +31,7 @@ from typing import Any
 import z3
 
 from spectrace.core.interface.spec import (
+    Assume,
     InstanceDecl,
     Model,
     Property,
@@ -289,7 +290,10 @@ class Encoding:
         """
         ranges = (self.theory.at_most(low, high) for low, high in ordered_pairs(self.model))
         yield from (inequality.pos for inequality in ranges if not is_true(inequality))
-        for assumption in self.model.assumes:
+        yield from self.encode_assumptions(self.model.assumes)
+
+    def encode_assumptions(self, assumptions: Iterable[Assume]) -> Iterator[Any]:
+        for assumption in assumptions:
             with suppress(NotEncodable):
                 yield implies(
                     self.here.defined(assumption.expr, {}), self.here.formula(assumption.expr, {})

@@ -162,7 +162,9 @@ class Unbounded(Encoding):
     def _matcher(self) -> CaseMatcher:
         axioms = self.background([formula.pos for formula in self.good.values()])
         failing = [path for paths in self.paths for path in paths.failing]
-        return CaseMatcher(self.theory, self.net, axioms, self.good, failing)
+        sizes = list(self.encode_assumptions(x for x in self.model.assumes if x.fixes_size))
+        axioms = [axiom for axiom in axioms if not any(map(axiom.eq, sizes))]
+        return CaseMatcher(self.theory, self.net, axioms, self.good, failing, sizes)
 
     def _match(
         self,

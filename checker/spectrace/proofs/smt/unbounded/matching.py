@@ -14,6 +14,7 @@ so these are translated only once.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from itertools import product
 from typing import Any
 
 import z3
@@ -39,7 +40,11 @@ from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
 
 class CaseMatcher:
-    """Proves the cases of one encoding, and remembers how."""
+    """Proves the cases of one encoding, and remembers how.
+
+    sizes: the equations that fix the sizes of one instance. The solver rewrites terms with them,
+        which then match other triggers. So a case is first tried without them, as for any size.
+    """
 
     def __init__(
         self,
@@ -48,7 +53,9 @@ class CaseMatcher:
         axioms: list[Any],
         hypotheses: Mapping[str, Formula],
         failing: list[ActionPath],
+        sizes: list[Any],
     ) -> None:
+        self._sizes = sizes
         self.theory = theory
         self._hypotheses = set(hypotheses.values())
         positive = {name: formula.pos for name, formula in hypotheses.items()}
@@ -56,7 +63,7 @@ class CaseMatcher:
         # The ids of the guards which say that there was no evaluation error so far.
         errors = [path.guards[-1].pos for path in failing if path.guards]
         self._checks = {error.arg(0).get_id() for error in errors if z3.is_not(error)}
-        self._proofs: dict[tuple[int, ...], tuple[list[Formula], Attempt]] = {}
+        self._proofs: dict[tuple[int, ...], tuple[list[Formula], list[Any]]] = {}
 
     def proves(
         self,
@@ -72,18 +79,19 @@ class CaseMatcher:
         if _key(case) in self._proofs:
             return True
         own = self._own_formulas(case)
-        for attempt in attempts:
+        variants = [own, [*own, *self._sizes]] if self._sizes else [own]
+        for formulas, attempt in product(variants, attempts):
             timeout = cap_timeout(end, seconds)
-            solver = _solver(self._clauses.problem(own, attempt), attempt.effort)
-            if check(solver, timeout, end=end) == z3.unsat:
-                self._proofs[_key(case)] = case, attempt  # the case keeps the ids in use
+            problem = self._clauses.problem(formulas, attempt)
+            if check(_solver(problem, attempt.effort), timeout, end=end) == z3.unsat:
+                self._proofs[_key(case)] = case, problem  # the case keeps the ids in use
                 return True
         return False
 
     def proof_of(self, case: list[Formula]) -> list[Any]:
         """The unsatisfiable formulas of a case that is proved."""
-        _, attempt = self._proofs[_key(case)]
-        return self.problem(case, attempt)
+        _, problem = self._proofs[_key(case)]
+        return [formula for formula in problem if not z3.is_true(formula)]
 
     def problem(self, case: list[Formula], attempt: Attempt) -> list[Any]:
         """The formulas of an attempt."""

@@ -57,7 +57,7 @@ def assume_sizes(instance: Instance, names: Iterable[str]) -> Instance:
     for name in names:
         size = ir.Size(types.INT, name) if name in model.sorts else ir.Param(types.INT, name)
         expr = ir.Apply(types.BOOL, "eq", (size, ir.Const(types.INT, instance.sizes[name])))
-        assumes.append(Assume(expr, f"{name} == {instance.sizes[name]}"))
+        assumes.append(Assume(expr, f"{name} == {instance.sizes[name]}", fixes_size=True))
     return replace(instance, model=replace(model, assumes=tuple(assumes)))
 
 
