@@ -23,6 +23,7 @@ from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import shipped_specs
 from spectrace.core.engines.python.compiled import CompiledInstance
 from spectrace.core.engines.results import Limits
+from spectrace.core.sizing.widening import with_unlimited_capacities
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.semantics.interpreter import (
     ActionOutcome,
@@ -496,3 +497,16 @@ action Set(c: bool, y: 0..3)
     instance = bind(load_model(Source("operands", text)))
     outcomes = successors(instance, instance.actions[0], {"b": False, "x": 0, "s": ()})
     assert agree(instance, [outcome.state for outcome in outcomes]) == 64
+
+
+def test_conditions_are_nested_more_deeply_than_python_allows() -> None:
+    text = """protocol deep
+var n: 0..60 = 0
+def steps(k: 0..60): int = 0 if k == 0 else 1 if 100 // (k - 55) == -2 else 1 + steps(k - 1)
+action Jump
+    n := steps(n)
+invariant Few: forall i: 0..1. steps(n - i) < 20
+"""
+    instance = with_unlimited_capacities(bind(load_model(Source("deep", text))))
+    assert "yes_" in CompiledInstance(instance).module.source
+    assert agree(instance, [{"n": n} for n in range(61)])

@@ -48,6 +48,7 @@ LOW_THRESHOLDS = {
     "spec.instantiate.binder.MAX_SHARED_HEIGHT": 2,
     "spec.instantiate.network.MASK_LIMIT": 16,
     "spec.instantiate.network.MAX_UNSIZED_SET": 2,
+    "engines.python.lines.MAX_NESTING": 0,
 }
 # The reasons for which a well-typed spec may be refused. Such a spec does not count as compared.
 REFUSALS = [

@@ -142,8 +142,9 @@ class ExpressionWriter(FunctionWriter):
         else_lines, orelse = self.capture(lambda: self.expr(e.orelse))
         if then_lines or else_lines:
             result = self.name("r")
-            self.add_block(f"if {cond}:", [*then_lines, f"{result} = {then}"])
-            self.add_block("else:", [*else_lines, f"{result} = {orelse}"])
+            then_lines.append(f"{result} = {then}")
+            else_lines.append(f"{result} = {orelse}")
+            self.add_branches(cond, then_lines, else_lines)
             return result
         if orelse == "False":
             return f"({cond} and {then})"

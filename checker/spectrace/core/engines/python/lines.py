@@ -20,6 +20,7 @@ from spectrace.core.engines.python.module import INDENT, GeneratedModule
 NAME = re.compile(r"[A-Za-z_]\w*")
 
 T = TypeVar("T")
+MAX_NESTING = 30  # of conditional expressions; Python refuses 100 levels of indentation
 
 
 def indent(lines: Iterable[str]) -> list[str]:
@@ -51,6 +52,7 @@ class FunctionWriter:
         # locals from before some code from its own.
         self.locals: dict[str, int] = {}
         self.log_queries: dict[str, str] = {}  # the names for the results of calls of LOG, by call
+        self._flag_lines: set[str] = set()  # those that clear or test a flag of `add_branches`
 
     def name(self, base: str) -> str:
         """Returns a new local name. `base` may be a unique name of the IR, such as "v#3"."""
@@ -110,6 +112,39 @@ class FunctionWriter:
         """Adds a compound statement."""
         self.out.append(head)
         self.out += indent(lines or ["pass"])
+
+    def add_branches(self, condition: str, then: list[str], orelse: list[str]) -> None:
+        """Adds a conditional statement.
+
+        An unfolded recursion can nest these too deeply. Then each branch gets a flag, which is true
+        only if all conditions around it are. So its block can follow theirs, at the same level:
+
+            if outer:
+                inner = x > 0
+            if inner:
+                ...
+        """
+        if not any(line.startswith(INDENT * MAX_NESTING) for line in (*then, *orelse)):
+            self.add_block(f"if {condition}:", then)
+            self.add_block("else:", orelse)
+            return
+        yes, no = self.name("yes"), self.name("no")
+        clear = f"{yes} = {no} = False"
+        self._flag_lines |= {clear, f"if {yes}:", f"if {no}:"}
+        self.out += [clear, f"{yes} = {condition}", f"{no} = not {yes}"]
+        self._add_flagged(yes, then)
+        self._add_flagged(no, orelse)
+
+    def _add_flagged(self, flag: str, lines: list[str]) -> None:
+        """Adds lines that run only if a flag is true. Those with a flag of their own stay as is."""
+        is_inside = False
+        for line in lines:
+            if line in self._flag_lines:
+                is_inside = False
+            elif not is_inside and not line.startswith(INDENT):
+                self.out.append(f"if {flag}:")
+                is_inside = True
+            self.out.append(INDENT + line if is_inside else line)
 
     def add_check(self, condition: str, raise_call: str) -> None:
         """Adds a call that raises EvaluationError, to run unless the condition holds."""
