@@ -10,7 +10,7 @@ from oracle.control import find_next
 from oracle.datatypes import fit, make_record
 from oracle.expressions import Environment, State, evaluate_global
 from oracle.model import Actor, Spec, Variable
-from oracle.syntax import Node
+from oracle.syntax import Node, walk
 from oracle.values import ANY, Fault, Invalid, Map, Unspecified, ensure, list_elements, replace_part
 
 MAX_PERMUTED = 4  # a longer loop runs only forwards and backwards
@@ -37,6 +37,8 @@ def run(block: list[Node], env: Environment, outcome: Outcome) -> list[Outcome]:
     statement, *rest = block
     env = env.at(outcome.state)
     if outcome.overflowed and not outcome.goes_on and _uses_bounded(statement, env, outcome):
+        if any(node[0] == "for" and node[2][:2] == ("set", []) for node in walk(statement)):
+            raise Unspecified("the use that stops the step may be dead code")
         return [outcome._replace(state=None)]
     try:
         match statement:
