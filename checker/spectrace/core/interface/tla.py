@@ -89,12 +89,12 @@ if TYPE_CHECKING:
         ModelValue,
         State,
         Value,
-        allowing_wide_integers,
         boolean,
         find_layers,
         is_record,
         make_function,
         make_layered,
+        with_wide_integers,
     )
 else:
     __getattr__ = import_on_use(__name__, __file__)

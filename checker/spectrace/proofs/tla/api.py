@@ -67,8 +67,8 @@ from spectrace.core.interface.tla import (
     Model,
     Term,
     TlaReport,
-    allowing_wide_integers,
     silence,
+    with_wide_integers,
 )
 from spectrace.proofs.account import TOO_LARGE, describe_deadlock, describe_ignored, list_audit_gaps
 from spectrace.proofs.any_size import UnboundedAttempt
@@ -144,7 +144,7 @@ class Request:
     """For a bounded check: are `Nat` and `Int` taken as large ranges in a choice?"""
 
 
-@allowing_wide_integers()
+@with_wide_integers
 def open_request(tla: TlaOptions, invariants: Sequence[str], options: ProveArguments) -> Request:
     """Loads the module, its configuration and its stored lemmas.
 
@@ -783,7 +783,7 @@ def _may_overflow(result: TlaProof) -> bool:
     return not proof.interrupted and bool(kinds & {FAULT, START} or proof.unencoded)
 
 
-@allowing_wide_integers()
+@with_wide_integers
 def prove_module(request: Request, prover: Prover, budget: Budget | None) -> TlaProof:
     """Proves the module, or checks it up to a bound, in the steps described above.
 
@@ -820,7 +820,7 @@ def prove_module(request: Request, prover: Prover, budget: Budget | None) -> Tla
     return result
 
 
-@allowing_wide_integers()
+@with_wide_integers
 def export_module(
     request: Request, prover: Prover, seconds: float, warnings: list[str]
 ) -> dict[str, str]:

@@ -45,7 +45,7 @@ from spectrace.core.interface.reports import (
     to_lines,
 )
 from spectrace.core.interface.search import Result, Trace, Verdict
-from spectrace.core.interface.tla import ShownBehaviour, TlaReport, allowing_wide_integers
+from spectrace.core.interface.tla import ShownBehaviour, TlaReport, with_wide_integers
 from spectrace.proofs import report as typed_report
 from spectrace.proofs.lemmas.find import VIOLATED, FoundLemmas
 from spectrace.proofs.lemmas.report import NOT_PROVED
@@ -265,7 +265,7 @@ class TlaProof(CommandResult):
     def verbose(self) -> list[str]:
         return to_lines(self._format(verbose=True))
 
-    @allowing_wide_integers()
+    @with_wide_integers
     def _format(self, verbose: bool) -> text.Lines:
         claim = self._format_claim()
         # A caveat says, for example, that the verdict is for a stale translation of PlusCal.
@@ -337,7 +337,7 @@ class TlaProof(CommandResult):
     def pictured(self) -> bool:
         return self.trace is not None
 
-    @allowing_wide_integers()
+    @with_wide_integers
     def draw(self, form: str = "html") -> str:
         from spectrace.core.interface.diagrams import render_diagram
 
@@ -347,7 +347,7 @@ class TlaProof(CommandResult):
         diagram.begin = CTI_HEADING if self.cti else diagram.begin
         return render_diagram(diagram, form)
 
-    @allowing_wide_integers()
+    @with_wide_integers
     def data(self) -> dict[str, Any]:
         options = self.translated.options
         module = self.configured.data()

@@ -16,11 +16,11 @@ Values do not know their order, which depends on the model: see `order.py`.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Callable, Iterable, Mapping
 from contextvars import ContextVar
+from functools import wraps
 from itertools import islice
-from typing import Any, ClassVar, Final, TypeAlias
+from typing import Any, ClassVar, Final, ParamSpec, TypeAlias, TypeVar
 
 from spectrace.core.base import MIN_LAYERED_KEYS, hash_items
 from spectrace.core.tla.semantics.errors import NotComputable, SetTooLarge
@@ -109,14 +109,25 @@ class Function(dict[Value, Value]):
         return Function, (dict(self),)  # hashes differ between processes
 
 
-@contextmanager
-def allowing_wide_integers() -> Iterator[None]:
-    """Lets this thread read and compute numbers beyond those of TLC, as a solver does."""
-    token = INTEGER_BITS.set(WIDE_BITS)
-    try:
-        yield
-    finally:
-        INTEGER_BITS.reset(token)
+Parameters = ParamSpec("Parameters")
+T = TypeVar("T")
+
+
+def with_wide_integers(function: Callable[Parameters, T]) -> Callable[Parameters, T]:
+    """Lets a function read and compute numbers beyond those of TLC, as a solver does.
+
+    A decorator from `contextlib` would keep time limits from ending it (base/deadline.py).
+    """
+
+    @wraps(function)
+    def call(*args: Parameters.args, **kwargs: Parameters.kwargs) -> T:
+        token = INTEGER_BITS.set(WIDE_BITS)
+        try:
+            return function(*args, **kwargs)
+        finally:
+            INTEGER_BITS.reset(token)
+
+    return call
 
 
 def fits_integer(number: int) -> bool:
