@@ -169,7 +169,9 @@ class ComposedCase:
 
     def _verify_invalid(self, text: Rendered) -> None:
         actual = self.workspace.check(text, self._write(text), engine="python")
-        if actual.verdict not in ("refused", "spec_fault"):
+        # If one variable has no initial value, the errors in those of others may not be reached.
+        has_no_start = actual.verdict == "unknown" and not actual.result.distinct_states
+        if actual.verdict not in ("refused", "spec_fault") and not has_no_start:
             raise Finding("an invalid spec is accepted", actual.message)
 
     def _compare(self, comparison: str) -> bool:
