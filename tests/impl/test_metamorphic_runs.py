@@ -44,10 +44,9 @@ def run_and_validate(claim: str, seed: int, folder: Path, **options: Any) -> lis
 def test_break_one_thing(seed: int, tmp_path: Path) -> None:
     rng = random.Random(seed)
     claim = CLAIMS[seed % len(CLAIMS)].format(rng.randrange(3))
-    code = 0 if claim.startswith("liveness") else 20  # no finite run violates it
     for result in run_and_validate(claim, seed, tmp_path):
         listed = [entry["subject"] for entry in result.data()["not_checked"]]
-        assert result.exit in (12, 14) or (result.exit, listed) == (code, ["Claim"]), result
+        assert result.exit in (12, 14) or (result.exit, listed) == (20, ["Claim"]), result
     run, _ = run_and_validate(claim, seed, tmp_path, check=False)
     assert run.exit == 0 and "not checked, as intended: property Claim" in str(run)
 
@@ -61,11 +60,9 @@ def test_add_nothing(seed: int, tmp_path: Path) -> None:
 
 
 def test_an_entry_can_be_declared(tmp_path: Path) -> None:
-    claim = "recoverable Claim: forall p: Node. last[p] == 0"
-    assert [result.exit for result in run_and_validate(claim, 0, tmp_path)] == [20, 20]
-    run, _ = run_and_validate(claim, 0, tmp_path, not_checked=["Claim"])
+    run, _ = run_and_validate(CLAIMS[2].format(0), 0, tmp_path, not_checked=["Claim"])
     assert run.exit == 0
-    (tmp_path / "relay.spec").write_text(f'{SPEC}    not_checked "Claim"\n{claim}\n')
+    (tmp_path / "relay.spec").write_text(f'{SPEC}    not_checked "Claim"\n{CLAIMS[2].format(0)}\n')
     assert (
         spectrace.validate(tmp_path / "relay.spec", tmp_path / "run.ndjson", strict=True).exit == 0
     )

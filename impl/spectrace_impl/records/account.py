@@ -14,7 +14,6 @@ from dataclasses import replace
 from spectrace.core.interface.machine import NEEDS_CHECK
 from spectrace.core.interface.reports import Account, NotChecked, Unchecked, mark_intended
 from spectrace.core.interface.spec import Instance, InstanceDecl
-from spectrace.logs.spec.instance import list_liveness
 from spectrace_impl.records.follower import Follower
 
 USE_CHECK = "leave it to `spectrace check`, and declare it as `not_checked` in the instance"
@@ -39,9 +38,7 @@ def list_unchecked_properties(
     # `supply` enters properties with a reason, and `account.use` subtracts them.
     def supply(names: Iterable[str], why: str, how: str = USE_CHECK) -> None:
         for name in filter(places.__contains__, names):
-            is_intended = name in list_liveness(model)  # no finite run can violate it
-            entry = NotChecked(Unchecked.PROPERTY, name, why, how, places[name], is_intended)
-            account.supply(entry)
+            account.supply(NotChecked(Unchecked.PROPERTY, name, why, how, places[name]))
 
     if follower and len(follower.started) < follower.processes:
         supply(safety, "not every process has started", "run all, and give all their records")
