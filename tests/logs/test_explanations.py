@@ -203,13 +203,6 @@ def test_a_rule_for_lines_without_a_field_loses_none_to_a_rule_for_its_value():
     assert list_open(validate("loans.spec", LINES[:1], rules)) == []
 
 
-@pytest.mark.parametrize(("step", "listed"), [("Return", 0), ("Wait", 1)])
-def test_a_step_need_not_log_a_variable_that_it_leaves_alone(step, listed):
-    rules = LEND.replace("}]", f'}}, {{ do = "{step}" }}]') + 'after.late = "late"'
-    result = validate("Loans.tla", [LINES[0] | {"late": 0}, {"book": "emma"}], rules)
-    assert sum(title.startswith("comparison") for title in list_open(result)) == listed
-
-
 def test_a_rule_behind_a_wider_one_needs_a_declaration():
     rules = LEND.replace("}]", '}, { when = "days > 0", do = "Return" }]')
     assert list_open(validate("loans.spec", LINES[:1], rules)) == ["rule Return"]

@@ -303,6 +303,6 @@ def test_a_compared_field_that_no_line_of_one_rule_has_is_listed(table):
     rule = """[[event]]\nwhen = "ev == '{0}'"\ndo = "{0}"\n"""
     compared = f'[{table}]\nuses = "n"\n'
     binding = rule.format("On") + compared + rule.format("Off") + compared * (table != "after")
-    off = {"ev": "Off", "n": 1}
-    assert "comparison uses = n of On" in list_open(validate([{"ev": "On"}, off], binding))
-    assert "comparison" not in str(list_open(validate([{"ev": "On", "n": 1}, off], binding)))
+    on = {"ev": "On", "n": 1}
+    assert "comparison uses = n of Off" in list_open(validate([on, {"ev": "Off"}], binding))
+    assert "comparison" not in str(list_open(validate([on, {"ev": "Off", "n": 1}], binding)))

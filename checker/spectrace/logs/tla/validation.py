@@ -30,7 +30,6 @@ from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.loading import OpenModel, TlaOptions
 from spectrace.core.interface.machine import (
     Coverage,
-    Expression,
     ModelError,
     State,
     TooManyOpenValues,
@@ -49,7 +48,7 @@ from spectrace.core.interface.tla import (
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log
-from spectrace.logs.tla.footprints import CHANGES, TlaAnalysis
+from spectrace.logs.tla.footprints import TlaAnalysis
 from spectrace.logs.tla.layering import flatten_state, layer_states
 from spectrace.logs.tla.readings import ENTRY, WHOLE
 from spectrace.logs.tla.reference import TlaReference
@@ -58,7 +57,7 @@ from spectrace.logs.tla.scope import describe_configuration, list_liveness
 from spectrace.logs.tla.search import Expected, TlaReasons, TlaSearch
 from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.explanation import Explanation
-from spectrace.logs.validation.rules import DecodedEvent, EventRule, calls_in
+from spectrace.logs.validation.rules import DecodedEvent
 from spectrace.logs.validation.sizes import UsedInstance, find_sizes
 from spectrace.logs.validation.validate import LogResult, StopPoint, Validation
 
@@ -304,12 +303,6 @@ class TlaValidation(Validation):
             steps = explanation.steps
             explanation.steps = [replace(x, state=flatten_state(x.require_state())) for x in steps]
         return explanation
-
-    def may_change(self, rule: EventRule, expression: Expression) -> bool:
-        routes = [x for call in calls_in(rule.plans) for x in self._analysis.of_action(call.action)]
-        changed = {use.variable for uses, _ in routes for use in uses if use.mode in CHANGES}
-        read, _ = self._analysis.of_expression(expression.origin.term)
-        return any(use.variable in changed for use in read)
 
     def read_start(self, document: dict[str, Any]) -> State:
         presenter = self.presenter

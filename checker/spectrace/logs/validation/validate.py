@@ -246,9 +246,9 @@ class Validation(ABC):
         """What a report must say about the model that was used."""
         return []
 
-    @abstractmethod
     def may_change(self, rule: EventRule, expression: Expression) -> bool:
         """May the steps of a rule change the value of an expression?"""
+        return True
 
     def list_notes(self) -> list[str]:
         """What the user may have meant instead of the instance."""
