@@ -151,8 +151,9 @@ def describe_agreement(models: Rows) -> Iterator[str]:
     long = select_long(models)
     agreed = [row for row in models.values() if compute_ratio(row)]
     generated = sum(row["spectrace"]["generated"] == row["tlc"]["generated"] for row in agreed)
-    yield f"The verdict and the distinct states are equal in {len(agreed)} of {len(models)} models,"
-    yield f"and the generated states in {generated}."
+    finished = sum(has_passed(row["tlc"]) for row in models.values())
+    yield f"TLC finished {finished} of {len(models)} models. The verdict and the distinct states"
+    yield f"are equal in {len(agreed)} of these, and the generated states in {generated}."
     if failed := [name for name, row in long.items() if not compute_ratio(row)]:
         yield f"spectrace does not reach TLC's answer on {format_names(failed)}, which counts as 0."
     if others := [name for name in models if name not in long]:
