@@ -383,3 +383,17 @@ def test_fields_named_like_python_keywords() -> None:
         FieldCompiler().field("in")(line) == 5
         and FieldCompiler({"in": "async"}).field("try")(line) == 1
     )
+
+
+def test_shortcuts_agree_with_the_generated_code() -> None:
+    rng = random.Random(1)
+    reader = FieldCompiler({"alias": "a"})
+    forms = ["{0}", "{0} == {1}", "has({0})", "get({0}, {1})"]
+    constants = ["None", "null", "True", "false", "'x'", "'7'", "7", "[]"]
+    values = [None, True, 0, 7, "7", "x", [], [7], {"b": None}]
+    lines = [{}, *({"a": value} for value in values)]
+    for _ in range(300):
+        field = rng.choice(["a", "alias", "a.b", "a[0]"])
+        text = rng.choice(forms).format(field, rng.choice(constants))
+        short, general = reader.read(text), reader.read(f"({text}) if true else 0")
+        assert repr([*map(short, lines)]) == repr([*map(general, lines)]), text
