@@ -24,6 +24,10 @@ class ForeignValue(UsageError):
     """
 
 
+class OutOfRange(ForeignValue):
+    """A readable value that exceeds a range or a capacity of its type."""
+
+
 class FieldDecoder(ABC):
     """Reads the fields of events, and tells a wrong binding from a wrong value."""
 
@@ -39,6 +43,13 @@ class FieldDecoder(ABC):
     @abstractmethod
     def read(self, t: Any, given: Any) -> Value:
         """Converts a logged value to the type `t`. Raises UnreadableValue."""
+
+    def check_range(self, event: Any, t: Any, value: Value, text: str) -> Value:
+        """Returns a value that the spec is to compute with. Raises OutOfRange.
+
+        Generated code relies on types. A value that is only compared needs no such check.
+        """
+        return value
 
     def _name_type(self, t: Any) -> str | None:
         return None

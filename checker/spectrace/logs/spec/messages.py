@@ -41,7 +41,7 @@ from spectrace.core.interface.spec import Instance, MessageType, Rec, Value, typ
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
-from spectrace.logs.events.values import FieldReader
+from spectrace.logs.events.values import FieldReader, OutOfRange
 from spectrace.logs.spec.in_flight import MessagesById
 from spectrace.logs.spec.values import Decoder
 
@@ -282,10 +282,26 @@ class MessageReader:
         patterns, sender = origin
         if not patterns:
             return None
+        if self.binding.receive.open:
+            patterns = self._select_in_range(e, patterns)
         message_id = key_of(self.id(e.data)) if self.id else MISSING
         if message_id is MISSING and self.id:
             self._warn(e, self.id(e.data), str(self.binding.receive.id), "an id")
         return ReceivedLine(patterns, message_id, self.binding.receive.open, sender)
+
+    def _select_in_range(self, e: LogEvent, patterns: list[MessagePattern]) -> list[MessagePattern]:
+        """The patterns that a message from outside can have. Raises OutOfRange if there is none."""
+        selected = []
+        for pattern in patterns:
+            try:
+                for position, value in pattern.known.items():
+                    name, t = pattern.message.full.fields[position]
+                    self.decoder.check_range(e, t, value, f"{name} of {pattern.message.name}")
+                selected.append(pattern)
+            except OutOfRange:
+                if not selected and pattern is patterns[-1]:
+                    raise
+        return selected
 
     def _read_origin(self, e: LogEvent, raw_sender: Any) -> tuple[list[MessagePattern], Identities]:
         """Returns the patterns of a received message, and the identities of its logged sender.

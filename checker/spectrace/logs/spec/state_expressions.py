@@ -16,7 +16,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from functools import partial
 from typing import Any
 
 from spectrace.core.interface.errors import suggest_name
@@ -35,9 +34,8 @@ from spectrace.core.interface.spec import (
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.compiled.valuations import Valuations
 from spectrace.logs.events.binding import Binding
-from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import FieldCompiler
-from spectrace.logs.events.values import FieldReader, ForeignValue
+from spectrace.logs.events.values import FieldReader
 from spectrace.logs.spec.values import Decoder
 from spectrace.logs.validation.state_expressions import (
     BoundName,
@@ -84,22 +82,11 @@ class SpecExpressionReader(StateExpressionReader):
         return named[text]
 
     def _make_reader(self, name: BoundName) -> FieldReader:
-        """Returns the converter for a name's field, which checks the range of numbers and
-        records."""
+        """Returns the converter for a name's field, which checks ranges and capacities."""
         read = super()._make_reader(name)
-        t = name.type
-        if not isinstance(t.elem if isinstance(t, types.Option) else t, types.Int | types.Record):
+        if isinstance(name.type, types.Sort | types.Enum | types.Bool):
             return read
-
-        def read_in_range(e: LogEvent, raw: Any) -> Value:
-            value = read(e, raw)
-            if not types.is_member(value, t):
-                raise ForeignValue(
-                    f"{e.place}: `{name.text}`: {value} is not of type {types.show(t)}"
-                )
-            return value
-
-        return read_in_range
+        return lambda e, raw: self.decoder.check_range(e, name.type, read(e, raw), name.text)
 
     def applies(self, name: str, parameter: types.Type) -> bool:
         """Does [names] give the value for a step's parameter of this name and type?"""
@@ -120,7 +107,13 @@ class SpecExpressionReader(StateExpressionReader):
         return e
 
     def setter(self, path: Expression, text: str) -> Setter:
-        return partial(put, self.machine.valuations, self.path(path.origin, text))
+        place = self.path(path.origin, text)
+
+        def assign(state: State, env: Env, value: Value) -> State:
+            path.evaluate(state, None, env)  # raises ModelError if there is no such place
+            return put(self.machine.valuations, place, state, env, value)
+
+        return assign
 
     def path(self, e: ir.Expr, text: str) -> StatePath:
         """Converts an expression such as `log[self].term` to a `StatePath`. Raises UsageError."""

@@ -32,7 +32,7 @@ from spectrace.core.interface.machine import (
 from spectrace.core.interface.reports import truncate
 from spectrace.core.interface.spec import Display, Id, Instance, Value, types
 from spectrace.logs.events.expressions import MISSING
-from spectrace.logs.events.values import FieldDecoder, FieldReader
+from spectrace.logs.events.values import FieldDecoder, FieldReader, OutOfRange
 from spectrace.logs.files.lines import json_text
 
 MAX_CACHED = 1000  # values for each field
@@ -159,6 +159,12 @@ class Decoder(PlainReader, FieldDecoder):
         if isinstance(t, types.Bool) and text in ("true", "false"):
             return text == "true"
         return super().of(t)(text)
+
+    def check_range(self, event: Any, t: types.Type, value: Value, text: str) -> Value:
+        if not types.is_member(value, t):
+            shown = truncate(self.display.value(value, t), 60)
+            raise OutOfRange(f"{event.place}: `{text}`: {shown} is not of type {types.show(t)}")
+        return value
 
     def _name_type(self, t: types.Type) -> str | None:
         return _type_name(t)

@@ -53,6 +53,7 @@ class ActionCall:
     repeats: bool = False
     where: Expression | None = None
     text: str = ""  # as the binding has it; one text may stand for several actions
+    is_indirect: bool = False  # it is `indexed` only through a name of [fields]
 
 
 @dataclass(frozen=True, eq=False)
@@ -154,7 +155,14 @@ class PlanParser:
             for part in _split(text, "|")
             for c in self._calls(part.strip(), args, used, near)
         ]
-        return PlanItem(tuple(calls), kind, count)
+        return PlanItem(tuple(map(self._mark_indirect, calls) if count else calls), kind, count)
+
+    def _mark_indirect(self, call: ActionCall) -> ActionCall:
+        """Makes `A{n}(v = item)` indexed if [fields] has `item = "items[i]"`."""
+        words = {word for _, _, text in call.args.values() for word in re.findall(r"\w+", text)}
+        if call.indexed or words.isdisjoint(self.reader.by_round):
+            return call
+        return replace(call, indexed=True, is_indirect=True)
 
     def _calls(self, text: str, args: Texts, used: set[str], near: Any) -> list[ActionCall]:
         """Parses one alternative, such as `A(v = x)`, to a call for each action that has this name.

@@ -43,6 +43,7 @@ from spectrace.core.interface.machine import Action, ModelError, TooManyOpenValu
 from spectrace.core.interface.reports import truncate
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.events.values import OutOfRange
 from spectrace.logs.validation.configs import Config, RejectionNote
 from spectrace.logs.validation.plans import ActionCall
 from spectrace.logs.validation.rules import EventRule, StateComparison, calls_in
@@ -153,7 +154,9 @@ class Reasons(ABC):
             case "foreign":
                 what = n.what.text.removeprefix(f"{self.event.place}: ")
                 hint = f" ({n.what.hint})" if n.what.hint else ""
-                yield f"{what}, though other lines have valid values{hint}"
+                if not isinstance(n.what, OutOfRange):
+                    what += ", though other lines have valid values"
+                yield what + hint
             case "late":
                 yield "it gives the initial state, but steps have been taken already"
                 if self.event.node is None:
@@ -188,7 +191,7 @@ class Reasons(ABC):
         case = f" for {assignment}" if assignment else ""
         if error:
             return f"{who}{p.name}{case}: {error.describe()}"
-        when = "initially" if before is None else "after it"
+        when = "initially" if before is None and not n.call else "after it"
         return f"{who}the {p.kind} {p.name} ({p.place}) is false {when}{case}"
 
     def name_steps(self, e: LogEvent, kind: EventRule) -> str:

@@ -443,8 +443,9 @@ class BindingRules:
                 self.require_names(e, setting.value.names, env)
                 sets.append((setting, None))
             else:
-                raw = setting.want(e.data)
-                sets.append((setting, self.read(e, setting.path.type, raw, setting.field)))
+                t = setting.path.type
+                value = self.read(e, t, setting.want(e.data), setting.field)
+                sets.append((setting, self.decoder.check_range(e, t, value, setting.field)))
         before = self._wanted_values(e, kind.before, env) if kind.before else []
         after = self._wanted_values(e, kind.after, env)
         return DecodedEvent(e, kind, env, before, after, received, sent, sets)
@@ -641,9 +642,10 @@ class BindingRules:
 def _in_round(data: Fields, call: ActionCall, i: int) -> Fields:
     """Returns a line's fields, with the number of the round as `i` if the call uses that.
 
-    If the call does not repeat and the line has a field `i` of its own, that field is meant.
+    A field `i` of the line itself is hidden only by an `i` in the arguments of a repeated call.
     """
-    return Round(data, i) if call.indexed and (call.repeats or "i" not in data) else data
+    hides_field = call.repeats and not call.is_indirect
+    return Round(data, i) if call.indexed and (hides_field or "i" not in data) else data
 
 
 def _read_in_round(get: Getter, call: ActionCall, i: int, data: Fields) -> Any:

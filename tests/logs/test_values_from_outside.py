@@ -1,0 +1,116 @@
+"""Values that a log brings into the spec: initial values, [names], and messages from outside.
+
+Generated code trusts the types of the spec, and checks only what a step changes. So these verdicts
+are compared with plain Python, without the audit.
+"""
+
+import json
+from pathlib import Path
+from random import Random
+
+import pytest
+
+import spectrace
+from spectrace.core.base.errors import UsageError
+
+SPEC = """protocol outside
+type T0 = 0..3
+{types}
+message Put(v: T2)
+var start: T2? = none
+var slots: seq[T0, 2] = [0, 0]
+action Add(n: T0)
+    require n != 3
+single process Client
+    action Ask
+        send Put({zero})
+single process Server
+    var busy: bool = false
+    on Put(v)
+        busy := true
+"""
+PLAIN = SPEC.format(types="type T2 = T0", zero=0)
+# The declaration of a type T around the type I, and its value around X, in the spec and in JSON.
+CONTAINERS = [
+    ("type T = I", "X", "X"),
+    ("type T = (I, bool)", "(X, true)", "[X, true]"),
+    ("type T = seq[I, 2]", "[X]", "[X]"),
+    ("type T = set[I, 2]", "{X}", "[X]"),
+    ("record T(item: I)", "T(X)", '{"item": X}'),
+]
+BINDINGS = {
+    "set": 'event = [{ set = { start = "v" } }]',
+    "names": 'names.v = "T2 = v"\nevent = [{ require = ["start != v"] }]',
+    "message": 'receive = { when = "true", open = true, message = "_" }',
+}
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def validate(spec, binding, values, **fields):
+    Path("s.spec").write_text(spec)
+    Path("b.toml").write_text(binding)
+    lines = [json.dumps({"type": "Put", "v": v, **fields}) + "\n" for v in values]
+    Path("log").write_text("".join(lines))
+    return spectrace.validate("s.spec", "log", "b.toml", audit=False)
+
+
+def draw_spec(rng):
+    """Returns a spec with a nested type, and the JSON of a value with X for its number."""
+    types, zero, logged = "", "0", "X"
+    for n in (1, 2):
+        declaration, in_spec, in_json = rng.choice(CONTAINERS)
+        types += declaration.replace("T", f"T{n}").replace("I", f"T{n - 1}") + "\n"
+        zero = in_spec.replace("T", f"T{n}").replace("X", zero)
+        logged = in_json.replace("X", logged)
+    return SPEC.format(types=types, zero=zero), logged
+
+
+@pytest.mark.mostly_slow(every=7)
+@pytest.mark.parametrize("way", BINDINGS)
+@pytest.mark.parametrize("seed", range(6))
+def test_a_value_must_be_of_its_type(seed, way):
+    rng = Random(seed)
+    spec, logged = draw_spec(rng)
+    numbers = [rng.randrange(4), rng.randrange(4), rng.choice([-1, 4])]
+    values = [json.loads(logged.replace("X", str(n))) for n in numbers]
+    result = validate(spec, BINDINGS[way], values)
+    assert result.place == "log:3" and "is not of type" in str(result)
+
+
+@pytest.mark.mostly_slow(every=6)
+@pytest.mark.parametrize("seed", range(6))
+def test_an_invariant_sees_a_message_from_outside(seed):
+    rng = Random(seed)
+    a, b = rng.choices(range(4), k=2)
+    values = rng.sample(range(4), 4)
+    spec = f"{PLAIN}invariant Apart: not (sent Put({a}) and sent Put({b}))\n"
+    result = validate(spec, BINDINGS["message"], values)
+    assert result.place == f"log:{max(values.index(a), values.index(b)) + 1}"
+    assert "Apart" in str(result)
+
+
+@pytest.mark.parametrize("index", [-1, 2])
+def test_an_initial_value_needs_its_place(index):
+    binding = 'names.k = "int = v"\nevent = [{ set = { "slots[k]" = "1" } }]'
+    with pytest.raises(UsageError, match=f"log:2: .*index {index}"):
+        validate(PLAIN, binding, [1, index])
+
+
+@pytest.mark.mostly_slow(every=6)
+@pytest.mark.parametrize("seed", range(6))
+def test_a_named_field_has_the_number_of_the_round(seed):
+    rng = Random(seed)
+    argument = rng.choice(["v[i]", "item", "v[at]", "same"])
+    binding = 'fields = { at = "i", item = "v[i]", same = "v[at]" }\n'
+    binding += f'event = [{{ do = "Add{{len(v)}}(n = {argument})" }}]'
+    values = [rng.sample(range(3), 3), rng.sample(range(4), 4)]
+    assert validate(PLAIN, binding, values).place == "log:2"
+
+
+def test_a_named_field_still_reads_the_lines_own_i():
+    binding = 'fields.own = "i"\nevent = [{ do = "Add{2}(n = own)" }]'
+    assert validate(PLAIN, binding, [0], i=3).verdict == "reject"
