@@ -337,3 +337,13 @@ def test_the_failed_update_behind_an_unexpected_element_is_named(
 def test_the_items_of_a_queue_are_shown_as_they_were_logged(check: Any) -> None:
     history = events(("enqueue", 1, 1), ("enqueue", "a", "a"), ("dequeue", None, "a"))
     assert check(history).witness.states == ['items = [1,"a"]']
+
+
+@pytest.mark.parametrize("isolation", [None, "serializable"])
+def test_a_rejection_says_that_it_writes_no_output(isolation: str | None, tmp_path: Path) -> None:
+    history, output = tmp_path / "h.json", tmp_path / "order.itf.json"
+    txn = {"process": 0, "f": "txn", "value": [["w", "x", 1], ["r", "x", 2]]}
+    history.write_text(json.dumps([{"type": kind, **txn} for kind in ("invoke", "ok")]))
+    result = spectrace.linearizable(history, isolation=isolation, output=output)
+    assert result.exit == 14 and not output.exists()
+    assert "was not written" in str(result) and str(output) in result.data()["warnings"][-1]

@@ -189,16 +189,18 @@ def linearizable(
         return _reconcile(result, second)
 
     result = _judge_absent_replies(judge, set(map(str, null_reply)))
-    if result.verdict == "accept":
+    if result.verdict == "accept" and budget:
         try:
-            result.audit = audit_history(result, budget, deadline) if budget else None
+            result.audit = audit_history(result, budget, deadline)
         except KeyboardInterrupt:
             result.verdict = "inconclusive"
             result.reason = INTERRUPTED
-            return result
+    if result.verdict == "accept":
         result.explanation = result.list_order() if explain else None
         if output is not None:
             spec_files.write(Path(output), json_text(_encode_order(result)) + "\n")
+    elif output is not None:
+        result.warnings.append(f"--output was not written, as only a pass has an order: {output}")
     return result
 
 
