@@ -177,6 +177,8 @@ class HistoryResult(AccountedResult):
         if self.verdict == "accept":
             doubts += caveats.list_doubts(history)
             doubts += caveats.list_unobserved([x.operations for x in self.all_parts.values()])
+            specs = [x for x in objects.values() if isinstance(x, SpecObject)]
+            doubts += caveats.list_unchosen_results({a for x in specs for a in x.without_result})
         self._settle(keys, self.initial, doubts)
         if self.verdict == "reject":
             self.warnings += caveats.list_hints(history.operations)

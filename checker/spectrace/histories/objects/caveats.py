@@ -113,6 +113,12 @@ def _observes(operation: ClientOperation) -> bool:
     return not transaction or any(step[0] not in ("w", "append") for step in transaction.steps)
 
 
+def list_unchosen_results(actions: set[str]) -> Iterator[NotChecked]:
+    for name in sorted(actions):
+        reason = f"a branch of {name} has no `choose result`, so any result fits there"
+        yield doubt(Unchecked.RESULT, name, reason)
+
+
 def list_doubts(history: History) -> Iterator[NotChecked]:
     """Yields entries for what an acceptance of this history does not show."""
     operations = history.operations

@@ -56,6 +56,7 @@ class SpecObject(CallReader):
         self.calls: list[Call] = []  # by class
         # known[class][state]: the states after the operation
         self.known: list[dict[int, tuple[int, ...]]] = []
+        self.without_result: set[str] = set()  # actions with a step that skips `choose result`
 
     @abstractmethod
     def value(self, v: Value) -> str:

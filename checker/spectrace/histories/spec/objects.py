@@ -191,6 +191,14 @@ class TypedObject(SpecObject):
             )
         return self.overwriting[action.name]
 
+    def _take_steps(self, state: State, action: Action, given: dict[str, Value]) -> Iterable[Step]:
+        steps = list(self.machine.steps(state, action, given))
+        if given.get("result") is not None:
+            for step in steps:
+                if not any(ir.base_name(name) == "result" for name, _ in step.arguments):
+                    self.without_result.add(action.name)
+        return steps
+
     def interpret(self, state: State, action: Action, given: dict[str, Value]) -> Iterable[Step]:
         if action.origin.receive:
             return self._reference.steps(state, action, given)
@@ -202,17 +210,24 @@ class TypedObject(SpecObject):
 
     # ── states ──
 
+    def _read_variable(self, name: str, plain: Any) -> Value:
+        value = super()._read_variable(name, plain)
+        t = self.instance.vars[name].type
+        if not types.is_member(value, t):
+            raise UnreadableValue(f"{self.value(value)} is not of type {types.show(t)}")
+        return value
+
     def anything(self, operations: list[ClientOperation]) -> list[int]:
         """Returns the initial states for `--any-initial`, adding one for each logged value."""
         if self.single_value is None or self.single_value.text:
             return super().anything(operations)
-        value_type = self.instance.vars[self.single_value.name].type
+        name = self.single_value.name
         states = list(self.initial)
         for operation in operations:
             for whole in (operation.given, operation.answer, operation.process):
                 for value in parts_of(whole):
                     with suppress(UnreadableValue):  # the variable cannot have it
-                        first = {self.shown[0]: self.decoder.read(value_type, value)}
+                        first = {name: self._read_variable(name, value)}
                         states.append(self._number_or_other(self.states[self.initial[0]] | first))
         return list(dict.fromkeys(states))
 
