@@ -52,6 +52,7 @@ class RecordResult:
     verdict: str = "accept"  # or "reject"
     lines: int = 0
     steps: int = 0
+    starts: int = 0  # of nodes; they count in `steps`, but are no steps of the spec
     place: str = ""  # the location of the rejected line
     line: dict[str, Any] = field(default_factory=dict)  # its content
     rejected: LineRejected | None = None
@@ -147,6 +148,7 @@ def validate_record(
         result.place = last.place
         result.line = last.data
     result.steps = replay.follower.taken
+    result.starts = len(replay.follower.started)
     result.coverage = SpecCoverage(replay.follower.instance)
     for action in replay.follower.instance.actions:
         steps = replay.follower.step_counts[id(action)]

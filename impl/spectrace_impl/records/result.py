@@ -154,7 +154,8 @@ class RecordAnswer(Validated):
             requests = format_count(recorded.counts["invoke"], "request")
             answers = format_count(recorded.counts["return"], "answer")
             details.append(f"{requests} of clients, {answers}{served}")
-        steps = format_count(recorded.steps, "step")
+        steps = format_count(recorded.steps - recorded.starts, "step")
+        steps += f" of {format_count(recorded.starts, 'node')}"
         details.append(f"a record of `spectrace run`; {steps}, {format_seconds(self.seconds)}")
         details += wrap(self.instance.describe(), MAX_WIDTH - 2) if self.instance else []
         details += [self.audit.describe()] if self.audit else []
