@@ -24,6 +24,7 @@ from copy import copy
 
 from spectrace.core.base.deadline import enforce_limits, memory_limit
 from spectrace.core.base.errors import Disagreement, UsageError
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter
 from spectrace.core.base.not_checked import NotChecked, Unchecked
@@ -38,6 +39,7 @@ from spectrace.core.tla.reduction.sets import SymmetricSets
 from spectrace.core.tla.replay import Failure, Inspector, ReplayError, rehearse
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.model import Model
+from spectrace.core.tla.semantics.order import Order
 from spectrace.core.tla.semantics.symmetry import GuardFailedAhead
 from spectrace.core.tla.semantics.values import State
 
@@ -54,7 +56,10 @@ class ReducedSearch:
         self._opened = opened
         self._options = options
         self._end = end
-        self._inspector = Inspector(opened.model, opened.evaluator)
+        # Computed strings are ordered by their first appearance. A plain search may follow, and
+        # must not find those of the attempts before it.
+        self._evaluator = opened.evaluator.copy(order=Order(opened.evaluator.order.list_texts()))
+        self._inspector = Inspector(opened.model, self._evaluator)
         # States of the user's model with their levels, first those in which a guard has failed.
         self._suspects: list[tuple[State, int]] = []
 
@@ -77,7 +82,7 @@ class ReducedSearch:
             return plain.run()
         try:
             with enforce_limits(self._end, memory_limit(self._options.limits.setup_memory)):
-                sets = SymmetricSets(self._opened.evaluator.copy(quiet=True))
+                sets = SymmetricSets(self._evaluator.copy(quiet=True))
                 if sets.choose() or (sets.doubt and self._may_refute()):
                     sample = SymmetrySample(sets, SAMPLE_UNITS)
                     sample.screen()
@@ -123,7 +128,7 @@ class ReducedSearch:
         chosen = sets.choose()
         guarded = copy(self._opened)
         guarded.model = sets.make_guarded_model(chosen)
-        guarded.evaluator = self._opened.evaluator.copy(model=guarded.model)
+        guarded.evaluator = self._evaluator.copy(model=guarded.model)
         try:
             conclusion = ModelSearch(guarded, self._options, self._end).run()
         except GuardFailedAhead as ahead:
@@ -143,7 +148,12 @@ class ReducedSearch:
                 return None
         elif failure:
             conclusion.failure = self._restore_terms(failure, states, guarded.model)
-        # The postconditions are still to come.
+        may_restart = conclusion.result.stopped_by not in (StopCause.TIME, StopCause.INTERRUPT)
+        if may_restart and not sets.check_strings(sets.order, has_failed=bool(failure)):
+            return None
+        # The postconditions and the report are still to come.
+        for text in sets.list_computed(sets.order):
+            self._opened.evaluator.order.rank(text)
         self._opened.evaluator.context.registers = guarded.evaluator.context.registers
         conclusion.deepest = [(sets.restore(x), level) for x, level in conclusion.deepest]
         if sets.adds_permutations(chosen):
@@ -160,7 +170,7 @@ class ReducedSearch:
     def _reproduce_error(self, states: list[State], error: EvaluationError) -> Failure | None:
         """Returns the same error at the same point of the model without guards, or else None."""
         for prefix in (states, states[:-1]):  # it is in the last state, or in the step to it
-            with suppress(ReplayError), rehearse(self._opened.evaluator):
+            with suppress(ReplayError), rehearse(self._evaluator):
                 found = self._inspector.find_failure(prefix)
                 path = found.behaviour.states if found.behaviour else []
                 if found.error and _identify(found.error) == _identify(error) and path == states:
@@ -170,7 +180,7 @@ class ReducedSearch:
     def _restore_terms(self, failure: Failure, states: list[State], guarded: Model) -> Failure:
         """Returns a violation or deadlock with the user's unguarded formula and actions."""
         try:
-            with rehearse(self._opened.evaluator):
+            with rehearse(self._evaluator):
                 behaviour = self._inspector.replay(states)
         except (ReplayError, EvaluationError) as error:
             raise Disagreement(f"--reduce has found a counterexample, but {error}") from None

@@ -67,6 +67,7 @@ class SymmetrySample:
         with suppress(WorkLimitExceeded, EvaluationError):
             for state in self._check(sets.model, [state for state, _ in self.states], plain):
                 passed[state] = plain.spent
+        sets.check_strings(self._order)
         while passed and (chosen := sets.choose()):
             try:
                 if self._is_worthwhile(chosen, passed):

@@ -33,6 +33,7 @@ from spectrace.core.tla.reduction.operators import (
 )
 from spectrace.core.tla.semantics.terms import (
     BINDERS,
+    LITERALS,
     NAMES,
     Function,
     Kind,
@@ -124,9 +125,15 @@ def list_parts(types: Iterable[Type]) -> set[Type]:
 
 
 class Flow:
-    """The types of the terms that some formulas reach."""
+    """The types of the terms that some formulas reach.
 
-    def __init__(self, constants: Constants, formulas: Iterable[Term]) -> None:
+    opens_constants: also follow how each constant is computed, so that only literals are sources.
+    """
+
+    def __init__(
+        self, constants: Constants, formulas: Iterable[Term], opens_constants: bool = False
+    ) -> None:
+        self._opens_constants = opens_constants
         self._constants = constants
         self.sources: dict[Use, Source] = {}
         self.names: dict[object, Type] = defaultdict(Type)
@@ -159,6 +166,9 @@ class Flow:
             return True
         parts = list_parts([self._types[term]])
         return any(part.scalars & names or part.kinds >= _COMPUTED_STRING for part in parts)
+
+    def may_have_computed_string(self, term: Term) -> bool:
+        return term.kind not in LITERALS and self.may_contain(term, frozenset())
 
     @cached_property
     def _lazy_names(self) -> set[Term]:
@@ -202,7 +212,8 @@ class Flow:
         return term.kind in (Kind.EQUAL, Kind.SET, Kind.TUPLE, Kind.RECORD)
 
     def _visit(self, term: Term, use: Use) -> Type:
-        if constant := self._constants.evaluate(term):
+        may_be_source = term.kind in LITERALS or not self._opens_constants
+        if may_be_source and (constant := self._constants.evaluate(term)):
             is_set = isinstance(constant.value, frozenset)
             scalars = constant.value if is_set else [constant.value]
             if all(type(scalar) in _SCALARS for scalar in scalars):

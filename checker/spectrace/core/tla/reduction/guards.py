@@ -78,10 +78,13 @@ class Guards:
     variable, and `term.free` has the variables and bound names that occur free in a term.
     """
 
-    def __init__(self, model: Model, constants: Constants, flow: Flow, moved: Names) -> None:
+    def __init__(
+        self, model: Model, constants: Constants, flow: Flow, moved: Names, computed: list[str]
+    ) -> None:
         self._model = model
         self._constants = constants.by_term
-        self._moved = moved
+        # Computed strings too may have another order in the plain search (strings.py).
+        self._unordered = moved.union(computed)
         self._flow = flow
         self._moves_strings = any(isinstance(name, str) for name in moved)
         names = [
@@ -290,13 +293,13 @@ class Guards:
     def _is_unmoved(self, collection: Term) -> bool:
         """Does the form or the type of a set show that no permuted value occurs in it?"""
         if collection in self._constants:
-            return self._moved.isdisjoint(self._constants[collection].names)
+            return self._unordered.isdisjoint(self._constants[collection].names)
         if collection.kind in (Kind.FILTER, Kind.DIFFERENCE, Kind.CAP, Kind.POWERSET):
             return self._is_unmoved(collection.operands[0])
         if collection.kind in (Kind.CUP, Kind.PRODUCT, Kind.FUNCTION_SET, Kind.RECORD_SET):
             return all(map(self._is_unmoved, collection.operands))
         is_interval = get_operator(collection) == "Naturals!.."
-        return is_interval or not self._flow.may_contain(collection, self._moved)
+        return is_interval or not self._flow.may_contain(collection, self._unordered)
 
     def _require_unmoved(self, collection: Term, reason: str = _ORDER_MATTERS) -> Term:
         """Returns a formula that raises `OrderMatters` if an element of a set has a moved value.

@@ -29,10 +29,12 @@ from spectrace.core.tla.reduction.flow import Flow
 from spectrace.core.tla.reduction.guards import Guards
 from spectrace.core.tla.reduction.numbers import MAX_NAMES, NumberNames
 from spectrace.core.tla.reduction.operators import find_ordered_set
+from spectrace.core.tla.reduction.strings import find_string_ordering
 from spectrace.core.tla.replay import is_level
 from spectrace.core.tla.semantics.errors import EvaluationError, OrderMatters
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.order import Order
 from spectrace.core.tla.semantics.printing import show_briefly
 from spectrace.core.tla.semantics.symmetry import Canonicalizer, permute
 from spectrace.core.tla.semantics.terms import TRUE, Kind, Location, Term, walk
@@ -50,6 +52,7 @@ class SymmetricSets:
     @with_deep_stack
     def __init__(self, evaluator: Evaluator) -> None:
         self.order = evaluator.order
+        self._literals = set(self.order.list_texts())  # all other texts count as computed
         self.named: dict[str, Names] = {}
         """The sets that have a name in the spec. Reasons for a loss are kept by these names."""
         self._reasons: dict[str, str] = {}
@@ -114,6 +117,7 @@ class SymmetricSets:
                 self.named[name] = numbers.rename_value(numbers.sets[term])
         if numbers.sets and may_rename:
             self._numbers = numbers.originals
+            self._literals.update(name.name for name in self._numbers)
             self._analyse(evaluator.copy(model=numbers.rename_model()))
 
     def _explain_numbers(self, name: str, term: Term, size: int) -> str:
@@ -178,6 +182,19 @@ class SymmetricSets:
         else:
             self.give_up_all(f"{culprit} may fail if elements are taken in another order")
 
+    def list_computed(self, order: Order) -> list[str]:
+        """The strings that have been computed since the analysis began, least first."""
+        return [text for text in order.list_texts() if text not in self._literals]
+
+    @with_deep_stack
+    def check_strings(self, order: Order, has_failed: bool = False) -> bool:
+        """Gives up all sets and returns False, if the order of computed strings may matter."""
+        if not self.list_computed(order):
+            return True
+        if term := find_string_ordering(self.model, self._constants, has_failed):
+            self.give_up_all(f"{_quote(term.location)} may depend on the order of computed strings")
+        return term is None
+
     def choose(self) -> list[Names]:
         """Returns the sets to permute in a search, which include the declared SYMMETRY.
 
@@ -212,7 +229,12 @@ class SymmetricSets:
     def make_guarded_model(self, sets: list[Names]) -> Model:
         """Returns the model to search: it permutes these sets, and has the guards for them."""
         model = self.declare(sets) if self.adds_permutations(sets) else self.model
-        return Guards(model, self._constants, self._flow, frozenset(chain(*sets))).guard_model()
+        moved = frozenset(chain(*sets))
+        computed = self.list_computed(self.order)
+        guarded = Guards(model, self._constants, self._flow, moved, computed).guard_model()
+        terms = walk(guarded.list_searched_terms())
+        self._literals.update(term.data for term in terms if term.kind is Kind.STRING)
+        return guarded
 
     def declare(self, sets: list[Names]) -> Model:
         """The model with the permutations of some sets as its SYMMETRY."""

@@ -87,10 +87,12 @@ class Evaluator:
     def statistics(self) -> Statistics:
         return self.context.statistics
 
-    def copy(self, quiet: bool = False, model: Model | None = None) -> Evaluator:
+    def copy(
+        self, quiet: bool = False, model: Model | None = None, order: Order | None = None
+    ) -> Evaluator:
         """An evaluator with copies of the registers and the random state. `quiet` stops output."""
         options = replace(self.context.options, quiet=quiet or self.context.options.quiet)
-        other = Evaluator(model or self.model, options, self.order)
+        other = Evaluator(model or self.model, options, order or self.order)
         other.context.registers = dict(self.context.registers)
         other.context.random.setstate(self.context.random.getstate())
         other.context.statistics = copy.copy(self.statistics)
