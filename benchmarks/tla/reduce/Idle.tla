@@ -1,5 +1,5 @@
 ---- MODULE Idle ----
-\* The keys are alike, but only three states have one.
+\* The keys are alike, but only six states have one.
 EXTENDS Strings
 CONSTANT Key
 VARIABLE key

@@ -14,7 +14,8 @@ variables so far, go on to the next. For the permutations of {a, b, c}, with a <
 The tied permutations are an interned set, so they have one id. A cache maps (value, tied) to (least
 image, still tied). One lookup thus usually handles a variable, however large the group is. On a
 miss, functions are compared key by key, and long sets by their least element first, so that few
-whole images have to be built.
+whole images have to be built. Of many permutations that differ only in names which the value lacks,
+just one is tried.
 
 Any fixed order gives a canonical form, so images are compared by their ids if possible. `is_exact`
 asks for TLC's order instead. That is needed with a VIEW, and if ids change during the search.
@@ -32,7 +33,7 @@ These functions are compiled by Numba, and work on raw memory (heap_fields.py):
   over to the evaluator in Python. Results are then meaningless, and must not be cached.
 
 The way through the file is from the bottom: `canonicalise` calls `minimise_variable` for each
-variable, which looks in the cache (`minimise`) and on a miss calls `find_least_variable`.
+variable, which looks in the cache (`minimise`) and on a miss calls `find_least_restricted`.
 """
 
 import numpy as np
@@ -63,7 +64,9 @@ from .values import (
 )
 
 LENIENT = np.int64(1)  # for `intern_set`: raise no doubt about elements that cannot be compared
-OF_VARIABLE = 1  # a bit that the id of a set of permutations never has
+# Tags for cache keys, in the two bits that the id of a set of permutations never has.
+OF_VARIABLE, RESTRICTED, EXTENDED = 1, 2, 3
+FEW_PERMUTATIONS = 6  # trying them all is as quick as finding the names in a value
 MAX_SMALL_LENGTH = 4  # longer values are likely to be new, so they are renamed last
 
 
@@ -320,6 +323,86 @@ def find_least_variable(context, value, tied, is_exact):
 
 
 @inlined
+def moved_names(context):
+    return domain_of(context, load(load(context, fields.HEAP), fields.IDENTITY))
+
+
+@njit("int64(int64, int64)", **CALLED)
+def find_names(context, value):
+    """Returns a mask with a bit for each of the `moved_names` that occurs in a value."""
+    if not is_object(value):
+        moved = moved_names(context)
+        position = scan(items_of(context, moved), length_of(context, moved), value)
+        return 1 << position if position < length_of(context, moved) else 0
+    entry = rename_entry(context, value, 0)  # no permutation has this id
+    if is_hit(entry, value, 0):
+        return load(entry, fields.CACHE_RESULT)
+    mask = find_names(context, domain_of(context, value)) if is_function(value) else 0
+    for index in range(length_of(context, value)):
+        mask |= find_names(context, get32(items_of(context, value), index))
+    fill_entry(entry, value, 0, mask)
+    return mask
+
+
+@called
+def select_items(context, value, mask, domain):
+    """The set, or the function on `domain`, with the items at the positions in a mask."""
+    first = load(context, fields.STACK)
+    for index in range(length_of(context, value)):
+        if mask >> index & 1:
+            push_id(context, get32(items_of(context, value), index))
+    return intern(context, first, domain)
+
+
+@called
+def restrict_all(context, tied, mask):
+    """The set of the restrictions of some permutations to the names in a mask."""
+    entry = least_entry(context, mask, tied | RESTRICTED)
+    if is_hit(entry, mask, tied | RESTRICTED):
+        return load(entry, fields.CACHE_RESULT)
+    names = select_items(context, moved_names(context), mask, np.int64(0))
+    first = load(context, fields.STACK)
+    for index in range(length_of(context, tied)):
+        push_id(context, select_items(context, get32(items_of(context, tied), index), mask, names))
+    return remember_least(context, mask, tied | RESTRICTED, intern_set(context, first, LENIENT))
+
+
+@called
+def extend_all(context, best, tied, mask):
+    """The permutations in `tied` whose restrictions to the names in a mask are in `best`."""
+    entry = least_entry(context, best, tied | EXTENDED)  # `best` implies the mask
+    if is_hit(entry, best, tied | EXTENDED):
+        return load(entry, fields.CACHE_RESULT)
+    names = select_items(context, moved_names(context), mask, np.int64(0))
+    first = load(context, fields.STACK)
+    n = length_of(context, best)
+    for index in range(length_of(context, tied)):
+        permutation = get32(items_of(context, tied), index)
+        if scan(items_of(context, best), n, select_items(context, permutation, mask, names)) < n:
+            push_id(context, permutation)
+    return remember_least(context, best, tied | EXTENDED, intern(context, first, np.int64(0)))
+
+
+@njit(forceinline=False, **CALLED)
+def find_least_restricted(context, value, tied, is_exact):
+    """Has the result of `find_least_variable`, but permutes only the names in the value.
+
+    Six keys that a state does not use stay tied in 720 ways, which all give the same image.
+    """
+    count = length_of(context, moved_names(context))
+    if length_of(context, tied) <= FEW_PERMUTATIONS or count > fields.ID_BITS:
+        return find_least_variable(context, value, tied, is_exact)
+    mask = find_names(context, value)
+    if mask == 0:
+        return pack_ids(value, tied)
+    restricted = restrict_all(context, tied, mask)
+    if load(context, fields.STATUS) or length_of(context, restricted) == length_of(context, tied):
+        return find_least_variable(context, value, tied, is_exact)
+    result = find_least_variable(context, value, restricted, is_exact)
+    return pack_ids(lower_id(result), extend_all(context, upper_id(result), tied, mask))
+
+
+@inlined
 def minimise(context, value, tied, is_exact):
     """Like `find_least`, through the cache."""
     # `recall_least` uses the same cache for elements and domains. It may rank the images of the
@@ -328,7 +411,8 @@ def minimise(context, value, tied, is_exact):
     entry = least_entry(context, value, key)
     if is_hit(entry, value, key):
         return load(entry, fields.CACHE_RESULT)
-    return remember_least(context, value, key, find_least_variable(context, value, tied, is_exact))
+    result = find_least_restricted(context, value, tied, is_exact)
+    return remember_least(context, value, key, result)
 
 
 @inlined

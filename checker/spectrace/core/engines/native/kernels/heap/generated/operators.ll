@@ -1,4 +1,4 @@
-; made from 58ffed3bacf156cf842bbcc0fb4313c504a376875c1b341d388e42fba2101f46
+; made from fbdc522b2270eb536301ff50f5181b73a97c204eb393d6ad083fb23af81cdeba
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
 @1 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
@@ -2529,6 +2529,453 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %10 = alloca i64, align 8
   %11 = alloca i64, align 8
   %12 = alloca i64, align 8
+  store i64 0, ptr %12, align 8
+  %13 = alloca i64, align 8
+  %14 = alloca i64, align 8
+  %15 = alloca i64, align 8
+  %16 = add i64 %1, 32
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = add i64 %18, 376
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = shl nsw i64 %21, 1
+  %23 = add i64 %18, 4
+  %24 = add i64 %23, %22
+  %25 = inttoptr i64 %24 to ptr
+  %26 = load i32, ptr %25, align 4
+  %27 = zext i32 %26 to i64
+  %28 = shl nuw nsw i64 %27, 1
+  %29 = add nsw i64 %28, %18
+  %30 = inttoptr i64 %29 to ptr
+  %31 = load i32, ptr %30, align 4
+  %32 = shl nuw nsw i64 %3, 1
+  %33 = add nsw i64 %18, %32
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i32, ptr %34, align 4
+  %36 = icmp ult i32 %35, 14
+  %37 = icmp ugt i32 %31, 65
+  %38 = select i1 %36, i1 true, i1 %37
+  br i1 %38, label %39, label %41
+39:
+  call fastcc void @6(ptr %12, i64 %1, i64 %2, i64 %3, i64 %4)
+  %40 = load i64, ptr %12, align 8
+  br label %360
+41:
+  store i64 0, ptr %13, align 8
+  call fastcc void @7(ptr %13, i64 %1, i64 %2)
+  %42 = load i64, ptr %13, align 8
+  %43 = icmp eq i64 %42, 0
+  br i1 %43, label %362, label %44
+44:
+  %45 = or i64 %3, 2
+  %46 = xor i64 %42, -7046029254386353131
+  %47 = xor i64 %45, -2960836687051489901
+  %48 = zext i64 %46 to i128
+  %49 = zext i64 %47 to i128
+  %50 = mul nuw i128 %48, %49
+  %51 = lshr i128 %50, 64
+  %52 = xor i128 %51, %50
+  %53 = trunc i128 %52 to i64
+  %54 = add nsw i64 %1, 36209152
+  %55 = and i64 %53, 524272
+  %56 = add nsw i64 %55, %54
+  %57 = inttoptr i64 %56 to ptr
+  %58 = load i64, ptr %57, align 8
+  %59 = shl nuw i64 %45, 32
+  %60 = or i64 %42, %59
+  %61 = icmp eq i64 %58, %60
+  br i1 %61, label %62, label %68
+62:
+  %63 = add i64 %56, 8
+  %64 = inttoptr i64 %63 to ptr
+  %65 = load i64, ptr %64, align 8
+  %66 = add i64 %1, 40
+  %67 = inttoptr i64 %66 to ptr
+  br label %178
+68:
+  %69 = load i64, ptr %17, align 8
+  %70 = add i64 %69, 376
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i64, ptr %71, align 8
+  %73 = shl nsw i64 %72, 1
+  %74 = add i64 %69, 4
+  %75 = add i64 %74, %73
+  %76 = inttoptr i64 %75 to ptr
+  %77 = load i32, ptr %76, align 4
+  %78 = zext i32 %77 to i64
+  %79 = add i64 %1, 48
+  %80 = inttoptr i64 %79 to ptr
+  %81 = load i64, ptr %80, align 8
+  %82 = shl nuw nsw i64 %78, 1
+  %83 = add nsw i64 %82, %69
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i32, ptr %84, align 4
+  %86 = lshr i32 %85, 1
+  %87 = icmp eq i32 %86, 0
+  br i1 %87, label %110, label %88
+88:
+  %89 = zext nneg i32 %86 to i64
+  %90 = add nuw nsw i64 %82, 8
+  br label %94
+91:
+  %92 = phi i64 [ %109, %101 ], [ %95, %94 ]
+  %93 = icmp eq i64 %97, %89
+  br i1 %93, label %110, label %94
+94:
+  %95 = phi i64 [ %81, %88 ], [ %92, %91 ]
+  %96 = phi i64 [ 0, %88 ], [ %97, %91 ]
+  %97 = add nuw nsw i64 %96, 1
+  %98 = shl nuw i64 1, %96
+  %99 = and i64 %98, %42
+  %100 = icmp eq i64 %99, 0
+  br i1 %100, label %91, label %101
+101:
+  %102 = load i64, ptr %17, align 8
+  %103 = shl i64 %96, 2
+  %104 = add nuw nsw i64 %90, %103
+  %105 = add i64 %104, %102
+  %106 = inttoptr i64 %105 to ptr
+  %107 = load i32, ptr %106, align 4
+  %108 = inttoptr i64 %95 to ptr
+  store i32 %107, ptr %108, align 4
+  %109 = add nsw i64 %95, 4
+  store i64 %109, ptr %80, align 8
+  br label %91
+110:
+  store i64 0, ptr %10, align 8
+  call fastcc void @8(ptr %10, i64 %1, i64 %81, i64 0)
+  %111 = load i64, ptr %10, align 8
+  %112 = load i64, ptr %80, align 8
+  %113 = load i64, ptr %17, align 8
+  %114 = add nsw i64 %113, %32
+  %115 = inttoptr i64 %114 to ptr
+  %116 = load i32, ptr %115, align 4
+  %117 = lshr i32 %116, 1
+  %118 = icmp eq i32 %117, 0
+  br i1 %118, label %122, label %119
+119:
+  %120 = zext nneg i32 %117 to i64
+  %121 = add nuw nsw i64 %32, 8
+  br label %128
+122:
+  store i64 0, ptr %11, align 8
+  call fastcc void @10(ptr %11, i64 %1, i64 %112, i64 1)
+  %123 = add i64 %1, 40
+  %124 = inttoptr i64 %123 to ptr
+  %125 = load i64, ptr %124, align 8
+  %126 = icmp eq i64 %125, 0
+  br i1 %126, label %174, label %127
+127:
+  br label %194
+128:
+  %129 = phi i64 [ %112, %119 ], [ %172, %167 ]
+  %130 = phi i64 [ 0, %119 ], [ %131, %167 ]
+  %131 = add nuw nsw i64 %130, 1
+  %132 = shl i64 %130, 2
+  %133 = load i64, ptr %17, align 8
+  %134 = add nuw nsw i64 %121, %132
+  %135 = add i64 %134, %133
+  %136 = inttoptr i64 %135 to ptr
+  %137 = load i32, ptr %136, align 4
+  %138 = zext i32 %137 to i64
+  %139 = shl nuw nsw i64 %138, 1
+  %140 = add nsw i64 %139, %133
+  %141 = inttoptr i64 %140 to ptr
+  %142 = load i32, ptr %141, align 4
+  %143 = lshr i32 %142, 1
+  %144 = icmp eq i32 %143, 0
+  br i1 %144, label %167, label %145
+145:
+  %146 = zext nneg i32 %143 to i64
+  %147 = add nuw nsw i64 %139, 8
+  br label %151
+148:
+  %149 = phi i64 [ %166, %158 ], [ %152, %151 ]
+  %150 = icmp eq i64 %154, %146
+  br i1 %150, label %167, label %151
+151:
+  %152 = phi i64 [ %129, %145 ], [ %149, %148 ]
+  %153 = phi i64 [ 0, %145 ], [ %154, %148 ]
+  %154 = add nuw nsw i64 %153, 1
+  %155 = shl nuw i64 1, %153
+  %156 = and i64 %155, %42
+  %157 = icmp eq i64 %156, 0
+  br i1 %157, label %148, label %158
+158:
+  %159 = load i64, ptr %17, align 8
+  %160 = shl i64 %153, 2
+  %161 = add nuw nsw i64 %147, %160
+  %162 = add i64 %161, %159
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load i32, ptr %163, align 4
+  %165 = inttoptr i64 %152 to ptr
+  store i32 %164, ptr %165, align 4
+  %166 = add nsw i64 %152, 4
+  store i64 %166, ptr %80, align 8
+  br label %148
+167:
+  store i64 0, ptr %9, align 8
+  call fastcc void @8(ptr %9, i64 %1, i64 %129, i64 %111)
+  %168 = load i64, ptr %9, align 8
+  %169 = load i64, ptr %80, align 8
+  %170 = trunc i64 %168 to i32
+  %171 = inttoptr i64 %169 to ptr
+  store i32 %170, ptr %171, align 4
+  %172 = add nsw i64 %169, 4
+  store i64 %172, ptr %80, align 8
+  %173 = icmp eq i64 %131, %120
+  br i1 %173, label %122, label %128
+174:
+  %175 = load i64, ptr %11, align 8
+  store i64 %60, ptr %57, align 8
+  %176 = add i64 %56, 8
+  %177 = inttoptr i64 %176 to ptr
+  store i64 %175, ptr %177, align 8
+  br label %178
+178:
+  %179 = phi ptr [ %124, %174 ], [ %67, %62 ]
+  %180 = phi i64 [ %175, %174 ], [ %65, %62 ]
+  %181 = load i64, ptr %179, align 8
+  %182 = icmp eq i64 %181, 0
+  br i1 %182, label %183, label %194
+183:
+  %184 = load i64, ptr %17, align 8
+  %185 = shl nsw i64 %180, 1
+  %186 = add nsw i64 %184, %185
+  %187 = inttoptr i64 %186 to ptr
+  %188 = load i32, ptr %187, align 4
+  %189 = add nsw i64 %184, %32
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i32, ptr %190, align 4
+  %192 = xor i32 %191, %188
+  %193 = icmp ult i32 %192, 2
+  br i1 %193, label %194, label %196
+194:
+  store i64 0, ptr %14, align 8
+  call fastcc void @6(ptr %14, i64 %1, i64 %2, i64 %3, i64 %4)
+  %195 = load i64, ptr %14, align 8
+  br label %360
+196:
+  store i64 0, ptr %15, align 8
+  call fastcc void @6(ptr %15, i64 %1, i64 %2, i64 %180, i64 %4)
+  %197 = load i64, ptr %15, align 8
+  %198 = and i64 %197, 4294967295
+  %199 = lshr i64 %197, 32
+  %200 = or i64 %3, 3
+  %201 = xor i64 %199, -7046029254386353131
+  %202 = xor i64 %200, -2960836687051489901
+  %203 = zext i64 %201 to i128
+  %204 = zext i64 %202 to i128
+  %205 = mul nuw i128 %203, %204
+  %206 = lshr i128 %205, 64
+  %207 = xor i128 %206, %205
+  %208 = trunc i128 %207 to i64
+  %209 = and i64 %208, 524272
+  %210 = add nsw i64 %209, %54
+  %211 = inttoptr i64 %210 to ptr
+  %212 = load i64, ptr %211, align 8
+  %213 = shl nuw i64 %200, 32
+  %214 = or disjoint i64 %199, %213
+  %215 = icmp eq i64 %212, %214
+  br i1 %215, label %216, label %220
+216:
+  %217 = add i64 %210, 8
+  %218 = inttoptr i64 %217 to ptr
+  %219 = load i64, ptr %218, align 8
+  br label %356
+220:
+  %221 = load i64, ptr %17, align 8
+  %222 = add i64 %221, 376
+  %223 = inttoptr i64 %222 to ptr
+  %224 = load i64, ptr %223, align 8
+  %225 = shl nsw i64 %224, 1
+  %226 = add i64 %221, 4
+  %227 = add i64 %226, %225
+  %228 = inttoptr i64 %227 to ptr
+  %229 = load i32, ptr %228, align 4
+  %230 = zext i32 %229 to i64
+  %231 = add i64 %1, 48
+  %232 = inttoptr i64 %231 to ptr
+  %233 = load i64, ptr %232, align 8
+  %234 = shl nuw nsw i64 %230, 1
+  %235 = add nsw i64 %234, %221
+  %236 = inttoptr i64 %235 to ptr
+  %237 = load i32, ptr %236, align 4
+  %238 = lshr i32 %237, 1
+  %239 = icmp eq i32 %238, 0
+  br i1 %239, label %262, label %240
+240:
+  %241 = zext nneg i32 %238 to i64
+  %242 = add nuw nsw i64 %234, 8
+  br label %246
+243:
+  %244 = phi i64 [ %261, %253 ], [ %247, %246 ]
+  %245 = icmp eq i64 %249, %241
+  br i1 %245, label %262, label %246
+246:
+  %247 = phi i64 [ %233, %240 ], [ %244, %243 ]
+  %248 = phi i64 [ 0, %240 ], [ %249, %243 ]
+  %249 = add nuw nsw i64 %248, 1
+  %250 = shl nuw i64 1, %248
+  %251 = and i64 %250, %42
+  %252 = icmp eq i64 %251, 0
+  br i1 %252, label %243, label %253
+253:
+  %254 = load i64, ptr %17, align 8
+  %255 = shl i64 %248, 2
+  %256 = add nuw nsw i64 %242, %255
+  %257 = add i64 %256, %254
+  %258 = inttoptr i64 %257 to ptr
+  %259 = load i32, ptr %258, align 4
+  %260 = inttoptr i64 %247 to ptr
+  store i32 %259, ptr %260, align 4
+  %261 = add nsw i64 %247, 4
+  store i64 %261, ptr %232, align 8
+  br label %243
+262:
+  store i64 0, ptr %7, align 8
+  call fastcc void @8(ptr %7, i64 %1, i64 %233, i64 0)
+  %263 = load i64, ptr %7, align 8
+  %264 = load i64, ptr %232, align 8
+  %265 = load i64, ptr %17, align 8
+  %266 = shl nuw nsw i64 %199, 1
+  %267 = add nsw i64 %265, %266
+  %268 = inttoptr i64 %267 to ptr
+  %269 = load i32, ptr %268, align 4
+  %270 = lshr i32 %269, 1
+  %271 = zext nneg i32 %270 to i64
+  %272 = add nsw i64 %265, %32
+  %273 = inttoptr i64 %272 to ptr
+  %274 = load i32, ptr %273, align 4
+  %275 = lshr i32 %274, 1
+  %276 = icmp eq i32 %275, 0
+  br i1 %276, label %287, label %277
+277:
+  %278 = zext nneg i32 %275 to i64
+  %279 = add nuw nsw i64 %32, 8
+  %280 = add nuw nsw i64 %266, 8
+  br label %291
+281:
+  %282 = load i64, ptr %232, align 8
+  %283 = inttoptr i64 %282 to ptr
+  store i32 %299, ptr %283, align 4
+  %284 = add nsw i64 %282, 4
+  store i64 %284, ptr %232, align 8
+  br label %285
+285:
+  %286 = icmp eq i64 %293, %278
+  br i1 %286, label %287, label %291
+287:
+  store i64 0, ptr %8, align 8
+  call fastcc void @8(ptr %8, i64 %1, i64 %264, i64 0)
+  %288 = load i64, ptr %8, align 8
+  %289 = load i64, ptr %179, align 8
+  %290 = icmp eq i64 %289, 0
+  br i1 %290, label %353, label %356
+291:
+  %292 = phi i64 [ 0, %277 ], [ %293, %285 ]
+  %293 = add nuw nsw i64 %292, 1
+  %294 = shl i64 %292, 2
+  %295 = load i64, ptr %17, align 8
+  %296 = add nuw nsw i64 %279, %294
+  %297 = add i64 %296, %295
+  %298 = inttoptr i64 %297 to ptr
+  %299 = load i32, ptr %298, align 4
+  %300 = zext i32 %299 to i64
+  %301 = load i64, ptr %232, align 8
+  %302 = shl nuw nsw i64 %300, 1
+  %303 = add nsw i64 %302, %295
+  %304 = inttoptr i64 %303 to ptr
+  %305 = load i32, ptr %304, align 4
+  %306 = lshr i32 %305, 1
+  %307 = icmp eq i32 %306, 0
+  br i1 %307, label %330, label %308
+308:
+  %309 = zext nneg i32 %306 to i64
+  %310 = add nuw nsw i64 %302, 8
+  br label %314
+311:
+  %312 = phi i64 [ %329, %321 ], [ %315, %314 ]
+  %313 = icmp eq i64 %317, %309
+  br i1 %313, label %330, label %314
+314:
+  %315 = phi i64 [ %301, %308 ], [ %312, %311 ]
+  %316 = phi i64 [ 0, %308 ], [ %317, %311 ]
+  %317 = add nuw nsw i64 %316, 1
+  %318 = shl nuw i64 1, %316
+  %319 = and i64 %318, %42
+  %320 = icmp eq i64 %319, 0
+  br i1 %320, label %311, label %321
+321:
+  %322 = load i64, ptr %17, align 8
+  %323 = shl i64 %316, 2
+  %324 = add nuw nsw i64 %310, %323
+  %325 = add i64 %324, %322
+  %326 = inttoptr i64 %325 to ptr
+  %327 = load i32, ptr %326, align 4
+  %328 = inttoptr i64 %315 to ptr
+  store i32 %327, ptr %328, align 4
+  %329 = add nsw i64 %315, 4
+  store i64 %329, ptr %232, align 8
+  br label %311
+330:
+  store i64 0, ptr %6, align 8
+  call fastcc void @8(ptr %6, i64 %1, i64 %301, i64 %263)
+  %331 = load i64, ptr %6, align 8
+  %332 = add i64 %280, %295
+  %333 = trunc i64 %331 to i32
+  %334 = insertelement <8 x i32> poison, i32 %333, i64 0
+  %335 = shufflevector <8 x i32> %334, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %336
+336:
+  %337 = phi i64 [ 0, %330 ], [ %351, %350 ]
+  %338 = shl nsw i64 %337, 2
+  %339 = add nsw i64 %332, %338
+  %340 = inttoptr i64 %339 to ptr
+  %341 = load <8 x i32>, ptr %340, align 4
+  %342 = icmp eq <8 x i32> %341, %335
+  %343 = bitcast <8 x i1> %342 to i8
+  %344 = icmp eq i8 %343, 0
+  br i1 %344, label %350, label %345
+345:
+  %346 = tail call i8 @llvm.cttz.i8(i8 %343, i1 true)
+  %347 = zext nneg i8 %346 to i64
+  %348 = or disjoint i64 %337, %347
+  %349 = icmp samesign ult i64 %348, %271
+  br i1 %349, label %281, label %285
+350:
+  %351 = add nuw nsw i64 %337, 8
+  %352 = icmp samesign ult i64 %351, %271
+  br i1 %352, label %336, label %285
+353:
+  store i64 %214, ptr %211, align 8
+  %354 = add i64 %210, 8
+  %355 = inttoptr i64 %354 to ptr
+  store i64 %288, ptr %355, align 8
+  br label %356
+356:
+  %357 = phi i64 [ %219, %216 ], [ %288, %287 ], [ %288, %353 ]
+  %358 = shl i64 %357, 32
+  %359 = or disjoint i64 %358, %198
+  br label %360
+360:
+  %361 = phi i64 [ %359, %356 ], [ %195, %194 ], [ %364, %362 ], [ %40, %39 ]
+  store i64 %361, ptr %0, align 8
+  ret void
+362:
+  %363 = shl nuw i64 %3, 32
+  %364 = or disjoint i64 %363, %2
+  br label %360
+}
+define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = alloca i64, align 8
+  %9 = alloca i64, align 8
+  %10 = alloca i64, align 8
+  %11 = alloca i64, align 8
+  %12 = alloca i64, align 8
   %13 = alloca i64, align 8
   %14 = alloca i64, align 8
   %15 = alloca i64, align 8
@@ -2536,7 +2983,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %17 = alloca i64, align 8
   %18 = add i64 %1, 32
   %19 = inttoptr i64 %18 to ptr
-  %20 = shl nuw nsw i64 %3, 1
+  %20 = shl nsw i64 %3, 1
   %21 = load i64, ptr %19, align 8
   %22 = add nsw i64 %21, %20
   %23 = inttoptr i64 %22 to ptr
@@ -2603,7 +3050,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %77 = add nsw i64 %75, %76
   %78 = inttoptr i64 %77 to ptr
   %79 = load i64, ptr %78, align 8
-  %80 = shl nuw i64 %3, 32
+  %80 = shl i64 %3, 32
   %81 = or disjoint i64 %80, %66
   %82 = icmp eq i64 %79, %81
   br i1 %82, label %636, label %642
@@ -2816,7 +3263,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %257, label %258, label %1190
 258:
   store i64 0, ptr %11, align 8
-  call fastcc void @7(ptr %11, i64 %1, i64 %161, i64 %1178)
+  call fastcc void @13(ptr %11, i64 %1, i64 %161, i64 %1178)
   %259 = load i64, ptr %11, align 8
   br label %1190
 260:
@@ -3274,7 +3721,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %633, label %634, label %1193
 634:
   store i64 0, ptr %10, align 8
-  call fastcc void @7(ptr %10, i64 %1, i64 %2, i64 %607)
+  call fastcc void @13(ptr %10, i64 %1, i64 %2, i64 %607)
   %635 = load i64, ptr %10, align 8
   br label %1193
 636:
@@ -3294,7 +3741,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %647, label %1010, label %648
 648:
   %649 = zext nneg i32 %646 to i64
-  %650 = add nuw nsw i64 %20, 8
+  %650 = add i64 %20, 8
   %651 = and i64 %66, 3
   %652 = icmp eq i64 %651, 0
   %653 = and i32 %65, 1
@@ -3747,7 +4194,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %1103
 1017:
   store i64 0, ptr %13, align 8
-  call fastcc void @6(ptr %13, i64 %1, i64 %645, i64 0)
+  call fastcc void @8(ptr %13, i64 %1, i64 %645, i64 0)
   %1018 = load i64, ptr %13, align 8
   %1019 = shl i64 %1018, 32
   br label %1103
@@ -3757,7 +4204,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %1023 = add nuw nsw i64 %1022, 1
   %1024 = load i64, ptr %19, align 8
   %1025 = shl i64 %1022, 2
-  %1026 = add nuw nsw i64 %650, %1025
+  %1026 = add i64 %650, %1025
   %1027 = add i64 %1026, %1024
   %1028 = inttoptr i64 %1027 to ptr
   %1029 = load i32, ptr %1028, align 4
@@ -3843,7 +4290,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %1097 = icmp eq i64 %1096, 0
   br i1 %1097, label %1098, label %1100
 1098:
-  call fastcc void @7(ptr %12, i64 %1, i64 %66, i64 %1030)
+  call fastcc void @13(ptr %12, i64 %1, i64 %66, i64 %1030)
   %1099 = load i64, ptr %12, align 8
   br label %1100
 1100:
@@ -3960,7 +4407,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %1196 = add nsw i64 %1195, %1124
   store i64 %1196, ptr %1123, align 8
   store i64 0, ptr %14, align 8
-  call fastcc void @6(ptr %14, i64 %1, i64 %1124, i64 0)
+  call fastcc void @8(ptr %14, i64 %1, i64 %1124, i64 0)
   %1197 = load i64, ptr %14, align 8
   %1198 = shl i64 %1197, 32
   %1199 = or i64 %1198, %1194
@@ -4004,8 +4451,8 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %1229 = xor i64 %3, -2960836687051489901
   %1230 = zext i64 %1229 to i128
   %1231 = add nsw i64 %1, 36209152
-  %1232 = shl nuw i64 %3, 32
-  %1233 = add nuw nsw i64 %20, 8
+  %1232 = shl i64 %3, 32
+  %1233 = add i64 %20, 8
   %1234 = add nsw i64 %1, 35947008
   %1235 = add i64 %1, 40
   %1236 = inttoptr i64 %1235 to ptr
@@ -4903,7 +5350,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %2052
 1966:
   store i64 0, ptr %7, align 8
-  call fastcc void @6(ptr %7, i64 %1, i64 %1595, i64 0)
+  call fastcc void @8(ptr %7, i64 %1, i64 %1595, i64 0)
   %1967 = load i64, ptr %7, align 8
   %1968 = shl i64 %1967, 32
   br label %2052
@@ -4913,7 +5360,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %1972 = add nuw nsw i64 %1971, 1
   %1973 = load i64, ptr %19, align 8
   %1974 = shl i64 %1971, 2
-  %1975 = add nuw nsw i64 %1233, %1974
+  %1975 = add i64 %1233, %1974
   %1976 = add i64 %1975, %1973
   %1977 = inttoptr i64 %1976 to ptr
   %1978 = load i32, ptr %1977, align 4
@@ -4999,7 +5446,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %2046, label %2047, label %2049
 2047:
   store i64 0, ptr %6, align 8
-  call fastcc void @7(ptr %6, i64 %1, i64 %1577, i64 %1979)
+  call fastcc void @13(ptr %6, i64 %1, i64 %1577, i64 %1979)
   %2048 = load i64, ptr %6, align 8
   br label %2049
 2049:
@@ -5060,7 +5507,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %2093, label %2082, label %2079
 2094:
   store i64 0, ptr %8, align 8
-  call fastcc void @8(ptr %8, i64 %1, i64 %1222, i64 1)
+  call fastcc void @10(ptr %8, i64 %1, i64 %1222, i64 1)
   %2095 = load i64, ptr %8, align 8
   %2096 = load i64, ptr %19, align 8
   %2097 = shl nsw i64 %2095, 1
@@ -5535,7 +5982,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %2666
 2480:
   store i64 0, ptr %16, align 8
-  call fastcc void @6(ptr %16, i64 %1, i64 %2106, i64 0)
+  call fastcc void @8(ptr %16, i64 %1, i64 %2106, i64 0)
   %2481 = load i64, ptr %16, align 8
   br label %2666
 2482:
@@ -5630,7 +6077,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %2559 = icmp eq i64 %2558, 0
   br i1 %2559, label %2560, label %2562
 2560:
-  call fastcc void @7(ptr %15, i64 %1, i64 %2, i64 %2492)
+  call fastcc void @13(ptr %15, i64 %1, i64 %2, i64 %2492)
   %2561 = load i64, ptr %15, align 8
   br label %2562
 2562:
@@ -5740,12 +6187,12 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %2651, label %2652, label %2654
 2652:
   store i64 0, ptr %17, align 8
-  call fastcc void @7(ptr %17, i64 %1, i64 %2, i64 %2571)
+  call fastcc void @13(ptr %17, i64 %1, i64 %2, i64 %2571)
   %2653 = load i64, ptr %17, align 8
   br label %2654
 2654:
   %2655 = phi i64 [ %2, %2567 ], [ %2650, %2649 ], [ %2653, %2652 ], [ %2, %2579 ]
-  %2656 = shl nuw i64 %3, 32
+  %2656 = shl i64 %3, 32
   %2657 = or i64 %2655, %2656
   br label %2565
 2658:
@@ -5763,7 +6210,145 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %2669 = or i64 %2668, %2472
   br label %2565
 }
-define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = alloca i64, align 8
+  %6 = and i64 %2, 3
+  %7 = icmp eq i64 %6, 0
+  br i1 %7, label %33, label %8
+8:
+  %9 = add i64 %1, 32
+  %10 = inttoptr i64 %9 to ptr
+  %11 = load i64, ptr %10, align 8
+  %12 = add i64 %11, 376
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = shl nsw i64 %14, 1
+  %16 = add i64 %11, 4
+  %17 = add i64 %16, %15
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i32, ptr %18, align 4
+  %20 = zext i32 %19 to i64
+  %21 = shl nuw nsw i64 %20, 1
+  %22 = add nsw i64 %21, %11
+  %23 = add nsw i64 %22, 8
+  %24 = inttoptr i64 %22 to ptr
+  %25 = load i32, ptr %24, align 4
+  %26 = lshr i32 %25, 1
+  %27 = zext nneg i32 %26 to i64
+  %28 = trunc nuw i64 %2 to i32
+  %29 = insertelement <8 x i32> poison, i32 %28, i64 0
+  %30 = shufflevector <8 x i32> %29, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %73
+31:
+  %32 = phi i64 [ %70, %69 ], [ %49, %46 ], [ %93, %89 ]
+  store i64 %32, ptr %0, align 8
+  ret void
+33:
+  %34 = xor i64 %2, -7046029254386353131
+  %35 = zext i64 %34 to i128
+  %36 = mul nuw i128 %35, 15485907386658061715
+  %37 = lshr i128 %36, 64
+  %38 = xor i128 %37, %36
+  %39 = trunc i128 %38 to i64
+  %40 = add nsw i64 %1, 35947008
+  %41 = and i64 %39, 262128
+  %42 = add nsw i64 %40, %41
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i64, ptr %43, align 8
+  %45 = icmp eq i64 %44, %2
+  br i1 %45, label %46, label %50
+46:
+  %47 = add i64 %42, 8
+  %48 = inttoptr i64 %47 to ptr
+  %49 = load i64, ptr %48, align 8
+  br label %31
+50:
+  %51 = and i64 %2, 4
+  %52 = icmp eq i64 %51, 0
+  %53 = add i64 %1, 32
+  %54 = inttoptr i64 %53 to ptr
+  br i1 %52, label %55, label %94
+55:
+  %56 = shl nuw nsw i64 %2, 1
+  br label %57
+57:
+  %58 = phi i64 [ %56, %55 ], [ %96, %94 ]
+  %59 = phi i64 [ 0, %55 ], [ %102, %94 ]
+  %60 = load i64, ptr %54, align 8
+  %61 = add nsw i64 %60, %58
+  %62 = inttoptr i64 %61 to ptr
+  %63 = load i32, ptr %62, align 4
+  %64 = lshr i32 %63, 1
+  %65 = icmp eq i32 %64, 0
+  br i1 %65, label %69, label %66
+66:
+  %67 = zext nneg i32 %64 to i64
+  %68 = add nuw nsw i64 %58, 8
+  br label %103
+69:
+  %70 = phi i64 [ %59, %57 ], [ %115, %103 ]
+  store i64 %2, ptr %43, align 8
+  %71 = add i64 %42, 8
+  %72 = inttoptr i64 %71 to ptr
+  store i64 %70, ptr %72, align 8
+  br label %31
+73:
+  %74 = phi i64 [ 0, %8 ], [ %87, %86 ]
+  %75 = shl nsw i64 %74, 2
+  %76 = add nsw i64 %23, %75
+  %77 = inttoptr i64 %76 to ptr
+  %78 = load <8 x i32>, ptr %77, align 4
+  %79 = icmp eq <8 x i32> %78, %30
+  %80 = bitcast <8 x i1> %79 to i8
+  %81 = icmp eq i8 %80, 0
+  br i1 %81, label %86, label %82
+82:
+  %83 = tail call i8 @llvm.cttz.i8(i8 %80, i1 true)
+  %84 = zext nneg i8 %83 to i64
+  %85 = or disjoint i64 %74, %84
+  br label %89
+86:
+  %87 = add nuw nsw i64 %74, 8
+  %88 = icmp samesign ult i64 %87, %27
+  br i1 %88, label %73, label %89
+89:
+  %90 = phi i64 [ %85, %82 ], [ %87, %86 ]
+  %91 = icmp slt i64 %90, %27
+  %92 = shl nuw i64 1, %90
+  %93 = select i1 %91, i64 %92, i64 0
+  br label %31
+94:
+  %95 = load i64, ptr %54, align 8
+  %96 = shl nuw nsw i64 %2, 1
+  %97 = or disjoint i64 %96, 4
+  %98 = add i64 %97, %95
+  %99 = inttoptr i64 %98 to ptr
+  %100 = load i32, ptr %99, align 4
+  %101 = zext i32 %100 to i64
+  store i64 0, ptr %4, align 8
+  call fastcc void @7(ptr %4, i64 %1, i64 %101)
+  %102 = load i64, ptr %4, align 8
+  br label %57
+103:
+  %104 = phi i64 [ %59, %66 ], [ %115, %103 ]
+  %105 = phi i64 [ 0, %66 ], [ %106, %103 ]
+  %106 = add nuw nsw i64 %105, 1
+  %107 = shl i64 %105, 2
+  %108 = load i64, ptr %54, align 8
+  %109 = add nuw nsw i64 %68, %107
+  %110 = add i64 %109, %108
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i32, ptr %111, align 4
+  %113 = zext i32 %112 to i64
+  store i64 0, ptr %5, align 8
+  call fastcc void @7(ptr %5, i64 %1, i64 %113)
+  %114 = load i64, ptr %5, align 8
+  %115 = or i64 %114, %104
+  %116 = icmp eq i64 %106, %67
+  br i1 %116, label %69, label %103
+}
+define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %1, 32
@@ -5973,7 +6558,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %185, label %188, label %186
 186:
   store i64 0, ptr %5, align 8
-  call fastcc void @11(ptr %5, i64 %28, i64 %184, i64 %2, i64 %14, i64 %3, i64 %336)
+  call fastcc void @9(ptr %5, i64 %28, i64 %184, i64 %2, i64 %14, i64 %3, i64 %336)
   %187 = load i64, ptr %5, align 8
   br label %188
 188:
@@ -6006,7 +6591,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %213, label %219, label %214
 214:
   store i64 0, ptr %6, align 8
-  call fastcc void @11(ptr %6, i64 %28, i64 %203, i64 %2, i64 %14, i64 %3, i64 %336)
+  call fastcc void @9(ptr %6, i64 %28, i64 %203, i64 %2, i64 %14, i64 %3, i64 %336)
   %215 = load i64, ptr %6, align 8
   store atomic i64 %204, ptr %197 release, align 8
   br label %216
@@ -6247,628 +6832,315 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %416 = icmp eq i64 %366, 0
   br i1 %416, label %22, label %287
 }
-define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
-  %5 = alloca i64, align 8
-  %6 = alloca i64, align 8
-  %7 = alloca i64, align 8
-  %8 = alloca i64, align 8
-  %9 = alloca i64, align 8
-  %10 = alloca i64, align 8
-  store i64 0, ptr %10, align 8
-  %11 = alloca i64, align 8
-  %12 = add i64 %1, 40
-  %13 = inttoptr i64 %12 to ptr
-  %14 = load i64, ptr %13, align 8
-  %15 = icmp eq i64 %14, 0
-  br i1 %15, label %18, label %16
-16:
-  %17 = phi i64 [ %307, %502 ], [ 0, %4 ], [ 0, %306 ]
-  store i64 %17, ptr %0, align 8
-  ret void
+define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+  %8 = add nsw i64 %2, %1
+  %9 = icmp eq i64 %5, 0
+  br i1 %9, label %10, label %108
+10:
+  %11 = icmp slt i64 %4, 1
+  br i1 %11, label %12, label %39
+12:
+  %13 = icmp eq i64 %4, 0
+  br i1 %13, label %14, label %18
+14:
+  %15 = inttoptr i64 %8 to ptr
+  store i32 1, ptr %15, align 4
+  %16 = add i64 %8, 4
+  %17 = inttoptr i64 %16 to ptr
+  store i32 14, ptr %17, align 4
+  br label %78
 18:
-  %19 = add i64 %1, 48
-  %20 = inttoptr i64 %19 to ptr
-  %21 = load i64, ptr %20, align 8
-  %22 = add i64 %1, 32
-  %23 = inttoptr i64 %22 to ptr
-  %24 = load i64, ptr %23, align 8
-  %25 = shl nuw nsw i64 %2, 1
-  %26 = add nsw i64 %24, %25
-  %27 = add nsw i64 %26, 8
-  %28 = inttoptr i64 %26 to ptr
-  %29 = load i32, ptr %28, align 4
-  %30 = lshr i32 %29, 1
-  %31 = zext nneg i32 %30 to i64
-  %32 = and i64 %2, 7
-  %33 = icmp eq i64 %32, 0
-  br i1 %33, label %34, label %140
+  %19 = phi i64 [ 14, %12 ], [ %63, %39 ]
+  %20 = inttoptr i64 %3 to ptr
+  %21 = load i32, ptr %20, align 4
+  %22 = icmp eq i32 %21, 3
+  br i1 %22, label %23, label %34
+23:
+  %24 = shl nsw i64 %4, 2
+  %25 = add i64 %3, -4
+  %26 = add i64 %25, %24
+  %27 = inttoptr i64 %26 to ptr
+  %28 = load i32, ptr %27, align 4
+  %29 = zext i32 %28 to i64
+  %30 = shl nsw i64 %4, 1
+  %31 = and i64 %30, 4294967294
+  %32 = or disjoint i64 %31, 1
+  %33 = icmp eq i64 %32, %29
+  br label %34
 34:
-  %35 = icmp eq i32 %30, 0
-  br i1 %35, label %117, label %36
-36:
-  %37 = shl nuw nsw i64 %3, 1
-  %38 = xor i64 %3, -2960836687051489901
-  %39 = zext i64 %38 to i128
-  %40 = add nsw i64 %1, 35947008
-  %41 = shl nuw i64 %3, 32
-  br label %310
-42:
-  %43 = and i32 %317, 1
-  %44 = icmp ne i32 %43, 0
-  %45 = and i64 %318, 254
-  %46 = icmp samesign ult i64 %45, 6
-  %47 = select i1 %44, i1 true, i1 %46
-  br i1 %47, label %110, label %48
-48:
-  %49 = load i64, ptr %23, align 8
-  %50 = add nsw i64 %49, %37
-  %51 = add i64 %50, 4
-  %52 = inttoptr i64 %51 to ptr
-  %53 = load i32, ptr %52, align 4
-  %54 = zext i32 %53 to i64
-  %55 = shl nuw nsw i64 %54, 1
-  %56 = add nsw i64 %55, %49
-  %57 = add nsw i64 %56, 8
-  %58 = inttoptr i64 %56 to ptr
-  %59 = load i32, ptr %58, align 4
-  %60 = lshr i32 %59, 1
-  %61 = zext nneg i32 %60 to i64
-  %62 = insertelement <8 x i32> poison, i32 %317, i64 0
-  %63 = shufflevector <8 x i32> %62, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %88
-64:
-  %65 = add nsw i64 %50, 8
-  %66 = shl i64 %105, 2
-  %67 = add i64 %65, %66
-  %68 = inttoptr i64 %67 to ptr
-  %69 = load i32, ptr %68, align 4
-  %70 = zext i32 %69 to i64
-  br label %321
-71:
-  %72 = xor i64 %318, -7046029254386353131
-  %73 = zext i64 %72 to i128
-  %74 = mul nuw i128 %73, %39
-  %75 = lshr i128 %74, 64
-  %76 = xor i128 %75, %74
-  %77 = trunc i128 %76 to i64
-  %78 = and i64 %77, 262128
-  %79 = add nsw i64 %40, %78
+  %35 = phi i1 [ %33, %23 ], [ false, %18 ]
+  %36 = icmp eq i64 %19, 1
+  %37 = select i1 %35, i1 %36, i1 false
+  %38 = zext i1 %37 to i64
+  br label %65
+39:
+  %40 = phi i64 [ %63, %39 ], [ 14, %10 ]
+  %41 = phi i64 [ %42, %39 ], [ 0, %10 ]
+  %42 = add nuw nsw i64 %41, 1
+  %43 = shl i64 %41, 2
+  %44 = add i64 %43, %3
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i32, ptr %45, align 4
+  %47 = zext i32 %46 to i64
+  %48 = and i32 %46, 1
+  %49 = icmp ne i32 %48, 0
+  %50 = and i64 %47, 255
+  %51 = icmp eq i64 %50, 10
+  %52 = or i1 %49, %51
+  %53 = and i32 %46, 2
+  %54 = icmp eq i32 %53, 0
+  %55 = select i1 %54, i64 4, i64 255
+  %56 = and i64 %55, %47
+  %57 = select i1 %52, i64 1, i64 %56
+  %58 = icmp eq i64 %57, %40
+  %59 = icmp eq i64 %57, 14
+  %60 = or i1 %58, %59
+  %61 = icmp eq i64 %40, 14
+  %62 = select i1 %61, i64 %57, i64 255
+  %63 = select i1 %60, i64 %40, i64 %62
+  %64 = icmp eq i64 %4, %42
+  br i1 %64, label %18, label %39
+65:
+  %66 = phi i64 [ %114, %108 ], [ %38, %34 ]
+  %67 = phi i64 [ %5, %108 ], [ %19, %34 ]
+  %68 = shl nsw i64 %4, 1
+  %69 = or i64 %66, %68
+  %70 = trunc i64 %69 to i32
+  %71 = inttoptr i64 %8 to ptr
+  store i32 %70, ptr %71, align 4
+  %72 = trunc i64 %67 to i32
+  %73 = add i64 %8, 4
+  %74 = inttoptr i64 %73 to ptr
+  store i32 %72, ptr %74, align 4
+  %75 = icmp slt i64 %4, 1
+  br i1 %75, label %78, label %76
+76:
+  %77 = add nsw i64 %8, 8
+  br label %115
+78:
+  %79 = add nsw i64 %8, 256
   %80 = inttoptr i64 %79 to ptr
-  %81 = load i64, ptr %80, align 8
-  %82 = or disjoint i64 %41, %318
-  %83 = icmp eq i64 %81, %82
-  br i1 %83, label %84, label %107
-84:
-  %85 = add i64 %79, 8
-  %86 = inttoptr i64 %85 to ptr
-  %87 = load i64, ptr %86, align 8
-  br label %321
-88:
-  %89 = phi i64 [ 0, %48 ], [ %102, %101 ]
-  %90 = shl nsw i64 %89, 2
-  %91 = add nsw i64 %57, %90
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load <8 x i32>, ptr %92, align 4
-  %94 = icmp eq <8 x i32> %93, %63
-  %95 = bitcast <8 x i1> %94 to i8
-  %96 = icmp eq i8 %95, 0
-  br i1 %96, label %101, label %97
-97:
-  %98 = tail call i8 @llvm.cttz.i8(i8 %95, i1 true)
-  %99 = zext nneg i8 %98 to i64
-  %100 = or disjoint i64 %89, %99
-  br label %104
-101:
-  %102 = add nuw nsw i64 %89, 8
-  %103 = icmp samesign ult i64 %102, %61
-  br i1 %103, label %88, label %104
-104:
-  %105 = phi i64 [ %100, %97 ], [ %102, %101 ]
-  %106 = icmp slt i64 %105, %61
-  br i1 %106, label %64, label %321
-107:
-  store i64 0, ptr %6, align 8
-  call fastcc void @7(ptr %6, i64 %1, i64 %318, i64 %3)
-  %108 = load i64, ptr %6, align 8
-  %109 = load i64, ptr %20, align 8
-  br label %110
-110:
-  %111 = phi i64 [ %311, %321 ], [ %109, %107 ], [ %311, %42 ]
-  %112 = phi i64 [ %322, %321 ], [ %108, %107 ], [ %318, %42 ]
-  %113 = trunc i64 %112 to i32
-  %114 = inttoptr i64 %111 to ptr
-  store i32 %113, ptr %114, align 4
-  %115 = add nsw i64 %111, 4
-  store i64 %115, ptr %20, align 8
-  %116 = icmp eq i64 %313, %31
-  br i1 %116, label %117, label %310
-117:
-  br label %118
-118:
-  %119 = phi i64 [ %136, %135 ], [ 0, %117 ]
-  %120 = shl nsw i64 %119, 2
-  %121 = add nsw i64 %120, %21
-  %122 = add nsw i64 %120, %27
-  %123 = inttoptr i64 %121 to ptr
-  %124 = load <8 x i32>, ptr %123, align 4
-  %125 = inttoptr i64 %122 to ptr
-  %126 = load <8 x i32>, ptr %125, align 4
-  %127 = icmp ne <8 x i32> %124, %126
-  %128 = bitcast <8 x i1> %127 to i8
-  %129 = icmp eq i8 %128, 0
-  br i1 %129, label %135, label %130
-130:
-  %131 = tail call i8 @llvm.cttz.i8(i8 %128, i1 true)
-  %132 = zext nneg i8 %131 to i64
-  %133 = or disjoint i64 %119, %132
-  %134 = icmp samesign ult i64 %133, %31
-  br i1 %134, label %138, label %306
-135:
-  %136 = add nuw nsw i64 %119, 8
-  %137 = icmp samesign ult i64 %136, %31
-  br i1 %137, label %118, label %306
-138:
-  store i64 0, ptr %7, align 8
-  call fastcc void @8(ptr %7, i64 %1, i64 %21, i64 1)
-  %139 = load i64, ptr %7, align 8
-  br label %306
-140:
-  %141 = add i64 %26, 4
-  %142 = inttoptr i64 %141 to ptr
-  %143 = load i32, ptr %142, align 4
-  %144 = zext i32 %143 to i64
-  %145 = and i64 %144, 3
-  %146 = icmp eq i64 %145, 0
-  br i1 %146, label %353, label %324
-147:
-  store i64 0, ptr %8, align 8
-  call fastcc void @7(ptr %8, i64 %1, i64 %144, i64 %3)
-  %148 = load i64, ptr %8, align 8
-  br label %396
-149:
-  store i64 0, ptr %9, align 8
-  call fastcc void @7(ptr %9, i64 %1, i64 %419, i64 %3)
-  %150 = load i64, ptr %9, align 8
-  %151 = load i64, ptr %23, align 8
-  br label %489
-152:
-  %153 = inttoptr i64 %492 to ptr
-  %154 = load i32, ptr %153, align 4
-  %155 = lshr i32 %154, 1
-  %156 = zext nneg i32 %155 to i64
-  %157 = icmp ult i32 %154, 258
-  br i1 %157, label %158, label %178
+  tail call void @llvm.prefetch.p0(ptr %80, i32 0, i32 3, i32 1)
+  %81 = ashr i64 %2, 1
+  %82 = lshr i64 %6, 24
+  %83 = add i64 %1, 120
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = shl nuw nsw i64 %82, 3
+  %87 = add i64 %85, %86
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = add i64 %1, 96
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i64, ptr %91, align 8
+  %93 = shl nuw nsw i64 %82, 7
+  %94 = add nsw i64 %92, %93
+  %95 = inttoptr i64 %94 to ptr
+  %96 = load i64, ptr %95, align 8
+  %97 = add nsw i64 %96, 1
+  %98 = shl nsw i64 %97, 1
+  %99 = add nsw i64 %89, -8
+  %100 = shl nuw i64 1, %99
+  %101 = icmp sgt i64 %98, %100
+  br i1 %101, label %125, label %102
+102:
+  %103 = add i64 %1, 80
+  %104 = inttoptr i64 %103 to ptr
+  %105 = or disjoint i64 %86, 2048
+  br label %221
+106:
+  %107 = phi i64 [ %81, %252 ], [ 0, %254 ], [ 0, %258 ]
+  store i64 %107, ptr %0, align 8
+  ret void
+108:
+  %109 = shl nsw i64 %5, 1
+  %110 = add nsw i64 %109, %1
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i32, ptr %111, align 4
+  %113 = and i32 %112, 1
+  %114 = zext nneg i32 %113 to i64
+  br label %65
+115:
+  %116 = phi i64 [ 0, %76 ], [ %117, %115 ]
+  %117 = add nuw nsw i64 %116, 1
+  %118 = shl i64 %116, 2
+  %119 = add i64 %118, %3
+  %120 = inttoptr i64 %119 to ptr
+  %121 = load i32, ptr %120, align 4
+  %122 = add i64 %77, %118
+  %123 = inttoptr i64 %122 to ptr
+  store i32 %121, ptr %123, align 4
+  %124 = icmp eq i64 %117, %4
+  br i1 %124, label %78, label %115
+125:
+  %126 = shl i64 16, %89
+  %127 = add i64 %1, 136
+  %128 = inttoptr i64 %127 to ptr
+  %129 = load i64, ptr %128, align 8
+  %130 = icmp sgt i64 %126, %129
+  br i1 %130, label %254, label %131
+131:
+  %132 = add i64 %1, 80
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load i64, ptr %133, align 8
+  %135 = or disjoint i64 %86, 2048
+  %136 = shl i64 %135, %99
+  %137 = add nsw i64 %134, %136
+  %138 = icmp eq i64 %99, 63
+  %139 = select i1 %138, i64 0, i64 %100
+  %140 = icmp sgt i64 %139, 0
+  br i1 %140, label %141, label %162
+141:
+  %142 = add nsw i64 %89, -7
+  %143 = shl i64 %135, %142
+  %144 = shl nsw i64 -1, %142
+  %145 = xor i64 %144, -1
+  br label %185
+146:
+  %147 = load i64, ptr %133, align 8
+  %148 = add nsw i64 %147, %143
+  %149 = lshr i64 %191, 32
+  %150 = and i64 %149, %145
+  %151 = shl nuw nsw i64 %150, 3
+  %152 = add i64 %148, %151
+  %153 = inttoptr i64 %152 to ptr
+  %154 = load i64, ptr %153, align 8
+  %155 = icmp eq i64 %154, 0
+  br i1 %155, label %202, label %193
+156:
+  %157 = icmp eq i64 %187, %139
+  br i1 %157, label %158, label %185
 158:
-  %159 = trunc i64 %491 to i32
-  %160 = insertelement <8 x i32> poison, i32 %159, i64 0
-  %161 = shufflevector <8 x i32> %160, <8 x i32> poison, <8 x i32> zeroinitializer
+  %159 = load i64, ptr %84, align 8
+  %160 = add i64 %159, %86
+  %161 = inttoptr i64 %160 to ptr
   br label %162
 162:
-  %163 = phi i64 [ %176, %175 ], [ 0, %158 ]
-  %164 = shl nsw i64 %163, 2
-  %165 = add nsw i64 %164, %493
-  %166 = inttoptr i64 %165 to ptr
-  %167 = load <8 x i32>, ptr %166, align 4
-  %168 = icmp eq <8 x i32> %167, %161
-  %169 = bitcast <8 x i1> %168 to i8
-  %170 = icmp eq i8 %169, 0
-  br i1 %170, label %175, label %171
-171:
-  %172 = tail call i8 @llvm.cttz.i8(i8 %169, i1 true)
-  %173 = zext nneg i8 %172 to i64
-  %174 = or disjoint i64 %163, %173
-  br label %190
-175:
-  %176 = add nuw nsw i64 %163, 8
-  %177 = icmp samesign ult i64 %176, %156
-  br i1 %177, label %162, label %190
-178:
-  %179 = load i64, ptr %13, align 8
-  store i64 0, ptr %5, align 8
-  call fastcc void @4(ptr %5, i64 %1, i64 %493, i64 %156, i64 %491)
-  %180 = load i64, ptr %5, align 8
-  store i64 %179, ptr %13, align 8
-  %181 = icmp slt i64 %180, %156
-  br i1 %181, label %182, label %189
-182:
-  %183 = shl i64 %180, 2
-  %184 = add i64 %183, %493
-  %185 = inttoptr i64 %184 to ptr
-  %186 = load i32, ptr %185, align 4
-  %187 = zext i32 %186 to i64
-  %188 = icmp eq i64 %491, %187
-  br i1 %188, label %194, label %189
-189:
-  br label %194
-190:
-  %191 = phi i64 [ %174, %171 ], [ %176, %175 ]
-  %192 = icmp slt i64 %191, %156
-  %193 = select i1 %192, i64 %191, i64 -1
-  br label %194
-194:
-  %195 = phi i64 [ %193, %190 ], [ -1, %189 ], [ %180, %182 ]
-  %196 = tail call i64 @llvm.smax.i64(i64 %195, i64 0)
-  br label %197
-197:
-  %198 = phi i64 [ %196, %194 ], [ %411, %489 ]
-  %199 = add i64 %414, %27
-  %200 = inttoptr i64 %199 to ptr
-  %201 = load i32, ptr %200, align 4
-  %202 = zext i32 %201 to i64
-  %203 = and i64 %202, 3
-  %204 = icmp eq i64 %203, 0
-  br i1 %204, label %234, label %205
-205:
-  %206 = and i32 %201, 1
-  %207 = icmp ne i32 %206, 0
-  %208 = and i64 %202, 254
-  %209 = icmp samesign ult i64 %208, 6
-  %210 = select i1 %207, i1 true, i1 %209
-  br i1 %210, label %272, label %211
-211:
-  %212 = load i64, ptr %23, align 8
-  %213 = add nsw i64 %212, %404
-  %214 = add i64 %213, 4
-  %215 = inttoptr i64 %214 to ptr
-  %216 = load i32, ptr %215, align 4
-  %217 = zext i32 %216 to i64
-  %218 = shl nuw nsw i64 %217, 1
-  %219 = add nsw i64 %218, %212
-  %220 = add nsw i64 %219, 8
-  %221 = inttoptr i64 %219 to ptr
-  %222 = load i32, ptr %221, align 4
-  %223 = lshr i32 %222, 1
-  %224 = zext nneg i32 %223 to i64
-  %225 = insertelement <8 x i32> poison, i32 %201, i64 0
-  %226 = shufflevector <8 x i32> %225, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %251
-227:
-  %228 = add nsw i64 %213, 8
-  %229 = shl i64 %268, 2
-  %230 = add i64 %228, %229
-  %231 = inttoptr i64 %230 to ptr
-  %232 = load i32, ptr %231, align 4
-  %233 = zext i32 %232 to i64
-  br label %499
-234:
-  %235 = xor i64 %202, -7046029254386353131
-  %236 = zext i64 %235 to i128
-  %237 = mul nuw i128 %236, %406
-  %238 = lshr i128 %237, 64
-  %239 = xor i128 %238, %237
-  %240 = trunc i128 %239 to i64
-  %241 = and i64 %240, 262128
-  %242 = add nsw i64 %407, %241
-  %243 = inttoptr i64 %242 to ptr
-  %244 = load i64, ptr %243, align 8
-  %245 = or disjoint i64 %408, %202
-  %246 = icmp eq i64 %244, %245
-  br i1 %246, label %247, label %270
-247:
-  %248 = add i64 %242, 8
+  %163 = phi ptr [ %161, %158 ], [ %88, %131 ]
+  %164 = atomicrmw add ptr %163, i64 1 acq_rel, align 8
+  %165 = add nsw i64 %89, 1
+  br label %204
+166:
+  %167 = add i64 %1, 88
+  %168 = inttoptr i64 %167 to ptr
+  store atomic i64 %219, ptr %168 release, align 8
+  %169 = icmp sgt i64 %214, %89
+  %170 = icmp sgt i64 %89, 12
+  %171 = and i1 %170, %169
+  br i1 %171, label %172, label %221
+172:
+  %173 = load i64, ptr %133, align 8
+  %174 = shl i64 2048, %99
+  %175 = add nsw i64 %173, %174
+  %176 = add i64 %1, 152
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load i64, ptr %177, align 8
+  %179 = shl i64 8, %89
+  %180 = add i64 %1, 160
+  %181 = inttoptr i64 %180 to ptr
+  %182 = load i64, ptr %181, align 8
+  %183 = inttoptr i64 %178 to ptr
+  %184 = tail call i64 %183(i64 %175, i64 %179, i64 %182)
+  br label %221
+185:
+  %186 = phi i64 [ 0, %141 ], [ %187, %156 ]
+  %187 = add nuw nsw i64 %186, 1
+  %188 = shl i64 %186, 3
+  %189 = add i64 %137, %188
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = icmp eq i64 %191, 0
+  br i1 %192, label %156, label %146
+193:
+  %194 = phi i64 [ %196, %193 ], [ %150, %146 ]
+  %195 = add nuw nsw i64 %194, 1
+  %196 = and i64 %195, %145
+  %197 = shl i64 %196, 3
+  %198 = add i64 %197, %148
+  %199 = inttoptr i64 %198 to ptr
+  %200 = load i64, ptr %199, align 8
+  %201 = icmp eq i64 %200, 0
+  br i1 %201, label %202, label %193
+202:
+  %203 = phi ptr [ %153, %146 ], [ %199, %193 ]
+  store atomic i64 %191, ptr %203 release, align 8
+  br label %156
+204:
+  %205 = phi i64 [ %165, %162 ], [ %219, %204 ]
+  %206 = phi i64 [ %165, %162 ], [ %214, %204 ]
+  %207 = phi i64 [ 0, %162 ], [ %208, %204 ]
+  %208 = add nuw nsw i64 %207, 1
+  %209 = shl i64 %207, 3
+  %210 = load i64, ptr %84, align 8
+  %211 = add i64 %210, %209
+  %212 = inttoptr i64 %211 to ptr
+  %213 = load atomic i64, ptr %212 acquire, align 8
+  %214 = tail call i64 @llvm.smin.i64(i64 %213, i64 %206)
+  %215 = load i64, ptr %84, align 8
+  %216 = add i64 %215, %209
+  %217 = inttoptr i64 %216 to ptr
+  %218 = load atomic i64, ptr %217 acquire, align 8
+  %219 = tail call i64 @llvm.smax.i64(i64 %218, i64 %205)
+  %220 = icmp eq i64 %208, 256
+  br i1 %220, label %166, label %204
+221:
+  %222 = phi i64 [ %105, %102 ], [ %135, %166 ], [ %135, %172 ]
+  %223 = phi ptr [ %104, %102 ], [ %133, %166 ], [ %133, %172 ]
+  %224 = phi i64 [ %89, %102 ], [ %165, %166 ], [ %165, %172 ]
+  %225 = load i64, ptr %91, align 8
+  %226 = add nsw i64 %225, %93
+  %227 = inttoptr i64 %226 to ptr
+  store i64 %97, ptr %227, align 8
+  %228 = load i64, ptr %223, align 8
+  %229 = add nsw i64 %224, -8
+  %230 = shl i64 %222, %229
+  %231 = add nsw i64 %228, %230
+  %232 = shl nuw i64 %6, 32
+  %233 = or i64 %232, %81
+  %234 = shl nsw i64 -1, %229
+  %235 = xor i64 %234, -1
+  %236 = lshr i64 %233, 32
+  %237 = and i64 %236, %235
+  %238 = shl nuw nsw i64 %237, 3
+  %239 = add i64 %231, %238
+  %240 = inttoptr i64 %239 to ptr
+  %241 = load i64, ptr %240, align 8
+  %242 = icmp eq i64 %241, 0
+  br i1 %242, label %252, label %243
+243:
+  %244 = phi i64 [ %246, %243 ], [ %237, %221 ]
+  %245 = add nuw nsw i64 %244, 1
+  %246 = and i64 %245, %235
+  %247 = shl i64 %246, 3
+  %248 = add i64 %247, %231
   %249 = inttoptr i64 %248 to ptr
   %250 = load i64, ptr %249, align 8
-  br label %499
-251:
-  %252 = phi i64 [ 0, %211 ], [ %265, %264 ]
-  %253 = shl nsw i64 %252, 2
-  %254 = add nsw i64 %220, %253
-  %255 = inttoptr i64 %254 to ptr
-  %256 = load <8 x i32>, ptr %255, align 4
-  %257 = icmp eq <8 x i32> %256, %226
-  %258 = bitcast <8 x i1> %257 to i8
-  %259 = icmp eq i8 %258, 0
-  br i1 %259, label %264, label %260
-260:
-  %261 = tail call i8 @llvm.cttz.i8(i8 %258, i1 true)
-  %262 = zext nneg i8 %261 to i64
-  %263 = or disjoint i64 %252, %262
-  br label %267
-264:
-  %265 = add nuw nsw i64 %252, 8
-  %266 = icmp samesign ult i64 %265, %224
-  br i1 %266, label %251, label %267
-267:
-  %268 = phi i64 [ %263, %260 ], [ %265, %264 ]
-  %269 = icmp slt i64 %268, %224
-  br i1 %269, label %227, label %499
-270:
-  store i64 0, ptr %10, align 8
-  call fastcc void @7(ptr %10, i64 %1, i64 %202, i64 %3)
-  %271 = load i64, ptr %10, align 8
-  br label %272
-272:
-  %273 = phi i64 [ %500, %499 ], [ %271, %270 ], [ %202, %205 ]
-  %274 = trunc i64 %273 to i32
-  %275 = shl i64 %198, 2
-  %276 = add i64 %275, %21
-  %277 = inttoptr i64 %276 to ptr
-  store i32 %274, ptr %277, align 4
-  %278 = icmp eq i64 %412, %31
-  br i1 %278, label %279, label %410
-279:
-  %280 = icmp eq i64 %397, %144
-  br i1 %280, label %281, label %301
-281:
-  %282 = phi i64 [ %299, %298 ], [ 0, %279 ]
-  %283 = shl nsw i64 %282, 2
-  %284 = add nsw i64 %283, %21
-  %285 = add nsw i64 %283, %27
-  %286 = inttoptr i64 %284 to ptr
-  %287 = load <8 x i32>, ptr %286, align 4
-  %288 = inttoptr i64 %285 to ptr
-  %289 = load <8 x i32>, ptr %288, align 4
-  %290 = icmp ne <8 x i32> %287, %289
-  %291 = bitcast <8 x i1> %290 to i8
-  %292 = icmp eq i8 %291, 0
-  br i1 %292, label %298, label %293
-293:
-  %294 = tail call i8 @llvm.cttz.i8(i8 %291, i1 true)
-  %295 = zext nneg i8 %294 to i64
-  %296 = or disjoint i64 %282, %295
-  %297 = icmp samesign ult i64 %296, %31
-  br i1 %297, label %301, label %306
-298:
-  %299 = add nuw nsw i64 %282, 8
-  %300 = icmp samesign ult i64 %299, %31
-  br i1 %300, label %281, label %306
-301:
-  %302 = load i64, ptr %13, align 8
-  %303 = icmp eq i64 %302, 0
-  br i1 %303, label %304, label %306
-304:
-  store i64 0, ptr %11, align 8
-  call fastcc void @6(ptr %11, i64 %1, i64 %21, i64 %397)
-  %305 = load i64, ptr %11, align 8
-  br label %306
-306:
-  %307 = phi i64 [ %2, %130 ], [ %139, %138 ], [ %305, %304 ], [ %2, %301 ], [ %2, %293 ], [ %2, %135 ], [ %2, %298 ]
-  store i64 %21, ptr %20, align 8
-  %308 = load i64, ptr %13, align 8
-  %309 = icmp eq i64 %308, 0
-  br i1 %309, label %502, label %16
-310:
-  %311 = phi i64 [ %21, %36 ], [ %115, %110 ]
-  %312 = phi i64 [ 0, %36 ], [ %313, %110 ]
-  %313 = add nuw nsw i64 %312, 1
-  %314 = shl i64 %312, 2
-  %315 = add i64 %314, %27
-  %316 = inttoptr i64 %315 to ptr
-  %317 = load i32, ptr %316, align 4
-  %318 = zext i32 %317 to i64
-  %319 = and i64 %318, 3
-  %320 = icmp eq i64 %319, 0
-  br i1 %320, label %71, label %42
-321:
-  %322 = phi i64 [ %318, %104 ], [ %87, %84 ], [ %70, %64 ]
-  %323 = icmp eq i64 %322, 0
-  br i1 %323, label %107, label %110
-324:
-  %325 = and i32 %143, 1
-  %326 = icmp ne i32 %325, 0
-  %327 = and i64 %144, 254
-  %328 = icmp samesign ult i64 %327, 6
-  %329 = select i1 %326, i1 true, i1 %328
-  br i1 %329, label %396, label %330
-330:
-  %331 = shl nuw nsw i64 %3, 1
-  %332 = add nsw i64 %24, %331
-  %333 = add i64 %332, 4
-  %334 = inttoptr i64 %333 to ptr
-  %335 = load i32, ptr %334, align 4
-  %336 = zext i32 %335 to i64
-  %337 = shl nuw nsw i64 %336, 1
-  %338 = add nsw i64 %337, %24
-  %339 = add nsw i64 %338, 8
-  %340 = inttoptr i64 %338 to ptr
-  %341 = load i32, ptr %340, align 4
-  %342 = lshr i32 %341, 1
-  %343 = zext nneg i32 %342 to i64
-  %344 = insertelement <8 x i32> poison, i32 %143, i64 0
-  %345 = shufflevector <8 x i32> %344, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %374
-346:
-  %347 = add nsw i64 %332, 8
-  %348 = shl i64 %391, 2
-  %349 = add i64 %347, %348
-  %350 = inttoptr i64 %349 to ptr
-  %351 = load i32, ptr %350, align 4
-  %352 = zext i32 %351 to i64
-  br label %393
-353:
-  %354 = xor i64 %144, -7046029254386353131
-  %355 = xor i64 %3, -2960836687051489901
-  %356 = zext i64 %354 to i128
-  %357 = zext i64 %355 to i128
-  %358 = mul nuw i128 %356, %357
-  %359 = lshr i128 %358, 64
-  %360 = xor i128 %359, %358
-  %361 = trunc i128 %360 to i64
-  %362 = add nsw i64 %1, 35947008
-  %363 = and i64 %361, 262128
-  %364 = add nsw i64 %362, %363
-  %365 = inttoptr i64 %364 to ptr
-  %366 = load i64, ptr %365, align 8
-  %367 = shl nuw i64 %3, 32
-  %368 = or disjoint i64 %367, %144
-  %369 = icmp eq i64 %366, %368
-  br i1 %369, label %370, label %147
-370:
-  %371 = add i64 %364, 8
-  %372 = inttoptr i64 %371 to ptr
-  %373 = load i64, ptr %372, align 8
-  br label %393
-374:
-  %375 = phi i64 [ 0, %330 ], [ %388, %387 ]
-  %376 = shl nsw i64 %375, 2
-  %377 = add nsw i64 %339, %376
-  %378 = inttoptr i64 %377 to ptr
-  %379 = load <8 x i32>, ptr %378, align 4
-  %380 = icmp eq <8 x i32> %379, %345
-  %381 = bitcast <8 x i1> %380 to i8
-  %382 = icmp eq i8 %381, 0
-  br i1 %382, label %387, label %383
-383:
-  %384 = tail call i8 @llvm.cttz.i8(i8 %381, i1 true)
-  %385 = zext nneg i8 %384 to i64
-  %386 = or disjoint i64 %375, %385
-  br label %390
-387:
-  %388 = add nuw nsw i64 %375, 8
-  %389 = icmp samesign ult i64 %388, %343
-  br i1 %389, label %374, label %390
-390:
-  %391 = phi i64 [ %386, %383 ], [ %388, %387 ]
-  %392 = icmp slt i64 %391, %343
-  br i1 %392, label %346, label %393
-393:
-  %394 = phi i64 [ %144, %390 ], [ %373, %370 ], [ %352, %346 ]
-  %395 = icmp eq i64 %394, 0
-  br i1 %395, label %147, label %396
-396:
-  %397 = phi i64 [ %394, %393 ], [ %148, %147 ], [ %144, %324 ]
-  %398 = shl nuw nsw i64 %31, 2
-  %399 = add nsw i64 %398, %21
-  store i64 %399, ptr %20, align 8
-  %400 = icmp eq i32 %30, 0
-  br i1 %400, label %279, label %401
-401:
-  %402 = shl nuw nsw i64 %144, 1
-  %403 = add nuw nsw i64 %402, 8
-  %404 = shl nuw nsw i64 %3, 1
-  %405 = xor i64 %3, -2960836687051489901
-  %406 = zext i64 %405 to i128
-  %407 = add nsw i64 %1, 35947008
-  %408 = shl nuw i64 %3, 32
-  %409 = shl nsw i64 %397, 1
-  br label %410
-410:
-  %411 = phi i64 [ 0, %401 ], [ %412, %272 ]
-  %412 = add nuw nsw i64 %411, 1
-  %413 = load i64, ptr %23, align 8
-  %414 = shl i64 %411, 2
-  %415 = add nuw nsw i64 %403, %414
-  %416 = add i64 %415, %413
-  %417 = inttoptr i64 %416 to ptr
-  %418 = load i32, ptr %417, align 4
-  %419 = zext i32 %418 to i64
-  %420 = and i64 %419, 3
-  %421 = icmp eq i64 %420, 0
-  br i1 %421, label %450, label %422
-422:
-  %423 = and i32 %418, 1
-  %424 = icmp ne i32 %423, 0
-  %425 = and i64 %419, 254
-  %426 = icmp samesign ult i64 %425, 6
-  %427 = select i1 %424, i1 true, i1 %426
-  br i1 %427, label %489, label %428
-428:
-  %429 = add nsw i64 %413, %404
-  %430 = add i64 %429, 4
-  %431 = inttoptr i64 %430 to ptr
-  %432 = load i32, ptr %431, align 4
-  %433 = zext i32 %432 to i64
-  %434 = shl nuw nsw i64 %433, 1
-  %435 = add nsw i64 %434, %413
-  %436 = add nsw i64 %435, 8
-  %437 = inttoptr i64 %435 to ptr
-  %438 = load i32, ptr %437, align 4
-  %439 = lshr i32 %438, 1
-  %440 = zext nneg i32 %439 to i64
-  %441 = insertelement <8 x i32> poison, i32 %418, i64 0
-  %442 = shufflevector <8 x i32> %441, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %467
-443:
-  %444 = add nsw i64 %429, 8
-  %445 = shl i64 %484, 2
-  %446 = add i64 %444, %445
-  %447 = inttoptr i64 %446 to ptr
-  %448 = load i32, ptr %447, align 4
-  %449 = zext i32 %448 to i64
-  br label %486
-450:
-  %451 = xor i64 %419, -7046029254386353131
-  %452 = zext i64 %451 to i128
-  %453 = mul nuw i128 %452, %406
-  %454 = lshr i128 %453, 64
-  %455 = xor i128 %454, %453
-  %456 = trunc i128 %455 to i64
-  %457 = and i64 %456, 262128
-  %458 = add nsw i64 %407, %457
-  %459 = inttoptr i64 %458 to ptr
-  %460 = load i64, ptr %459, align 8
-  %461 = or disjoint i64 %408, %419
-  %462 = icmp eq i64 %460, %461
-  br i1 %462, label %463, label %149
-463:
-  %464 = add i64 %458, 8
-  %465 = inttoptr i64 %464 to ptr
-  %466 = load i64, ptr %465, align 8
-  br label %486
-467:
-  %468 = phi i64 [ 0, %428 ], [ %481, %480 ]
-  %469 = shl nsw i64 %468, 2
-  %470 = add nsw i64 %436, %469
-  %471 = inttoptr i64 %470 to ptr
-  %472 = load <8 x i32>, ptr %471, align 4
-  %473 = icmp eq <8 x i32> %472, %442
-  %474 = bitcast <8 x i1> %473 to i8
-  %475 = icmp eq i8 %474, 0
-  br i1 %475, label %480, label %476
-476:
-  %477 = tail call i8 @llvm.cttz.i8(i8 %474, i1 true)
-  %478 = zext nneg i8 %477 to i64
-  %479 = or disjoint i64 %468, %478
-  br label %483
-480:
-  %481 = add nuw nsw i64 %468, 8
-  %482 = icmp samesign ult i64 %481, %440
-  br i1 %482, label %467, label %483
-483:
-  %484 = phi i64 [ %479, %476 ], [ %481, %480 ]
-  %485 = icmp slt i64 %484, %440
-  br i1 %485, label %443, label %486
-486:
-  %487 = phi i64 [ %419, %483 ], [ %466, %463 ], [ %449, %443 ]
-  %488 = icmp eq i64 %487, 0
-  br i1 %488, label %149, label %489
-489:
-  %490 = phi i64 [ %413, %486 ], [ %151, %149 ], [ %413, %422 ]
-  %491 = phi i64 [ %487, %486 ], [ %150, %149 ], [ %419, %422 ]
-  %492 = add nsw i64 %490, %409
-  %493 = add nsw i64 %492, 8
-  %494 = add i64 %493, %414
-  %495 = inttoptr i64 %494 to ptr
-  %496 = load i32, ptr %495, align 4
-  %497 = zext i32 %496 to i64
-  %498 = icmp eq i64 %491, %497
-  br i1 %498, label %197, label %152
-499:
-  %500 = phi i64 [ %202, %267 ], [ %250, %247 ], [ %233, %227 ]
-  %501 = icmp eq i64 %500, 0
-  br i1 %501, label %270, label %272
-502:
-  %503 = add nsw i64 %1, 35947008
-  %504 = xor i64 %2, -7046029254386353131
-  %505 = zext i64 %504 to i128
-  %506 = xor i64 %3, -2960836687051489901
-  %507 = zext i64 %506 to i128
-  %508 = mul nuw i128 %507, %505
-  %509 = lshr i128 %508, 64
-  %510 = xor i128 %509, %508
-  %511 = trunc i128 %510 to i64
-  %512 = and i64 %511, 262128
-  %513 = add nsw i64 %503, %512
-  %514 = shl nuw i64 %3, 32
-  %515 = or disjoint i64 %514, %2
-  %516 = inttoptr i64 %513 to ptr
-  store i64 %515, ptr %516, align 8
-  %517 = add i64 %513, 8
-  %518 = inttoptr i64 %517 to ptr
-  store i64 %307, ptr %518, align 8
-  br label %16
+  %251 = icmp eq i64 %250, 0
+  br i1 %251, label %252, label %243
+252:
+  %253 = phi ptr [ %240, %221 ], [ %249, %243 ]
+  store atomic i64 %233, ptr %253 release, align 8
+  br label %106
+254:
+  %255 = icmp sgt i64 %4, -2
+  br i1 %255, label %256, label %106
+256:
+  %257 = add nsw i64 %4, 2
+  br label %258
+258:
+  %259 = phi i64 [ %261, %258 ], [ %257, %256 ]
+  %260 = phi i64 [ %262, %258 ], [ 0, %256 ]
+  %261 = add nsw i64 %259, -1
+  %262 = add nuw nsw i64 %260, 1
+  %263 = shl i64 %260, 2
+  %264 = add i64 %263, %8
+  %265 = inttoptr i64 %264 to ptr
+  store i32 0, ptr %265, align 4
+  %266 = icmp samesign ugt i64 %259, 1
+  br i1 %266, label %258, label %106
 }
-define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
+define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %1, 48
@@ -8585,7 +8857,7 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %1434 = shl nsw i64 %1424, 2
   %1435 = add nsw i64 %1434, %1406
   %1436 = add nsw i64 %1434, %1407
-  call fastcc void @10(ptr %6, i64 %1, i64 %1435, i64 %1430, i64 %1430, i64 %1433, i64 %1436)
+  call fastcc void @12(ptr %6, i64 %1, i64 %1435, i64 %1430, i64 %1430, i64 %1433, i64 %1436)
   %1437 = icmp samesign ugt i64 %1423, 1
   br i1 %1437, label %1422, label %1415
 1438:
@@ -8636,12 +8908,12 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %1472 = add nsw i64 %1471, %2
   store i64 %1472, ptr %8, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @6(ptr %5, i64 %1, i64 %2, i64 0)
+  call fastcc void @8(ptr %5, i64 %1, i64 %2, i64 0)
   %1473 = load i64, ptr %5, align 8
   store i64 %1473, ptr %0, align 8
   ret void
 }
-define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = icmp slt i64 %4, 1
   br i1 %7, label %35, label %8
@@ -8686,12 +8958,12 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %39 = inttoptr i64 %38 to ptr
   store i64 %37, ptr %39, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @6(ptr %6, i64 %1, i64 %2, i64 0)
+  call fastcc void @8(ptr %6, i64 %1, i64 %2, i64 0)
   %40 = load i64, ptr %6, align 8
   store i64 %40, ptr %0, align 8
   ret void
 }
-define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = icmp slt i64 %2, %3
   %9 = icmp slt i64 %4, %5
   %10 = select i1 %8, i1 true, i1 %9
@@ -9551,314 +9823,627 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   store i64 %718, ptr %0, align 8
   ret void
 }
-define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
-  %8 = add nsw i64 %2, %1
-  %9 = icmp eq i64 %5, 0
-  br i1 %9, label %10, label %108
-10:
-  %11 = icmp slt i64 %4, 1
-  br i1 %11, label %12, label %39
-12:
-  %13 = icmp eq i64 %4, 0
-  br i1 %13, label %14, label %18
-14:
-  %15 = inttoptr i64 %8 to ptr
-  store i32 1, ptr %15, align 4
-  %16 = add i64 %8, 4
-  %17 = inttoptr i64 %16 to ptr
-  store i32 14, ptr %17, align 4
-  br label %78
-18:
-  %19 = phi i64 [ 14, %12 ], [ %63, %39 ]
-  %20 = inttoptr i64 %3 to ptr
-  %21 = load i32, ptr %20, align 4
-  %22 = icmp eq i32 %21, 3
-  br i1 %22, label %23, label %34
-23:
-  %24 = shl nsw i64 %4, 2
-  %25 = add i64 %3, -4
-  %26 = add i64 %25, %24
-  %27 = inttoptr i64 %26 to ptr
-  %28 = load i32, ptr %27, align 4
-  %29 = zext i32 %28 to i64
-  %30 = shl nsw i64 %4, 1
-  %31 = and i64 %30, 4294967294
-  %32 = or disjoint i64 %31, 1
-  %33 = icmp eq i64 %32, %29
-  br label %34
-34:
-  %35 = phi i1 [ %33, %23 ], [ false, %18 ]
-  %36 = icmp eq i64 %19, 1
-  %37 = select i1 %35, i1 %36, i1 false
-  %38 = zext i1 %37 to i64
-  br label %65
-39:
-  %40 = phi i64 [ %63, %39 ], [ 14, %10 ]
-  %41 = phi i64 [ %42, %39 ], [ 0, %10 ]
-  %42 = add nuw nsw i64 %41, 1
-  %43 = shl i64 %41, 2
-  %44 = add i64 %43, %3
-  %45 = inttoptr i64 %44 to ptr
-  %46 = load i32, ptr %45, align 4
-  %47 = zext i32 %46 to i64
-  %48 = and i32 %46, 1
-  %49 = icmp ne i32 %48, 0
-  %50 = and i64 %47, 255
-  %51 = icmp eq i64 %50, 10
-  %52 = or i1 %49, %51
-  %53 = and i32 %46, 2
-  %54 = icmp eq i32 %53, 0
-  %55 = select i1 %54, i64 4, i64 255
-  %56 = and i64 %55, %47
-  %57 = select i1 %52, i64 1, i64 %56
-  %58 = icmp eq i64 %57, %40
-  %59 = icmp eq i64 %57, 14
-  %60 = or i1 %58, %59
-  %61 = icmp eq i64 %40, 14
-  %62 = select i1 %61, i64 %57, i64 255
-  %63 = select i1 %60, i64 %40, i64 %62
-  %64 = icmp eq i64 %4, %42
-  br i1 %64, label %18, label %39
-65:
-  %66 = phi i64 [ %114, %108 ], [ %38, %34 ]
-  %67 = phi i64 [ %5, %108 ], [ %19, %34 ]
-  %68 = shl nsw i64 %4, 1
-  %69 = or i64 %66, %68
-  %70 = trunc i64 %69 to i32
-  %71 = inttoptr i64 %8 to ptr
-  store i32 %70, ptr %71, align 4
-  %72 = trunc i64 %67 to i32
-  %73 = add i64 %8, 4
-  %74 = inttoptr i64 %73 to ptr
-  store i32 %72, ptr %74, align 4
-  %75 = icmp slt i64 %4, 1
-  br i1 %75, label %78, label %76
-76:
-  %77 = add nsw i64 %8, 8
-  br label %115
-78:
-  %79 = add nsw i64 %8, 256
-  %80 = inttoptr i64 %79 to ptr
-  tail call void @llvm.prefetch.p0(ptr %80, i32 0, i32 3, i32 1)
-  %81 = ashr i64 %2, 1
-  %82 = lshr i64 %6, 24
-  %83 = add i64 %1, 120
-  %84 = inttoptr i64 %83 to ptr
-  %85 = load i64, ptr %84, align 8
-  %86 = shl nuw nsw i64 %82, 3
-  %87 = add i64 %85, %86
-  %88 = inttoptr i64 %87 to ptr
-  %89 = load i64, ptr %88, align 8
-  %90 = add i64 %1, 96
-  %91 = inttoptr i64 %90 to ptr
-  %92 = load i64, ptr %91, align 8
-  %93 = shl nuw nsw i64 %82, 7
-  %94 = add nsw i64 %92, %93
-  %95 = inttoptr i64 %94 to ptr
-  %96 = load i64, ptr %95, align 8
-  %97 = add nsw i64 %96, 1
-  %98 = shl nsw i64 %97, 1
-  %99 = add nsw i64 %89, -8
-  %100 = shl nuw i64 1, %99
-  %101 = icmp sgt i64 %98, %100
-  br i1 %101, label %125, label %102
-102:
-  %103 = add i64 %1, 80
-  %104 = inttoptr i64 %103 to ptr
-  %105 = or disjoint i64 %86, 2048
-  br label %221
-106:
-  %107 = phi i64 [ %81, %252 ], [ 0, %254 ], [ 0, %258 ]
-  store i64 %107, ptr %0, align 8
+define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = alloca i64, align 8
+  %9 = alloca i64, align 8
+  %10 = alloca i64, align 8
+  store i64 0, ptr %10, align 8
+  %11 = alloca i64, align 8
+  %12 = add i64 %1, 40
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = icmp eq i64 %14, 0
+  br i1 %15, label %18, label %16
+16:
+  %17 = phi i64 [ %307, %502 ], [ 0, %4 ], [ 0, %306 ]
+  store i64 %17, ptr %0, align 8
   ret void
-108:
-  %109 = shl nsw i64 %5, 1
-  %110 = add nsw i64 %109, %1
-  %111 = inttoptr i64 %110 to ptr
-  %112 = load i32, ptr %111, align 4
-  %113 = and i32 %112, 1
-  %114 = zext nneg i32 %113 to i64
-  br label %65
-115:
-  %116 = phi i64 [ 0, %76 ], [ %117, %115 ]
-  %117 = add nuw nsw i64 %116, 1
-  %118 = shl i64 %116, 2
-  %119 = add i64 %118, %3
-  %120 = inttoptr i64 %119 to ptr
-  %121 = load i32, ptr %120, align 4
-  %122 = add i64 %77, %118
-  %123 = inttoptr i64 %122 to ptr
-  store i32 %121, ptr %123, align 4
-  %124 = icmp eq i64 %117, %4
-  br i1 %124, label %78, label %115
-125:
-  %126 = shl i64 16, %89
-  %127 = add i64 %1, 136
-  %128 = inttoptr i64 %127 to ptr
-  %129 = load i64, ptr %128, align 8
-  %130 = icmp sgt i64 %126, %129
-  br i1 %130, label %254, label %131
-131:
-  %132 = add i64 %1, 80
-  %133 = inttoptr i64 %132 to ptr
-  %134 = load i64, ptr %133, align 8
-  %135 = or disjoint i64 %86, 2048
-  %136 = shl i64 %135, %99
-  %137 = add nsw i64 %134, %136
-  %138 = icmp eq i64 %99, 63
-  %139 = select i1 %138, i64 0, i64 %100
-  %140 = icmp sgt i64 %139, 0
-  br i1 %140, label %141, label %162
-141:
-  %142 = add nsw i64 %89, -7
-  %143 = shl i64 %135, %142
-  %144 = shl nsw i64 -1, %142
-  %145 = xor i64 %144, -1
-  br label %185
-146:
-  %147 = load i64, ptr %133, align 8
-  %148 = add nsw i64 %147, %143
-  %149 = lshr i64 %191, 32
-  %150 = and i64 %149, %145
-  %151 = shl nuw nsw i64 %150, 3
-  %152 = add i64 %148, %151
-  %153 = inttoptr i64 %152 to ptr
-  %154 = load i64, ptr %153, align 8
-  %155 = icmp eq i64 %154, 0
-  br i1 %155, label %202, label %193
-156:
-  %157 = icmp eq i64 %187, %139
-  br i1 %157, label %158, label %185
+18:
+  %19 = add i64 %1, 48
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = add i64 %1, 32
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = shl nuw nsw i64 %2, 1
+  %26 = add nsw i64 %24, %25
+  %27 = add nsw i64 %26, 8
+  %28 = inttoptr i64 %26 to ptr
+  %29 = load i32, ptr %28, align 4
+  %30 = lshr i32 %29, 1
+  %31 = zext nneg i32 %30 to i64
+  %32 = and i64 %2, 7
+  %33 = icmp eq i64 %32, 0
+  br i1 %33, label %34, label %140
+34:
+  %35 = icmp eq i32 %30, 0
+  br i1 %35, label %117, label %36
+36:
+  %37 = shl nuw nsw i64 %3, 1
+  %38 = xor i64 %3, -2960836687051489901
+  %39 = zext i64 %38 to i128
+  %40 = add nsw i64 %1, 35947008
+  %41 = shl nuw i64 %3, 32
+  br label %310
+42:
+  %43 = and i32 %317, 1
+  %44 = icmp ne i32 %43, 0
+  %45 = and i64 %318, 254
+  %46 = icmp samesign ult i64 %45, 6
+  %47 = select i1 %44, i1 true, i1 %46
+  br i1 %47, label %110, label %48
+48:
+  %49 = load i64, ptr %23, align 8
+  %50 = add nsw i64 %49, %37
+  %51 = add i64 %50, 4
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load i32, ptr %52, align 4
+  %54 = zext i32 %53 to i64
+  %55 = shl nuw nsw i64 %54, 1
+  %56 = add nsw i64 %55, %49
+  %57 = add nsw i64 %56, 8
+  %58 = inttoptr i64 %56 to ptr
+  %59 = load i32, ptr %58, align 4
+  %60 = lshr i32 %59, 1
+  %61 = zext nneg i32 %60 to i64
+  %62 = insertelement <8 x i32> poison, i32 %317, i64 0
+  %63 = shufflevector <8 x i32> %62, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %88
+64:
+  %65 = add nsw i64 %50, 8
+  %66 = shl i64 %105, 2
+  %67 = add i64 %65, %66
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i32, ptr %68, align 4
+  %70 = zext i32 %69 to i64
+  br label %321
+71:
+  %72 = xor i64 %318, -7046029254386353131
+  %73 = zext i64 %72 to i128
+  %74 = mul nuw i128 %73, %39
+  %75 = lshr i128 %74, 64
+  %76 = xor i128 %75, %74
+  %77 = trunc i128 %76 to i64
+  %78 = and i64 %77, 262128
+  %79 = add nsw i64 %40, %78
+  %80 = inttoptr i64 %79 to ptr
+  %81 = load i64, ptr %80, align 8
+  %82 = or disjoint i64 %41, %318
+  %83 = icmp eq i64 %81, %82
+  br i1 %83, label %84, label %107
+84:
+  %85 = add i64 %79, 8
+  %86 = inttoptr i64 %85 to ptr
+  %87 = load i64, ptr %86, align 8
+  br label %321
+88:
+  %89 = phi i64 [ 0, %48 ], [ %102, %101 ]
+  %90 = shl nsw i64 %89, 2
+  %91 = add nsw i64 %57, %90
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load <8 x i32>, ptr %92, align 4
+  %94 = icmp eq <8 x i32> %93, %63
+  %95 = bitcast <8 x i1> %94 to i8
+  %96 = icmp eq i8 %95, 0
+  br i1 %96, label %101, label %97
+97:
+  %98 = tail call i8 @llvm.cttz.i8(i8 %95, i1 true)
+  %99 = zext nneg i8 %98 to i64
+  %100 = or disjoint i64 %89, %99
+  br label %104
+101:
+  %102 = add nuw nsw i64 %89, 8
+  %103 = icmp samesign ult i64 %102, %61
+  br i1 %103, label %88, label %104
+104:
+  %105 = phi i64 [ %100, %97 ], [ %102, %101 ]
+  %106 = icmp slt i64 %105, %61
+  br i1 %106, label %64, label %321
+107:
+  store i64 0, ptr %6, align 8
+  call fastcc void @13(ptr %6, i64 %1, i64 %318, i64 %3)
+  %108 = load i64, ptr %6, align 8
+  %109 = load i64, ptr %20, align 8
+  br label %110
+110:
+  %111 = phi i64 [ %311, %321 ], [ %109, %107 ], [ %311, %42 ]
+  %112 = phi i64 [ %322, %321 ], [ %108, %107 ], [ %318, %42 ]
+  %113 = trunc i64 %112 to i32
+  %114 = inttoptr i64 %111 to ptr
+  store i32 %113, ptr %114, align 4
+  %115 = add nsw i64 %111, 4
+  store i64 %115, ptr %20, align 8
+  %116 = icmp eq i64 %313, %31
+  br i1 %116, label %117, label %310
+117:
+  br label %118
+118:
+  %119 = phi i64 [ %136, %135 ], [ 0, %117 ]
+  %120 = shl nsw i64 %119, 2
+  %121 = add nsw i64 %120, %21
+  %122 = add nsw i64 %120, %27
+  %123 = inttoptr i64 %121 to ptr
+  %124 = load <8 x i32>, ptr %123, align 4
+  %125 = inttoptr i64 %122 to ptr
+  %126 = load <8 x i32>, ptr %125, align 4
+  %127 = icmp ne <8 x i32> %124, %126
+  %128 = bitcast <8 x i1> %127 to i8
+  %129 = icmp eq i8 %128, 0
+  br i1 %129, label %135, label %130
+130:
+  %131 = tail call i8 @llvm.cttz.i8(i8 %128, i1 true)
+  %132 = zext nneg i8 %131 to i64
+  %133 = or disjoint i64 %119, %132
+  %134 = icmp samesign ult i64 %133, %31
+  br i1 %134, label %138, label %306
+135:
+  %136 = add nuw nsw i64 %119, 8
+  %137 = icmp samesign ult i64 %136, %31
+  br i1 %137, label %118, label %306
+138:
+  store i64 0, ptr %7, align 8
+  call fastcc void @10(ptr %7, i64 %1, i64 %21, i64 1)
+  %139 = load i64, ptr %7, align 8
+  br label %306
+140:
+  %141 = add i64 %26, 4
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load i32, ptr %142, align 4
+  %144 = zext i32 %143 to i64
+  %145 = and i64 %144, 3
+  %146 = icmp eq i64 %145, 0
+  br i1 %146, label %353, label %324
+147:
+  store i64 0, ptr %8, align 8
+  call fastcc void @13(ptr %8, i64 %1, i64 %144, i64 %3)
+  %148 = load i64, ptr %8, align 8
+  br label %396
+149:
+  store i64 0, ptr %9, align 8
+  call fastcc void @13(ptr %9, i64 %1, i64 %419, i64 %3)
+  %150 = load i64, ptr %9, align 8
+  %151 = load i64, ptr %23, align 8
+  br label %489
+152:
+  %153 = inttoptr i64 %492 to ptr
+  %154 = load i32, ptr %153, align 4
+  %155 = lshr i32 %154, 1
+  %156 = zext nneg i32 %155 to i64
+  %157 = icmp ult i32 %154, 258
+  br i1 %157, label %158, label %178
 158:
-  %159 = load i64, ptr %84, align 8
-  %160 = add i64 %159, %86
-  %161 = inttoptr i64 %160 to ptr
+  %159 = trunc i64 %491 to i32
+  %160 = insertelement <8 x i32> poison, i32 %159, i64 0
+  %161 = shufflevector <8 x i32> %160, <8 x i32> poison, <8 x i32> zeroinitializer
   br label %162
 162:
-  %163 = phi ptr [ %161, %158 ], [ %88, %131 ]
-  %164 = atomicrmw add ptr %163, i64 1 acq_rel, align 8
-  %165 = add nsw i64 %89, 1
-  br label %204
-166:
-  %167 = add i64 %1, 88
-  %168 = inttoptr i64 %167 to ptr
-  store atomic i64 %219, ptr %168 release, align 8
-  %169 = icmp sgt i64 %214, %89
-  %170 = icmp sgt i64 %89, 12
-  %171 = and i1 %170, %169
-  br i1 %171, label %172, label %221
-172:
-  %173 = load i64, ptr %133, align 8
-  %174 = shl i64 2048, %99
-  %175 = add nsw i64 %173, %174
-  %176 = add i64 %1, 152
-  %177 = inttoptr i64 %176 to ptr
-  %178 = load i64, ptr %177, align 8
-  %179 = shl i64 8, %89
-  %180 = add i64 %1, 160
-  %181 = inttoptr i64 %180 to ptr
-  %182 = load i64, ptr %181, align 8
-  %183 = inttoptr i64 %178 to ptr
-  %184 = tail call i64 %183(i64 %175, i64 %179, i64 %182)
-  br label %221
-185:
-  %186 = phi i64 [ 0, %141 ], [ %187, %156 ]
-  %187 = add nuw nsw i64 %186, 1
-  %188 = shl i64 %186, 3
-  %189 = add i64 %137, %188
-  %190 = inttoptr i64 %189 to ptr
-  %191 = load i64, ptr %190, align 8
-  %192 = icmp eq i64 %191, 0
-  br i1 %192, label %156, label %146
-193:
-  %194 = phi i64 [ %196, %193 ], [ %150, %146 ]
-  %195 = add nuw nsw i64 %194, 1
-  %196 = and i64 %195, %145
-  %197 = shl i64 %196, 3
-  %198 = add i64 %197, %148
-  %199 = inttoptr i64 %198 to ptr
-  %200 = load i64, ptr %199, align 8
-  %201 = icmp eq i64 %200, 0
-  br i1 %201, label %202, label %193
-202:
-  %203 = phi ptr [ %153, %146 ], [ %199, %193 ]
-  store atomic i64 %191, ptr %203 release, align 8
-  br label %156
-204:
-  %205 = phi i64 [ %165, %162 ], [ %219, %204 ]
-  %206 = phi i64 [ %165, %162 ], [ %214, %204 ]
-  %207 = phi i64 [ 0, %162 ], [ %208, %204 ]
-  %208 = add nuw nsw i64 %207, 1
-  %209 = shl i64 %207, 3
-  %210 = load i64, ptr %84, align 8
-  %211 = add i64 %210, %209
-  %212 = inttoptr i64 %211 to ptr
-  %213 = load atomic i64, ptr %212 acquire, align 8
-  %214 = tail call i64 @llvm.smin.i64(i64 %213, i64 %206)
-  %215 = load i64, ptr %84, align 8
-  %216 = add i64 %215, %209
-  %217 = inttoptr i64 %216 to ptr
-  %218 = load atomic i64, ptr %217 acquire, align 8
-  %219 = tail call i64 @llvm.smax.i64(i64 %218, i64 %205)
-  %220 = icmp eq i64 %208, 256
-  br i1 %220, label %166, label %204
-221:
-  %222 = phi i64 [ %105, %102 ], [ %135, %166 ], [ %135, %172 ]
-  %223 = phi ptr [ %104, %102 ], [ %133, %166 ], [ %133, %172 ]
-  %224 = phi i64 [ %89, %102 ], [ %165, %166 ], [ %165, %172 ]
-  %225 = load i64, ptr %91, align 8
-  %226 = add nsw i64 %225, %93
-  %227 = inttoptr i64 %226 to ptr
-  store i64 %97, ptr %227, align 8
-  %228 = load i64, ptr %223, align 8
-  %229 = add nsw i64 %224, -8
-  %230 = shl i64 %222, %229
-  %231 = add nsw i64 %228, %230
-  %232 = shl nuw i64 %6, 32
-  %233 = or i64 %232, %81
-  %234 = shl nsw i64 -1, %229
-  %235 = xor i64 %234, -1
-  %236 = lshr i64 %233, 32
-  %237 = and i64 %236, %235
-  %238 = shl nuw nsw i64 %237, 3
-  %239 = add i64 %231, %238
-  %240 = inttoptr i64 %239 to ptr
-  %241 = load i64, ptr %240, align 8
-  %242 = icmp eq i64 %241, 0
-  br i1 %242, label %252, label %243
-243:
-  %244 = phi i64 [ %246, %243 ], [ %237, %221 ]
-  %245 = add nuw nsw i64 %244, 1
-  %246 = and i64 %245, %235
-  %247 = shl i64 %246, 3
-  %248 = add i64 %247, %231
+  %163 = phi i64 [ %176, %175 ], [ 0, %158 ]
+  %164 = shl nsw i64 %163, 2
+  %165 = add nsw i64 %164, %493
+  %166 = inttoptr i64 %165 to ptr
+  %167 = load <8 x i32>, ptr %166, align 4
+  %168 = icmp eq <8 x i32> %167, %161
+  %169 = bitcast <8 x i1> %168 to i8
+  %170 = icmp eq i8 %169, 0
+  br i1 %170, label %175, label %171
+171:
+  %172 = tail call i8 @llvm.cttz.i8(i8 %169, i1 true)
+  %173 = zext nneg i8 %172 to i64
+  %174 = or disjoint i64 %163, %173
+  br label %190
+175:
+  %176 = add nuw nsw i64 %163, 8
+  %177 = icmp samesign ult i64 %176, %156
+  br i1 %177, label %162, label %190
+178:
+  %179 = load i64, ptr %13, align 8
+  store i64 0, ptr %5, align 8
+  call fastcc void @4(ptr %5, i64 %1, i64 %493, i64 %156, i64 %491)
+  %180 = load i64, ptr %5, align 8
+  store i64 %179, ptr %13, align 8
+  %181 = icmp slt i64 %180, %156
+  br i1 %181, label %182, label %189
+182:
+  %183 = shl i64 %180, 2
+  %184 = add i64 %183, %493
+  %185 = inttoptr i64 %184 to ptr
+  %186 = load i32, ptr %185, align 4
+  %187 = zext i32 %186 to i64
+  %188 = icmp eq i64 %491, %187
+  br i1 %188, label %194, label %189
+189:
+  br label %194
+190:
+  %191 = phi i64 [ %174, %171 ], [ %176, %175 ]
+  %192 = icmp slt i64 %191, %156
+  %193 = select i1 %192, i64 %191, i64 -1
+  br label %194
+194:
+  %195 = phi i64 [ %193, %190 ], [ -1, %189 ], [ %180, %182 ]
+  %196 = tail call i64 @llvm.smax.i64(i64 %195, i64 0)
+  br label %197
+197:
+  %198 = phi i64 [ %196, %194 ], [ %411, %489 ]
+  %199 = add i64 %414, %27
+  %200 = inttoptr i64 %199 to ptr
+  %201 = load i32, ptr %200, align 4
+  %202 = zext i32 %201 to i64
+  %203 = and i64 %202, 3
+  %204 = icmp eq i64 %203, 0
+  br i1 %204, label %234, label %205
+205:
+  %206 = and i32 %201, 1
+  %207 = icmp ne i32 %206, 0
+  %208 = and i64 %202, 254
+  %209 = icmp samesign ult i64 %208, 6
+  %210 = select i1 %207, i1 true, i1 %209
+  br i1 %210, label %272, label %211
+211:
+  %212 = load i64, ptr %23, align 8
+  %213 = add nsw i64 %212, %404
+  %214 = add i64 %213, 4
+  %215 = inttoptr i64 %214 to ptr
+  %216 = load i32, ptr %215, align 4
+  %217 = zext i32 %216 to i64
+  %218 = shl nuw nsw i64 %217, 1
+  %219 = add nsw i64 %218, %212
+  %220 = add nsw i64 %219, 8
+  %221 = inttoptr i64 %219 to ptr
+  %222 = load i32, ptr %221, align 4
+  %223 = lshr i32 %222, 1
+  %224 = zext nneg i32 %223 to i64
+  %225 = insertelement <8 x i32> poison, i32 %201, i64 0
+  %226 = shufflevector <8 x i32> %225, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %251
+227:
+  %228 = add nsw i64 %213, 8
+  %229 = shl i64 %268, 2
+  %230 = add i64 %228, %229
+  %231 = inttoptr i64 %230 to ptr
+  %232 = load i32, ptr %231, align 4
+  %233 = zext i32 %232 to i64
+  br label %499
+234:
+  %235 = xor i64 %202, -7046029254386353131
+  %236 = zext i64 %235 to i128
+  %237 = mul nuw i128 %236, %406
+  %238 = lshr i128 %237, 64
+  %239 = xor i128 %238, %237
+  %240 = trunc i128 %239 to i64
+  %241 = and i64 %240, 262128
+  %242 = add nsw i64 %407, %241
+  %243 = inttoptr i64 %242 to ptr
+  %244 = load i64, ptr %243, align 8
+  %245 = or disjoint i64 %408, %202
+  %246 = icmp eq i64 %244, %245
+  br i1 %246, label %247, label %270
+247:
+  %248 = add i64 %242, 8
   %249 = inttoptr i64 %248 to ptr
   %250 = load i64, ptr %249, align 8
-  %251 = icmp eq i64 %250, 0
-  br i1 %251, label %252, label %243
-252:
-  %253 = phi ptr [ %240, %221 ], [ %249, %243 ]
-  store atomic i64 %233, ptr %253 release, align 8
-  br label %106
-254:
-  %255 = icmp sgt i64 %4, -2
-  br i1 %255, label %256, label %106
-256:
-  %257 = add nsw i64 %4, 2
-  br label %258
-258:
-  %259 = phi i64 [ %261, %258 ], [ %257, %256 ]
-  %260 = phi i64 [ %262, %258 ], [ 0, %256 ]
-  %261 = add nsw i64 %259, -1
-  %262 = add nuw nsw i64 %260, 1
-  %263 = shl i64 %260, 2
-  %264 = add i64 %263, %8
-  %265 = inttoptr i64 %264 to ptr
-  store i32 0, ptr %265, align 4
-  %266 = icmp samesign ugt i64 %259, 1
-  br i1 %266, label %258, label %106
+  br label %499
+251:
+  %252 = phi i64 [ 0, %211 ], [ %265, %264 ]
+  %253 = shl nsw i64 %252, 2
+  %254 = add nsw i64 %220, %253
+  %255 = inttoptr i64 %254 to ptr
+  %256 = load <8 x i32>, ptr %255, align 4
+  %257 = icmp eq <8 x i32> %256, %226
+  %258 = bitcast <8 x i1> %257 to i8
+  %259 = icmp eq i8 %258, 0
+  br i1 %259, label %264, label %260
+260:
+  %261 = tail call i8 @llvm.cttz.i8(i8 %258, i1 true)
+  %262 = zext nneg i8 %261 to i64
+  %263 = or disjoint i64 %252, %262
+  br label %267
+264:
+  %265 = add nuw nsw i64 %252, 8
+  %266 = icmp samesign ult i64 %265, %224
+  br i1 %266, label %251, label %267
+267:
+  %268 = phi i64 [ %263, %260 ], [ %265, %264 ]
+  %269 = icmp slt i64 %268, %224
+  br i1 %269, label %227, label %499
+270:
+  store i64 0, ptr %10, align 8
+  call fastcc void @13(ptr %10, i64 %1, i64 %202, i64 %3)
+  %271 = load i64, ptr %10, align 8
+  br label %272
+272:
+  %273 = phi i64 [ %500, %499 ], [ %271, %270 ], [ %202, %205 ]
+  %274 = trunc i64 %273 to i32
+  %275 = shl i64 %198, 2
+  %276 = add i64 %275, %21
+  %277 = inttoptr i64 %276 to ptr
+  store i32 %274, ptr %277, align 4
+  %278 = icmp eq i64 %412, %31
+  br i1 %278, label %279, label %410
+279:
+  %280 = icmp eq i64 %397, %144
+  br i1 %280, label %281, label %301
+281:
+  %282 = phi i64 [ %299, %298 ], [ 0, %279 ]
+  %283 = shl nsw i64 %282, 2
+  %284 = add nsw i64 %283, %21
+  %285 = add nsw i64 %283, %27
+  %286 = inttoptr i64 %284 to ptr
+  %287 = load <8 x i32>, ptr %286, align 4
+  %288 = inttoptr i64 %285 to ptr
+  %289 = load <8 x i32>, ptr %288, align 4
+  %290 = icmp ne <8 x i32> %287, %289
+  %291 = bitcast <8 x i1> %290 to i8
+  %292 = icmp eq i8 %291, 0
+  br i1 %292, label %298, label %293
+293:
+  %294 = tail call i8 @llvm.cttz.i8(i8 %291, i1 true)
+  %295 = zext nneg i8 %294 to i64
+  %296 = or disjoint i64 %282, %295
+  %297 = icmp samesign ult i64 %296, %31
+  br i1 %297, label %301, label %306
+298:
+  %299 = add nuw nsw i64 %282, 8
+  %300 = icmp samesign ult i64 %299, %31
+  br i1 %300, label %281, label %306
+301:
+  %302 = load i64, ptr %13, align 8
+  %303 = icmp eq i64 %302, 0
+  br i1 %303, label %304, label %306
+304:
+  store i64 0, ptr %11, align 8
+  call fastcc void @8(ptr %11, i64 %1, i64 %21, i64 %397)
+  %305 = load i64, ptr %11, align 8
+  br label %306
+306:
+  %307 = phi i64 [ %2, %130 ], [ %139, %138 ], [ %305, %304 ], [ %2, %301 ], [ %2, %293 ], [ %2, %135 ], [ %2, %298 ]
+  store i64 %21, ptr %20, align 8
+  %308 = load i64, ptr %13, align 8
+  %309 = icmp eq i64 %308, 0
+  br i1 %309, label %502, label %16
+310:
+  %311 = phi i64 [ %21, %36 ], [ %115, %110 ]
+  %312 = phi i64 [ 0, %36 ], [ %313, %110 ]
+  %313 = add nuw nsw i64 %312, 1
+  %314 = shl i64 %312, 2
+  %315 = add i64 %314, %27
+  %316 = inttoptr i64 %315 to ptr
+  %317 = load i32, ptr %316, align 4
+  %318 = zext i32 %317 to i64
+  %319 = and i64 %318, 3
+  %320 = icmp eq i64 %319, 0
+  br i1 %320, label %71, label %42
+321:
+  %322 = phi i64 [ %318, %104 ], [ %87, %84 ], [ %70, %64 ]
+  %323 = icmp eq i64 %322, 0
+  br i1 %323, label %107, label %110
+324:
+  %325 = and i32 %143, 1
+  %326 = icmp ne i32 %325, 0
+  %327 = and i64 %144, 254
+  %328 = icmp samesign ult i64 %327, 6
+  %329 = select i1 %326, i1 true, i1 %328
+  br i1 %329, label %396, label %330
+330:
+  %331 = shl nuw nsw i64 %3, 1
+  %332 = add nsw i64 %24, %331
+  %333 = add i64 %332, 4
+  %334 = inttoptr i64 %333 to ptr
+  %335 = load i32, ptr %334, align 4
+  %336 = zext i32 %335 to i64
+  %337 = shl nuw nsw i64 %336, 1
+  %338 = add nsw i64 %337, %24
+  %339 = add nsw i64 %338, 8
+  %340 = inttoptr i64 %338 to ptr
+  %341 = load i32, ptr %340, align 4
+  %342 = lshr i32 %341, 1
+  %343 = zext nneg i32 %342 to i64
+  %344 = insertelement <8 x i32> poison, i32 %143, i64 0
+  %345 = shufflevector <8 x i32> %344, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %374
+346:
+  %347 = add nsw i64 %332, 8
+  %348 = shl i64 %391, 2
+  %349 = add i64 %347, %348
+  %350 = inttoptr i64 %349 to ptr
+  %351 = load i32, ptr %350, align 4
+  %352 = zext i32 %351 to i64
+  br label %393
+353:
+  %354 = xor i64 %144, -7046029254386353131
+  %355 = xor i64 %3, -2960836687051489901
+  %356 = zext i64 %354 to i128
+  %357 = zext i64 %355 to i128
+  %358 = mul nuw i128 %356, %357
+  %359 = lshr i128 %358, 64
+  %360 = xor i128 %359, %358
+  %361 = trunc i128 %360 to i64
+  %362 = add nsw i64 %1, 35947008
+  %363 = and i64 %361, 262128
+  %364 = add nsw i64 %362, %363
+  %365 = inttoptr i64 %364 to ptr
+  %366 = load i64, ptr %365, align 8
+  %367 = shl nuw i64 %3, 32
+  %368 = or disjoint i64 %367, %144
+  %369 = icmp eq i64 %366, %368
+  br i1 %369, label %370, label %147
+370:
+  %371 = add i64 %364, 8
+  %372 = inttoptr i64 %371 to ptr
+  %373 = load i64, ptr %372, align 8
+  br label %393
+374:
+  %375 = phi i64 [ 0, %330 ], [ %388, %387 ]
+  %376 = shl nsw i64 %375, 2
+  %377 = add nsw i64 %339, %376
+  %378 = inttoptr i64 %377 to ptr
+  %379 = load <8 x i32>, ptr %378, align 4
+  %380 = icmp eq <8 x i32> %379, %345
+  %381 = bitcast <8 x i1> %380 to i8
+  %382 = icmp eq i8 %381, 0
+  br i1 %382, label %387, label %383
+383:
+  %384 = tail call i8 @llvm.cttz.i8(i8 %381, i1 true)
+  %385 = zext nneg i8 %384 to i64
+  %386 = or disjoint i64 %375, %385
+  br label %390
+387:
+  %388 = add nuw nsw i64 %375, 8
+  %389 = icmp samesign ult i64 %388, %343
+  br i1 %389, label %374, label %390
+390:
+  %391 = phi i64 [ %386, %383 ], [ %388, %387 ]
+  %392 = icmp slt i64 %391, %343
+  br i1 %392, label %346, label %393
+393:
+  %394 = phi i64 [ %144, %390 ], [ %373, %370 ], [ %352, %346 ]
+  %395 = icmp eq i64 %394, 0
+  br i1 %395, label %147, label %396
+396:
+  %397 = phi i64 [ %394, %393 ], [ %148, %147 ], [ %144, %324 ]
+  %398 = shl nuw nsw i64 %31, 2
+  %399 = add nsw i64 %398, %21
+  store i64 %399, ptr %20, align 8
+  %400 = icmp eq i32 %30, 0
+  br i1 %400, label %279, label %401
+401:
+  %402 = shl nuw nsw i64 %144, 1
+  %403 = add nuw nsw i64 %402, 8
+  %404 = shl nuw nsw i64 %3, 1
+  %405 = xor i64 %3, -2960836687051489901
+  %406 = zext i64 %405 to i128
+  %407 = add nsw i64 %1, 35947008
+  %408 = shl nuw i64 %3, 32
+  %409 = shl nsw i64 %397, 1
+  br label %410
+410:
+  %411 = phi i64 [ 0, %401 ], [ %412, %272 ]
+  %412 = add nuw nsw i64 %411, 1
+  %413 = load i64, ptr %23, align 8
+  %414 = shl i64 %411, 2
+  %415 = add nuw nsw i64 %403, %414
+  %416 = add i64 %415, %413
+  %417 = inttoptr i64 %416 to ptr
+  %418 = load i32, ptr %417, align 4
+  %419 = zext i32 %418 to i64
+  %420 = and i64 %419, 3
+  %421 = icmp eq i64 %420, 0
+  br i1 %421, label %450, label %422
+422:
+  %423 = and i32 %418, 1
+  %424 = icmp ne i32 %423, 0
+  %425 = and i64 %419, 254
+  %426 = icmp samesign ult i64 %425, 6
+  %427 = select i1 %424, i1 true, i1 %426
+  br i1 %427, label %489, label %428
+428:
+  %429 = add nsw i64 %413, %404
+  %430 = add i64 %429, 4
+  %431 = inttoptr i64 %430 to ptr
+  %432 = load i32, ptr %431, align 4
+  %433 = zext i32 %432 to i64
+  %434 = shl nuw nsw i64 %433, 1
+  %435 = add nsw i64 %434, %413
+  %436 = add nsw i64 %435, 8
+  %437 = inttoptr i64 %435 to ptr
+  %438 = load i32, ptr %437, align 4
+  %439 = lshr i32 %438, 1
+  %440 = zext nneg i32 %439 to i64
+  %441 = insertelement <8 x i32> poison, i32 %418, i64 0
+  %442 = shufflevector <8 x i32> %441, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %467
+443:
+  %444 = add nsw i64 %429, 8
+  %445 = shl i64 %484, 2
+  %446 = add i64 %444, %445
+  %447 = inttoptr i64 %446 to ptr
+  %448 = load i32, ptr %447, align 4
+  %449 = zext i32 %448 to i64
+  br label %486
+450:
+  %451 = xor i64 %419, -7046029254386353131
+  %452 = zext i64 %451 to i128
+  %453 = mul nuw i128 %452, %406
+  %454 = lshr i128 %453, 64
+  %455 = xor i128 %454, %453
+  %456 = trunc i128 %455 to i64
+  %457 = and i64 %456, 262128
+  %458 = add nsw i64 %407, %457
+  %459 = inttoptr i64 %458 to ptr
+  %460 = load i64, ptr %459, align 8
+  %461 = or disjoint i64 %408, %419
+  %462 = icmp eq i64 %460, %461
+  br i1 %462, label %463, label %149
+463:
+  %464 = add i64 %458, 8
+  %465 = inttoptr i64 %464 to ptr
+  %466 = load i64, ptr %465, align 8
+  br label %486
+467:
+  %468 = phi i64 [ 0, %428 ], [ %481, %480 ]
+  %469 = shl nsw i64 %468, 2
+  %470 = add nsw i64 %436, %469
+  %471 = inttoptr i64 %470 to ptr
+  %472 = load <8 x i32>, ptr %471, align 4
+  %473 = icmp eq <8 x i32> %472, %442
+  %474 = bitcast <8 x i1> %473 to i8
+  %475 = icmp eq i8 %474, 0
+  br i1 %475, label %480, label %476
+476:
+  %477 = tail call i8 @llvm.cttz.i8(i8 %474, i1 true)
+  %478 = zext nneg i8 %477 to i64
+  %479 = or disjoint i64 %468, %478
+  br label %483
+480:
+  %481 = add nuw nsw i64 %468, 8
+  %482 = icmp samesign ult i64 %481, %440
+  br i1 %482, label %467, label %483
+483:
+  %484 = phi i64 [ %479, %476 ], [ %481, %480 ]
+  %485 = icmp slt i64 %484, %440
+  br i1 %485, label %443, label %486
+486:
+  %487 = phi i64 [ %419, %483 ], [ %466, %463 ], [ %449, %443 ]
+  %488 = icmp eq i64 %487, 0
+  br i1 %488, label %149, label %489
+489:
+  %490 = phi i64 [ %413, %486 ], [ %151, %149 ], [ %413, %422 ]
+  %491 = phi i64 [ %487, %486 ], [ %150, %149 ], [ %419, %422 ]
+  %492 = add nsw i64 %490, %409
+  %493 = add nsw i64 %492, 8
+  %494 = add i64 %493, %414
+  %495 = inttoptr i64 %494 to ptr
+  %496 = load i32, ptr %495, align 4
+  %497 = zext i32 %496 to i64
+  %498 = icmp eq i64 %491, %497
+  br i1 %498, label %197, label %152
+499:
+  %500 = phi i64 [ %202, %267 ], [ %250, %247 ], [ %233, %227 ]
+  %501 = icmp eq i64 %500, 0
+  br i1 %501, label %270, label %272
+502:
+  %503 = add nsw i64 %1, 35947008
+  %504 = xor i64 %2, -7046029254386353131
+  %505 = zext i64 %504 to i128
+  %506 = xor i64 %3, -2960836687051489901
+  %507 = zext i64 %506 to i128
+  %508 = mul nuw i128 %507, %505
+  %509 = lshr i128 %508, 64
+  %510 = xor i128 %509, %508
+  %511 = trunc i128 %510 to i64
+  %512 = and i64 %511, 262128
+  %513 = add nsw i64 %503, %512
+  %514 = shl nuw i64 %3, 32
+  %515 = or disjoint i64 %514, %2
+  %516 = inttoptr i64 %513 to ptr
+  store i64 %515, ptr %516, align 8
+  %517 = add i64 %513, 8
+  %518 = inttoptr i64 %517 to ptr
+  store i64 %307, ptr %518, align 8
+  br label %16
 }
-declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -10686,7 +11271,7 @@ define i64 @close_blocks(i64 %0) nounwind {
 define i64 @make_set(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @8(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @10(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -10717,14 +11302,14 @@ define i64 @make_subset(i64 %0, i64 %1, i64 %2) nounwind {
   br label %26
 24:
   store i64 0, ptr %4, align 8
-  call fastcc void @6(ptr %4, i64 %0, i64 %1, i64 0)
+  call fastcc void @8(ptr %4, i64 %0, i64 %1, i64 0)
   %25 = load i64, ptr %4, align 8
   br label %26
 26:
   %27 = phi i64 [ %25, %24 ], [ %2, %23 ]
   ret i64 %27
 }
-define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @14(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   store i64 0, ptr %5, align 8
   %6 = shl i64 %3, 32
@@ -10969,7 +11554,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 203:
   %204 = phi ptr [ %273, %271 ], [ %277, %288 ]
   store i64 0, ptr %5, align 8
-  call fastcc void @6(ptr %5, i64 %1, i64 %244, i64 0)
+  call fastcc void @8(ptr %5, i64 %1, i64 %244, i64 0)
   %205 = load i64, ptr %5, align 8
   %206 = load i64, ptr %204, align 8
   %207 = icmp eq i64 %206, 0
@@ -11087,11 +11672,11 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 define i64 @interval(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @12(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @14(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
-define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @15(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -11255,7 +11840,7 @@ define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %137 = add nsw i64 %115, %136
   store i64 %137, ptr %103, align 8
   store i64 0, ptr %7, align 8
-  call fastcc void @6(ptr %7, i64 %1, i64 %104, i64 0)
+  call fastcc void @8(ptr %7, i64 %1, i64 %104, i64 0)
   %138 = load i64, ptr %7, align 8
   %139 = add i64 %1, 40
   %140 = inttoptr i64 %139 to ptr
@@ -11286,7 +11871,7 @@ define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 define i64 @insert(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @13(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @15(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -12367,7 +12952,7 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %896 = add nsw i64 %895, %865
   store i64 %896, ptr %850, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @6(ptr %6, i64 %0, i64 %851, i64 0)
+  call fastcc void @8(ptr %6, i64 %0, i64 %851, i64 0)
   %897 = load i64, ptr %6, align 8
   %898 = add i64 %0, 40
   %899 = inttoptr i64 %898 to ptr
@@ -12398,7 +12983,7 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %918 = phi i64 [ %1, %860 ], [ %27, %3 ], [ 0, %33 ], [ %1, %855 ], [ %897, %894 ], [ %897, %914 ]
   ret i64 %918
 }
-define internal fastcc void @14(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @16(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -12497,12 +13082,12 @@ define internal fastcc void @14(ptr noalias nonnull writeonly initializes((0, 8)
   %89 = shl nuw nsw i64 %88, 2
   %90 = add nsw i64 %89, %86
   store i64 0, ptr %6, align 8
-  call fastcc void @10(ptr %6, i64 %1, i64 %81, i64 %85, i64 %86, i64 %90, i64 %80)
+  call fastcc void @12(ptr %6, i64 %1, i64 %81, i64 %85, i64 %86, i64 %90, i64 %80)
   %91 = load i64, ptr %6, align 8
   %92 = sub nsw i64 %91, %80
   %93 = ashr i64 %92, 2
   store i64 0, ptr %7, align 8
-  call fastcc void @9(ptr %7, i64 %1, i64 %80, i64 %80, i64 %93)
+  call fastcc void @11(ptr %7, i64 %1, i64 %80, i64 %80, i64 %93)
   %94 = load i64, ptr %7, align 8
   %95 = add i64 %1, 40
   %96 = inttoptr i64 %95 to ptr
@@ -12518,7 +13103,7 @@ define internal fastcc void @14(ptr noalias nonnull writeonly initializes((0, 8)
   %104 = load i32, ptr %103, align 4
   %105 = zext i32 %104 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @13(ptr %5, i64 %1, i64 %32, i64 %105)
+  call fastcc void @15(ptr %5, i64 %1, i64 %32, i64 %105)
   %106 = load i64, ptr %5, align 8
   br label %40
 107:
@@ -12530,11 +13115,11 @@ define internal fastcc void @14(ptr noalias nonnull writeonly initializes((0, 8)
 }
 define i64 @union(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
-  call fastcc void @14(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @16(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
-define internal fastcc void @15(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @17(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
   %8 = alloca i64, align 8
@@ -13506,7 +14091,7 @@ define internal fastcc void @15(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 812:
   %813 = phi ptr [ %60, %58 ], [ %66, %810 ]
   store i64 0, ptr %8, align 8
-  call fastcc void @6(ptr %8, i64 %1, i64 %48, i64 0)
+  call fastcc void @8(ptr %8, i64 %1, i64 %48, i64 0)
   %814 = load i64, ptr %8, align 8
   %815 = load i64, ptr %813, align 8
   %816 = icmp eq i64 %815, 0
@@ -13589,14 +14174,14 @@ define internal fastcc void @15(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 define i64 @intersection(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @15(ptr %4, i64 %0, i64 %1, i64 %2, i64 34)
+  call fastcc void @17(ptr %4, i64 %0, i64 %1, i64 %2, i64 34)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
 define i64 @difference(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @15(ptr %4, i64 %0, i64 %1, i64 %2, i64 38)
+  call fastcc void @17(ptr %4, i64 %0, i64 %1, i64 %2, i64 38)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -15098,7 +15683,7 @@ define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %428 = add nsw i64 %427, %54
   store i64 %428, ptr %53, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @6(ptr %6, i64 %0, i64 %54, i64 0)
+  call fastcc void @8(ptr %6, i64 %0, i64 %54, i64 0)
   %429 = load i64, ptr %6, align 8
   %430 = load i64, ptr %76, align 8
   %431 = icmp eq i64 %430, 0
@@ -15165,7 +15750,7 @@ define i64 @flatten(i64 %0, i64 %1) nounwind {
   br i1 %42, label %61, label %65
 43:
   store i64 0, ptr %3, align 8
-  call fastcc void @8(ptr %3, i64 %0, i64 %14, i64 0)
+  call fastcc void @10(ptr %3, i64 %0, i64 %14, i64 0)
   %44 = load i64, ptr %3, align 8
   br label %77
 45:
@@ -15209,7 +15794,7 @@ define i64 @flatten(i64 %0, i64 %1) nounwind {
   %78 = phi i64 [ %44, %43 ], [ 0, %27 ], [ 0, %6 ]
   ret i64 %78
 }
-define internal fastcc void @16(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @18(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = add i64 %1, 32
   %7 = inttoptr i64 %6 to ptr
@@ -15243,7 +15828,7 @@ define internal fastcc void @16(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   br i1 %31, label %32, label %45
 32:
   store i64 0, ptr %5, align 8
-  call fastcc void @6(ptr %5, i64 %1, i64 %27, i64 0)
+  call fastcc void @8(ptr %5, i64 %1, i64 %27, i64 0)
   %33 = load i64, ptr %5, align 8
   %34 = load i64, ptr %22, align 8
   %35 = trunc i64 %33 to i32
@@ -15359,7 +15944,7 @@ define i64 @powerset(i64 %0, i64 %1) nounwind {
   br label %61
 55:
   store i64 0, ptr %4, align 8
-  call fastcc void @6(ptr %4, i64 %0, i64 %52, i64 0)
+  call fastcc void @8(ptr %4, i64 %0, i64 %52, i64 0)
   %56 = load i64, ptr %4, align 8
   %57 = add i64 %0, 40
   %58 = inttoptr i64 %57 to ptr
@@ -15369,7 +15954,7 @@ define i64 @powerset(i64 %0, i64 %1) nounwind {
 61:
   %62 = phi i64 [ 0, %48 ], [ %63, %61 ]
   %63 = add nuw nsw i64 %62, 1
-  call fastcc void @16(ptr %3, i64 %0, i64 %1, i64 %62)
+  call fastcc void @18(ptr %3, i64 %0, i64 %1, i64 %62)
   %64 = icmp eq i64 %63, %54
   br i1 %64, label %55, label %61
 65:
@@ -15462,7 +16047,7 @@ define i64 @subsets_of_size(i64 %0, i64 %1, i64 %2) nounwind {
   br label %94
 71:
   store i64 0, ptr %5, align 8
-  call fastcc void @6(ptr %5, i64 %0, i64 %56, i64 0)
+  call fastcc void @8(ptr %5, i64 %0, i64 %56, i64 0)
   %72 = load i64, ptr %5, align 8
   %73 = add i64 %0, 40
   %74 = inttoptr i64 %73 to ptr
@@ -15485,7 +16070,7 @@ define i64 @subsets_of_size(i64 %0, i64 %1, i64 %2) nounwind {
   %89 = icmp sgt i64 %88, 16777216
   br i1 %89, label %66, label %61
 90:
-  call fastcc void @16(ptr %4, i64 %0, i64 %2, i64 %57)
+  call fastcc void @18(ptr %4, i64 %0, i64 %2, i64 %57)
   br label %71
 91:
   store i64 %7, ptr %22, align 8
@@ -15497,7 +16082,7 @@ define i64 @subsets_of_size(i64 %0, i64 %1, i64 %2) nounwind {
   %95 = phi i64 [ %28, %9 ], [ 0, %66 ], [ 0, %46 ], [ %72, %71 ], [ %72, %91 ]
   ret i64 %95
 }
-define internal fastcc void @17(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @19(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %1, 48
@@ -15559,7 +16144,7 @@ define internal fastcc void @17(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 50:
   %51 = phi i64 [ %41, %40 ], [ %44, %120 ]
   store i64 0, ptr %6, align 8
-  call fastcc void @6(ptr %6, i64 %1, i64 %51, i64 0)
+  call fastcc void @8(ptr %6, i64 %1, i64 %51, i64 0)
   %52 = load i64, ptr %6, align 8
   store i64 %2, ptr %8, align 8
   br label %53
@@ -15645,7 +16230,7 @@ define internal fastcc void @17(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %121 = add nsw i64 %78, %49
   store i64 %121, ptr %8, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @6(ptr %5, i64 %1, i64 %78, i64 %3)
+  call fastcc void @8(ptr %5, i64 %1, i64 %78, i64 %3)
   %122 = load i64, ptr %5, align 8
   %123 = load i64, ptr %8, align 8
   %124 = trunc i64 %122 to i32
@@ -15659,7 +16244,7 @@ define internal fastcc void @17(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 define i64 @product(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @17(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @19(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -15721,7 +16306,7 @@ define i64 @function_set(i64 %0, i64 %1, i64 %2) nounwind {
   br label %59
 53:
   store i64 0, ptr %4, align 8
-  call fastcc void @17(ptr %4, i64 %0, i64 %40, i64 %1)
+  call fastcc void @19(ptr %4, i64 %0, i64 %40, i64 %1)
   %54 = load i64, ptr %4, align 8
   %55 = add i64 %0, 40
   %56 = inttoptr i64 %55 to ptr
@@ -15762,14 +16347,14 @@ define i64 @make_function(i64 %0, i64 %1, i64 %2) nounwind {
   br label %14
 12:
   store i64 0, ptr %4, align 8
-  call fastcc void @6(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @8(ptr %4, i64 %0, i64 %1, i64 %2)
   %13 = load i64, ptr %4, align 8
   br label %14
 14:
   %15 = phi i64 [ 0, %9 ], [ %13, %12 ]
   ret i64 %15
 }
-define internal fastcc void @18(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2) nounwind {
+define internal fastcc void @20(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   %5 = alloca i64, align 8
   %6 = add i64 %1, 48
@@ -15780,7 +16365,7 @@ define internal fastcc void @18(ptr noalias nonnull writeonly initializes((0, 8)
   %11 = and i64 %10, 4294967294
   %12 = or disjoint i64 %11, 1
   store i64 0, ptr %5, align 8
-  call fastcc void @12(ptr %5, i64 %1, i64 3, i64 %12)
+  call fastcc void @14(ptr %5, i64 %1, i64 3, i64 %12)
   %13 = add i64 %1, 40
   %14 = inttoptr i64 %13 to ptr
   %15 = load i64, ptr %14, align 8
@@ -15792,7 +16377,7 @@ define internal fastcc void @18(ptr noalias nonnull writeonly initializes((0, 8)
 18:
   %19 = load i64, ptr %5, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @6(ptr %4, i64 %1, i64 %2, i64 %19)
+  call fastcc void @8(ptr %4, i64 %1, i64 %2, i64 %19)
   %20 = load i64, ptr %4, align 8
   br label %21
 21:
@@ -15811,7 +16396,7 @@ define i64 @make_sequence(i64 %0, i64 %1) nounwind {
   %10 = and i64 %9, 4294967294
   %11 = or disjoint i64 %10, 1
   store i64 0, ptr %4, align 8
-  call fastcc void @12(ptr %4, i64 %0, i64 3, i64 %11)
+  call fastcc void @14(ptr %4, i64 %0, i64 3, i64 %11)
   %12 = add i64 %0, 40
   %13 = inttoptr i64 %12 to ptr
   %14 = load i64, ptr %13, align 8
@@ -15823,7 +16408,7 @@ define i64 @make_sequence(i64 %0, i64 %1) nounwind {
 17:
   %18 = load i64, ptr %4, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @6(ptr %3, i64 %0, i64 %1, i64 %18)
+  call fastcc void @8(ptr %3, i64 %0, i64 %1, i64 %18)
   %19 = load i64, ptr %3, align 8
   br label %20
 20:
@@ -15871,7 +16456,7 @@ define i64 @pair(i64 %0, i64 %1, i64 %2) nounwind {
   %38 = add nsw i64 %32, 8
   store i64 %38, ptr %31, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @12(ptr %5, i64 %0, i64 3, i64 5)
+  call fastcc void @14(ptr %5, i64 %0, i64 3, i64 5)
   %39 = add i64 %0, 40
   %40 = inttoptr i64 %39 to ptr
   %41 = load i64, ptr %40, align 8
@@ -15883,7 +16468,7 @@ define i64 @pair(i64 %0, i64 %1, i64 %2) nounwind {
 44:
   %45 = load i64, ptr %5, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @6(ptr %4, i64 %0, i64 %32, i64 %45)
+  call fastcc void @8(ptr %4, i64 %0, i64 %32, i64 %45)
   %46 = load i64, ptr %4, align 8
   br label %47
 47:
@@ -15993,7 +16578,7 @@ define i64 @replace(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %83 = load i32, ptr %82, align 4
   %84 = zext i32 %83 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @6(ptr %5, i64 %0, i64 %47, i64 %84)
+  call fastcc void @8(ptr %5, i64 %0, i64 %47, i64 %84)
   %85 = load i64, ptr %5, align 8
   br label %86
 86:
@@ -16099,7 +16684,7 @@ define i64 @singleton(i64 %0, i64 %1, i64 %2) nounwind {
   %35 = add nsw i64 %32, 4
   store i64 %35, ptr %31, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @6(ptr %5, i64 %0, i64 %32, i64 0)
+  call fastcc void @8(ptr %5, i64 %0, i64 %32, i64 0)
   %36 = load i64, ptr %5, align 8
   %37 = load i64, ptr %31, align 8
   %38 = trunc i64 %2 to i32
@@ -16117,7 +16702,7 @@ define i64 @singleton(i64 %0, i64 %1, i64 %2) nounwind {
   br label %48
 46:
   store i64 0, ptr %4, align 8
-  call fastcc void @6(ptr %4, i64 %0, i64 %32, i64 %36)
+  call fastcc void @8(ptr %4, i64 %0, i64 %32, i64 %36)
   %47 = load i64, ptr %4, align 8
   br label %48
 48:
@@ -16194,7 +16779,7 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   %55 = inttoptr i64 %54 to ptr
   %56 = load i32, ptr %55, align 4
   %57 = zext i32 %56 to i64
-  call fastcc void @14(ptr %6, i64 %0, i64 %51, i64 %57)
+  call fastcc void @16(ptr %6, i64 %0, i64 %51, i64 %57)
   %58 = load i64, ptr %6, align 8
   %59 = add i64 %0, 40
   %60 = inttoptr i64 %59 to ptr
@@ -16537,7 +17122,7 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   br label %346
 346:
   store i64 0, ptr %7, align 8
-  call fastcc void @6(ptr %7, i64 %0, i64 %66, i64 %58)
+  call fastcc void @8(ptr %7, i64 %0, i64 %66, i64 %58)
   %347 = load i64, ptr %7, align 8
   %348 = load i64, ptr %60, align 8
   %349 = icmp eq i64 %348, 0
@@ -16608,7 +17193,7 @@ define i64 @image(i64 %0, i64 %1) nounwind {
   %30 = add nsw i64 %29, %14
   store i64 %30, ptr %13, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @8(ptr %3, i64 %0, i64 %14, i64 0)
+  call fastcc void @10(ptr %3, i64 %0, i64 %14, i64 0)
   %31 = load i64, ptr %3, align 8
   br label %44
 32:
@@ -16702,7 +17287,7 @@ define i64 @append(i64 %0, i64 %1, i64 %2) nounwind {
   %65 = and i64 %64, 4294967294
   %66 = or disjoint i64 %65, 1
   store i64 0, ptr %5, align 8
-  call fastcc void @12(ptr %5, i64 %0, i64 3, i64 %66)
+  call fastcc void @14(ptr %5, i64 %0, i64 3, i64 %66)
   %67 = add i64 %0, 40
   %68 = inttoptr i64 %67 to ptr
   %69 = load i64, ptr %68, align 8
@@ -16714,7 +17299,7 @@ define i64 @append(i64 %0, i64 %1, i64 %2) nounwind {
 72:
   %73 = load i64, ptr %5, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @6(ptr %4, i64 %0, i64 %50, i64 %73)
+  call fastcc void @8(ptr %4, i64 %0, i64 %50, i64 %73)
   %74 = load i64, ptr %4, align 8
   br label %75
 75:
@@ -17162,7 +17747,7 @@ define i64 @concatenate(i64 %0, i64 %1, i64 %2) nounwind {
   %348 = shl nuw nsw i64 %347, 2
   %349 = add i64 %348, %303
   store i64 %349, ptr %302, align 8
-  call fastcc void @18(ptr %4, i64 %0, i64 %303)
+  call fastcc void @20(ptr %4, i64 %0, i64 %303)
   %350 = load i64, ptr %4, align 8
   %351 = add i64 %0, 40
   %352 = inttoptr i64 %351 to ptr
@@ -17589,7 +18174,7 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %336 = and i64 %335, 4294967294
   %337 = or disjoint i64 %336, 1
   store i64 0, ptr %6, align 8
-  call fastcc void @12(ptr %6, i64 %0, i64 3, i64 %337)
+  call fastcc void @14(ptr %6, i64 %0, i64 3, i64 %337)
   %338 = add i64 %0, 40
   %339 = inttoptr i64 %338 to ptr
   %340 = load i64, ptr %339, align 8
@@ -17601,7 +18186,7 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
 343:
   %344 = load i64, ptr %6, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @6(ptr %5, i64 %0, i64 %315, i64 %344)
+  call fastcc void @8(ptr %5, i64 %0, i64 %315, i64 %344)
   %345 = load i64, ptr %5, align 8
   br label %346
 346:

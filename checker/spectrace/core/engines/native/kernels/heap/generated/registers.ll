@@ -1,4 +1,4 @@
-; made from f6f3536a6f9f6a80095b1756b923d4ab923e44762210203ab4a6fdac949a731d
+; made from 58a8749e64a87c2f1e608acce7622d43aab0eb9c68bba7960133fa0aa8a41df0
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1
