@@ -149,3 +149,25 @@ def test_an_optional_extreme_with_a_name(extreme, claim, verdict):
     text = HANDOVER.format(extreme=extreme, claim=claim)
     model = load_model(Source("handover.spec", text))
     assert spectrace.prove(model, unbounded=True, jobs=1).verdict == verdict
+
+
+@pytest.mark.slow
+def test_lemmas_are_found_beside_the_quorums_of_an_enum():
+    text = """protocol jury
+enum Juror = ann, bob, eve
+quorum Most of Juror
+var votes: set[Juror] = {}
+var is_decided: bool = false
+var is_announced: bool = false
+action Vote(j: Juror)
+    votes += {j}
+action Decide
+    require votes in Most
+    is_decided := true
+action Announce
+    require is_decided
+    is_announced := true
+invariant Backed: is_announced implies votes != {}
+"""
+    result = spectrace.prove(load_model(Source("jury.spec", text)), find_lemmas=True, jobs=1)
+    assert result.verdict == "holds"

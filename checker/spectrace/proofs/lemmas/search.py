@@ -283,6 +283,8 @@ class ClauseSearch:
         self, families: list[Family], small: SmallInstance, sample: Sample
     ) -> None:
         """Appends the atoms that quantify over quorums, for each family (set of quorums)."""
+        # An enum or range has a domain only if some atom has a slot of that type.
+        families = [family for family in families if family.sort in small.domains]
         # `list_quorums` gives the minimal quorums. A family is left out if it has none, or only the
         # empty set, as for an upper limit on a size.
         families = [family for family in families if any(small.list_quorums(family))]
