@@ -237,6 +237,37 @@ def test_a_cut_excuses_only_errors_of_oversized_values(tmp_path, condition, boun
     assert check(path).verdict == verdict
 
 
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize(
+    ("condition", "verdict"),
+    [
+        ("1 // level'[1] >= 0", "spec_fault"),
+        ("forall t: Tank. 1 // level'[t] >= 0", "spec_fault"),
+        ("forall t: Tank. [0, 1, 2][level'[t]] >= 0", "holds"),
+        ("forall x in values(level'). 1 // x >= 0", "spec_fault"),
+        ("forall x in values(level'). [0, 1, 2][x] >= 0", "holds"),
+        ("level'[level'[0]] >= 0", "holds"),
+        ("[0][sum(level'[t] for t in Tank) // 3] == 0", "holds"),
+    ],
+)
+def test_the_overflow_of_one_entry_excuses_no_error_of_another(tmp_path, condition, verdict):
+    text = f"""
+        type Tank = 0..1
+        process Tank
+            var level: 0..2 = 0
+            action Flood
+                require self == 0
+                level += 3
+        step Defined: {condition}
+        instance i:
+            bound forall t: Tank. level[t] <= 2
+    """
+    path = write(tmp_path, text)
+    if "values" not in condition:  # the oracle does not know where a bound value comes from
+        assert verdicts.check(verdicts.load(path)).verdicts == {(verdict, None)}
+    assert check(path).verdict == verdict
+
+
 @pytest.mark.parametrize("engine", ["native", "python"])
 def test_random_walks_check_cut_steps(tmp_path: Path, engine: str) -> None:
     text = """

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from oracle.datatypes import fits
 from oracle.expressions import Environment, State, evaluate_global
 from oracle.model import Spec, Variable
-from oracle.statements import Outcome
+from oracle.statements import Outcome, find_primed
 from oracle.syntax import Node, contains, walk
 from oracle.transitions import Event, list_initial_states, list_steps
 from oracle.values import Fault, Invalid, Map, Unspecified
@@ -129,8 +129,9 @@ class Graph:
     def _violates(self, outcome: Outcome, condition: Node, depth: int) -> bool:
         try:
             return not evaluate_global(self.spec, condition, outcome.before, outcome.state)
-        except Fault as fault:
-            if not (outcome.overflowed and _is_due_to_overflow(*fault.args, outcome)):
+        except Fault:
+            env = Environment(self.spec.top, outcome.before, after=outcome.state)
+            if not (outcome.overflowed and _is_excused(condition, env, outcome)):
                 self.failures.add(Failure(depth, FAULT))
             return False
 
@@ -143,21 +144,54 @@ class Graph:
         return [edge.target for edge in self.edges[number] if edge.target is not None]
 
 
-def _is_due_to_overflow(operation: Node, env: Environment, outcome: Outcome) -> bool:
-    """Does this part of a step property fail because of a value that does not fit its variable?"""
+def _is_excused(condition: Node, env: Environment, outcome: Outcome) -> bool:
+    """Does a step property fail because of a value that does not fit its variable?"""
+    cases = [env]
+    if condition[0] == "forall" and not find_primed(env.scope.spec, condition[1]):
+        with suppress(Fault):
+            cases, condition = env.bind_each(condition[1]), condition[2]
+    answers = set()
+    for case in cases:
+        try:
+            case.evaluate(condition)
+        except Fault as fault:
+            answers.add(_is_due_to_overflow(*fault.args, outcome, case.names))
+    if len(answers) > 1:
+        raise Unspecified("a quantifier has errors of both kinds")
+    return answers.pop()
+
+
+def _is_due_to_overflow(operation: Node, env: Environment, outcome: Outcome, plain: dict) -> bool:
+    """plain: the bound names whose values do not come from the next state."""
     cells = [key for key in outcome.state if key[0] in outcome.assigned]
     previous = {
         (v, actor): outcome.before[v, actor]
         for v, actor in cells
         if not fits(outcome.state[v, actor], v.type, Environment(v.scope, actor=actor))
     }
+    restored = env._replace(after=Map(outcome.state | previous))
     with suppress(Fault):
-        env._replace(after=Map(outcome.state | previous)).evaluate(operation)
+        restored.evaluate(operation)
         return True
-    is_read = env.scope.find_variables(operation) & {variable for variable, _ in previous}
-    if is_read or any(("name", name) in walk(operation) for name in env.names):
+    rest = _drop_equal_entries(operation, env, restored)
+    is_read = env.scope.find_variables(rest) & {variable for variable, _ in previous}
+    derived = env.names if env.calls else env.names.keys() - plain
+    if is_read or any(("name", name) in walk(operation) for name in derived):
         raise Unspecified("an operand may or may not depend on a value that is out of range")
     return False
+
+
+def _drop_equal_entries(tree: object, one: Environment, other: Environment) -> object:
+    """The tree with `k` in place of each entry `m'[k]` of a map that is the same in both."""
+    match tree:
+        case ("index", ("prime", ("name", _)) as whole, ("literal" | "name", _) as key):
+            with suppress(Fault):
+                is_map = isinstance(one.evaluate(whole), Map)
+                if is_map and one.evaluate(tree) == other.evaluate(tree):
+                    return key
+        case ("index" | "operator" | "brackets", *_):
+            return tuple(_drop_equal_entries(part, one, other) for part in tree)
+    return tree
 
 
 def _gather_conditions(formula: Node) -> Node:

@@ -97,6 +97,8 @@ class Overflows(Composer):
 
     def _draw_body(self, block: Block) -> list[Line]:
         first = block.scope.owner.variables[0]
+        if first.shape == ("map", SLOT, INT) and self.chance(60):
+            return [Line(self.expressions.write(f"{first.text}[`Slot`] += 3", block.scope))]
         if first.shape != INT or self.chance(60):
             return self.statements.draw_block(block, 2)
         block.assigned.add(first)
@@ -106,12 +108,20 @@ class Overflows(Composer):
     def _add_properties(self) -> None:
         super()._add_properties()
         # An error that may be due to an overflow, or only happen in the same step.
-        for text, shape, _ in self.top.variables:
+        for text, shape, _ in self.observer.state[1:]:
             if shape == INT and self.chance(50):
-                self.spec.bounds.append(Line(f"{text} in 0..3"))
-                index = self.rng.choice([f"{text}'", "`int`"])
-                line = f"step Defined_{text}: {text}' in 0..3 or [true][{index}]"
-                self.spec.properties.append(Line(self.expressions.write(line, self.observer)))
+                self._add_partial_property(f"{text} in 0..3", "", f"{text}'")
+            elif shape[0] == "map" and shape[2] == INT and self.chance(80):
+                each = f"forall k_: {shape[1][0]}. "
+                bound = f"values({text}) subset 0..3"
+                self._add_partial_property(bound, each, f"{text}'[k_]")
+
+    def _add_partial_property(self, bound: str, quantifier: str, value: str) -> None:
+        """Adds a bound, and a step property that can fail only beyond it."""
+        self.spec.bounds.append(Line(bound))
+        index = self.rng.choice([value, f"{value} % 4", f"3 // ({value} + 1)", "`int`"])
+        line = f"step {self.spec.fresh('Defined')}: {quantifier}({bound})' or [true][{index}]"
+        self.spec.properties.append(Line(self.expressions.write(line, self.observer)))
 
 
 class Collections(Composer):

@@ -431,7 +431,8 @@ class _Overflows:
             }
             declared = next(p for p in self.instance.model.properties if p.name == prop.name)
             wide = self._retype(declared.expr, values, primed=True)
-            wide = self._excuse_errors(wide, values)
+            narrow = {local.name: self.binder.vars[name] for name, local in values.items()}
+            wide = _OversizedErrors(self.instance, narrow).excuse(wide)
             for name, local in values.items():
                 wide = ir.Let(types.BOOL, local.name, self._value_after(name), wide)
             condition = ir.If(types.BOOL, _changes(BEYOND), wide, condition)
@@ -439,27 +440,10 @@ class _Overflows:
             condition = ir.If(types.BOOL, _changes(UNFINISHED), TRUE, condition)
         return replace(prop, expr=condition)
 
-    def _excuse_errors(self, condition: ir.Expr, values: dict[str, ir.Local]) -> ir.Expr:
-        """Makes a condition true where an operation fails on an oversized value.
-
-        Such a value may not fit the parameter of a definition, for example. Other errors remain.
-        """
-        checks = TotalExpressions(self.instance, expand=False).checks(condition)
-        is_excused: ir.Expr = FALSE
-        for check in reversed(checks):
-            operands = _find_operands(check.cond)
-            causes = [self._oversized(name) for name in values if values[name].name in operands]
-            has_cause = reduce(either, map(is_nonempty, causes)) if causes else FALSE
-            is_excused = ir.If(types.BOOL, check.cond, is_excused, has_cause)
-        return either(is_excused, condition) if checks else condition
-
-    def _oversized(self, name: str) -> ir.Expr:
-        return ir.Read(types.Seq(self.wide_types[name], 1), OVERSIZED + name, True)
-
     def _value_after(self, name: str) -> ir.Expr:
         """The value of a variable after a step, even if it has overflowed."""
         t = self.wide_types[name]
-        oversized = self._oversized(name)
+        oversized = ir.Read(types.Seq(t, 1), OVERSIZED + name, True)
         stored = ir.Read(self.binder.vars[name], name, True)
         return ir.If(
             t, is_nonempty(oversized), apply("index", oversized, number(0)), fit(stored, t)
@@ -485,15 +469,78 @@ class _Path:
         return path
 
 
-def _find_operands(check: ir.Expr) -> frozenset[str]:
-    """The locals that a check tests, without those that only decide whether it is reached."""
-    match check:
-        case ir.If() if TRUE in (check.then, check.orelse):
-            return _find_operands(check.then) | _find_operands(check.orelse)
-        case ir.Let(value=source) | ir.Quant(kind="forall", domain=source):
-            names = _find_operands(check.body)
-            return names | free_names(source) if check.name in names else names
-    return free_names(check)
+class _OversizedErrors:
+    """Finds the errors of a step property that are due to a value which does not fit its variable.
+
+    Such a value may not fit the parameter of a definition either, for example. Each entry of a map
+    counts by itself: an error of `1 // m'[k]` is excused only if the entry at k does not fit.
+
+    declared: for each local that stands for a primed variable, the type of that variable.
+    """
+
+    def __init__(self, instance: Instance, declared: dict[str, types.Type]) -> None:
+        self.lowering = TotalExpressions(instance, expand=False)
+        self.declared = declared
+
+    def excuse(self, condition: ir.Expr) -> ir.Expr:
+        """Makes a condition true where its first error is such an error."""
+        checks = self.lowering.checks(condition)
+        is_excused: ir.Expr = FALSE
+        for check in reversed(checks):
+            is_excused = ir.If(types.BOOL, check.cond, is_excused, self._fails(check.cond, {}))
+        return either(is_excused, condition) if checks else condition
+
+    def _fails(self, check: ir.Expr, flags: dict[str, ir.Expr]) -> ir.Expr:
+        """The condition that a check fails on an operand which is computed from such a value.
+
+        flags: for each bound name, whether it is computed from one.
+        """
+        match check:
+            case ir.If() if TRUE in (check.then, check.orelse):  # whether the check is reached
+                then, orelse = (self._fails(x, flags) for x in (check.then, check.orelse))
+                return replace(check, then=then, orelse=orelse)
+            case ir.Quant(kind="forall", domain=ir.Apply(op="values", args=(table,))) if isinstance(
+                table.type, types.MapOf
+            ) and not types.is_sparse(table.type):
+                keys = apply("keys", table)
+                key = ir.Local(elem(keys), fresh_name("key"))
+                body = ir.Let(types.BOOL, check.name, apply("index", table, key), check.body)
+                return self._fails(replace(check, name=key.name, domain=keys, body=body), flags)
+            case ir.Let(value=source) | ir.Quant(kind="forall", domain=source):
+                flag = ir.Local(types.BOOL, fresh_name("oversized"))
+                fails = replace(check, body=self._fails(check.body, flags | {check.name: flag}))
+                if isinstance(fails, ir.Quant):
+                    fails = replace(fails, kind="exists")
+                return ir.Let(types.BOOL, flag.name, self._reads_oversized(source, flags), fails)
+        return ir.If(types.BOOL, check, FALSE, self._reads_oversized(check, flags))
+
+    def _reads_oversized(self, e: ir.Expr, flags: dict[str, ir.Expr]) -> ir.Expr:
+        """The condition that an expression, which has no error, reads such a value.
+
+        That is so if it has an error once all that it reads must fit the declared types.
+        """
+        names = free_names(e)
+        causes = [flag for name, flag in flags.items() if name in names]
+        if not names.isdisjoint(self.declared):
+            checks = self.lowering.checks(rewrite(e, self._require_declared_type))
+            causes += [apply("not", check.cond) for check in checks]
+        return reduce(either, causes) if causes else FALSE
+
+    def _require_declared_type(self, e: ir.Expr) -> ir.Expr:
+        """Converts a variable to its type and back. An index moves that from a map to its entry."""
+        match e:
+            case ir.Local() if e.name in self.declared:
+                t = with_capacities_of(self.declared[e.name], e.type)
+            case ir.Apply(
+                op="index" | "keys",
+                args=(ir.Fit(value=ir.Fit(types.MapOf(val=t), table, what)), *rest),
+            ) if what == OVERSIZED:
+                e = replace(e, args=(table, *rest))
+                if e.op == "keys":
+                    return e
+            case _:
+                return e
+        return ir.Fit(e.type, ir.Fit(t, e, OVERSIZED))
 
 
 def _changes(variable: str) -> ir.Expr:
