@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
-from textwrap import dedent
+from textwrap import dedent, indent
 
 import pytest
 from oracle import verdicts
@@ -266,6 +266,38 @@ def test_the_overflow_of_one_entry_excuses_no_error_of_another(tmp_path, conditi
     if "values" not in condition:  # the oracle does not know where a bound value comes from
         assert verdicts.check(verdicts.load(path)).verdicts == {(verdict, None)}
     assert check(path).verdict == verdict
+
+
+BRANCHES = "if y == {}\n    x += 3\n    y := x % 2\nelse\n    x += 3"
+LOOP = "x += 3\nfor i in 0..1\n    y += {}"
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize(
+    ("body", "verdict"),
+    [
+        (BRANCHES.format(1), "violated"),
+        (BRANCHES.format(0), "holds"),
+        (LOOP.format(1), "violated"),
+        (LOOP.format(2), "holds"),
+    ],
+)
+def test_a_step_is_checked_if_it_only_could_have_stopped_early(tmp_path, body, verdict):
+    text = f"""
+var x: 0..2 = 0
+var y: 0..2 = 0
+var alarm: bool = false
+action Jump
+{indent(body, "    ")}
+    alarm := true
+step Quiet: not alarm'
+instance i:
+    bound x <= 2 and y <= 2
+"""
+    path = write(tmp_path, text)
+    result = check(path)
+    assert result.verdict == verdict
+    assert verdicts.check(verdicts.load(path)).verdicts == {(verdict, result.property)}
 
 
 @pytest.mark.parametrize("engine", ["native", "python"])

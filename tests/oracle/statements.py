@@ -37,7 +37,7 @@ def run(block: list[Node], env: Environment, outcome: Outcome) -> list[Outcome]:
     statement, *rest = block
     env = env.at(outcome.state)
     if outcome.overflowed and not outcome.goes_on and _uses_bounded(statement, env, outcome):
-        if any(node[0] == "for" and node[2][:2] == ("set", []) for node in walk(statement)):
+        if any(map(_may_have_dead_code, walk(statement))):
             raise Unspecified("the use that stops the step may be dead code")
         return [outcome._replace(state=None)]
     try:
@@ -100,13 +100,16 @@ def _execute(statement: Node, env: Environment, outcome: Outcome) -> list[Outcom
 
 def _run_loop(body: list[Node], iterations: list[Environment], start: Outcome) -> Outcome:
     """All orders must give the same state. An error in any order is an error of the loop."""
+    if start.overflowed:  # the loop is one statement, which only an overflow of its own stops
+        end = _run_loop(body, iterations, start._replace(overflowed=False))
+        return end._replace(overflowed=True)
     is_short = len(iterations) <= MAX_PERMUTED
     ends = []
     for order in permutations(iterations) if is_short else (iterations, iterations[::-1]):
         outcome = start
         for env in order:
             (outcome,) = run(body, env, outcome)
-            if outcome.overflowed and not start.overflowed and not start.goes_on:
+            if outcome.overflowed and not start.goes_on:
                 outcome = outcome._replace(state=None)
         ends.append(outcome)
     if any(end.overflowed for end in ends) and not start.goes_on:
@@ -180,6 +183,12 @@ def _is_cut_by(variable: Variable, outcome: Outcome) -> bool:
 def _uses_bounded(statement: Node, env: Environment, outcome: Outcome) -> bool:
     used = env.scope.find_variables(statement)
     return bool(used & outcome.assigned & find_bounded(env.scope.spec))
+
+
+def _may_have_dead_code(node: Node) -> bool:
+    if node[0] == "for":
+        return any(part[:2] == ("set", []) for part in walk(node[2]))
+    return node[0] == "conditional" and node[1][0] == "literal"
 
 
 def find_bounded(spec: Spec) -> set[Variable]:

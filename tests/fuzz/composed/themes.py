@@ -102,8 +102,19 @@ class Overflows(Composer):
         if first.shape != INT or self.chance(60):
             return self.statements.draw_block(block, 2)
         block.assigned.add(first)
+        if self.chance(50):
+            return self._draw_early_stop(block.scope)
         guard = Line(f"require {first.text} < {self.rng.randint(2, 3)}")
         return [guard, Line(f"{first.text} += 2"), *super()._draw_body(block)]
+
+    def _draw_early_stop(self, scope: Scope) -> list[Line]:
+        """An overflow, and a loop or branch that may or may not stop the step."""
+        first, last = scope.owner.variables[0], scope.owner.variables[-1]
+        rise = f"{first.text} += 4"
+        if last != first and last.shape == INT:
+            return [Line(rise), Line("for i_ in Slot", [Line(f"{last.text} += i_")])]
+        test = self.expressions.write("if `bool`", scope)
+        return [Line(test, [Line(f"{first.text} += 1"), Line(rise)]), Line("else", [Line(rise)])]
 
     def _add_properties(self) -> None:
         super()._add_properties()

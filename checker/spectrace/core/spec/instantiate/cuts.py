@@ -230,7 +230,14 @@ class _Overflows:
         """
         rewritten: list[ir.Stmt] = []
         for i, statement in enumerate(body):
-            if path.may_be_cut and (path.may_have_ended or self._uses(statement, path.assigned)):
+            must_stop = path.may_be_cut and self._uses(statement, path.assigned)
+            if path.may_have_ended and self.has_step_properties and not must_stop:
+                # A step that is cut but has not ended must go on, so that it is checked.
+                path.may_have_ended = False
+                rest = self._block(body[i:], before, path, known)
+                path.may_have_ended = True
+                return (*rewritten, ir.IfStmt(ir.Read(types.BOOL, UNFINISHED), (), rest))
+            if must_stop or path.may_have_ended:
                 inner = _Path()
                 rest = self._block(body[i:], before, inner, known)
                 path.merge(inner)
@@ -290,8 +297,11 @@ class _Overflows:
                     # Iterations have no order, so an overflow in any leaves the step unfinished.
                     body = (ir.IfStmt(IS_CUT, (), body), self._unless_cut(()))
                     inner.may_have_ended = True
+                loop: ir.Stmt = replace(statement, body=body)
+                if path.may_be_cut and inner.may_be_cut and self.has_step_properties:
+                    loop = _hide_earlier_cut(loop)
                 path.merge(inner)
-                return replace(statement, body=body)
+                return loop
             case ir.Assign() if statement.var in self.bounded:
                 path.assigned.add(statement.var)
                 guarded = self._assignment(statement, before, known)
@@ -456,7 +466,7 @@ class _Path:
     def __init__(self) -> None:
         self.assigned: set[str] = set()  # variables of the bound, which may be stale after a cut
         self.may_be_cut = False  # an assignment may have set BEYOND
-        self.may_have_ended = False  # statements may have been skipped, so all later ones must be
+        self.may_have_ended = False  # statements may have been skipped, and then later ones are
 
     def merge(self, other: _Path) -> None:
         self.assigned |= other.assigned
@@ -541,6 +551,13 @@ class _OversizedErrors:
             case _:
                 return e
         return ir.Fit(e.type, ir.Fit(t, e, OVERSIZED))
+
+
+def _hide_earlier_cut(loop: ir.Stmt) -> ir.Stmt:
+    """Clears BEYOND while a loop runs, since only an overflow of its own may end the step."""
+    was_cut = ir.Local(types.BOOL, fresh_name("was_cut"))
+    clear = ir.LetStmt(was_cut.name, IS_CUT), ir.Assign(BEYOND, (), FALSE)
+    return ir.IfStmt(TRUE, (*clear, loop, ir.IfStmt(was_cut, (CUT,), ())), ())
 
 
 def _changes(variable: str) -> ir.Expr:
