@@ -268,7 +268,7 @@ def test_filters_agree_with_the_interpreter(extracts: None) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("count", [10, long(30)])
+@pytest.mark.parametrize("count", [5, long(30)])
 def test_many_filters_agree_with_the_interpreter(extracts: None, count: int) -> None:
     seen: list[Any] = []
     compare_many(count, seen)

@@ -267,7 +267,7 @@ def slow_or_long(spec: str, name: str) -> object:
     return (spec, name) if is_chosen and is_short and is_small else long(spec, name)
 
 
-@pytest.mark.mostly_long(every=2)
+@pytest.mark.mostly_long(every=3)
 @pytest.mark.slow
 @pytest.mark.parametrize(("spec", "name"), [slow_or_long(*case) for case in INSTANCES])
 def test_tlc_witnesses_the_shipped_instances(spec: str, name: str, tmp_path: Path) -> None:

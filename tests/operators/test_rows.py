@@ -43,7 +43,7 @@ def test_row(op: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("op", TABLE)
-@pytest.mark.mostly_long(every=3)
+@pytest.mark.mostly_long(every=6)
 def test_row_with_more_arguments(op: str) -> None:
     check_cases(cases(op), MORE)
 

@@ -101,6 +101,7 @@ def test_lemmas_over_all_integers_are_written_with_finite_sets(name: str, tmp_pa
     assert spectrace.prove(path, unbounded=True, jobs=1, audit=False).verdict == "holds"
 
 
+@pytest.mark.mostly_long(every=4)
 @SLOW
 @pytest.mark.parametrize(
     ("name", "part"),

@@ -13,7 +13,7 @@ from fuzz.thresholds import THREADS, lowered
 from random_networks import draw_network
 from random_tla import RandomTla
 from test_tla_machine_code import compare, explore
-from tiers import chunks
+from tiers import chunks, long, split_seeds
 from tla_text import evaluator_for, module_text
 
 import spectrace
@@ -80,10 +80,10 @@ def test_some_networks() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(20))
-def test_networks(chunk: int) -> None:
-    seen = compare_networks(range(2 + 40 * chunk, 42 + 40 * chunk))
-    assert min(seen["parts"], seen["flat"]) > 10 and seen["retries"]
+@pytest.mark.parametrize("seeds", split_seeds(20, 40, in_ci=20))
+def test_networks(seeds: int) -> None:
+    seen = compare_networks([2 + seed for seed in seeds])
+    assert min(seen["parts"], seen["flat"]) > len(seeds) / 4 and seen["retries"]
 
 
 @pytest.mark.slow
@@ -106,14 +106,14 @@ Inv == <<>> \in [{} -> {x, {x}}]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(10))
-def test_networks_on_disk(chunk: int, tmp_path: Path) -> None:
+@pytest.mark.parametrize("seeds", split_seeds(10, 12, in_ci=5))
+def test_networks_on_disk(seeds: int, tmp_path: Path) -> None:
     compared = 0
-    for seed in range(12 * chunk, 12 * chunk + 12):
+    for seed in seeds:
         rng = random.Random(seed)
         texts = draw_network(rng, is_odd=seed % 2 == 1)
         compared += test_tla_disk.compare(*texts, rng, tmp_path / str(seed))
-    assert compared > 6
+    assert compared > len(seeds) / 2
 
 
 POST = module_text(r"""
@@ -308,9 +308,9 @@ Always == [][Can]_<<x, y>>
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(10))
+@pytest.mark.parametrize("chunk", chunks(20))
 def test_random_nested_actions(chunk: int) -> None:
-    for seed in range(30 * chunk, 30 * chunk + 30):
+    for seed in range(15 * chunk, 15 * chunk + 15):
         rng = random.Random(seed)
         compare(*draw_nested_actions(rng), Tuning(memos=rng.random() < 0.5, busy_runs=1))
 
@@ -377,7 +377,9 @@ Next == i <= 40 /\ i' = i + 1 /\ LET e == Lookups[i][1] S == Lookups[i][2] IN fo
 """)
 
 
-@pytest.mark.parametrize("seeds", [range(3), pytest.param(range(3, 60), marks=pytest.mark.slow)])
+@pytest.mark.parametrize(
+    "seeds", [range(3), pytest.param(range(3, 20), marks=pytest.mark.slow), long(range(20, 60))]
+)
 def test_an_absent_value_that_cannot_be_compared_is_an_error(seeds: range) -> None:
     config = "CONSTANTS m = m t_1 = t_1 INIT Init NEXT Next CHECK_DEADLOCK FALSE"
     for seed in seeds:

@@ -82,7 +82,7 @@ def find_false(formulas: list[str], nodes: int) -> set[str]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", chunks(48, always=6))
+@pytest.mark.parametrize("seed", chunks(48, always=3))
 def test_a_relay_is_proved_exactly_if_a_search_finds_no_violation(prove, seed):
     body, field = draw_relay(seed)
     result = prove(body, "CONSTANT Node = {a, b}", find_lemmas=True, audit=False, time_limit=600)
