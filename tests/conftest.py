@@ -8,8 +8,8 @@ import sys
 import threading
 import zlib
 from collections import Counter
-from collections.abc import Generator
-from contextlib import suppress
+from collections.abc import Generator, Iterator
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 import command_fixtures
@@ -109,15 +109,44 @@ def pytest_runtest_logstart() -> None:
     gc.freeze()
 
 
+@pytest.fixture(autouse=True)
+def frozen_objects_are_not_counted(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Each drive asks whether any object is frozen, and the real count visits millions of them."""
+    monkeypatch.setattr(gc, "get_freeze_count", lambda: 1)
+
+
 @pytest.hookimpl(wrapper=True)
-def pytest_make_collect_report(collector: pytest.Collector) -> Generator[None, object, object]:
-    """Lets one worker at a time import a test file, so that the others find its caches filled."""
-    if not isinstance(collector, pytest.Module):
-        return (yield)
-    with collector.path.open() as file:
+def pytest_make_collect_report(
+    collector: pytest.Collector,
+) -> Generator[None, pytest.CollectReport, pytest.CollectReport]:
+    """Lets the workers share the first import of the test files, which fills the caches.
+
+    One worker at a time imports a file, and the second begins each folder at its end.
+    """
+    if isinstance(collector, pytest.Module):
+        with locking(collector.path):
+            return (yield)
+    report = yield
+    needs_all = collector.config.args_source == pytest.Config.ArgsSource.TESTPATHS
+    if needs_all and os.environ.get("PYTEST_XDIST_WORKER") == "gw1":
+        for node in reversed(report.result):
+            if isinstance(node, pytest.Module):
+                import_early(node)
+    return report
+
+
+def import_early(module: pytest.Module) -> None:
+    """Leaves an error or a skip to the module's own collection, which imports it again."""
+    with locking(module.path), suppress(Exception, pytest.skip.Exception):
+        _ = module.obj
+
+
+@contextmanager
+def locking(path: Path) -> Iterator[None]:
+    with path.open() as file:
         with suppress(OSError):  # a file system without locks
             fcntl.flock(file, fcntl.LOCK_EX)
-        return (yield)
+        yield
 
 
 @pytest.fixture

@@ -128,12 +128,16 @@ def when_full(fault):
     return {"after_put": after_put}
 
 
+def is_frozen(value):
+    return all(x is not value for x in gc.get_objects())
+
+
 def list_hooks():
     return [
         *(threading.excepthook, sys.unraisablehook, threading.Thread.start, Future.__init__),
         *(asyncio.BaseEventLoop.call_exception_handler, time.sleep, _thread.start_new_thread),
         *(entry for entry in warnings.filters if "never awaited" in str(entry)),
-        gc.get_freeze_count() > 0,
+        is_frozen(KEPT),
     ]
 
 
