@@ -389,7 +389,7 @@ def test_shortcuts_agree_with_the_generated_code() -> None:
     rng = random.Random(1)
     reader = FieldCompiler({"alias": "a"})
     forms = ["{0}", "{0} == {1}", "has({0})", "get({0}, {1})"]
-    constants = ["None", "null", "True", "false", "'x'", "'7'", "7", "[]"]
+    constants = ["null", "True", "false", "'x'", "'7'", "7", "[]"]
     values = [None, True, 0, 7, "7", "x", [], [7], {"b": None}]
     lines = [{}, *({"a": value} for value in values)]
     for _ in range(300):

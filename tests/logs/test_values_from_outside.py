@@ -114,3 +114,23 @@ def test_a_named_field_has_the_number_of_the_round(seed):
 def test_a_named_field_still_reads_the_lines_own_i():
     binding = 'fields.own = "i"\nevent = [{ do = "Add{2}(n = own)" }]'
     assert validate(PLAIN, binding, [0], i=3).verdict == "reject"
+
+
+@pytest.mark.mostly_slow(every=7)
+@pytest.mark.parametrize("way", BINDINGS)
+@pytest.mark.parametrize("seed", range(4))
+def test_an_int_has_no_limit(seed, way):
+    spec, logged = draw_spec(Random(seed))
+    spec = spec.replace("T0 = 0..3", "T0 = int").replace("n: T0", "n: 0..3")
+    values = [json.loads(logged.replace("X", str(n))) for n in (2**64 - 1, -(2**63))]
+    assert validate(spec, BINDINGS[way], values).verdict == "accept"
+
+
+def test_a_collection_need_not_fit_a_name_that_the_line_does_not_use():
+    binding = 'names.v = "set[T0] = v"\nevent = [{ do = "Add(n = 1)" }]'
+    assert validate(PLAIN, binding, [[1], [9]]).verdict == "accept"
+
+
+def test_a_rule_for_none_takes_a_line_without_the_field():
+    binding = 'event = [{ when = "error == None", do = "Add(n = v)" }]'
+    assert validate(PLAIN, binding, [1]).verdict == "accept"

@@ -61,6 +61,7 @@ from spectrace.histories.spec.single_value import (
 from spectrace.logs.compiled.clauses import reads_at
 from spectrace.logs.compiled.start import start_states
 from spectrace.logs.compiled.steps import CompiledMachine, too_many_ways
+from spectrace.logs.compiled.valuations import fits_declared_type
 
 MAX_SHOWN = 60  # characters of a text that are shown
 MAX_RESULTS = 4096  # values to enumerate for an unknown result
@@ -213,7 +214,7 @@ class TypedObject(SpecObject):
     def _read_variable(self, name: str, plain: Any) -> Value:
         value = super()._read_variable(name, plain)
         t = self.instance.vars[name].type
-        if not types.is_member(value, t):
+        if not fits_declared_type(value, t):
             raise UnreadableValue(f"{self.value(value)} is not of type {types.show(t)}")
         return value
 

@@ -15,7 +15,8 @@ from spectrace.core.base.errors import UsageError
 from spectrace.core.engines.python.module import INDENT, DomainTooLarge, GeneratedModule
 from spectrace.core.engines.python.source import StatementWriter
 from spectrace.core.spec.semantics.interpreter import Env, EvaluationError, State
-from spectrace.core.spec.typed.capacities import with_capacities_of
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.capacities import Capacity, with_capacities_of
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import Expr, Fit
 from spectrace.core.spec.typed.subtyping import is_subtype
@@ -24,6 +25,7 @@ from spectrace.core.spec.typed.values import Value
 
 # (state, next state for primed variables, local names) → value
 Valuation = Callable[[State, State | None, Mapping[str, Value]], Value]
+HUGE = 1 << 16_384  # more than any number that Python reads from a text
 
 
 def is_overflow(fault: EvaluationError) -> bool:
@@ -36,6 +38,18 @@ def is_overflow(fault: EvaluationError) -> bool:
     return bool(fault.needs) or (
         isinstance(e, Fit) and is_subtype(e.value.type, with_capacities_of(e.type, e.value.type))
     )
+
+
+def fits_declared_type(value: Value, t: types.Type) -> bool:
+    """Is a value within the limits that the spec states? A 64-bit id exceeds only the tool's."""
+    return types.is_member(value, t) or types.is_member(value, _widen_integers(t))
+
+
+def _widen_integers(t: types.Type) -> types.Type:
+    if not isinstance(t, types.Int):
+        return types.rebuild(t, _widen_integers)
+    least = -HUGE if isinstance(t.lo, Capacity) else t.lo
+    return types.Int(least, HUGE if isinstance(t.hi, Capacity) else t.hi)
 
 
 def fault_text(instance: Instance, fault: EvaluationError) -> str:

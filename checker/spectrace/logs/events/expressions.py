@@ -494,7 +494,8 @@ class FieldCompiler:
             case ast.Compare(left, [ast.Eq()], [ast.Constant(wanted) as right]) if is_word(right):
                 match keys_of(left, self.names, {}):
                     case (str(key),):
-                        return lambda fields: fields.get(key, MISSING) == wanted
+                        # Existing bindings rely on a bare `x == None` for an absent field.
+                        return lambda fields: fields.get(key) == wanted
             case ast.Call(ast.Name("get"), [argument, ast.List([])], []):
                 match keys_of(argument, self.names, {}):
                     case (str(key),):

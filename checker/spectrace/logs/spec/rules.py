@@ -85,11 +85,24 @@ class SpecRules(BindingRules):
         super().__init__(SpecPlanParser(binding, machine, reader, expressions))
         self.has_message_ids = self.messages.paired
         self.unknown_messages = self.messages.unknown
+        self._compound_names = [
+            (name, bound) for name, bound in expressions.names.items() if types.children(bound.type)
+        ]
         if not (self.kinds or binding.request):
             raise UsageError(
                 f"{binding.file}: it has no [[event]], so it describes no line",
                 "see `spectrace docs validate`",
             )
+
+    def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
+        """Also checks the collections that expressions read. A step checks its own arguments."""
+        decoded = super().decode(e, kind)
+        for name, bound in self._compound_names:
+            expressions = [comparison.expr for comparison, _ in decoded.before + decoded.after]
+            expressions += [setting.path for setting in kind.sets]
+            if any(name in expression.names for expression in expressions):
+                self.decoder.check_range(e, bound.type, decoded.env[name], bound.text)
+        return decoded
 
     def _read_messages(self, e: LogEvent, kind: EventRule) -> tuple[Any, Any]:
         return self.messages.received(e), self.messages.sent(e) if kind.rule.sends else None

@@ -82,11 +82,15 @@ class SpecExpressionReader(StateExpressionReader):
         return named[text]
 
     def _make_reader(self, name: BoundName) -> FieldReader:
-        """Returns the converter for a name's field, which checks ranges and capacities."""
+        """Returns the converter for a name's field, which checks numbers and records.
+
+        `SpecRules.decode` checks collections, in the lines that compute with them.
+        """
         read = super()._make_reader(name)
-        if isinstance(name.type, types.Sort | types.Enum | types.Bool):
+        t = name.type
+        if not isinstance(t.elem if isinstance(t, types.Option) else t, types.Int | types.Record):
             return read
-        return lambda e, raw: self.decoder.check_range(e, name.type, read(e, raw), name.text)
+        return lambda e, raw: self.decoder.check_range(e, t, read(e, raw), name.text)
 
     def applies(self, name: str, parameter: types.Type) -> bool:
         """Does [names] give the value for a step's parameter of this name and type?"""

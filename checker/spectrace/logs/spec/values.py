@@ -31,6 +31,7 @@ from spectrace.core.interface.machine import (
 )
 from spectrace.core.interface.reports import truncate
 from spectrace.core.interface.spec import Display, Id, Instance, Value, types
+from spectrace.logs.compiled.valuations import fits_declared_type
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.values import FieldDecoder, FieldReader, OutOfRange
 from spectrace.logs.files.lines import json_text
@@ -161,7 +162,7 @@ class Decoder(PlainReader, FieldDecoder):
         return super().of(t)(text)
 
     def check_range(self, event: Any, t: types.Type, value: Value, text: str) -> Value:
-        if not types.is_member(value, t):
+        if not fits_declared_type(value, t):
             shown = truncate(self.display.value(value, t), 60)
             raise OutOfRange(f"{event.place}: `{text}`: {shown} is not of type {types.show(t)}")
         return value
