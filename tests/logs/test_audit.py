@@ -118,8 +118,8 @@ BUGS = {
     "another self": (
         clauses,
         "reads_at",
-        "{**names, n: _binder(v, binders, names)}",
-        "{n: _binder(v, binders, names), **names}",
+        "{**names, n: find_binder(v, binders, names)}",
+        "{n: find_binder(v, binders, names), **names}",
     ),
     "another default": (properties, "_changes", " or is_new_default", ""),
     "an unused argument": (clauses, "_inputs", "if n not in free_names(body):", "if False:"),

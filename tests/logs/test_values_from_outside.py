@@ -12,6 +12,7 @@ import pytest
 
 import spectrace
 from spectrace.core.base.errors import UsageError
+from spectrace.logs.compiled.keyed import KeyedClause
 
 SPEC = """protocol outside
 type T0 = 0..3
@@ -134,3 +135,82 @@ def test_a_collection_need_not_fit_a_name_that_the_line_does_not_use():
 def test_a_rule_for_none_takes_a_line_without_the_field():
     binding = 'event = [{ when = "error == None", do = "Add(n = v)" }]'
     assert validate(PLAIN, binding, [1]).verdict == "accept"
+
+
+KEYED = """protocol keyed
+sort Key
+message Put(v: 0..3, key: Key)
+single process Client
+    action Ask(key: Key)
+        send Put(0, key)
+single process Server
+    var done: map Key -> bool = {k: false for k in Key}
+    on Put(v, key)
+        if v == 0
+            done[key] := true
+def got(key: Key) = sent Put(2, key)
+"""
+# Each formula, and its meaning for a key k and the set of the messages.
+ATOMS = {
+    "done[k]": "(0, k) in sent",
+    "got(k)": "(2, k) in sent",
+    "sent Put(1, k)": "(1, k) in sent",
+    "sent Put(_, k)": "k in [j for _, j in sent]",
+    "sent Put(3, _)": "3 in [v for v, _ in sent]",
+    "exists m in sent Put. m.v == 1": "1 in [v for v, _ in sent]",
+    "forall m in sent Put. m.v < 3 or m.key != k": "(3, k) not in sent",
+    "exists j: Key. j != k and got(j)": "any(v == 2 and j != k for v, j in sent)",
+    "len(sent Put(_, k)) < 2": "sum(j == k for _, j in sent) < 2",
+}
+
+
+def draw_formula(rng, depth):
+    if depth == 0:
+        text, meaning = rng.choice(list(ATOMS.items()))
+    else:
+        (a, x), (b, y) = (draw_formula(rng, rng.randrange(depth)) for _ in range(2))
+        word = rng.choice(["and", "or", "implies"])
+        text, meaning = f"({a}) {word} ({b})", f"({x}) {word.replace('implies', '<=')} ({y})"
+    return (f"not ({text})", f"not ({meaning})") if rng.random() < 0.3 else (text, meaning)
+
+
+def receive_all(formula, keys, messages):
+    binding = f"sizes.Key = {keys}\n" + BINDINGS["message"].replace('"_"', '"v"')
+    logged = [{"type": "Put", "v": v, "key": key} for v, key in messages]
+    return validate(f"{KEYED}invariant P: forall k: Key. {formula}\n", binding, logged)
+
+
+@pytest.mark.parametrize(
+    "seeds",
+    [
+        range(4),
+        pytest.param(range(4, 80), marks=pytest.mark.slow),
+        pytest.param(range(80, 600), marks=pytest.mark.long),
+    ],
+)
+def test_random_invariants_about_messages_from_outside(seeds, monkeypatch):
+    for seed in seeds:
+        rng = Random(seed)
+        monkeypatch.setattr("spectrace.logs.compiled.clauses.MAX_CASES", rng.choice([2, 64]))
+        formula, meaning = draw_formula(rng, rng.randrange(3))
+        holds = eval(f"lambda sent: all({meaning} for k in 'abc')")
+        if not holds(set()):
+            formula = f"not ({formula})"
+            holds = eval(f"lambda sent: not any({meaning} for k in 'abc')")
+        messages = [(rng.randrange(4), rng.choice("abc")) for _ in range(8)]
+        wrong = [f"log:{n}" for n in range(1, 9) if not holds(set(messages[:n]))]
+        result = receive_all(formula, list("abc"), messages)
+        assert result.place == wrong[0] if wrong else result.verdict == "accept", (seed, formula)
+
+
+def test_a_message_from_outside_is_checked_only_for_its_key(monkeypatch):
+    sizes = []
+
+    def record(self, state, after, row):
+        sizes.append(len(state["sent Put"]))
+        return True
+
+    monkeypatch.setattr(KeyedClause, "_is_true", record)
+    keys = [f"k{n}" for n in range(100)]
+    receive_all("got(k) implies done[k]", keys, [(1, key) for key in keys])
+    assert sizes == [0] * 100 + [1] * 100

@@ -540,7 +540,7 @@ def reads_at(
             ir.Apply(op="index", args=(ir.Read() as var, key))
             | ir.Apply(op="in_set", args=(key, ir.Read() as var))
         ):
-            if (at := _binder(key, binders, names)) is not None:
+            if (at := find_binder(key, binders, names)) is not None:
                 yield var.var, at
             else:
                 yield var.var, None
@@ -548,7 +548,7 @@ def reads_at(
         # The name may hide an outer one: each call of a process's definition binds `self` anew.
         case ir.Let(name=n, value=v, body=body):
             yield from reads_at(instance, v, binders, names)
-            aliases = {**names, n: _binder(v, binders, names)}
+            aliases = {**names, n: find_binder(v, binders, names)}
             yield from reads_at(instance, body, binders - {n}, aliases)
         case ir.Read():
             yield e.var, None
@@ -559,7 +559,7 @@ def reads_at(
                 yield from reads_at(instance, part, binders, names)
 
 
-def _binder(e: ir.Expr, binders: frozenset[str], names: Aliases) -> str | None:
+def find_binder(e: ir.Expr, binders: frozenset[str], names: Aliases) -> str | None:
     """The binder that an expression stands for, also by a local name."""
     while isinstance(e, ir.Fit):
         e = e.value

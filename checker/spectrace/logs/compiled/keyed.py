@@ -67,6 +67,12 @@ class KeyedClause:
             changed = changed_ids(self.clause.cells, before, after)
             if changed == {}:
                 return
+        yield from self.suspects_among(changed, before, after)
+
+    def suspects_among(
+        self, changed: dict[str, set[Value]] | None, before: State | None, after: State
+    ) -> Iterator[Row]:
+        """Yields the suspects among the rows with a changed id, or among all for None."""
         # A step property reads its unprimed variables before the step, and primed ones after it.
         state = before if self.is_step else after
         assert state is not None

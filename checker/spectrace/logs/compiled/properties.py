@@ -21,7 +21,7 @@ clause that is the body, which decides. For one that scans or compares long sequ
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from spectrace.core.base.fast_dataclass import dataclass
@@ -30,7 +30,8 @@ from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import Expr, base_name
 from spectrace.core.spec.typed.model import Property
 from spectrace.core.spec.typed.traversal import expressions_of, statements
-from spectrace.core.spec.typed.values import Map, Sparse, Value
+from spectrace.core.spec.typed.values import Map, Rec, Sparse, Value
+from spectrace.logs.compiled.arrivals import NetworkReads
 from spectrace.logs.compiled.clauses import (
     Evaluate,
     PropertyClause,
@@ -90,6 +91,7 @@ class PropertyChecker:
         self.pending: dict[int, Rows] = {}
         # properties that could not be evaluated in some state, as a capacity overflowed
         self.overflowed: dict[str, EvaluationError] = {}
+        self._readers: dict[str, list[NetworkReads]] = {}  # by the name of a message
 
     def breach(self, before: State | None, after: State) -> PropertyViolation | None:
         """Returns the first violation in a step, or None. `before` is None for an initial state."""
@@ -107,13 +109,40 @@ class PropertyChecker:
             self.last = after
         return violation
 
-    def _run_plan(self, plan: Plan, before: State | None, after: State) -> PropertyViolation | None:
+    def check_arrival(self, message: Rec, before: State, after: State) -> PropertyViolation | None:
+        """Completes `breach` for a step whose message was put into `before` from outside."""
+        instance = self.values.instance
+        kind = instance.messages[message.name]
+        if kind.name not in self._readers:
+            clauses = [clause for clause in self.clauses if kind.var in clause.cells]
+            self._readers[kind.name] = [NetworkReads(instance, x, kind) for x in clauses]
+        for reads in self._readers[kind.name]:
+            clause = reads.clause
+            state = after
+            if reads.is_per_message:  # the step may have discarded the message
+                state = {**after, kind.var: after[kind.var] & {message}}
+            keyed = self.keyed.get(id(clause))
+            ids = reads.find_ids(message)
+            suspects = keyed.suspects_among(ids, before, state) if keyed else None
+            plan = [(clause, self.values.function(clause.first_expr()), clause.rows)]
+            if violation := self._run_plan(plan, before, state, suspects):
+                self.last = None
+                return violation
+        return None
+
+    def _run_plan(
+        self,
+        plan: Plan,
+        before: State | None,
+        after: State,
+        known: Iterator[dict[str, Value]] | None = None,
+    ) -> PropertyViolation | None:
         """Returns the first violation among the clauses and rows of a plan, or None.
 
         There are three kinds of clause:
 
         - A keyed one ignores the plan's rows, and finds its own `suspects`: the rows that are false
-          or have a fault.
+          or have a fault. The caller may supply them as `known`.
         - That of an invariant is checked in the state `after`.
         - That of a step property is checked on both states, and not at all in an initial state.
         """
@@ -129,7 +158,7 @@ class PropertyChecker:
                 value = step_value if keyed.is_step else state_value
                 suspects = (
                     self._check_without_frame(clause, row, value)
-                    for row in keyed.suspects(before, after)
+                    for row in known or keyed.suspects(before, after)
                 )
                 violation = next(filter(None, suspects), None)
             elif clause.property.kind != "step":

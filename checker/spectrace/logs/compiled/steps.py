@@ -154,9 +154,12 @@ class CompiledMachine(SpecMachine):
                     yield Step(each, choices, after, None, received, tuple(sent), covered)
 
     def find_violation(
-        self, before: State | None, state: State, level: int = 1
+        self, before: State | None, state: State, level: int = 1, arrived: Rec | None = None
     ) -> Violation | None:
+        """`arrived` is a message from outside the log, with which `before` was not checked."""
         breach = self.checker.breach(before, state)
+        if breach is None and before and arrived is not None:
+            breach = self.checker.check_arrival(arrived, before, state)
         if breach is None:
             return None
         error = self.convert_error(breach.fault) if breach.fault else None

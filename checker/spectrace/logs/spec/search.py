@@ -41,10 +41,9 @@ from contextlib import suppress
 from math import inf
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.machine import ModelError, Step
+from spectrace.core.interface.machine import ModelError, Step, Violation
 from spectrace.core.interface.runtime import replace
 from spectrace.core.interface.spec import Env, Rec, State, types
-from spectrace.logs.compiled.properties import reads_network
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.order import Ordering
@@ -89,8 +88,6 @@ class SpecSearch(LogSearch):
         # receipts with sends.
         self.expects_unsent_ids = rules.messages.paired
         self.max_unsent = 1  # how many receipts may need one; a guess until `look_ahead` counts
-        is_open = self.binding.receive.open
-        self._reads_open_network = is_open and reads_network(self.instance, self.binding.skip)
 
     def make_footprints(self, exact: bool) -> Footprints:
         """Returns the read and write sets by which orders of independent events are skipped.
@@ -227,18 +224,11 @@ class SpecSearch(LogSearch):
         except ModelError as error:
             raise UsageError(f"{decoded.event.place}: `set` fails: {error.message}") from None
 
-    def _violates(
-        self, config: Config, before: State | None, after: State, call: ActionCall | None = None
-    ) -> bool:
-        """Also checks the whole invariants after a message from outside the log.
-
-        That message is in the network before its handler's step, so it is none of its changes.
-        """
-        if super()._violates(config, before, after, call):
-            return True
-        if self._reads_open_network and call and call.action.origin.receive:
-            return super()._violates(config, None, after, call)
-        return False
+    def _find_violation(
+        self, before: State | None, after: State, received: Rec | None
+    ) -> Violation | None:
+        arrived = received if self.binding.receive.open else None
+        return self.machine.find_violation(before, after, arrived=arrived)
 
     def _can_receive(self, config: Config, decoded: DecodedEvent) -> bool:
         return self.delivery.fits(config, decoded)

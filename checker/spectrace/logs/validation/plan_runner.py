@@ -31,7 +31,14 @@ from itertools import chain, islice
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.machine import ModelError, State, Step, TooManyOpenValues, Value
+from spectrace.core.interface.machine import (
+    ModelError,
+    State,
+    Step,
+    TooManyOpenValues,
+    Value,
+    Violation,
+)
 from spectrace.core.interface.runtime import replace
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.values import ForeignValue
@@ -369,7 +376,7 @@ class PlanRunner:
                     self._note("fault", config, fault, run.state, call)
                     self._note_refusal(None)
                     self._note_error(step.error)
-                elif not self._violates(config, run.state, step.state, call):
+                elif not self._violates(config, run.state, step.state, call, step.received):
                     name = step.action.name
                     self.statistics.actions[name] = self.statistics.actions.get(name, 0) + 1
                     longer = self._extend(run, step, step.state)
@@ -385,10 +392,17 @@ class PlanRunner:
         return EventProgress(after, covered=run.covered | step.covered, calls=run.calls)
 
     def _violates(
-        self, config: Config, before: State | None, after: State, call: ActionCall | None = None
+        self,
+        config: Config,
+        before: State | None,
+        after: State,
+        call: ActionCall | None = None,
+        received: Value = None,
     ) -> bool:
         """Does a step violate a property? With `before` None, `after` is an initial state."""
-        violation = self.machine.find_violation(before, after) if self.checks_properties else None
+        if not self.checks_properties:
+            return False
+        violation = self._find_violation(before, after, received)
         if violation:
             self._note_refusal(violation.property.name)
             self._note("property", config, BrokenProperty(violation, before), after, call)
@@ -434,6 +448,11 @@ class PlanRunner:
     ) -> Iterable[EventProgress]:
         """The runs that take no step of an optional item."""
         return (progress,)
+
+    def _find_violation(
+        self, before: State | None, after: State, received: Value
+    ) -> Violation | None:
+        return self.machine.find_violation(before, after)
 
     def _can_receive(self, config: Config, decoded: DecodedEvent) -> bool:
         return True

@@ -191,7 +191,7 @@ class Reasons(ABC):
         case = f" for {assignment}" if assignment else ""
         if error:
             return f"{who}{p.name}{case}: {error.describe()}"
-        when = "initially" if before is None and not n.call else "after it"
+        when = "initially" if before is None else "after it"
         return f"{who}the {p.kind} {p.name} ({p.place}) is false {when}{case}"
 
     def name_steps(self, e: LogEvent, kind: EventRule) -> str:
