@@ -325,6 +325,8 @@ class SpecSearch(LogSearch):
 
     def _extend(self, run: EventProgress, step: Step, after: State) -> EventProgress:
         """Returns the run with one more step, and with the messages that this has moved."""
+        for name, _ in step.arguments[len(step.action.origin.params) :]:
+            self.rules.chosen.add((step.action.name, name))
         sent = dict(run.sent) if step.sent else run.sent
         for m in step.sent:
             sent[m] = sent.get(m, 0) + 1

@@ -71,6 +71,16 @@ def find_constant_range(machine: NamedTlaMachine, action: Action, name: str) -> 
     return [] if any(x is None for x in sets) else sets
 
 
+def is_for_other_actions(action: Action, name: str) -> bool:
+    r"""Is a name like `v` for `Read`, in `\E v \in S : Write(v) \/ Read` with a constant S?"""
+    return name not in action.parameters and all(
+        binder in route.find_unused_binders() and not route.binders[binder].free
+        for route in action.origin
+        for choice, binder, _ in route.list_choices()
+        if choice == name
+    )
+
+
 def list_indexed(action: Action, name: str) -> set[str]:
     """The variables whose entry for this argument the action reads or changes."""
     return {

@@ -37,7 +37,13 @@ from spectrace.logs.events.binding import Binding, EventSection
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Getter
 from spectrace.logs.events.values import FieldDecoder
-from spectrace.logs.tla.nodes import find_node_argument, is_record, list_indexed, select_arguments
+from spectrace.logs.tla.nodes import (
+    find_node_argument,
+    is_for_other_actions,
+    is_record,
+    list_indexed,
+    select_arguments,
+)
 from spectrace.logs.tla.readings import VariableReading
 from spectrace.logs.validation.plans import ActionCall, PlanItem, PlanParser
 from spectrace.logs.validation.rules import (
@@ -166,6 +172,11 @@ class TlaRules(BindingRules):
         # `acts`, further lines may still describe its initial state.
         rule.acts = any(rule.plans)
         return rule
+
+    def is_ignored(self, call: ActionCall, name: str) -> bool:
+        _, _, field = call.args[name]
+        is_used = field == NODE or (call.where and name in call.where.names)
+        return not is_used and is_for_other_actions(call.action, name)
 
     def _setting(self, lhs: str, rhs: Any) -> InitialSetting:
         """Compiles an entry of `set`, which gives the part `lhs` of the initial state."""

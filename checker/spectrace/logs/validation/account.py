@@ -308,7 +308,7 @@ def _list_clock(result: LogResult) -> Iterator[NotChecked]:
 
 
 def _list_arguments(result: LogResult) -> list[NotChecked]:
-    """Returns the parameters of steps that some line left open, so that any value was accepted."""
+    """Returns the parameters of steps that some line left open, or whose values no step used."""
     rules = result.rules
     account = Account()
     for (call, *given), event in rules.given.items():
@@ -317,6 +317,11 @@ def _list_arguments(result: LogResult) -> list[NotChecked]:
         # A parameter that the `where` condition reads is not open either.
         selected = [*given, *(call.where.names if call.where else ())]
         for name in rules.planner.list_parameters(call.action):
+            if name in given and name in call.args and rules.is_ignored(call, name):
+                reason = "no step has used the logged value"
+                remedy = f"compare the field with the state, {DECLARE}"
+                subject = f"{step}.{name}"
+                account.supply(NotChecked(Unchecked.ARGUMENT, subject, reason, remedy, event.place))
             if name in selected:
                 continue
             reason = "the line does not give it, so any value that fits is accepted"

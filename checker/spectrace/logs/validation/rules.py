@@ -525,6 +525,10 @@ class BindingRules:
         """Records which arguments a step was given, so that the open ones can be reported."""
         self.given.setdefault((call, *arguments), e)
 
+    def is_ignored(self, call: ActionCall, name: str) -> bool:
+        """Has no step used the values that the lines give for this argument?"""
+        return False
+
     def note_optional_steps(self, decoded: DecodedEvent, calls: Iterable[ActionCall]) -> None:
         """Records that steps of these calls explain an event."""
         decoded.kind.taken_calls.update(calls)

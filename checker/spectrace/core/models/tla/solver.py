@@ -121,6 +121,7 @@ class RouteSolver(TracedActions):
         for name, binder, value in route.list_choices():
             if name in given:
                 self._choices.setdefault(binder, {})[name] = value
+        self._unused = route.find_unused_binders() if len(self._choices) > 1 else set()
         # These two are cached by term. The query's `condition` is needed at every attempt that
         # reaches the target, but is translated only once.
         self._has_checks = cache(self._find_checks)
@@ -261,11 +262,17 @@ class RouteSolver(TracedActions):
             super()._note(miss)
 
     def _solve_body(self, quantifier: Term) -> Solver:
-        """Returns the solver of a quantifier's body, which first compares the given choices."""
+        r"""Returns the solver of a quantifier's body, which compares the given choices.
+
+        An unused name is compared last. In `\E v \in S : Write(v) \/ Read`, it would otherwise
+        take the value that is meant for an `\E v` in `Read`.
+        """
         body = super()._solve_body(quantifier)
         choices = self._choices.get(quantifier.data)
         if not choices:
             return body
+        if quantifier.data in self._unused:
+            return lambda env: filter(partial(self._compare, quantifier, choices), body(env))
         return lambda env: body(env) if self._compare(quantifier, choices, env) else ()
 
     # ── narrowing sets ──

@@ -56,6 +56,21 @@ class Route(NamedTuple):
                 if name not in self.arguments and value not in self.arguments.values():
                     yield name, binder, value
 
+    def find_unused_binders(self) -> set[Term]:
+        """The BOUND terms that nothing on this route reads, as they serve other actions."""
+
+        @cache
+        def collect_used(term: Term) -> frozenset[Term]:
+            parts = dict(list_subactions(term))
+            if not parts:
+                return term.free
+            # The further operands of an ACTION term only label the step.
+            others = () if term.kind is Kind.ACTION else term.operands[: min(parts)]
+            used = [*map(collect_used, parts.values()), *(x.free for x in others)]
+            return frozenset[Term]().union(*used)
+
+        return self.binders.keys() - collect_used(self.formula)
+
     def require_choices(self, names: Collection[str]) -> Route:
         """Returns the route without the disjuncts that do not bind these names.
 
