@@ -81,3 +81,10 @@ def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path, monkeypa
         result = compare(tmp_path, settings, "python" if trial % 15 else "compiled", **parts)
         if not settings and parts["test"] in UNORDERED and parts["early"] != EARLY[-1]:
             assert result.reduced, parts
+
+
+def test_a_violation_in_every_state_of_an_orbit_is_no_asymmetry(tmp_path):
+    parts = {"maker": MAKERS[0], "tags": "tags", "early": EARLY[-1], "test": "TRUE"}
+    result = compare(tmp_path, "Short SYMMETRY Swaps", **parts)
+    assert result.verdict == "violated"
+    assert "not symmetric" not in str(result.obstacles)

@@ -29,14 +29,14 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.checking.options import SearchOptions
-from spectrace.core.checking.tla.audit_symmetry import SymmetryAudit
+from spectrace.core.checking.tla.audit_symmetry import Screen, SymmetryAudit
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.checking.tla.search import ModelSearch
 from spectrace.core.checking.tla.symmetry_sample import SymmetrySample
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.tla.reduction.sets import SymmetricSets
-from spectrace.core.tla.replay import Failure, Inspector, ReplayError, rehearse
+from spectrace.core.tla.replay import Behaviour, Failure, Inspector, ReplayError, rehearse
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.model import Model
 from spectrace.core.tla.semantics.order import Order
@@ -112,7 +112,24 @@ class ReducedSearch:
         return self._inspector.is_repeatable() and not self._opened.model.temporal_properties
 
     def _refute_declared(self) -> list[NotChecked]:
-        return SymmetryAudit(self._inspector, Meter(REFUTING_UNITS)).run(self._suspects, self._end)
+        """Finds a reason to search without the declared SYMMETRY, which is not proved.
+
+        The audit takes any failure of a permuted state for an asymmetry. If the state itself fails
+        too, that shows none, but the search must still not miss the failure.
+        """
+        findings = self._audit_suspects()
+        if not findings:
+            return []
+        failing = replace(findings[0], reason="it is not proved, and could hide a failure")
+        return self._audit_suspects(self._passes_checks) or [failing]
+
+    def _audit_suspects(self, screen: Screen | None = None) -> list[NotChecked]:
+        audit = SymmetryAudit(self._inspector, Meter(REFUTING_UNITS), screen)
+        return audit.run(self._suspects, self._end)
+
+    def _passes_checks(self, state: State, image: State, level: int) -> bool:
+        inspector = Inspector(replace(self._opened.model, initial_properties=()), self._evaluator)
+        return inspector.check_last(Behaviour(state)) is None
 
     def _search_without_declared(self, finding: NotChecked) -> TlaConclusion:
         """Removes the SYMMETRY from the opened model, so that the report does not claim it."""
