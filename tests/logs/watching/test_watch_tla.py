@@ -184,3 +184,20 @@ def test_the_labels_of_an_algorithm_are_steps(watch):
 def test_what_cannot_be_watched_is_refused(watch, options, message):
     with pytest.raises(spectrace.UsageError, match=message):
         watch(**options)
+
+
+@pytest.mark.parametrize(("keeps", "is_member"), list(product([False, True], repeat=2)))
+@pytest.mark.parametrize("message", [{"to": "a"}, {"to": "a", "n": ...}, {"to": "a", "n": 1}])
+def test_membership_is_about_the_record_that_the_step_has_taken(watch, message, keeps, is_member):
+    body = r"""
+VARIABLE msgs
+Init == msgs = [to : {"a"}, n : 1..2]
+Keep(m) == UNCHANGED msgs
+Take(m) == msgs' = msgs \ {m}
+Next == \E m \in msgs : Keep(m) \/ Take(m)"""
+    watcher = watch(body, "")
+    step = "Keep" if keeps else "Take"
+    if keeps == is_member:
+        watcher.did(step, message, msgs=is_member)
+    else:
+        assert "in the spec, but" in str(reject(watcher, step, message, msgs=is_member))

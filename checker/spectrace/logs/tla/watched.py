@@ -18,7 +18,7 @@ for which it may stand.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, KeysView, Mapping, Sequence, ValuesView
+from collections.abc import Collection, Iterator, KeysView, Mapping, Sequence, ValuesView
 from copy import deepcopy
 from functools import cache
 from typing import Any, NamedTuple
@@ -109,6 +109,17 @@ class WatchedTla(WatchedModel):
         expected = list(self._expect(state, reported))
         return self.machine.steps(state, action, dict(reported.arguments), expected=expected)
 
+    def list_observations(self, reported: ReportedStep, step: Step) -> Iterator[ObservedVariable]:
+        """Takes compound arguments from the step, since a report may leave out some fields."""
+        given = dict(reported.arguments)
+        taken = {
+            id(given.get(name)): x for name, x in step.arguments if type(x) in (tuple, Function)
+        }
+        for observed in reported.observed:
+            assert isinstance(observed, ObservedVariable)
+            arguments = tuple(taken.get(id(x), x) for x in observed.arguments)
+            yield observed._replace(arguments=arguments)
+
     def explain_disabled(
         self, presenter: Presenter, state: State, action: Action, reported: ReportedStep
     ) -> list[str]:
@@ -139,7 +150,7 @@ class ObservedVariable(NamedTuple):
     model: WatchedTla
     name: str
     pattern: Pattern
-    arguments: tuple[Pattern, ...]
+    arguments: tuple[Pattern | Value, ...]
 
     def fits(self, state: State) -> bool:
         return self._find_difference(state) is None
@@ -164,7 +175,7 @@ class ObservedVariable(NamedTuple):
         return self._descend(whole, self.model.first[self.name], self.arguments)
 
     def _descend(
-        self, part: Comparison, initial: Value, arguments: Sequence[Pattern]
+        self, part: Comparison, initial: Value, arguments: Sequence[Pattern | Value]
     ) -> Iterator[Comparison]:
         """Yields the innermost parts that a value is about, by the cases at the top of the file.
 
@@ -174,7 +185,7 @@ class ObservedVariable(NamedTuple):
         path, plain, value = part
         reader = self.pattern.reader
         if type(value) is frozenset and is_bool(plain) and len(arguments) == 1:
-            is_member = reader.find_key(arguments[0].plain, value) is not None
+            is_member = _find_key(arguments[0], value) is not None
             yield Comparison((*path, arguments[0]), plain, boolean(is_member))
             return
         entries = _list_entries(value)
@@ -189,7 +200,7 @@ class ObservedVariable(NamedTuple):
         # The value is not the function itself, so try it as the entry at one of the arguments.
         if not some and entries and is_indexed and not reader.matches(plain, value):
             for n, argument in enumerate(arguments):
-                key = reader.find_key(argument.plain, entries)
+                key = _find_key(argument, entries)
                 if key is not None and not (is_compound and type(entries[key]) in SCALARS):
                     some = {key: plain}
                     arguments = [*arguments[:n], *arguments[n + 1 :]]
@@ -199,6 +210,12 @@ class ObservedVariable(NamedTuple):
         for key, entry in (some or {}).items():
             inner = Comparison((*path, key), entry, entries[key])
             yield from self._descend(inner, first.get(key), arguments)
+
+
+def _find_key(argument: Pattern | Value, keys: Collection[Value]) -> Value:
+    if type(argument) is Pattern:
+        return argument.reader.find_key(argument.plain, keys)
+    return argument if argument in keys else None
 
 
 def _list_entries(value: Value) -> Mapping[Value, Value]:

@@ -109,7 +109,8 @@ class Explanation:
             yield step.error.describe()
             return
         after = step.require_state()
-        different = [observed for observed in reported.observed if not observed.fits(after)]
+        observations = self.model.list_observations(reported, step)
+        different = [observed for observed in observations if not observed.fits(after)]
         for observed in different:
             place, expected, actual = observed.contrast(self.presenter, after)
             yield f"after the step `{place}` is {expected} in the spec, but {actual} in the code"

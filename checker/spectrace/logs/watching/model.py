@@ -102,6 +102,10 @@ class WatchedModel(ABC):
     def steps(self, state: State, action: Action, reported: ReportedStep) -> Iterator[Step]:
         return self.machine.steps(state, action, dict(reported.arguments))
 
+    def list_observations(self, reported: ReportedStep, step: Step) -> Iterable[Observation]:
+        """What a report says about the state after one of its possible steps."""
+        return reported.observed
+
     def explain_disabled(
         self, presenter: Presenter, state: State, action: Action, reported: ReportedStep
     ) -> list[str]:

@@ -165,15 +165,12 @@ class Stepper:
 
         def take(candidate: Candidate) -> Iterator[Candidate]:
             nonlocal covered
-            for after, bits in self._follow(
-                candidate, self.steps(candidate[0], reported), reported
-            ):
-                for observation in reported.observed:
-                    if not observation.fits(after):
-                        break
-                else:
-                    covered |= bits
-                    yield after, 0
+            for step in self.steps(candidate[0], reported):
+                observations = self.model.list_observations(reported, step)
+                for after, bits in self._follow(candidate, [step], reported):
+                    if all(observation.fits(after) for observation in observations):
+                        covered |= bits
+                        yield after, 0
 
         found = self.tracker.advance(self.after_silent_steps(node.candidates), take)
         target = self._make_node([state for state, _ in found]) if found else None
