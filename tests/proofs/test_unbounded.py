@@ -397,7 +397,7 @@ COMMON = settings(deadline=None, database=None, suppress_health_check=list(Healt
 
 
 @pytest.mark.slow(drafts=True)
-@settings(COMMON, max_examples=15, derandomize=True, phases=[Phase.generate])
+@settings(COMMON, max_examples=25, derandomize=True, phases=[Phase.generate])
 @given(specs())
 def test_random_specs(text: str) -> None:
     compare(text)
