@@ -1,6 +1,5 @@
 """Tests, and the processes that they start, run the checkout and not an installed copy."""
 
-import fcntl
 import gc
 import os
 import signal
@@ -8,12 +7,11 @@ import sys
 import threading
 import zlib
 from collections import Counter
-from collections.abc import Generator, Iterator
-from contextlib import contextmanager, suppress
 from pathlib import Path
 
 import command_fixtures
 import pytest
+import shared_imports
 import skips
 from hypothesis import core
 from hypothesis.internal.conjecture import providers
@@ -56,6 +54,7 @@ def audits_ignore_the_clock(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     config.pluginmanager.register(skips)
+    config.pluginmanager.register(shared_imports)
     config.pluginmanager.register(command_fixtures)
     if config.option.collectonly:  # then no snapshot is used
         config.option.disable_unused_snapshots = True
@@ -113,40 +112,6 @@ def pytest_runtest_logstart() -> None:
 def frozen_objects_are_not_counted(monkeypatch: pytest.MonkeyPatch) -> None:
     """Each drive asks whether any object is frozen, and the real count visits millions of them."""
     monkeypatch.setattr(gc, "get_freeze_count", lambda: 1)
-
-
-@pytest.hookimpl(wrapper=True)
-def pytest_make_collect_report(
-    collector: pytest.Collector,
-) -> Generator[None, pytest.CollectReport, pytest.CollectReport]:
-    """Lets the workers share the first import of the test files, which fills the caches.
-
-    One worker at a time imports a file, and the second begins each folder at its end.
-    """
-    if isinstance(collector, pytest.Module):
-        with locking(collector.path):
-            return (yield)
-    report = yield
-    needs_all = collector.config.args_source == pytest.Config.ArgsSource.TESTPATHS
-    if needs_all and os.environ.get("PYTEST_XDIST_WORKER") == "gw1":
-        for node in reversed(report.result):
-            if isinstance(node, pytest.Module):
-                import_early(node)
-    return report
-
-
-def import_early(module: pytest.Module) -> None:
-    """Leaves an error or a skip to the module's own collection, which imports it again."""
-    with locking(module.path), suppress(Exception, pytest.skip.Exception):
-        _ = module.obj
-
-
-@contextmanager
-def locking(path: Path) -> Iterator[None]:
-    with path.open() as file:
-        with suppress(OSError):  # a file system without locks
-            fcntl.flock(file, fcntl.LOCK_EX)
-        yield
 
 
 @pytest.fixture
