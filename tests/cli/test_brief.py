@@ -16,6 +16,7 @@ from spectrace.core.spec.language.resolve import NETWORKS
 from spectrace.core.spec.typed.operators import CALLS
 
 
+@pytest.mark.slow
 def test_a_brief_answer(cli: Command) -> None:
     """The steps without their states, the reason, the same verdict."""
     outcome = cli("check", "lock.spec", "-i", "careless", "--brief")

@@ -270,6 +270,7 @@ def test_the_graph_has_distinct_labels_and_marks_violations(cli):
     assert ["violates Once" in x for x in red] == [False, False, True, True]
 
 
+@pytest.mark.slow
 def test_a_graph_too_large_to_draw_is_refused(cli):
     outcome = cli("export", "two_phase_commit", "-D", "RM=7", "--to", "dot")
     assert outcome.code == 1 and "more than 20,000 states" in outcome.err and "-D" in outcome.err

@@ -40,6 +40,7 @@ def test_an_action_that_only_keeps_busy_is_not_proposed(tmp_path):
     ]
 
 
+@pytest.mark.slow
 def test_nothing_is_proposed_where_no_fairness_helps(tmp_path):
     assert hint(tmp_path, JOB.format(finish="Finish", guard="stage == 0", claim=DONE)) == []
 
@@ -57,6 +58,7 @@ def test_a_failure_is_not_proposed(tmp_path, name, is_proposed):
     )
 
 
+@pytest.mark.slow
 def test_the_fairness_that_an_abstract_spec_needs_is_proposed(tmp_path):
     (tmp_path / "goal.spec").write_text(GOAL)
     text = JOB.format(finish="Finish", guard="true", claim="refines goal").replace(

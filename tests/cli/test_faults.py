@@ -11,6 +11,7 @@ from spectrace.core.models.loading.instances import with_faults
 PYTHON = ("--engine", "python")
 
 
+@pytest.mark.slow
 def test_given_faults_are_like_declared_ones(cli: Command) -> None:
     declared = cli("check", "two_phase_commit", "-i", "blocking", *PYTHON, "--json").json
     given = cli(
@@ -31,6 +32,7 @@ def test_a_declared_fault_gets_another_budget() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_simulate_and_prove_take_faults(cli: Command) -> None:
     assert cli("simulate", "two_phase_commit", "--faults", "stop(TM)", "--seed", 1).code == 11
     assert (

@@ -87,6 +87,7 @@ def nest_proofs(depth: int) -> str:
     return "THEOREM TRUE\n" + "".join(steps)
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     "before, after, limit",
     [

@@ -10,6 +10,7 @@ from spectrace.core.manual.pages import read
 PROVE = (REPO / "docs" / "how-to" / "prove.md").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_all_pages_are_listed(cli: Command) -> None:
     found = cli("docs")
     assert found.code == 0 and "prove " in found.out and "decisions " in found.out

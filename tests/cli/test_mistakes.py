@@ -167,6 +167,7 @@ def test_new_never_overwrites(here, tmp_path):
     assert "careless" in (tmp_path / "lock.spec").read_text()
 
 
+@pytest.mark.slow
 def test_a_flag_that_is_given_twice(cli) -> None:
     outcome = cli("check", "two_phase_commit", "-i", "hasty", "--instance=three", "--json")
     assert outcome.json["instance"] == "three"

@@ -35,6 +35,7 @@ def test_letters_that_an_encoding_does_not_have(
     assert json.loads(shown("--json"))["doc"] == "λ → μ — ½"
 
 
+@pytest.mark.slow
 def test_closed_streams() -> None:
     """Output to a closed stdout is an error.
 

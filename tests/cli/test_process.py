@@ -129,6 +129,7 @@ def test_interrupt_before_the_search_is_reported_like_a_limit():
     assert done.returncode == 130 and json.loads(done.stdout)["stopped_by"] == "interrupt"
 
 
+@pytest.mark.slow
 def test_a_closed_pipe_prints_no_error():
     p = start("show", "two_phase_commit")
     assert p.stdout is not None and p.stderr is not None
@@ -181,6 +182,7 @@ def test_help_imports_nothing_heavy():
     assert of_language <= {"spectrace.core.spec.language.settings"}  # it parses the values of flags
 
 
+@pytest.mark.slow
 def test_show_imports_no_engine():
     program = (
         "import sys, spectrace.cli as c; c.run(['show', 'lock.spec']); print(*sys.modules, "

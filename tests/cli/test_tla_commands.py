@@ -255,6 +255,7 @@ def test_a_limit_gives_no_verdict(cli: Command, engine: str, limit: tuple[str, o
     assert outcome.json["stopped_by"] in limit[0] and not outcome.json["exhaustive"]
 
 
+@pytest.mark.slow
 def test_a_saved_search_is_resumed(cli: Command) -> None:
     assert cli("check", "Lock.tla", "--save", "saved", "--max-depth", 2).code == 20
     assert cli("check", "Lock.tla", "--resume", "saved", "-D", "MaxTurns=3").code == 1
@@ -408,6 +409,7 @@ def test_a_failing_walk_is_saved_and_resumed(cli: Command) -> None:
     assert [row["name"] for row in data["properties"] if not row["holds"]] == ["Exclusive"]
 
 
+@pytest.mark.slow
 def test_walks_stay_within_the_constraint() -> None:
     walks = spectrace.simulate("Lock.tla", traces=5, seed=1)
     assert walks.verdict == "nothing_found"

@@ -33,6 +33,7 @@ def test_a_wide_terminal_changes_nothing() -> None:
     assert wrap_for_terminal(TEXT, 200) == TEXT
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     "command",
     [

@@ -62,6 +62,7 @@ def test_nested_limits() -> None:
     assert signal.getitimer(signal.ITIMER_REAL)[0] == 0
 
 
+@pytest.mark.slow
 def test_no_alarm_while_paused() -> None:
     finished = False
     try:

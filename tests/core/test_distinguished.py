@@ -23,6 +23,7 @@ instance three: Node = 3
 """
 
 
+@pytest.mark.slow
 def test_two_parameters_are_different_identities(tmp_path):
     path = tmp_path / "line.spec"
     path.write_text(SPEC)

@@ -207,6 +207,7 @@ def test_recent_results_are_keyed_by_model_and_arguments() -> None:
     assert [recent.get(m, given, lambda: next(counter)) for m, given in asked] == [0, 1, 2, 0, 1]
 
 
+@pytest.mark.slow
 def test_fresh_names_differ_from_those_of_a_cached_instance(tmp_path, monkeypatch):
     """Each process counts its fresh names from 0.
 

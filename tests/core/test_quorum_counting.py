@@ -97,6 +97,7 @@ def test_whether_large_quorums_meet() -> None:
         jury(claim.format(20), CONDITIONS[0], 40)
 
 
+@pytest.mark.slow
 def test_a_cluster_of_many_nodes() -> None:
     result = spectrace.run("raft", nodes=33, duration=0.4)
     assert result.verdict == "nothing_found" and "SomeLeader was reached" in str(result)

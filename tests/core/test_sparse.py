@@ -45,6 +45,7 @@ def instance_and_encoder() -> tuple[Instance, Encode]:
 PAIRS = st.dictionaries(st.integers(0, 30), st.none() | st.integers(0, 9), max_size=30)
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(PAIRS, st.none() | st.integers(0, 9), st.integers(0, 30), st.none() | st.integers(0, 9))
 def test_operations_agree_with_a_dense_map(
@@ -66,6 +67,7 @@ def test_operations_agree_with_a_dense_map(
         assert old.among(dict(a.new(old))) == a
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(PAIRS, st.none() | st.integers(0, 9))
 def test_encodings_round_trip(pairs: dict[int, Any], rest: Any) -> None:

@@ -201,6 +201,7 @@ def test_rows_are_split_evenly() -> None:
         )
 
 
+@pytest.mark.slow
 def test_repeated_losses_in_the_same_level_end_the_search(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -209,6 +210,7 @@ def test_repeated_losses_in_the_same_level_end_the_search(
         spread(two_phase_kernel(3), tmp_path, losses=(11, 2, 2, 2))
 
 
+@pytest.mark.slow
 def test_a_query_that_kills_its_worker_is_not_repeated_for_ever(tmp_path: Path) -> None:
     search, _ = spread(two_phase_kernel(3), tmp_path)
     search.shares.calls_until_loss = 1
@@ -218,6 +220,7 @@ def test_a_query_that_kills_its_worker_is_not_repeated_for_ever(tmp_path: Path) 
     search.close()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("narrow")
 def test_an_event_of_a_level_that_a_limit_has_ended(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch

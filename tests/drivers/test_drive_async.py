@@ -189,6 +189,7 @@ def test_a_cancellation_is_no_crash(folder: Path) -> None:
     assert result.inputs == ["Client: Send", "Server receives Put", "Server crashes and restarts"]
 
 
+@pytest.mark.slow
 def test_an_error_in_a_task_shows_its_traceback(folder: Path) -> None:
     def fail(self: Saver) -> None:
         self.release("append", error=OSError("disk full"))

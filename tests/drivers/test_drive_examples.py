@@ -40,6 +40,7 @@ def test_aiorwlock_is_corrupted_by_a_cancelled_waiter_until_it_was_fixed() -> No
     assert result.verdict == {"1.4.0": "reject", "1.5.1": "accept"}[version("aiorwlock")]
 
 
+@pytest.mark.slow
 def test_aiorwlock_is_correct_without_cancellation() -> None:
     with load_driver(str(EXAMPLES / "drive_aiorwlock.py:Lock")) as driver:
         patient = type("Patient", (driver,), {"skip": ["Cancel"]})

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import re
 
+import pytest
 from hypothesis import strategies as st
 from tried import tried
 
@@ -38,6 +39,7 @@ def half_written(draw: st.DrawFn) -> tuple[str, int]:
     return text, min(offset + 1, len(text))
 
 
+@pytest.mark.slow
 @tried(10, 300, half_written())
 def test_no_request_crashes(given: tuple[str, int]) -> None:
     specs = Specs()

@@ -12,6 +12,7 @@ def labels(items: list[dict[str, Any]]) -> set[str]:
     return {item["label"] for item in items}
 
 
+@pytest.mark.slow
 def test_diagnostics_while_typing(spec: File) -> None:
     """All errors are reported with their ranges, for the editor's text and not the file on disk."""
     assert spec.problems() == []

@@ -20,6 +20,7 @@ def test_the_text_is_normalized_as_for_the_parser() -> None:
     assert places.read == without_tabs(normalize(Source("", TEXT)))[0].text
 
 
+@pytest.mark.slow
 @tried(
     50,
     1000,

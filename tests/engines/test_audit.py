@@ -482,6 +482,7 @@ def test_abstract_fairness_that_is_checked_for_the_parameter_only(write, monkeyp
     assert_stopped(spec, "tour is violated")
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_refinement_that_is_not_checked(write, monkeypatch):
     write(
         VISITS.format(

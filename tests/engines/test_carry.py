@@ -248,6 +248,7 @@ def test_a_spilled_search_is_converted_and_then_removed(on_disk: list[int]) -> N
     assert not Path(folder).exists()
 
 
+@pytest.mark.slow(drafts=True)
 def test_saved_levels_outlast_a_restart_that_ends_early(
     on_disk: list[int], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -214,7 +214,7 @@ def test_many_random_specs(chunk: int, text: str) -> None:
     check(text, 100)
 
 
-@pytest.mark.mostly_slow(every=8)
+@pytest.mark.mostly_slow(every=16)
 @pytest.mark.parametrize("name", shipped_specs())
 def test_shipped_specs(name: str) -> None:
     instance = bind(load(name))
@@ -499,6 +499,7 @@ action Set(c: bool, y: 0..3)
     assert agree(instance, [outcome.state for outcome in outcomes]) == 64
 
 
+@pytest.mark.slow(drafts=True)
 def test_conditions_are_nested_more_deeply_than_python_allows() -> None:
     text = """protocol deep
 var n: 0..60 = 0

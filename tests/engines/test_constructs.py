@@ -513,7 +513,7 @@ instance main: Node = 2, fault byzantine(Chief) <= 1
 
 
 @pytest.mark.parametrize("name", SPECS)
-@pytest.mark.mostly_slow(every=6)
+@pytest.mark.mostly_slow(every=12)
 def test_engines_agree(name: str) -> None:
     seen = agree(SPECS[name])
     assert seen.states > 5

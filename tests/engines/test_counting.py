@@ -65,6 +65,7 @@ def compare(seeds: range, monkeypatch: pytest.MonkeyPatch) -> None:
     assert any(e is not None for e in counted)
 
 
+@pytest.mark.slow(drafts=True)
 def test_counts_have_the_values_of_their_quantifiers(monkeypatch):
     compare(range(2), monkeypatch)
 

@@ -81,6 +81,7 @@ def test_a_file_of_another_search_is_refused(tmp_path):
     assert_refused(tmp_path / "one", tmp_path / "one" / "states")
 
 
+@pytest.mark.slow(drafts=True)
 def test_damage_during_a_search_from_disk_is_noticed(tmp_path, monkeypatch):
     expand = DiskSearch._expand
 

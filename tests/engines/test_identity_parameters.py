@@ -58,6 +58,7 @@ def write_spec(tmp_path, text):
     return path
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("symmetry", [False, True])
 @pytest.mark.parametrize(
     "claim",

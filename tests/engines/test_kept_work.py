@@ -110,6 +110,7 @@ def test_a_reduced_counterexample_that_overflows_the_network(write):
     assert result.verdict == "spec_fault" and "without --reduce" in result.warnings[0]
 
 
+@pytest.mark.slow(drafts=True)
 def test_walks_do_not_refute_a_reduced_search_by_a_full_network(write):
     from spectrace.core.checking.options import SearchOptions
     from spectrace.core.checking.spec.model import SpecModel

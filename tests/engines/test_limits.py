@@ -68,6 +68,7 @@ def test_limits_stop_a_huge_set_of_initial_states(limits: Limits, why: str, stat
     )
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_time_limit_stops_a_slow_condition() -> None:
     result = run(LONG_CONDITION, Limits(time_limit=0.3), compiled=True)
     assert (result.verdict, result.stopped_by, result.exhaustive) == (
@@ -77,6 +78,7 @@ def test_the_time_limit_stops_a_slow_condition() -> None:
     )
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_time_limit_stops_code_that_was_compiled_before_an_edit(tmp_path) -> None:
     compile_search()
     path = tmp_path / "p.spec"

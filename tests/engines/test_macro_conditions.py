@@ -316,7 +316,7 @@ def check(lines: list[str], deadlock: bool = False, audit: bool | str = "full") 
     return spectrace.explore(instance, reduce=True, deadlock=deadlock, audit=audit)
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("name", CASES)
 def test_a_condition_is_needed(name: str) -> None:
     lines, verdict, fault = CASES[name]

@@ -149,6 +149,7 @@ def test_simple_forms_agree_with_the_tableau(numbers: range) -> None:
     assert compared
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("formula", "holds"),
     [

@@ -59,6 +59,7 @@ instance i:
 """
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_trial_search_decides_no_refinement(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -118,6 +118,7 @@ def check_wide(folder: Path, config: str, **options) -> spectrace.Result:
         return spectrace.check(folder / "Wide.tla", audit=False, **options)
 
 
+@pytest.mark.slow(drafts=True)
 def test_saved_values_that_exceed_the_memory_are_resumed(tmp_path: Path) -> None:
     saved = tmp_path / "saved"
     check_wide(tmp_path, "NEXT Grows", save=saved, max_depth=90, max_memory=None)
@@ -156,6 +157,7 @@ def test_a_view_gives_the_result_of_ample_memory(tmp_path: Path, bound: int) -> 
     assert summarise(paged) == summarise(expected)
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_audit_of_a_paged_search_does_not_fork(tmp_path: Path) -> None:
     with (
         lowered(DIVIDED_AUDIT),
@@ -186,6 +188,7 @@ def test_an_unknown_numpy_is_left_alone(tmp_path: Path, monkeypatch) -> None:
     assert any("NumPy" in warning for warning in result.warnings)
 
 
+@pytest.mark.slow(drafts=True)
 def test_arrays_begin_as_zeros_and_keep_their_contents(tmp_path: Path) -> None:
     rng = random.Random(0)
     pager = Pager(tmp_path, 0, 0)

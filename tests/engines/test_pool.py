@@ -42,6 +42,7 @@ def test_an_error_in_another_thread_is_raised():
     assert pool.map(abs, range(4)) == [0, 1, 2, 3]
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.skipif(not hasattr(signal, "setitimer"), reason="needs alarms")
 def test_no_call_outlives_a_time_limit():
     pool = Pool(5)

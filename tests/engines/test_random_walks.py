@@ -184,6 +184,7 @@ def test_the_code_is_optimised_if_many_walks_are_left(
     assert len(improved) == 1
 
 
+@pytest.mark.slow(drafts=True)
 def test_an_action_with_a_tiny_weight_is_still_chosen() -> None:
     """A positive weight is never rounded to 0, however large the others are."""
     fired = spectrace.simulate(

@@ -134,6 +134,7 @@ def test_printed_steps_are_possible(kind: str) -> None:
     assert len(seen) > 2
 
 
+@pytest.mark.slow(drafts=True)
 def test_other_orders() -> None:
     """Steps in another order, or with others between them: possible exactly if brute force agrees."""
     kind = "two_phase_commit"
@@ -153,6 +154,7 @@ def test_other_orders() -> None:
     assert len(set(verdicts)) == 2
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_native_engine_agrees(monkeypatch: pytest.MonkeyPatch) -> None:
     spec = "two_phase_commit"
     for lines in (
@@ -244,6 +246,7 @@ def test_all_scenarios_of_a_spec() -> None:
     assert one.verdict == "impossible" and one.exit == 0
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_pasted_trace() -> None:
     """In the output of `check`, all lines but the steps are ignored."""
     printed = str(spectrace.check("lease_lock", "is_no_lock"))

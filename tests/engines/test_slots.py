@@ -59,6 +59,7 @@ def sets(bits, capacity, condition):
     )
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(("bits", "capacity"), SHAPES)
 def test_sets(bits, capacity):
     assert agree(sets(bits, capacity, CONDITIONS[1])).result.verdict == "holds"

@@ -78,6 +78,7 @@ def test_an_action_of_weight_zero_is_never_taken() -> None:
     assert walks.result.witnesses == {}
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_bound_hides_what_is_beyond_it() -> None:
     bounded = instance_of(SPEC.replace("30", "6") + "    bound stage < 6\n")
     walks = spectrace.simulate(bounded, swarm=True, traces=2000, seed=1)

@@ -90,6 +90,7 @@ def holds_without_renamings(instance: Instance) -> bool:
         exploration.close()
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("text", "holds"), [(PASSED_ON, False), (TURNS, True), (RING, True), (LOCK, True)]
 )
@@ -101,6 +102,7 @@ def test_renamings_are_tracked(text: str, holds: bool) -> None:
     assert holds_without_renamings(instance) != holds
 
 
+@pytest.mark.slow(drafts=True)
 def test_too_many_identities_to_track() -> None:
     """The states are then searched again, without symmetry."""
     text = (

@@ -49,6 +49,7 @@ def test_unbounded_clocks_have_few_views() -> None:
     )
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_same_with_optimised_code_and_levels_that_are_carried_over(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

@@ -152,6 +152,7 @@ def test_unbounded_sizes_are_named() -> None:
     assert result.data()["hint"].startswith("clock grows")
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_value_outside_of_a_given_range_is_still_a_fault() -> None:
     text = OPEN.replace("words: seq[int]", "words: seq[-100..100]")
     for spec in (text, with_sizes(text)):
@@ -229,6 +230,7 @@ instance one: Item = 2
 """
 
 
+@pytest.mark.slow(drafts=True)
 def test_an_abstract_spec_needs_no_sizes_either(tmp_path: Path, narrow: None) -> None:
     (tmp_path / "queue.spec").write_text(QUEUE)
     (tmp_path / "stacks.spec").write_text(TWO_STACKS)
@@ -350,6 +352,7 @@ def test_chosen_and_dependent_initial_values_widen_capacities(settings) -> None:
     assert (result.verdict, result.distinct_states) == ("holds", 6)
 
 
+@pytest.mark.slow(drafts=True)
 def test_initial_values_widen_capacities_in_simulate_and_weaken() -> None:
     assert (
         spectrace.simulate(instance_of(CHOSEN_STARTS), traces=1, seed=0).verdict == "nothing_found"

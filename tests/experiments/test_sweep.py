@@ -97,6 +97,7 @@ def test_messages_of_random_walks() -> None:
     assert " ".join(command_line_of(chosen)).endswith("--traces 3 --weight Wake=10000 --seed 0")
 
 
+@pytest.mark.slow
 def test_simulated_times() -> None:
     """A new leader needs at least an election timeout, and every answer has a positive latency."""
     settings = {
@@ -148,6 +149,7 @@ def test_only_new_runs_are_executed(in_process: None, tmp_path: Path) -> None:
     assert cli.run(shlex.split(first.rows[1]["repeated_by"])[1:]) == 0
 
 
+@pytest.mark.slow
 def test_a_higher_limit_repeats_runs_that_hit_the_old_one(in_process: None, tmp_path: Path) -> None:
     store = tmp_path / "runs.sqlite"
     run = {**PYTHON_RUN, "sizes": {"RM": 7}}

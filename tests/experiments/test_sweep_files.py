@@ -114,6 +114,7 @@ def test_json_and_columns(sweep: Sweep, tmp_path: Path) -> None:
     assert {len(column) for column in sweep.columns.values()} == {12}
 
 
+@pytest.mark.slow
 def test_parquet(sweep: Sweep, tmp_path: Path) -> None:
     parquet = pytest.importorskip("pyarrow.parquet")
     sweep.rows[0]["symmetry"] = "mixed"  # a column has one type

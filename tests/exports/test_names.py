@@ -51,6 +51,7 @@ def bound_names(text: str) -> set[str]:
     return parameters | set(variables)
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     "offset",
     [pytest.param(i, marks=[pytest.mark.slow] if i % 5 else []) for i in range(len(ROLES))],

@@ -58,6 +58,7 @@ def walk(node: Any) -> Iterator[Any]:
         yield from walk(child)
 
 
+@pytest.mark.slow
 def test_every_node_of_the_syntax_is_used() -> None:
     node_types = {c for c in vars(s).values() if isinstance(c, type) and issubclass(c, s.Node)}
     used = {type(x) for text in TEXTS.values() for x in walk(parse(Source("features", text)))}
@@ -90,6 +91,7 @@ def test_every_operator_is_used() -> None:
     assert set(TABLE) - used == GENERATED
 
 
+@pytest.mark.slow
 def test_every_fault_and_network_is_used() -> None:
     trees = [x for text in TEXTS.values() for x in walk(parse(Source("features", text)))]
     faults = {(x.kind.name, x.target is not None) for x in trees if isinstance(x, s.FaultItem)}

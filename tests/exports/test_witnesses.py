@@ -229,7 +229,7 @@ def explore_all(
         instance = instance.without(result.property or DEADLOCK)
 
 
-@pytest.mark.mostly_slow(every=8)
+@pytest.mark.mostly_slow(every=16)
 @pytest.mark.parametrize("case", CASES, ids=str)
 def test_our_numbers_are_those_of_the_modules(case: Case, tmp_path: Path) -> None:
     assert explore_all(bind(case, tmp_path), "python") == (case.counts, case.failures)

@@ -69,7 +69,7 @@ def call(run, ring: Ring, folder: Path):
     return result
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("chunk", chunks(20))
 @pytest.mark.parametrize(("language", "command"), USES)
 def test_add_nothing(language: str, command: str, chunk: int, tmp_path: Path) -> None:

@@ -67,6 +67,7 @@ def test_the_quick_search_changes_no_result(count, tmp_path, monkeypatch):
     assert verdicts >= {"accept", "reject"}
 
 
+@pytest.mark.slow
 def test_only_the_key_with_a_stale_read_needs_the_spec(tmp_path):
     lines = list(simulate(random.Random(1), 1200, range(10**9), "put"))
     result = check(tmp_path / "h.ndjson", lines)

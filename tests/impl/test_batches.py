@@ -85,6 +85,7 @@ def validate(spec, record, folder):
     return validate_record(load(spec), [Log(str(folder / "record.ndjson"))])
 
 
+@pytest.mark.slow
 def test_32_commands_take_one_step_and_one_sync(tmp_path):
     host, answers, record = serve_at_once(PUTS, tmp_path)
     assert answers == [[1, True, True]] * 32
@@ -96,12 +97,14 @@ def test_32_commands_take_one_step_and_one_sync(tmp_path):
         assert "request 1 of client5@0" in result.rejected.reasons[0]
 
 
+@pytest.mark.slow
 def test_a_command_that_is_too_long_is_refused_alone(tmp_path):
     long = Command("long@0", 7, "put", ("k", "v" * 20_000))
     _, answers, _ = serve_at_once([*PUTS[:2], long, *PUTS[2:4]], tmp_path)
     assert [answer[:2] for answer in answers] == [[7, False]] + [[1, True]] * 4
 
 
+@pytest.mark.slow
 def test_a_late_request_does_not_get_the_answer_of_its_successor(tmp_path):
     late = Command("s@0", 1, "get", ("k",))
     commands = [Command("s@0", 2, "put", ("k", "v")), late, PUTS[0]]

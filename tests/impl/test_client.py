@@ -148,6 +148,7 @@ def test_a_refusal_is_not_final_if_a_node_has_accepted_the_request(
         Session(tmp_path, 0.5).ask("put", "k", "v")
 
 
+@pytest.mark.slow
 def test_a_request_that_no_node_accepted_was_not_executed(nodes: Nodes, tmp_path: Path) -> None:
     nodes.replies["leader"] = nodes.replies["replica"] = ELSEWHERE
     session = Session(tmp_path, 0.3)

@@ -80,6 +80,7 @@ def test_time_without_service() -> None:
     assert row == figures("raft", "leader_stops") | {n: row[n] for n in ("seconds", "started")}
 
 
+@pytest.mark.slow
 def test_how_many_machines_may_stop() -> None:
     assert figures("zab", "stops")["survived"] == 1
 
@@ -219,6 +220,7 @@ def guide_spec(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return spec
 
 
+@pytest.mark.slow
 def test_the_protocol_of_the_guide(guide_spec: Path) -> None:
     """The figures are those in docs/how-to/store.md."""
     assert not spectrace.load(guide_spec).warnings

@@ -55,6 +55,7 @@ def test_a_run_and_its_record_agree_with_check(tmp_path, network, fault, claim):
     assert spectrace.validate(spec, run.recorded).verdict == ("reject" if is_violated else "accept")
 
 
+@pytest.mark.slow
 def test_a_budget_is_spread_over_the_run(tmp_path):
     spec, record = write_spec(tmp_path, "loss(Coin) <= 1"), tmp_path / "run.ndjson"
     lost = []

@@ -26,6 +26,7 @@ def test_a_cluster_reaches_its_goal(spec, nodes, goal):
     assert f"{goal} was reached" in str(run)
 
 
+@pytest.mark.slow
 def test_a_chain_serves_clients():
     run = spectrace.run("chain_replication", nodes=4, clients=2, faults=FAULTS, duration=5, seed=1)
     assert run.exit == 0

@@ -98,6 +98,7 @@ def run_until(nodes: dict[str, Host], done: Callable[[], bool]) -> None:
         h.disk.close()
 
 
+@pytest.mark.slow
 def test_paxos_chooses_a_value_over_tcp(tmp_path: Path) -> None:
     lines: list[bytes] = []
     nodes = hosts(make_plan(load("paxos"), None, None), tmp_path, lines)

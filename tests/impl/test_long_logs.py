@@ -43,6 +43,7 @@ def test_messages_of_any_length_arrive_in_short_frames(monkeypatch):
     assert asyncio.run(transfer()) == messages
 
 
+@pytest.mark.slow
 def test_a_record_has_a_long_value_once(tmp_path):
     commands = [Command(f"c{n}@0", 1, "put", ("k", str(n) * 15_000)) for n in range(3)]
     _, answers, record = serve_at_once(commands, tmp_path)

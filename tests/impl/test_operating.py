@@ -118,6 +118,7 @@ def test_a_trace_shows_the_data_of_clients(spec):
     assert "'v': 'client1.1'" in str(run.data()["trace"])
 
 
+@pytest.mark.slow
 def test_a_client_goes_on_while_nodes_are_silent(tmp_path, monkeypatch):
     nodes = list(spectrace.prepare_cluster(OWN / "abd.spec", data=tmp_path))
     tried = []

@@ -80,6 +80,7 @@ def test_records_are_always_accepted(simulate: Any, tmp_path: Path, name: str, c
     assert_records_are_accepted(simulate, tmp_path, name, range(100 + chunk, end, 4))
 
 
+@pytest.mark.slow
 def test_a_single_raft_server_serves_clients(simulate: Any, tmp_path: Path) -> None:
     outcome, raw, _ = simulate("raft", faults="crash=1", seconds=2, nodes=1, clients=1)
     assert outcome.finding is None and outcome.fault is None and outcome.counts["return"] > 1
@@ -228,6 +229,7 @@ def without_a_restart(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return lines[:at] + lines[at + 1 :]
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("change", "about", "message"),
     [
@@ -392,6 +394,7 @@ def test_ids_of_messages_are_consecutive(simulate: Any, tmp_path: Path) -> None:
         assert result.rejected and "is not the id of" in result.rejected.reasons[0]
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("change_pairs", "message"),
     [
@@ -458,6 +461,7 @@ def test_real_nodes_always_do_what_the_spec_says(tmp_path: Path, name: str) -> N
     assert_real_run_is_accepted(name, tmp_path, 5)
 
 
+@pytest.mark.slow
 def test_an_invariant_that_is_only_sampled_is_named(
     simulate: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

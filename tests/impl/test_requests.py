@@ -106,6 +106,7 @@ def test_a_result_becomes_the_argument_of_the_next_request(tmp_path: Path) -> No
         assert call["args"] in ([], [current])
 
 
+@pytest.mark.slow
 def test_stale_reads_violate_the_object_in_the_run_and_in_its_record(tmp_path: Path) -> None:
     text = 'object = "counter"\n' + (OWN / "tally.run.toml").read_text()
     spec = with_settings(OWN / "tally.spec", tmp_path, text)
@@ -141,6 +142,7 @@ def forge(lines: list[dict[str, Any]], rng: random.Random) -> list[dict[str, Any
     return lines
 
 
+@pytest.mark.slow
 def test_forged_replies_are_rejected(tmp_path: Path) -> None:
     _, lines = record(OWN / "tally.spec", tmp_path / "r", duration=0.2)
     rng = random.Random(0)

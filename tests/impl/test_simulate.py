@@ -22,6 +22,7 @@ from spectrace_impl.runtime.simulation.faults import parse_faults
 from spectrace_impl.runtime.simulation.simulator import SimulatedNode, Simulator
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("seed", range(8))
 def test_paxos_agrees_with_all_faults(simulate: Any, seed: int) -> None:
     outcome, _, simulation = simulate("paxos", seed=seed, nodes=3)
@@ -31,6 +32,7 @@ def test_paxos_agrees_with_all_faults(simulate: Any, seed: int) -> None:
     assert not simulation.shadow.compiled.skipped
 
 
+@pytest.mark.slow
 def test_acceptors_without_durable_variables_disagree(simulate: Any) -> None:
     outcomes = [
         simulate("paxos", "amnesia", seed, "crash=0.3,loss", 20)[0].finding for seed in range(4)
@@ -61,7 +63,7 @@ def runnable() -> list[str]:
     return [name for name in shipped_specs() if not find_obstacles(load(name))]
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("name", runnable())
 def test_shipped_specs_run(simulate: Any, name: str) -> None:
     """Without faults, each takes steps and violates no property."""
@@ -149,6 +151,7 @@ def test_acceptors_handle_a_long_log_of_a_new_leader() -> None:
     assert counts["on Accept"] > 2 * length and counts["Begin"] == 1 and counts["return"] > 10
 
 
+@pytest.mark.slow
 def test_a_lost_decision_is_repeated() -> None:
     run = Simulator(make_plan(load("multi_paxos"), None, 3), 1, parse_faults(""), clients=2)
     lost = Counter[int]()

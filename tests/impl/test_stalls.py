@@ -90,6 +90,7 @@ def test_a_stall_leads_the_report_unless_it_is_declared(tmp_path):
     assert run.exit == 0 and "stalled" not in str(run) and "no retry" in str(run)
 
 
+@pytest.mark.slow
 def test_a_former_leader_and_an_empty_stock_are_no_stalls(tmp_path):
     settings = (
         'requests = { serve.action = "Serve", sell.action = "Sell" }\ntimers.Retire = "500ms"'

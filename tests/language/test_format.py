@@ -27,6 +27,7 @@ def reformat(text: str) -> str:
     return format_text(Source("test.spec", text))
 
 
+@pytest.mark.slow
 @tried(8, 250, trees.files)
 def test_trees_round_trip(tree: s.File) -> None:
     text = trees.format_tree(tree)
@@ -34,6 +35,7 @@ def test_trees_round_trip(tree: s.File) -> None:
     assert reformat(text) == text
 
 
+@pytest.mark.slow
 @tried(25, 250, trees.exprs)
 def test_expressions_round_trip_in_every_position(e: s.Expr) -> None:
     here = s.NOWHERE

@@ -40,6 +40,7 @@ def test_refused_on_the_command_line(words: list[str]) -> None:
     assert run(words) == 1
 
 
+@pytest.mark.slow
 def test_huge_seeds_and_limits_work() -> None:
     huge = 10**25
     assert spectrace.run("two_phase_commit", seed=huge, duration=1).verdict == "nothing_found"

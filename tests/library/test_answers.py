@@ -136,6 +136,7 @@ def copy_spec(tmp_path: Path) -> Path:
     return tmp_path / "copy.spec"
 
 
+@pytest.mark.slow
 def test_proofs_have_diagrams(copy_spec: Path) -> None:
     step = spectrace.prove(copy_spec, jobs=1)
     bounded = spectrace.prove(LOCK, method="bmc", depth=0)

@@ -189,6 +189,7 @@ def test_a_seed_may_be_a_hash(seed, tmp_path):
     assert s.mutate("two_phase_commit", record, limit=2, seed=seed).data()["seed"] == seed
 
 
+@pytest.mark.slow
 def test_a_time_may_be_any_real_number():
     assert s.check("two_phase_commit", time_limit=Fraction(601, 2)).verdict == "holds"
 

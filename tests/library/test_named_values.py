@@ -95,6 +95,7 @@ def test_values_are_still_tuples(spec):
     )
 
 
+@pytest.mark.slow
 def test_reports_get_no_named_values(tmp_path, monkeypatch):
     """A named identity hashes differently from an engine's identity, so it would not be found in
     the engine's sets and maps.

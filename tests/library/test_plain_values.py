@@ -234,6 +234,7 @@ def once(tmp_path_factory):
     return spectrace.load(path)
 
 
+@pytest.mark.slow
 def test_the_keys_of_a_watcher(once):
     forms = [(row, form) for row, forms in enumerate(KEYS) for form in forms]
     for per in ("Key", None):

@@ -68,12 +68,14 @@ def test_a_spec_that_is_deeper_than_the_limit(
     in_new_thread(use)
 
 
+@pytest.mark.slow
 def test_a_spec_that_is_too_deep(tmp_path: Path) -> None:
     spec = chain_of_definitions(tmp_path, 700)
     with pytest.raises(spectrace.BindError, match="too deeply"):
         in_new_thread(lambda: spectrace.check(spec))
 
 
+@pytest.mark.slow
 def test_an_unknown_python_gets_the_limit_of_the_process(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
 ) -> None:

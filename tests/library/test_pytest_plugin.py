@@ -54,6 +54,7 @@ def project(pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> pytes
     return pytester
 
 
+@pytest.mark.slow
 def test_each_instance_is_a_test(project: pytest.Pytester) -> None:
     (project.path / "broken.spectrace").write_text("protocol broken\nvar x: 0..1 = y\n")
     outcome = project.runpytest("-p", "no:cacheprovider", "-rs", "--tb=short")
@@ -65,6 +66,7 @@ def test_each_instance_is_a_test(project: pytest.Pytester) -> None:
     assert "Traceback" not in outcome.stdout.str()
 
 
+@pytest.mark.slow
 def test_options(project: pytest.Pytester) -> None:
     chosen = ("-k", "large or nothing", "-m", "spectrace", "--spectrace-slow")
     outcome = project.runpytest(*chosen, "--rootdir=specs", "specs/lock.spec")
@@ -132,6 +134,7 @@ def test_modules_are_not_compiled_anew(spectrace):
     project.runpytest_subprocess(*flags).assert_outcomes(passed=2, warnings=0)
 
 
+@pytest.mark.slow
 def test_each_configuration_of_a_tla_module_is_a_test(project: pytest.Pytester) -> None:
     models = project.path / "models"
     shutil.copytree(Path(__file__).parents[1] / "cli" / "tla", models)

@@ -44,6 +44,7 @@ def at_once(calls: list[Callable[[], object]]) -> list[object]:
         return list(pool.map(lambda call: call(), calls))
 
 
+@pytest.mark.slow
 def test_errors_stay_with_their_text() -> None:
     def error_lines(broken: bool) -> list[int]:
         good = "".join(f"def d{i} = {i} < 5\n" for i in range(40))
@@ -64,6 +65,7 @@ def test_fresh_names_differ() -> None:
     assert len(set(generated)) == len(generated)
 
 
+@pytest.mark.slow
 def test_caches_of_long_sequences() -> None:
     def grow(step: int) -> bool:
         old = tuple(range(40))
@@ -88,6 +90,7 @@ def test_new_files_keep_the_umask(tmp_path: Path) -> None:
     }
 
 
+@pytest.mark.slow
 def test_checks_walks_runs_and_validations(tmp_path: Path) -> None:
     def check(top: int, engine: str) -> object:
         spec = tmp_path / f"counter_{top}_{engine}.spec"

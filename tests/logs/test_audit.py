@@ -200,12 +200,14 @@ def test_a_property_that_is_too_costly_is_named():
     assert "(without Fair)" in str(result)
 
 
+@pytest.mark.slow
 def test_the_trails_of_candidates_that_never_merge_are_cut():
     result = validate("meter.spec", [{"flat": "a"}, *uses(*[0] * 1000)], audit=0.001)
     assert result.result.explanations == 9 and result.audit.total_steps == 1001
     assert max(len(config.trail.unwind()) for config in result.result.search.frontier) < 520
 
 
+@pytest.mark.slow
 def test_a_short_log_is_replayed_in_full():
     lines = [{"flat": f"f{n % 90}", "n": 1} for n in range(501)]
     assert validate("meter.spec", lines[:500]).audit.complete

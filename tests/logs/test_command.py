@@ -20,6 +20,7 @@ GOOD = TRACES / "two_phase_commit/accepted/commit.ndjson"
 BAD = TRACES / "two_phase_commit/rejected/early_commit.ndjson"
 
 
+@pytest.mark.slow
 def test_exit_codes(capsys: Any, tmp_path: Path) -> None:
     assert run(["validate", "two_phase_commit", str(GOOD)]) == 0
     assert run(["validate", "two_phase_commit", str(BAD), "--coverage"]) == 14

@@ -256,6 +256,7 @@ def test_lines_from_begin_to_end_are_one_event(run: Any) -> None:
     assert run(lines, RULES, group).result.events == 2
 
 
+@pytest.mark.slow
 def test_one_line_is_several_steps(run: Any) -> None:
     rule = '[[event]]\nwhen = "ev == \'many\'"\ndo = "Jump{len(bys)}(by = bys[i]); Up?; Up*"\n'
     many = [{"ev": "many", "node": "a", "bys": [1, 2], "n": 7}]

@@ -8,6 +8,8 @@ import random
 from collections import deque
 from typing import Any
 
+import pytest
+
 from spectrace.core.spec.typed.values import Map
 from spectrace.logs.compiled.layered import MIN_LAYERED_KEYS, LayeredMap, layer_large_maps
 from spectrace.logs.events.causality import CausalOrder
@@ -137,6 +139,7 @@ def random_events(r: random.Random, by: str) -> list[LogEvent]:
     return out if r.random() < 0.3 else sorted(out, key=lambda e: keys[id(e)])
 
 
+@pytest.mark.slow
 def test_causal_order_agrees_with_a_naive_scan() -> None:
     forced = 0
     for seed in range(400):

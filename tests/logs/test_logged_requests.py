@@ -113,6 +113,7 @@ def test_equal_calls_without_replies_do_not_multiply_the_candidates(validate, en
     assert result.verdict == "reject" and "should be a" in str(result), str(result)
 
 
+@pytest.mark.slow
 def test_a_call_without_a_reply_is_kept_for_a_step_that_needs_it(validate):
     lost = [f"write {n} a" for n in range(12)]
     given_up = ["write 99 a, stored, copied, acked, unknown 99"] * 6

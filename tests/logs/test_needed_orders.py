@@ -119,6 +119,7 @@ def test_a_read_of_a_whole_map_waits_for_the_write_of_one_cell(validate: Validat
     assert validate("Count, Light, SeeLit") == "reject"
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("spec", ["relay.spec", "Relay.tla"])
 def test_an_evaluation_error_makes_an_unread_variable_count(validate: Validate, spec: str) -> None:
     assert validate(f"{DETOUR}, One Zero, Divide", spec) == "accept"

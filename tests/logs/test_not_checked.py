@@ -119,6 +119,7 @@ def test_an_argument_of_a_step_that_is_never_taken_is_not_read():
     assert [x.title for x in result.not_checked] == ["field other", "rule Off of On/Off"]
 
 
+@pytest.mark.slow
 def test_the_values_of_a_large_map_are_judged_alike():
     bulbs = {f"r{n}": {"lit": n == 0, "watts": 40} for n in range(3000)}
     binding = (

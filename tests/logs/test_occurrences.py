@@ -244,6 +244,7 @@ def test_a_lost_line_is_listed_exactly_if_a_clock_names_it(binding):
     assert list_open(validate([*lines, rest("y")], binding)) == ["clock lines without vc"]
 
 
+@pytest.mark.slow
 def test_an_uncertainty_is_listed_exactly_if_it_orders_nothing():
     rng = random.Random(3)
     codes = set()

@@ -119,6 +119,7 @@ def test_it_finds_events_inside_of_an_object_that_every_line_has(
     }
 
 
+@pytest.mark.slow
 def test_it_reads_names_in_camel_case_and_nested(tmp_path: Path, capsys: Any) -> None:
     log = tmp_path / "log.ndjson"
     rows = [

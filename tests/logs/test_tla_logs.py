@@ -517,6 +517,7 @@ def test_mistakes_are_named(line, binding, error):
         validate([line], binding)
 
 
+@pytest.mark.slow
 def test_the_commands(capsys):
     log = write([EARN | {"cash": 3}, SEND | {"cash": 1}, EARN | {"cash": 2}])
     assert run(["validate", "Bank.tla", log, "--coverage"]) == 0

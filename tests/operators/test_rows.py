@@ -33,7 +33,7 @@ NOT_DEFINED = object()
 MAX_UNKNOWNS = 800
 
 
-@pytest.mark.mostly_slow(every=18)
+@pytest.mark.mostly_slow(every=36)
 @pytest.mark.parametrize("op", TABLE)
 def test_row(op: str) -> None:
     batch_cases = cases(op)

@@ -62,6 +62,7 @@ def test_other_tests_run_the_checkout() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_the_contents_of_the_wheel(python: Path) -> None:
     """The wheel holds our two packages, and the .pth file that makes `import checker` work."""
     with zipfile.ZipFile(next(python.parents[2].glob("*.whl"))) as wheel:
@@ -87,6 +88,7 @@ def test_the_contents_of_the_wheel(python: Path) -> None:
     assert all(name.endswith((".md", ".svg", ".png", ".css", "/redirects.toml")) for name in manual)
 
 
+@pytest.mark.slow
 def test_the_manual_is_installed(python: Path, tmp_path: Path) -> None:
     process = run_in([python.with_name("spectrace"), "docs", "prove"], tmp_path)
     assert process.stdout == (installed.ROOT / "docs" / "how-to" / "prove.md").read_text(
@@ -100,6 +102,7 @@ def test_in_a_repository_with_such_folders(python: Path, repository: Path) -> No
     assert process.returncode == 0 and "holds" in process.stdout, process.stderr
 
 
+@pytest.mark.slow
 def test_the_library_beside_a_file_called_types(python: Path, repository: Path) -> None:
     (repository / "typing.py").unlink()
     (repository / "program.py").write_text(
@@ -195,6 +198,7 @@ except AttributeError:
     )
 
 
+@pytest.mark.slow
 def test_starting_python_imports_little(python: Path, tmp_path: Path) -> None:
     """Python reads the .pth file whenever it starts, and would run a line with `import`."""
     assert "import" not in (installed.packages(python.parents[1]) / "spectrace.pth").read_text()

@@ -144,6 +144,7 @@ def test_mermaid(hasty: spectrace.Result) -> None:
     ]
 
 
+@pytest.mark.slow
 def test_a_long_trace_fits_into_an_issue() -> None:
     text = mermaid.render_mermaid(behaviour(6, 2000))
     assert 0.9 * mermaid.MAX_DIAGRAM < len(text) <= mermaid.MAX_DIAGRAM
@@ -151,6 +152,7 @@ def test_a_long_trace_fits_into_an_issue() -> None:
     assert " 2000 " in text
 
 
+@pytest.mark.slow
 def test_long_values_are_shortened() -> None:
     """A page stays small enough to open at once, whatever the values are."""
     diagram = behaviour(3, 100)

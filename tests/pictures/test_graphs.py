@@ -92,6 +92,7 @@ def test_nothing_overlaps(n: int) -> None:
             assert 0 <= left < right <= layout.width and 0 <= top < bottom <= layout.height
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(("n", "seed"), [(2, 0), (9, 1), (9, 2), (20, 3), (30, 4), (45, 5)])
 def test_no_edge_crosses_a_label_or_a_state(n: int, seed: int) -> None:
     layout = GraphLayout(drawing(n, seed, TEXTS))
@@ -123,6 +124,7 @@ def test_steps_lead_at_most_one_layer_down() -> None:
     assert len(places.routes) == sum(e.source != e.target for e in places.drawing.edges)
 
 
+@pytest.mark.slow
 def test_states_that_look_alike_are_one_node() -> None:
     """A large graph has one node for each combination of values of the variables that the
     properties read.

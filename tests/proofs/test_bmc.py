@@ -128,6 +128,7 @@ def test_bmc_agrees_with_check(spec: str, name: str) -> None:
     )
 
 
+@pytest.mark.slow
 def test_all_behaviours_without_stuttering_steps() -> None:
     """Two-phase commit terminates: its longest behaviour has ten steps that change the state."""
     instance = spectrace.bind("two_phase_commit", "three")
@@ -143,6 +144,7 @@ def test_all_behaviours_without_stuttering_steps() -> None:
     )
 
 
+@pytest.mark.slow
 def test_a_witness_trace_ends_in_the_witness() -> None:
     instance = spectrace.bind("lamport_paxos", "small")
     result = check(instance, 6)

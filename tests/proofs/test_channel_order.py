@@ -81,6 +81,7 @@ def path(tmp_path):
     return tmp_path / "stream.spec"
 
 
+@pytest.mark.slow
 def test_a_proof_uses_the_order_and_says_what_it_assumes(path):
     result = spectrace.prove(path, "crash", unbounded=True, jobs=1, audit=False)
     report = "\n".join(map(str, result.lines()))

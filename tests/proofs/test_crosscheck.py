@@ -78,6 +78,7 @@ def test_many_random_specs(examples: int) -> None:
     run()
 
 
+@pytest.mark.slow
 def test_skipped_parts_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     """Three cases: no time to encode the actions, no time for the last states, no time at all."""
     instance = spectrace.bind("two_phase_commit", "three")
@@ -125,6 +126,7 @@ def test_no_time_for_machine_code(monkeypatch: pytest.MonkeyPatch) -> None:
     assert result.data(None)["agrees"] is None
 
 
+@pytest.mark.slow
 def test_agreement_is_reported() -> None:
     result = CliRunner().invoke(app, ["check", "two_phase_commit", "--crosscheck", "--json"])
     data = json.loads(result.stdout)

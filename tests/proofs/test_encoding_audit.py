@@ -190,6 +190,7 @@ invariant Good: forall i in indices(shelf). shelf[i]
 """
 
 
+@pytest.mark.slow
 def test_the_report_says_which_actions_were_checked(tmp_path: Path) -> None:
     result = prove(tmp_path, STOCK)
     audit = result.data()["audit"]["encoding"]

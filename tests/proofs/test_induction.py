@@ -261,6 +261,7 @@ def test_a_child_that_fails_is_an_error() -> None:
         list(answer_all([Query(p.FAULT, None, i) for i in range(8)], ask, 2, 60))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("may_fork")
 def test_a_child_that_uses_too_much_memory_is_killed() -> None:
     def ask(q: Query) -> Answered:

@@ -51,6 +51,7 @@ def load(text):
     return load_model(Source("large.spec", text))
 
 
+@pytest.mark.slow
 def test_a_bounded_check_finds_large_numbers():
     model = load(DEPOT + "invariant Light: sum(load[t] for t in Truck) != 7654321\n")
     result = spectrace.prove(model, method="bmc")

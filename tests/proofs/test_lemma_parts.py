@@ -90,6 +90,7 @@ def literals_over(atoms, types):
         yield from product([index], product(*choices), (False, True))
 
 
+@pytest.mark.slow
 def test_walks_reach_nearly_all_reachable_states_and_no_others():
     _, small, states = prepare()
     instance = small.instance

@@ -99,6 +99,7 @@ instance three: Node = 3
 """
 
 
+@pytest.mark.slow
 def test_lemmas_of_an_instance_are_found_and_can_be_pasted() -> None:
     source = Source("tokens.spec", TEXT)
     bound_instance, search = find_lemmas(source, None, False)
@@ -226,12 +227,14 @@ instance one:
 """
 
 
+@pytest.mark.slow
 def test_an_inexpressible_lemma_is_not_found() -> None:
     _, search = find_lemmas(Source("powers.spec", POWERS), None, False)
     assert search.proof is None and "no such lemma" in search.failure
     assert search.statistics.counterexamples > 0 and search.statistics.states == 10
 
 
+@pytest.mark.slow
 def test_a_search_with_a_focus_does_not_say_that_there_is_no_lemma(monkeypatch) -> None:
     monkeypatch.setattr(clause_search, "EFFORT", 0)
     _, search = find_lemmas(Source("powers.spec", POWERS), None, False)
@@ -275,6 +278,7 @@ def test_the_counterexample_of_a_failed_search_satisfies_its_lemmas(tmp_path: Pa
     assert failed.trace.initial["armed"] and not failed.trace.initial["leaked"]
 
 
+@pytest.mark.slow
 def test_no_search_if_the_goal_is_false() -> None:
     _, search = find_lemmas(without_lemmas("two_phase_commit"), "hasty", True)
     assert search.proof is None and search.statistics.counterexamples == 0
@@ -343,6 +347,7 @@ def test_lemmas_are_written_in_the_style_of_the_file(
     assert spectrace.prove(path, jobs=1).verdict == "holds"
 
 
+@pytest.mark.slow
 def test_lemmas_go_to_the_lemma_file_if_there_is_one(tmp_path: Path) -> None:
     path = tmp_path / "handlers.spec"
     path.write_text(HANDLERS)

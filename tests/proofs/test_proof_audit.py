@@ -181,7 +181,7 @@ def verdict_of(path: Path, **options: Any) -> str:
         return "error"
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("name", BUGS)
 def test_the_audit_stops_a_wrong_holds(
     name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -222,7 +222,7 @@ action Raise
 }
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("method", EACH_METHOD)
 @pytest.mark.parametrize("case", FAULTS)
 def test_a_spec_fault_of_check_is_found(case: str, method: str, tmp_path: Path) -> None:
@@ -272,6 +272,7 @@ def test_the_constraints_of_binding_are_assumed_for_any_size(case: str, tmp_path
     assert prove(write(tmp_path, text + " and n > 3\n"), unbounded=True).verdict == "violated"
 
 
+@pytest.mark.slow
 def test_a_false_candidate_is_no_violation_of_the_spec(tmp_path, monkeypatch):
     def keep_false_lemma(finder):
         finder.names = {"Found1": None}

@@ -89,6 +89,7 @@ def test_proofs_in_several_threads_give_their_own_verdicts() -> None:
     assert (ran.returncode, ran.stdout) == (0, "unknown holds holds holds True\n"), ran.stderr
 
 
+@pytest.mark.slow
 def test_the_time_limit_ends_the_wait_for_another_proof() -> None:
     started = threading.Event()
     finish = threading.Event()

@@ -354,11 +354,13 @@ def test_exit_codes_and_json_of_find_lemmas(prove, case):
         assert bool(result.json["not_found"]) == (code != 0)
 
 
+@pytest.mark.slow
 def test_found_lemmas_are_shown_as_lines_of_a_spec(prove):
     out = prove("tokens.spec", "--find-lemmas").out
     assert "\nlemma Found1: " in out and "found in" in out
 
 
+@pytest.mark.slow
 def test_the_first_proof_is_shown_if_no_lemmas_are_found(prove, monkeypatch):
     def late(_):
         raise TimeLimitExceeded

@@ -38,6 +38,7 @@ def test_the_proof_of_an_instance() -> None:
     assert sum("preserved" in n for n in files) == 5 * 7  # lemmas, actions
 
 
+@pytest.mark.slow
 def test_refuted_obligations_are_satisfiable() -> None:
     files = export_smt2("two_phase_commit", "hasty", {"RM": 2})
     answers = {n: (status(t), z3_answer(t)) for n, t in files.items()}

@@ -320,6 +320,7 @@ def test_full_networks_are_not_claimed() -> None:
     assert "no spec fault except network overflow" in str(result.lines()[2])
 
 
+@pytest.mark.slow
 def test_a_full_network_does_not_count_as_a_counterexample() -> None:
     """The counterexample needs two nodes, for which the capacity declared for one is too small."""
     text = (

@@ -863,6 +863,7 @@ def test_nothing_is_proved_that_has_a_counterexample(case: str) -> None:
     assert disagreements(model_of((WRONG | RIGHT)[case])) == []
 
 
+@pytest.mark.slow
 def test_a_register_of_any_length_is_proved() -> None:
     proof = prove_any(spectrace.bind("append_register"), Settings(timeout=60))
     assert (proof.verdict, proof.impossible) == (Verdict.HOLDS, [])

@@ -345,6 +345,7 @@ WIDER = {
 }
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("name", WIDER)
 def test_a_collection_of_a_wider_type_is_not_an_element(name: str) -> None:
     collection, container = WIDER[name]
@@ -385,6 +386,7 @@ def test_the_scope_names_defaults_and_budgets() -> None:
     assert "at most f of Node Byzantine" in proof.scope
 
 
+@pytest.mark.slow
 def test_majorities_need_no_integers() -> None:
     for name in ("a majority", "Byzantine quorums", "everybody"):
         assert not prepare(instance_of(CASES[name]), Settings())[1].numbers

@@ -156,7 +156,7 @@ def actual_counts(plain: Result, reduced: Result) -> dict[str, int | None]:
 
 
 @pytest.mark.parametrize(("name", "instance"), list(instances()))
-@pytest.mark.mostly_slow(every=24)
+@pytest.mark.mostly_slow(every=48)
 def test_instance_is_as_expected(name: str, instance: str) -> None:
     expect = model(name).instances[instance].expect
     assert expect is not None, "every instance needs an `expect`"
@@ -292,7 +292,7 @@ def count_firings(name: str) -> Iterator[dict[str, int]]:
     yield from (explore(name, instance).reduced.fired for instance in usable)
 
 
-@pytest.mark.mostly_slow(every=8)
+@pytest.mark.mostly_slow(every=16)
 @pytest.mark.parametrize(
     "name",
     [

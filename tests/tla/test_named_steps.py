@@ -282,6 +282,7 @@ def compare_violations(module: Module) -> set[str | None]:
     return names
 
 
+@pytest.mark.slow
 def test_unchanged_parts_of_invariants_keep_their_verdict(tmp_path) -> None:
     body = r"""
 VARIABLES x, y
@@ -297,6 +298,7 @@ Slow == [][y' - y < 3]_y"""
     assert compare_violations(module) == {None, "Near", "Small", "Slow"}
 
 
+@pytest.mark.slow
 def test_a_type_is_tested_for_what_is_new(tmp_path) -> None:
     body = r"""
 VARIABLES x, y
@@ -323,6 +325,7 @@ Next == Add("a")"""
     assert verdict == ("reject" if last == [7, -8] else "accept")
 
 
+@pytest.mark.slow
 def test_a_long_log_has_the_same_verdict_without_shortcuts(tmp_path, monkeypatch) -> None:
     body = r"""
 VARIABLE x

@@ -195,6 +195,7 @@ def test_either_can_be_chosen(stale: Path) -> None:
     assert STALE in translation.lines()[1] and not translation.warnings
 
 
+@pytest.mark.slow
 def test_other_commands_do_not_hide_it(stale: Path) -> None:
     walks = spectrace.simulate(stale, traces=1, engine="python")
     tests = spectrace.test(stale)
@@ -209,6 +210,7 @@ def test_other_commands_do_not_hide_it(stale: Path) -> None:
     assert spectrace.simulate(stale, engine="python", pluscal="algorithm").verdict == "violated"
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("old", "new", "state"),
     [
@@ -231,6 +233,7 @@ def test_what_makes_a_translation_stale(module: Path, old: str, new: str, state:
     assert result.verdict == "holds" and states_of(result)[0][0] == state
 
 
+@pytest.mark.slow
 def test_fairness_from_a_flag_is_named(module: Path) -> None:
     edit(module, "fair process", "process")
     assert run_translator(["-termination", str(module)]) == 0

@@ -55,6 +55,7 @@ SLOW_STEPS = {
 }
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.usefixtures("always_advises")
 @pytest.mark.parametrize("step", SLOW_STEPS)
 def test_what_runs_in_python_is_named(step: str, write) -> None:
@@ -95,6 +96,7 @@ def test_strings_count_as_memory(first: int, config: str, write) -> None:
     assert "stay in memory" in result.advice
 
 
+@pytest.mark.slow
 def test_big_numbers_count_as_memory_in_a_simulation(write) -> None:
     path = write("Next == x' = 2^30 + RandomElement(1..10^9)")
     walks = spectrace.simulate(path, traces=10**5, max_memory=8 << 20, threads=1)

@@ -42,6 +42,7 @@ def assert_refused(name: str) -> None:
         spectrace.check("Test.tla", resume="saved")
 
 
+@pytest.mark.slow
 def test_a_search_is_resumed_only_with_the_same_data(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("UNRELATED", "a secret")
     spectrace.check("Test.tla", save="saved", max_depth=7)

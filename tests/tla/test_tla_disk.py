@@ -174,6 +174,7 @@ def test_compressed_rows_are_searched_audited_and_moved_to_disk(tmp_path: Path) 
         assert found == expected | {"is serialised": True} and spy.call_args.args[0].compressed
 
 
+@pytest.mark.slow
 def test_a_random_configuration(tmp_path: Path) -> None:
     compare_messages(0, tmp_path)
 
@@ -316,6 +317,7 @@ def test_the_audit_reads_from_disk(tmp_path: Path, monkeypatch: pytest.MonkeyPat
         spectrace.check(module, disk=tmp_path / "disk")
 
 
+@pytest.mark.slow
 def test_keys_with_equal_hashes_are_different(tmp_path: Path) -> None:
     def make_keys(numbers: np.ndarray) -> Records:
         data = np.append(numbers, 0).view(np.uint8)

@@ -41,6 +41,7 @@ def test_claims_hold(path: Path) -> None:
     assert [str(c.location) for c in model.assumptions if not evaluator.holds(c.term)] == []
 
 
+@pytest.mark.slow
 def test_every_builtin_is_implemented_and_every_pure_one_has_a_claim() -> None:
     terms = walk(claim.term for path in CLAIMS for claim in load_claims(path).assumptions)
     used = {term.data for term in terms if term.kind in (Kind.BUILTIN, Kind.EFFECT)}

@@ -139,6 +139,7 @@ def compare_random_specs(seeds: range) -> None:
             compare(module, config, tuning, threads=rng.choice([1, 7]))
 
 
+@pytest.mark.slow
 def test_some_random_protocols() -> None:
     compare_random_specs(range(3))
 

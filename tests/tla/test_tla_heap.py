@@ -5,6 +5,7 @@ from __future__ import annotations
 from concurrent.futures import ThreadPoolExecutor
 
 import numpy as np
+import pytest
 from tla_text import evaluator_for, module_text
 
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
@@ -29,6 +30,7 @@ def intern_subsets(heap: Heap, low: int) -> int:
     return OPERATORS.powerset(context.address, context.intern("make_set", pairs))
 
 
+@pytest.mark.slow
 def test_threads_agree_on_ids_while_the_heap_is_saved() -> None:
     heap = make_heap(1 << 26)
     lows = [n // 3 for n in range(2 * THREADS)]

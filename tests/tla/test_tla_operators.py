@@ -144,6 +144,7 @@ def draw_value(random: Random, depth: int) -> Value:
     return random.choice([frozenset(items), tuple(items), make_function(dict(pairwise(items)))])
 
 
+@pytest.mark.slow
 def test_fingerprints_do_not_depend_on_the_engine() -> None:
     module = module_text("VARIABLE x Init == x = 0 Next == x' = TLCFP(x)", "TLCExt")
     with explore(module, "INIT Init NEXT Next", limits=Limits(max_depth=0)) as (exploration, _):
@@ -168,6 +169,7 @@ def test_machine_code_has_the_values_of_tlc(tmp_path: Path) -> None:
     assert "No error has been found" in tlc.printed(module)
 
 
+@pytest.mark.slow
 def test_every_operator_has_a_call() -> None:
     omitted = TABLE["omitted"].split()
     used = {term.data for term in walk(load_calls(name)[1].model.next for name in TABLE["calls"])}

@@ -254,7 +254,7 @@ def count_orbits(file, names):
     return len({frozenset(permute(state, each, {}) for each in group) for state in states})
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("test", HARMLESS)
 def test_operators_without_a_choice_keep_the_sets(test, tmp_path):
     result = compare(write_model(tmp_path, test))
@@ -263,7 +263,7 @@ def test_operators_without_a_choice_keep_the_sets(test, tmp_path):
     assert {"Ring", "Idle"} <= {entry.subject for entry in result.not_checked}
 
 
-@pytest.mark.mostly_slow(every=10)
+@pytest.mark.mostly_slow(every=20)
 @pytest.mark.parametrize("test", SPECIAL + ORDERED + UNATTRIBUTED)
 def test_each_asymmetry_is_found_and_located(test, tmp_path):
     result = compare(write_model(tmp_path, test))
@@ -348,7 +348,7 @@ def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path, monkeypa
             assert is_doubted or (declared.verdict == "holds") == (result.verdict == "holds")
 
 
-@pytest.mark.mostly_slow(every=9)
+@pytest.mark.mostly_slow(every=18)
 @pytest.mark.parametrize(("naming", "telling"), [(x, y) for x in TELLING for y in TELLING[x]])
 def test_each_way_to_tell_names_apart(naming, telling, tmp_path):
     file = write_model(tmp_path, r"\E d \in Busy : " + telling.replace("@", "d"))
@@ -451,6 +451,7 @@ def test_a_declared_symmetry_is_guarded(settings, units, tmp_path, monkeypatch):
     assert result.verdict == "violated" and "the SYMMETRY is left out" in result.obstacles[-1]
 
 
+@pytest.mark.mostly_slow(every=4)
 @ENGINES
 @pytest.mark.parametrize(
     ("place", "formula"),
@@ -473,6 +474,7 @@ def test_an_action_that_fails_in_only_one_order(place, formula, engine, tmp_path
     assert compare(write_model(tmp_path, **{place: formula}), engine).verdict == "spec_fault"
 
 
+@pytest.mark.slow
 @ENGINES
 def test_actions_without_errors_keep_the_sets(engine, tmp_path):
     ring = r"FALSE /\ Late /\ (\A d \in Dock : load[d] = 3 \/ bell' = 2)"
@@ -533,6 +535,7 @@ def test_a_possibility_may_tell_elements_apart(test, engine, tmp_path):
     assert result.verdict == "holds" and ("Dock" in list_sets(result)) == (test in FAILING)
 
 
+@pytest.mark.slow
 def test_only_a_proved_symmetry_is_extended(tmp_path):
     assert list_sets(compare(write_model(tmp_path, settings="SYMMETRY Swaps"))) == ["Dock", "Flag"]
     file = write_model(tmp_path, UNPROVED, "SYMMETRY Swaps")

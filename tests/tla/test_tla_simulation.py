@@ -167,6 +167,7 @@ def test_neither_threads_nor_garbage_change_the_walks(
     assert walks.traces[1] == expected.traces[1] and len(walks.traces[-1]) == len(walks.trace)
 
 
+@pytest.mark.slow
 def test_workers_have_their_own_registers_and_statistics(tmp_path: Path) -> None:
     body = r"""
 VARIABLES up, down, last

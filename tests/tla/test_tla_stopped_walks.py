@@ -57,6 +57,7 @@ def test_a_scenario_without_an_initial_state_is_unknown(tmp_path: Path) -> None:
     assert "there is no initial state" in str(result)
 
 
+@pytest.mark.slow
 def test_a_swarm_that_finds_nothing(tmp_path: Path) -> None:
     module = write(tmp_path, "SPECIFICATION Spec")
     simulation = spectrace.simulate(module, traces=2, depth=5, swarm=True, threads=1)

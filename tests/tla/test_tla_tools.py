@@ -56,6 +56,7 @@ def find_shortest(lines):
     return min(distances.values(), default=None)
 
 
+@pytest.mark.slow
 def test_random_scenarios_agree_with_brute_force():
     rng = random.Random(1)
     choices = ["Add(2)", "Add(3)", "Add", "Halve", "...", "expect x = 4", "expect x = 7"]

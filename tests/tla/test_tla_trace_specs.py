@@ -74,6 +74,7 @@ def list_expansions(graph: random_graph.RandomGraph) -> list[str]:
     return lines
 
 
+@pytest.mark.slow
 def test_states_are_expanded_in_the_order_of_a_stack(tmp_path: Path) -> None:
     for graph in map(random_graph.RandomGraph.draw, range(15)):
         path = write(tmp_path, graph.format_module(), random_graph.CONFIG)

@@ -37,6 +37,7 @@ def module(tmp_path, monkeypatch):
     return tmp_path / "Ballots.tla"
 
 
+@pytest.mark.slow
 def test_a_draft_satisfies_the_assumptions_and_lists_the_properties(module):
     draft = spectrace.new(module, write=True)
     assert (draft.file, draft.data()["to_correct"]) == (module.with_suffix(".cfg"), [])
@@ -97,6 +98,7 @@ def test_the_outline_needs_no_configuration(module):
     assert [error.span.line for error in raised.value.diagnostics] == [11, 18]
 
 
+@pytest.mark.slow
 def test_standard_input_counts_instead_of_the_file(module, monkeypatch, capsys):
     spectrace.new(module, write=True)
     text = "A remark.\r\n" + MODULE.replace(

@@ -211,6 +211,7 @@ def test_walks_with_chance_or_registers(step: str, formula: str, status: int) ->
     assert spectrace.simulate("Test.tla", traces=3, depth=8, deadlock=False).exit == status
 
 
+@pytest.mark.slow
 def test_a_false_periodic_formula_has_counts(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(periodic, "FIRST_SECONDS", 0)
     Path("Test.tla").write_text(module_text(BODY.partition("Prints")[0] + "Never == FALSE"))

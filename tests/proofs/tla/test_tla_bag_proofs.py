@@ -150,6 +150,7 @@ def test_the_audit_finds_an_abstraction_that_always_removes(prove, monkeypatch):
         prove(WITH_BAGS + CLOCKS, NODES, audit=True)
 
 
+@pytest.mark.slow
 def test_a_function_may_have_unbounded_keys(prove):
     module = r"""VARIABLES f, n Init == f = <<>> /\ n = 0
         Next == n' = n - 1 /\ f' = (n' :> TRUE) @@ f Safe == n <= 0 /\ \A k \in DOMAIN f : k < 0 /\ f[k]"""

@@ -219,6 +219,7 @@ def test_lemmas_are_written_if_the_second_proof_is_stopped(prove, monkeypatch, s
     assert prove(LOCK, CLIENTS, audit=False).verdict == "holds"
 
 
+@pytest.mark.slow
 def test_a_determined_variable_is_removed_and_the_meaning_is_kept(prove):
     """Random lemmas are compared with their copies over a range, which keep all variables."""
     module = r"""CONSTANT Nil VARIABLES ids, row, last Safe == TRUE

@@ -165,6 +165,7 @@ def test_bounds_stay_in_their_order_if_the_proof_needs_it(prove, claim, values, 
     assert (result.verdict, result.theorem.hypotheses[2:]) == (verdict, orders)
 
 
+@pytest.mark.slow
 def test_a_range_may_be_empty(prove):
     module = state(r"\E i \in DOMAIN x : x[i]", r"[i \in 3..N |-> TRUE]", "CONSTANT N ASSUME N > 1")
     result = prove(module, "CONSTANT N = 4")
@@ -275,6 +276,7 @@ def test_choose_may_take_any_candidate(prove, first, then, claim, verdict):
     assert prove(state(claim, first).replace("x' = x", f"x' = {then}")).verdict == verdict
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("value", "claim"),
     [
@@ -347,6 +349,7 @@ def test_the_audit_takes_other_sizes_if_it_cannot_list_the_initial_states(prove,
     assert "(not the configured one)" in " ".join(prove(module, NODES).lines())
 
 
+@pytest.mark.slow
 def test_an_assumption_about_a_family_need_not_hold_of_majorities(prove):
     module = CREWS + "ASSUME Cardinality(Crew) = 2 Safe == Crew # {}"
     assert prove(module, PAIRS).verdict == "holds"

@@ -221,6 +221,7 @@ def draw_formula(draw: random.Random, names: dict[str, bool], depth: int) -> tup
     return equation, names[name] == value
 
 
+@pytest.mark.slow
 def test_substitution_keeps_the_meaning_of_bulleted_lists() -> None:
     draw = random.Random(0)
     formulas, expected = [], []
