@@ -131,10 +131,11 @@ def is_live(graph: Graph, formula: Node, names=()) -> bool:
 
 
 def is_recoverable(graph: Graph, condition: Node) -> bool:
-    """A state from which a cut step can be reached is no counterexample."""
+    """Faults do not help. A state from which a cut step can be reached is no counterexample."""
     sources = defaultdict(set)
     for source, leaving in enumerate(graph.edges):
         for edge in leaving:
-            sources[edge.target].add(source)
+            if edge.event.kind in ("action", "receive"):
+                sources[edge.target].add(source)
     goals = graph.select(condition) | sources[None]
     return len(find_reachable(goals, sources.__getitem__)) == len(graph.states)
