@@ -18,10 +18,11 @@ from shipped import load
 from tiers import chunks
 
 from spectrace import bind
-from spectrace.core.base.errors import BindError
+from spectrace.core.base.errors import BindError, UsageError
 from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import shipped_specs
 from spectrace.core.engines.python.compiled import CompiledInstance
+from spectrace.core.engines.python.module import INDENT
 from spectrace.core.engines.results import Limits
 from spectrace.core.sizing.widening import with_unlimited_capacities
 from spectrace.core.spec.language.load import load_model
@@ -511,3 +512,10 @@ invariant Few: forall i: 0..1. steps(n - i) < 20
     instance = with_unlimited_capacities(bind(load_model(Source("deep", text))))
     assert "yes_" in CompiledInstance(instance).module.source
     assert agree(instance, [{"n": n} for n in range(61)])
+
+
+def test_code_that_is_still_nested_too_deeply_is_refused() -> None:
+    module = CompiledInstance(bind("die_hard")).module
+    module.add([*(INDENT * n + "if True:" for n in range(101)), INDENT * 101 + "pass"])
+    with pytest.raises(UsageError, match="die_hard is nested too deeply"):
+        module.execute()

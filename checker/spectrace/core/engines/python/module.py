@@ -11,6 +11,7 @@ from functools import lru_cache
 from types import CodeType
 from typing import Any
 
+from spectrace.core.base.errors import UsageError
 from spectrace.core.base.python_code import without_syntax_warnings
 from spectrace.core.engines.python.branches import number_branches
 from spectrace.core.engines.python.helpers import HELPERS
@@ -88,5 +89,11 @@ class GeneratedModule:
 
 @lru_cache(maxsize=256)  # several logs or seeds of one spec often need the same module
 def _compile(source: str, name: str) -> CodeType:
-    with without_syntax_warnings():
-        return compile(source, f"<{name}>", "exec")
+    try:
+        with without_syntax_warnings():
+            return compile(source, f"<{name}>", "exec")
+    except IndentationError:  # Python allows 100 levels
+        raise UsageError(
+            f"{name} is nested too deeply to run as Python",
+            "simplify a recursive definition that calls itself inside a comprehension",
+        ) from None
