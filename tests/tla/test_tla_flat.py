@@ -81,7 +81,7 @@ def test_some_networks() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(20, 40, in_ci=20))
-def test_networks(seeds: int) -> None:
+def test_networks(seeds: range) -> None:
     seen = compare_networks([2 + seed for seed in seeds])
     assert min(seen["parts"], seen["flat"]) > len(seeds) / 4 and seen["retries"]
 
@@ -107,7 +107,7 @@ Inv == <<>> \in [{} -> {x, {x}}]
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(10, 12, in_ci=5))
-def test_networks_on_disk(seeds: int, tmp_path: Path) -> None:
+def test_networks_on_disk(seeds: range, tmp_path: Path) -> None:
     compared = 0
     for seed in seeds:
         rng = random.Random(seed)

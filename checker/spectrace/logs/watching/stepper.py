@@ -166,8 +166,8 @@ class Stepper:
         def take(candidate: Candidate) -> Iterator[Candidate]:
             nonlocal covered
             for step in self.steps(candidate[0], reported):
-                observations = self.model.list_observations(reported, step)
                 for after, bits in self._follow(candidate, [step], reported):
+                    observations = self.model.list_observations(reported, step)
                     if all(observation.fits(after) for observation in observations):
                         covered |= bits
                         yield after, 0
