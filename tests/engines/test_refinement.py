@@ -200,10 +200,12 @@ def test_a_refinement_that_is_asked_for_is_reported_first(
             assert explore(instance, engine=engine).property == expected  # type: ignore[arg-type]
 
 
-def test_a_mapping_that_never_changes_is_a_warning(tmp_path: Path) -> None:
+@pytest.mark.parametrize("engine", ["native", "python"])
+def test_a_mapping_that_never_changes_is_a_warning(tmp_path: Path, engine) -> None:
     (tmp_path / "counter.spec").write_text(COUNTER, encoding="utf-8")
     text = STEPS.format(by=1, n="0").replace("x < 3", "x < 5")
-    result = explore(bind(load_model(Source(str(tmp_path / "steps.spec"), text)), "asked"))
+    instance = bind(load_model(Source(str(tmp_path / "steps.spec"), text)), "asked")
+    result = explore(instance, engine=engine)
     assert result.verdict is Verdict.HOLDS
     assert result.warnings == [
         "refinement counter holds vacuously: no step changes the abstract state"

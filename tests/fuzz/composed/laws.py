@@ -101,7 +101,7 @@ def stop_trial_search(case) -> bool:
 
 
 def reduce(case) -> bool:
-    reference = check(case, strict=True)
+    reference = check(case, engine="python", strict=True)
     with thresholds.lowered(SMALLEST if case.seed % 2 else {}):
         reduced = check(case, reduce=True, strict=True, audit=True)
     if reduced.verdict == "usage" or not compare("--reduce", reference, reduced, exactly=False):

@@ -78,6 +78,12 @@ def describe_constant(name: str, place: str | None) -> NotChecked:
     return NotChecked(Unchecked.PROPERTY, name, reason, "complete it, or remove it", place)
 
 
+def describe_idle_refinement(name: str) -> NotChecked:
+    reason = "holds vacuously: no step changes the abstract state"
+    warning = f"refinement {name} {reason}"
+    return NotChecked(Unchecked.PROPERTY, name, reason, "correct its mapping", warning=warning)
+
+
 def describe_scope(result: Result) -> str:
     """Returns a phrase like "within the bound" if the search left out states; else it is empty."""
     if result.exhaustive:

@@ -26,7 +26,6 @@ from typing import Any
 import numpy as np
 
 from spectrace.core.base.deadline import enforce_deadline
-from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.engines.liveness import remaining_limits
 from spectrace.core.engines.native.kernels.event_fields import EVENT_WORDS
 from spectrace.core.engines.native.kernels.fields import NO_PARENT
@@ -47,6 +46,7 @@ from spectrace.core.engines.refinement import (
 )
 from spectrace.core.engines.replay import Disagreement
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
+from spectrace.core.engines.vacuity import describe_idle_refinement
 from spectrace.core.spec.lower.lowering import lower
 from spectrace.core.spec.lower.packing import StateLayout, state_layout
 from spectrace.core.spec.lower.program import Program, ProgramAction
@@ -90,11 +90,7 @@ def _check_all(exploration: Exploration, result: Result) -> Result:
         if trace is not None and comes_first(trace, result):
             return report_refinement_violation(exploration.instance, result, refinement, trace)
         if not checker.steps and result.exhaustive:
-            name = refinement.name
-            reason = "holds vacuously: no step changes the abstract state"
-            warning = f"refinement {name} {reason}"
-            remedy = "correct its mapping"
-            result.omit(NotChecked(Unchecked.PROPERTY, name, reason, remedy, warning=warning))
+            result.omit(describe_idle_refinement(refinement.name))
     return result
 
 

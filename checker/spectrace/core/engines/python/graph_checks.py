@@ -42,6 +42,7 @@ from spectrace.core.engines.refinement import (
 )
 from spectrace.core.engines.replay import replay_trace
 from spectrace.core.engines.results import Limits, Result, Trace
+from spectrace.core.engines.vacuity import describe_idle_refinement
 from spectrace.core.spec.semantics import formulas, liveness
 from spectrace.core.spec.semantics.lasso import (
     Conditions,
@@ -56,6 +57,7 @@ from spectrace.core.spec.semantics.refinement import (
     FairnessViolation,
     find_fairness_violation,
     find_violation,
+    only_stutters,
 )
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import Temporal
@@ -89,9 +91,12 @@ def check_refinement(instance: Instance, result: Result, limits: Limits | None =
     def check() -> Result:
         with _enforce_remaining(result, limits):
             for refinement in refinements_to_check(instance, result):
-                states = find_violation(instance, refinement)
+                graph = liveness.build_graph(instance)
+                states = find_violation(instance, refinement, graph)
                 if states and comes_first(trace := replay_trace(instance, states), result):
                     return report_refinement_violation(instance, result, refinement, trace)
+                if result.exhaustive and only_stutters(instance, refinement, graph):
+                    result.omit(describe_idle_refinement(refinement.name))
         return result
 
     return run_refinement_check(instance.refinements, result, check)

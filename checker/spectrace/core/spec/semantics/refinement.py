@@ -71,9 +71,11 @@ def _outcomes(
         raise CapacityExceeded(needs)
 
 
-def find_violation(instance: Instance, r: BoundRefinement) -> list[State] | None:
+def find_violation(
+    instance: Instance, r: BoundRefinement, graph: ReferenceGraph | None = None
+) -> list[State] | None:
     """Returns a shortest trace whose last step or initial state has no abstract counterpart."""
-    concrete = build_graph(instance)
+    concrete = graph or build_graph(instance)
     images = [map_state(instance, r, s) for s in concrete.states]
     for n in concrete.initial:
         if not is_abstract_step(r, None, images[n]):
@@ -88,6 +90,15 @@ def find_violation(instance: Instance, r: BoundRefinement) -> list[State] | None
                 return [concrete.states[at] for at in reversed(path)]
             parents.setdefault(target, n)
     return None
+
+
+def only_stutters(instance: Instance, r: BoundRefinement, graph: ReferenceGraph) -> bool:
+    """Does no step change the abstract state?"""
+    return all(
+        map_state(instance, r, state) == map_state(instance, r, graph.states[target])
+        for n, state in enumerate(graph.states)
+        for target in graph.list_targets(n)
+    )
 
 
 # fairness
