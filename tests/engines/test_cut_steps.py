@@ -351,6 +351,15 @@ def test_a_step_runs_to_its_end_before_the_bound_is_tested(tmp_path, body, bound
     assert (result.property or result.message or result.verdict) == expected
 
 
+@pytest.mark.parametrize("command", [spectrace.check, spectrace.simulate, spectrace.prove])
+def test_a_property_that_may_skip_a_cut_step_is_listed(tmp_path, command):
+    body = indent("term += 1\ncount := Count(term)", " " * 8)
+    claim = "step Few: count'.won < 3\nstep Grows: term' >= term"
+    result = command(write(tmp_path, ELECTION.format(body=body, bound="term <= 2", claim=claim)))
+    listed = [entry.subject for entry in result.not_checked if entry.kind == "property"]
+    assert listed == ["Few on cut steps"]
+
+
 NUMBERING = """
     sort Peer
     network {network}

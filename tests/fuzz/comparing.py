@@ -28,6 +28,10 @@ def compare_check(expected: Expected, actual: Outcome) -> None:
         raise _differ("the length of the counterexample", expected.length, actual)
     if actual.verdict == "holds" and not graph.witnesses.items() <= actual.witnesses.items():
         raise _differ("the witnesses", graph.witnesses, actual)
+    if actual.verdict == "holds" and graph.skipping:
+        listed = {entry.subject.split()[0] for entry in actual.result.not_checked}
+        if graph.skipping - listed:
+            raise _differ("the properties that skip a step", graph.skipping, actual)
     # A refinement may end the search, or be checked after it.
     if graph.spec.abstract and actual.verdict != "holds":
         return

@@ -46,6 +46,7 @@ class Graph:
         self.edges: list[list[Edge]] = []  # of each state that was expanded
         self.failures: set[Failure] = set()
         self.witnesses: dict[str, int] = {}
+        self.skipping: set[str] = set()  # the step properties that have skipped a cut step
         self._numbers: dict[object, int] = {}
         try:
             initial = list_initial_states(spec)
@@ -119,16 +120,20 @@ class Graph:
         env = Environment(self.spec.top, outcome.before, after=outcome.state)
         is_cut = outcome.overflowed or not all(map(env.evaluate, self.spec.step_bounds))
         for position, p in enumerate(self.spec.list_properties("step")):
-            if self._violates(outcome, p.condition, depth):
+            violates = self._violates(outcome, p.condition, depth)
+            if violates is None:
+                self.skipping.add(p.name)
+            if violates:
                 self.failures.add(Failure(depth + 1, STEP, position, p.name))
         return None if is_cut else self._visit(outcome.state, depth + 1)
 
-    def _violates(self, outcome: Outcome, condition: Node, depth: int) -> bool:
+    def _violates(self, outcome: Outcome, condition: Node, depth: int) -> bool | None:
+        """None if the condition has no value."""
         env = Environment(self.spec.top, outcome.before, after=outcome.state)
         if outcome.overflowed:
             primed = [x for x, _ in env.scope.walk_calls(condition) if x[0] == "prime"]
             if is_unknown(primed, env, outcome):
-                return False
+                return None
             if outcome.unknown:
                 is_unknown(condition, env, outcome)  # raises Unspecified if `primed` is in doubt
         # Only a property that reads a value which does not fit computes with wider types.
@@ -143,7 +148,7 @@ class Graph:
         except Fault as fault:
             if not (is_wide and is_excused(fault, condition, env)):
                 self.failures.add(Failure(depth, FAULT))
-            return False
+            return None
 
     def select(self, condition: Node, env: Environment | None = None) -> set[int]:
         """The states in which a condition is true. Raises Fault."""

@@ -178,6 +178,8 @@ class WholeSteps(Composer):
                 together(Line(f"choose {name} in {x}..4"), Line(f"{y} := {name}")),
             ]
             lines += [Line(f"let {name}_ = {y}"), self.rng.choice(forms)]  # no value goes unread
+        if variables[1:] and self.chance(30):  # an overflow of `x` leaves the other one unknown
+            lines.append(Line(f"{self._draw_number(variables[1])} := Req({x} // 2).slot"))
         block.assigned.update(variables)
         return lines + (self.statements.draw_block(block, 1) if self.chance(40) else [])
 
@@ -189,10 +191,15 @@ class WholeSteps(Composer):
             y = self._draw_number(self.rng.choice(state), "s_")
             each = "forall n_: Node. forall s_: Slot."
             forms = [f"{x} <= 3"] * 4 + [f"({x})' <= 3", f"{x} <= 2 + {y}", f"{x} <= 5"]
-            self.spec.bounds.append(Line(f"({each} {self.rng.choice(forms)})"))
+            if variable is state[0] or self.chance(50):
+                self.spec.bounds.append(Line(f"({each} {self.rng.choice(forms)})"))
             if self.chance(35):
                 claim = self.rng.choice([f"({x})' != 5", f"({x})' <= 3 or ({y})' != {y}"])
                 self.spec.properties.append(Line(f"step {self.spec.fresh('Sees')}: {each} {claim}"))
+            elif self.chance(70):  # this is true, but it skips a step that leaves `x` unknown
+                self.spec.properties.append(
+                    Line(f"step {self.spec.fresh('Is')}: {each} ({x})' >= 0")
+                )
 
 
 class Growth(Composer):

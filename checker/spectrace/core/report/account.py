@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from spectrace.core.spec.typed.model import Model
 
 ASKED_ELSEWHERE = "left to the instances that ask for it"
+MAY_SKIP = "skipped if it needs a value that does not fit its message, record or key"
 USE_CHECK = "use `spectrace check`"
 NOT_IN_WALKS = "not evaluated by random walks"
 WALK_MORE = "walk more, or use `spectrace check`"
@@ -91,6 +92,10 @@ def list_omitted_properties(instance: Instance, walks: Result | None = None) -> 
             reason, remedy = "not reached", WALK_MORE
         place = model.source.locate(span)
         account.supply(NotChecked(Unchecked.PROPERTY, name, reason, remedy, place, is_intended))
+    for each in instance.properties:
+        if each.may_skip_cuts:
+            subject = f"{each.name} on cut steps"
+            account.supply(intend(Unchecked.PROPERTY, subject, MAY_SKIP, "widen that type"))
     if walks:
         checked = {each.name for each in instance.properties if each.kind != "reachable"}
         checked.update(walks.witnesses)
@@ -102,7 +107,8 @@ def list_dropped_properties(instance: Instance) -> list[NotChecked]:
     """Lists the properties that an instance loses by `hide` or `view`, except scenarios."""
     scenarios = {each.name for each in (instance.unhidden or instance.model).scenarios}
     entries = list_omitted_properties(instance)
-    return [x for x in entries if x.subject not in scenarios and x.reason != ASKED_ELSEWHERE]
+    other_reasons = (ASKED_ELSEWHERE, MAY_SKIP)
+    return [x for x in entries if x.subject not in scenarios and x.reason not in other_reasons]
 
 
 def _find_properties(owner: Model | Instance) -> dict[str, Span | None]:

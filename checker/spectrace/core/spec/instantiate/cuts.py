@@ -117,7 +117,8 @@ def _adapt_property(prop: Property, hidden: HiddenVariables) -> Property:
     wide = reduce(either, [*tests, hidden.redirect(wide, stored, primed=True)])
     # Unlike a test of the new value, this is plainly false for actions that cannot overflow.
     changes = [apply("ne", hidden.read(name, primed=True), hidden.read(name)) for name in stored]
-    return replace(prop, expr=ir.If(types.BOOL, reduce(either, changes), wide, prop.expr))
+    expr = ir.If(types.BOOL, reduce(either, changes), wide, prop.expr)
+    return replace(prop, expr=expr, may_skip_cuts=bool(tests))
 
 
 class _ActionCuts:

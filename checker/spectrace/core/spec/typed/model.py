@@ -182,6 +182,8 @@ class Property(Node):
     kind: str
     name: str
     expr: Expr
+    may_skip_cuts: bool = False
+    """Might it have no value in a step that the bound cuts? See instantiate/oversized.py."""
 
 
 @dataclass(frozen=True)
