@@ -4,15 +4,20 @@ optimised code.
 
 import ctypes
 import random
+import zlib
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
 from agreement import instance_of, renamed, renamings
+from tiers import split_seeds
 
 import spectrace
-from spectrace.core.engines.native.codegen.compile import compile_program
+from spectrace.core.engines.native.codegen.compile import ProgramCompiler, compile_program
+from spectrace.core.engines.native.jit.machine import Effort, compile_with, create_engine
 from spectrace.core.engines.native.searching.plan import CanonicalPlan
 from spectrace.core.spec.lower.lowering import lower
+from spectrace.core.spec.lower.packing import state_layout
 from spectrace.core.spec.typed import types
 from spectrace.core.spec.typed.values import Bag, Id, Map, Rec
 
@@ -147,6 +152,87 @@ def test_permute_renames_every_identity(shapes, extracts):
             permute(row.ctypes.data, permutation.ctypes.data, image.ctypes.data)
             expected = {name: renamed(value, how) for name, value in state.items()}
             assert image.tolist() == code.layout.pack(expected)
+
+
+def draw_type(rng, leaves, depth):
+    if not depth:
+        return rng.choice(leaves)
+
+    def draw():
+        return draw_type(rng, leaves, rng.choice((0, depth - 1, depth - 1)))
+
+    def draw_record(name):
+        return types.Record(name, tuple((f"f{i}", draw()) for i in range(rng.randint(1, 3))))
+
+    sort = rng.choice(leaves[:2])
+    key = rng.choice((sort, sort, types.Option(sort), types.Tuple((types.BOOL, sort)), types.BOOL))
+    match rng.randrange(8):
+        case 0:
+            return types.Option(rng.choice((sort, draw_record("R"))))
+        case 1:
+            return draw_record("R")
+        case 2:
+            return types.Union(tuple(draw_record(f"V{i}") for i in range(rng.randint(1, 5))))
+        case 3:
+            return types.MapOf(key, draw())
+        case 4:
+            return types.Set(key, None)
+    capacity = rng.choice((1, 2, 3, 7, 20, 40) if depth == 3 else (1, 2, 3))
+    return rng.choice((types.Seq, types.Set, types.BagOf))(draw(), capacity)
+
+
+def check_random_types(seed):
+    """Compares renaming with Python's, and the forms of two builds. Returns the forms' checksum."""
+    rng = random.Random(seed)
+    sorts = {"A": rng.choice((2, 3, 3, 4, 5)), "B": rng.randint(1, 3)}
+    leaves = [types.Sort(*sort) for sort in sorts.items()]
+    leaves += [leaves[0], types.Option(leaves[0]), types.BOOL, types.Int(1, 6)]
+    variables = {f"x{i}": draw_type(rng, leaves, depth) for i, depth in enumerate((0, 1, 2, 3))}
+    variables["messages"] = types.BagOf(draw_type(rng, leaves, 2), rng.choice((4, 11, 40)))
+    layout = state_layout(variables)
+    program = lower(instance_of(SPEC.format(variables="var x: Bit = 0")))
+    engines, plans = [], []
+    for effort in (Effort.NONE, Effort.QUICK if seed % 4 else Effort.LIGHT):
+        compiler = ProgramCompiler(program, True, layout=layout, unoptimised=not effort)
+        compiler.program, compiler.sorts = SimpleNamespace(vars=variables), sorts
+        engines.append(create_engine(compile_with(compiler._build_symmetry(), effort)))
+        find = engines[-1].get_function_address
+        functions = map(find, ("refine", "permute", "key"))
+        plans.append(CanonicalPlan(layout.words, [*sorts.values()], *functions, rank=find("rank")))
+    permute = ctypes.CFUNCTYPE(None, *[ctypes.c_void_p] * 3)(find("permute"))
+    group = list(renamings(sorts))
+    checksum = 0
+    for _ in range(30):
+        state = {name: random_value(t, rng) for name, t in variables.items()}
+        how = rng.choice(group)
+        new = [renamed(Id(sort, i), how).index for sort, n in sorts.items() for i in range(n)]
+        permutation = np.array(new, np.int64)
+        row = np.array(layout.pack(state), np.uint64)
+        image = ~row
+        permute(row.ctypes.data, permutation.ctypes.data, image.ctypes.data)
+        assert image.tolist() == layout.pack({n: renamed(v, how) for n, v in state.items()}), seed
+        forms = {plan(each).tobytes() for plan in plans for each in (row, image)}
+        assert len(forms) == 1, seed
+        checksum = zlib.crc32(forms.pop(), checksum)
+    return checksum
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seeds", split_seeds(10, 50, 16), ids=str)
+def test_random_types_with_a_memo_of_few_entries(seeds, monkeypatch):
+    module = "spectrace.core.engines.native.codegen.canonical.first_round"
+    monkeypatch.setattr(f"{module}.RANK_MEMO_WORDS", 128)
+    for seed in seeds:
+        check_random_types(seed)
+
+
+def test_forms_are_those_of_saved_searches():
+    """The checksums are those of 0.8.0. Other forms need another `CANONICAL_VERSION`."""
+    assert [check_random_types(seed) for seed in (17, 18, 19)] == [
+        4169577902,
+        1935770882,
+        2916937287,
+    ]
 
 
 @pytest.mark.slow(drafts=True)

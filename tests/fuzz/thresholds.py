@@ -95,7 +95,7 @@ GROUPS: list[Values] = [
     {f"{CODE}.canonical.signatures.MAX_UNROLLED": 1, f"{CODE}.canonical.signatures.MAX_PAIRS": 0},
     {f"{CODE}.canonical.signatures.MAX_TABLED_BITS": 1},
     {f"{CODE}.counting.MIN_SUBSETS": 0},
-    {f"{CODE}.canonical.moves.MAX_MOVED": 1},
+    {f"{CODE}.canonical.moves.MAX_MOVED": 1, f"{CODE}.canonical.slots.MAX_VECTOR_BITS": 0},
     {f"{CODE}.repeats.{name}": 0 for name in ("MIN_ITERATIONS", "MIN_WORK")}
     | {f"{CODE}.repeats.MIN_REUSE": 1, f"{CODE}.expressions.LOOK_UP_LINES": -1},
     {"engines.native.jit.background.FULL_FACTOR": -1},  # with OPTIMISED, light effort comes first

@@ -18,15 +18,15 @@ class Bug(NamedTuple):
 
 SYMMETRY = {
     "an optional value is not renamed": Bug(
-        f"{SPEC}.canonical.symmetry",
-        "rename(get_payload_or_zero(gen, value))",
-        "get_payload_or_zero(gen, value)",
+        f"{SPEC}.canonical.moves",
+        "[guard] |= places",
+        "[guard] |= places * isinstance(t, types.Sort)",
     ),
     "the keys of a map are not renamed": Bug(
         f"{SPEC}.canonical.symmetry", "to_rank(gen, rename(from_rank(gen, i, t.key)))", "i"
     ),
     "a list of messages is not renamed": Bug(
-        f"{SPEC}.canonical.symmetry", "result, rename(element))", "result, element)"
+        f"{SPEC}.canonical.symmetry", "moves.add_slots(array, count, array.slot.shift)", "pass"
     ),
     "all sorts are renamed like the first": Bug(
         f"{SPEC}.canonical.symmetry", "identities.offsets[sort.name] + index", "index"
@@ -51,13 +51,13 @@ SYMMETRY = {
         f"{TLA}.machine", "= len(self._variable_order)", "= len(self._variable_order) - 1"
     ),
     "a set of optional identities is moved from none on": Bug(
-        f"{SPEC}.canonical.moves", "first = radix - types.card(sort)", "first = 0"
+        f"{SPEC}.canonical.moves", "radix == first", "radix == 0"
     ),
     "only the first entry of a map is renamed": Bug(
-        f"{SPEC}.canonical.moves", "for i in range(types.card(key)):", "for i in range(1):"
+        f"{SPEC}.canonical.moves", "places * _repeat(types.card(key), bits)", "places"
     ),
     "masks with the same stride replace each other": Bug(
-        f"{SPEC}.canonical.moves", "self.masks.get((sort, stride), 0) | mask", "mask"
+        f"{SPEC}.canonical.moves", "|= mask * places", "= mask * places"
     ),
 }
 

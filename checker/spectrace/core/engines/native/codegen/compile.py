@@ -74,6 +74,8 @@ READ_ONLY = "ptr noalias nocapture readonly"
 SRC = (READ_ONLY, "src")
 OUT = ("ptr noalias", "out")
 MEMO = ("ptr noalias", "memo")
+# This keeps LLVM from copying words as vectors, which stalls if they were just written one by one.
+SCALAR_ATTRIBUTES = "nounwind noimplicitfloat"
 
 # The parameters of each function, as (type, name).
 EXPAND = [SRC, OUT, ("i64", "cap"), ("ptr", "stats"), ("ptr", "result")]
@@ -83,6 +85,7 @@ CHECK = [("ptr nocapture readonly", "src"), ("ptr nocapture readonly", "old"), (
 TOUCHED = [SRC, (READ_ONLY, "old")]
 SUSPECTS = [(READ_ONLY, "rows"), ("i64", "n"), ("i64", "want")]
 REFINE = [SRC, ("ptr noalias", "colours"), ("ptr noalias", "sig")]
+SKETCH = [SRC, ("ptr noalias", "sig")]
 PERMUTE = [SRC, ("ptr noalias", "perm"), OUT]
 RANK = [SRC, ("ptr noalias", "colours"), ("ptr noalias", "perm"), ("ptr noalias", "image")]
 KEY = [SRC, ("ptr noalias", "keys")]
@@ -291,17 +294,25 @@ class ProgramCompiler:
             emit_rank,
             is_rank_useful,
         )
-        from spectrace.core.engines.native.codegen.canonical.signatures import emit_refine
+        from spectrace.core.engines.native.codegen.canonical.signatures import (
+            are_few,
+            emit_refine,
+            emit_sketch,
+        )
 
         functions = [("refine", REFINE, emit_refine), ("permute", PERMUTE, emit_permute)]
         identities = Identities(self.sorts)
+        if are_few(identities):
+            functions.append(("sketch", SKETCH, emit_sketch))
         if has_exact_keys(self.program.vars, self.sorts):
             functions.append(("key", KEY, emit_key))
         elif is_rank_useful(self.layout, identities) and not self.unoptimised:
-            gen = Emitter(self._add_function("rank", RANK), self.module)
-            emit_rank(gen, self.layout, identities)
+            fn = FunctionBuilder("rank", [*RANK, MEMO], "i64", SCALAR_ATTRIBUTES)
+            self.functions.append(fn)
+            emit_rank(Emitter(fn, self.module), self.layout, identities)
         for name, params, emit_body in functions:
-            fn = self._add_function(name, params, "void")
+            fn = FunctionBuilder(name, params, "void", SCALAR_ATTRIBUTES)
+            self.functions.append(fn)
             emit_body(Emitter(fn, self.module), self.layout, identities)
             fn.ret("void")
 

@@ -6,6 +6,7 @@ gives an equivalent state, so each state is replaced by the canonical representa
 Identities are sorted by a hash of their role in the state (signatures.py). The hash covers the
 process variables first, and the messages only if there is a tie. A search tree resolves any
 remaining ties (McKay, Practical graph isomorphism, 1981; kernels/search/canon.py). A renaming
-(symmetry.py) moves all entries of a word with a few shifts (moves.py). For few identities,
-optimised code sorts them itself, and leaves only the tree to the kernel (ranking.py).
+(symmetry.py) moves all entries of a word with a few shifts (moves.py), and sorts sets and bags
+again (slots.py). For few identities, optimised code sorts them itself, and leaves only the tree to
+the kernel (ranking.py). It remembers the hashes of messages and local states (first_round.py).
 """

@@ -9,8 +9,8 @@ all pairs instead of by loops that the processor mispredicts.
 Ties are common, as among clients that have not yet started. They need no tree if the tied
 identities are *twins*, so that exchanging them changes nothing.
 
-`rank(src, colours, perm, image)` writes the permutation, and returns 1 if that moves an identity,
-or else 0. If it returns -1, the tree is needed, and `colours` are those of its root.
+`rank(src, colours, perm, image, memo)` writes the permutation, and returns 1 if that moves an
+identity, or else 0. If it returns -1, the tree is needed, and `colours` are those of its root.
 """
 
 from __future__ import annotations
@@ -18,6 +18,7 @@ from __future__ import annotations
 from functools import reduce
 from itertools import combinations
 
+from spectrace.core.engines.native.codegen.canonical.first_round import FirstRoundHasher
 from spectrace.core.engines.native.codegen.canonical.signatures import MULTIPLIER, are_few
 from spectrace.core.engines.native.codegen.canonical.symmetry import Identities
 from spectrace.core.engines.native.codegen.llvm.emit import FunctionBuilder, Num
@@ -38,7 +39,7 @@ def emit_rank(gen: Emitter, state: StateLayout, identities: Identities) -> None:
     """Emits the body of `rank`."""
     fn = gen.fn
     sorts = [identities.list_numbers(name) for name in identities.sizes]
-    colours, tied = _refine_colours(fn, sorts)
+    colours, tied = _refine_colours(gen, state, identities)
     with fn.only_if(fn.is_nonzero(tied)):
         _return_unless_twins(fn, state, sorts, tied)
     moved: Num = 0
@@ -60,21 +61,32 @@ def _mix_bits(fn: FunctionBuilder, word: Num) -> Num:
     return fn.xor(word, fn.lshr(word, 32))
 
 
-def _refine_colours(fn: FunctionBuilder, sorts: list[range]) -> tuple[list[Num], Num]:
+def _refine_colours(
+    gen: Emitter, state: StateLayout, identities: Identities
+) -> tuple[list[Num], Num]:
     """Refines until all colours differ, or a round resolves no tie.
 
     Returns the colours, and a bit for each identity that has the colour of an earlier one.
     """
+    fn = gen.fn
+    sorts = [identities.list_numbers(name) for name in identities.sizes]
     count = sorts[-1].stop
     for number, sort in enumerate(sorts, 1):
         for e in sort:
             fn.store(_mix_bits(fn, number), "%colours", e)
-    signatures = fn.alloca(count)
+    signatures = fn.alloca(count)  # no call gets this address, so they stay in registers
+    scratch = fn.alloca(count)
+
+    def compute_signatures(function: str, inputs: str) -> None:
+        fn.zero(scratch, count)
+        fn.emit_void(f"call void @{function}({inputs}, ptr {scratch}) noinline")
+        fn.copy(signatures, scratch, count, count)
+
+    compute_signatures("sketch", "ptr %src")
+    FirstRoundHasher(gen, identities, signatures).add_variables(state)
     earlier_ties = fn.variable(count)
     again = fn.fresh("again")
     fn.label(again)
-    fn.zero(signatures, count)
-    fn.emit_void(f"call void @refine(ptr %src, ptr %colours, ptr {signatures}) noinline")
     colours = []
     for e in range(count):
         old = fn.mul(fn.load("%colours", e), SEED)
@@ -88,7 +100,9 @@ def _refine_colours(fn: FunctionBuilder, sorts: list[range]) -> tuple[list[Num],
     ties = fn.popcount(tied)
     has_improved = fn.icmp("ult", ties, fn.load(earlier_ties))
     fn.store(ties, earlier_ties)
-    fn.jump_if(fn.and1(fn.is_nonzero(ties), has_improved), again)
+    with fn.only_if(fn.and1(fn.is_nonzero(ties), has_improved)):
+        compute_signatures("refine", "ptr %src, ptr %colours")
+        fn.jump(again)
     return colours, tied
 
 

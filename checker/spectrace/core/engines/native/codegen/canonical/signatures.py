@@ -33,7 +33,7 @@ from math import comb
 
 from spectrace.core.engines.native.codegen.canonical.moves import has_identities
 from spectrace.core.engines.native.codegen.canonical.symmetry import Identities, mask_of_parts
-from spectrace.core.engines.native.codegen.llvm.emit import Bit, FunctionBuilder, Num, ones
+from spectrace.core.engines.native.codegen.llvm.emit import Bit, Num, ones
 from spectrace.core.engines.native.codegen.llvm.module import Emitter
 from spectrace.core.engines.native.codegen.values.comparisons import are_equal
 from spectrace.core.engines.native.codegen.values.compounds import (
@@ -71,36 +71,30 @@ def are_few(identities: Identities) -> bool:
     return sum(comb(n, 2) for n in identities.sizes.values()) <= MAX_PAIRS
 
 
+def is_plain_map(t: types.Type) -> bool:
+    """Is this a short map whose entries are narrow, and hold no identities?"""
+    if not isinstance(t, types.MapOf) or types.card(t.key) > MAX_UNROLLED:
+        return False
+    return not has_identities(t.val) and not layout(t.val).wide
+
+
 def emit_refine(gen: Emitter, state: StateLayout, identities: Identities) -> None:
     """Emits the body of `refine(src, colours, sig)`."""
-    hasher = _RoleHasher(gen, identities)
+    if are_few(identities):
+        gen.fn.emit_void("call void @sketch(ptr %src, ptr %sig) noinline")
+    RoleHasher(gen, identities).add_variables(state)
+
+
+def emit_sketch(gen: Emitter, state: StateLayout, identities: Identities) -> None:
+    """Emits the body of `sketch(src, sig)`, with which a round begins if identities are few."""
+    RoleHasher(gen, identities).add_sketches(_order_variables(state))
+
+
+def _order_variables(state: StateLayout) -> list[Val]:
+    """The variables that hold identities, the cheapest first."""
     variables = [locate_variable(state, name, "%src") for name in state.types]
     variables = [variable for variable in variables if has_identities(variable.type)]
-    variables.sort(key=lambda variable: layout(variable.type).bits)
-    returns_early = are_few(identities)
-    if returns_early:
-        hasher.add_sketches(variables)
-    for i, variable in enumerate(variables):
-        # The test for an early return follows the sketches, and precedes each larger variable.
-        if returns_early and (i == 0 or layout(variable.type).bits > 2 * MAX_UNROLLED):
-            _return_if_all_differ(gen.fn, identities)
-        # The context is at first a constant for the variable, which is always present.
-        hasher.add_roles(variable, _derive_salt(0, i), True, _derive_salt(1, i))
-
-
-def _return_if_all_differ(fn: FunctionBuilder, identities: Identities) -> None:
-    """Emits a return for the case that colour + signature differs for all identities of each
-    sort."""
-    all_differ: Bit = True
-    for sort, count in identities.sizes.items():
-        if count <= 1:
-            continue
-        numbers = identities.list_numbers(sort)
-        new_colours = [fn.add(fn.load("%colours", i), fn.load("%sig", i)) for i in numbers]
-        for a, b in combinations(new_colours, 2):
-            all_differ = fn.and1(all_differ, fn.icmp("ne", a, b))
-    with fn.only_if(all_differ):
-        fn.ret_default()
+    return sorted(variables, key=lambda variable: layout(variable.type).bits)
 
 
 def _derive_salt(salt: int, position: int) -> int:
@@ -109,7 +103,7 @@ def _derive_salt(salt: int, position: int) -> int:
     return (((x ^ (x >> 32)) * MULTIPLIER) & ones(64)) | 1
 
 
-class _RoleHasher:
+class RoleHasher:
     """Emits the hashes of `refine`.
 
     A hash is a sum of parts, each multiplied by a constant for its position. Bits are mixed only
@@ -119,7 +113,8 @@ class _RoleHasher:
     The small numbers that go into `_derive_salt` only tell positions apart.
     """
 
-    def __init__(self, gen: Emitter, identities: Identities) -> None:
+    def __init__(self, gen: Emitter, identities: Identities, sig: str = "%sig") -> None:
+        self.sig = sig  # the address of the signatures
         self.gen = gen
         self.fn = gen.fn
         self.identities = identities
@@ -163,7 +158,7 @@ class _RoleHasher:
             elif sort in types.sorts_in(variable.type):
                 sketches.append(self._sketch(variable, me, salt))
         index = self.identities.get_number(self.gen, me)
-        self.fn.increment("%sig", index, by=self._combine(3, *sketches))
+        self.fn.increment(self.sig, index, by=self._combine(3, *sketches))
 
     def _tabulate(self, value: Val, me: Val, compute: Callable[[Val], Num]) -> Num:
         """Emits `compute(value)`, or for a small value a look-up in a table of all results.
@@ -245,6 +240,31 @@ class _RoleHasher:
 
     # The full role of an identity.
 
+    def add_variables(self, state: StateLayout) -> None:
+        """Adds the roles in one variable after another, until all identities differ."""
+        done = self.fn.fresh("done")
+        for i, variable in enumerate(_order_variables(state)):
+            # The test follows the sketches, and precedes each larger variable.
+            is_large = layout(variable.type).bits > 2 * MAX_UNROLLED
+            if are_few(self.identities) and (i == 0 or is_large):
+                self.fn.jump_if(self._do_all_differ(), done)
+            # The context is at first a constant for the variable, which is always present.
+            self.add_variable(variable, _derive_salt(0, i), _derive_salt(1, i))
+        self.fn.label(done)
+
+    def _do_all_differ(self) -> Bit:
+        """Does colour + signature differ for all identities of each sort?"""
+        fn = self.fn
+        all_differ: Bit = True
+        for numbers in map(self.identities.list_numbers, self.identities.sizes):
+            new_colours = [fn.add(fn.load("%colours", i), fn.load(self.sig, i)) for i in numbers]
+            for a, b in combinations(new_colours, 2):
+                all_differ = fn.and1(all_differ, fn.icmp("ne", a, b))
+        return all_differ
+
+    def add_variable(self, variable: Val, context: int, salt: int) -> None:
+        self.add_roles(variable, context, True, salt)
+
     def add_roles(self, value: Val, context: Num, present: Bit, salt: int) -> None:
         """Adds to the signature of each identity in a value a hash of its position and `context`.
 
@@ -259,7 +279,7 @@ class _RoleHasher:
         match t:
             case types.Sort():
                 index = self.identities.get_number(gen, value)
-                fn.increment("%sig", index, by=fn.select(present, fn.mul(context, salt), 0))
+                fn.increment(self.sig, index, by=fn.select(present, fn.mul(context, salt), 0))
             case types.Option():
                 payload = get_payload_or_zero(gen, value)
                 present = fn.and1(present, is_some(gen, value))
@@ -270,13 +290,12 @@ class _RoleHasher:
             case types.Union(records):
                 for name, record in each_variant(gen, value, [r.name for r in records]):
                     self.add_roles(record, context, present, _derive_salt(salt, t.index(name)))
+            case types.MapOf(key, _) if is_plain_map(t) and not gen.module.unoptimised:
+                for i in range(types.card(key)):
+                    self.add_entry(value, i, context, present, salt)
             case types.MapOf():
                 with fn.loop(types.card(t.key)) as (position, _, _):
-                    key = from_rank(gen, position, t.key)
-                    entry = get_element(gen, value, position)
-                    inner = self._mix(fn.add(context, self._hash_entry(key, entry, salt)))
-                    self.add_roles(key, inner, present, _derive_salt(salt, 5))
-                    self.add_roles(entry, inner, present, _derive_salt(salt, 6))
+                    self.add_entry(value, position, context, present, salt)
             case types.Seq():
                 with fn.loop(get_length(gen, value)) as (position, _, _):
                     element = get_element(gen, value, position)
@@ -284,9 +303,21 @@ class _RoleHasher:
                     self.add_roles(element, inner, present, _derive_salt(salt, 0))
             case _:
                 with each_element(gen, value) as (element, _):
-                    element = load_if_small(gen, element)
-                    inner = self._mix(fn.add(context, self._hash(element, _derive_salt(salt, 0))))
-                    self.add_roles(element, inner, present, _derive_salt(salt, 1))
+                    self.add_element(load_if_small(gen, element), context, present, salt)
+
+    def add_entry(self, value: Val, position: Num, context: Num, present: Bit, salt: int) -> None:
+        """Adds the roles in one entry of a map."""
+        assert isinstance(value.type, types.MapOf)
+        key = from_rank(self.gen, position, value.type.key)
+        entry = get_element(self.gen, value, position)
+        inner = self._mix(self.fn.add(context, self._hash_entry(key, entry, salt)))
+        self.add_roles(key, inner, present, _derive_salt(salt, 5))
+        self.add_roles(entry, inner, present, _derive_salt(salt, 6))
+
+    def add_element(self, element: Val, context: Num, present: Bit, salt: int) -> None:
+        """Adds the roles in one element of a set or bag."""
+        inner = self._mix(self.fn.add(context, self._hash(element, _derive_salt(salt, 0))))
+        self.add_roles(element, inner, present, _derive_salt(salt, 1))
 
     def _hash(self, value: Val, salt: int) -> Num:
         """A hash of a value, in which identities count by their colours."""

@@ -19,7 +19,17 @@ from functools import partial
 from itertools import accumulate
 from math import prod
 
-from spectrace.core.engines.native.codegen.canonical.moves import Moves, has_identities, is_movable
+from spectrace.core.engines.native.codegen.canonical.moves import (
+    Moves,
+    has_identities,
+    is_movable,
+    is_wholly_movable,
+)
+from spectrace.core.engines.native.codegen.canonical.slots import (
+    can_sort_slots,
+    each_used_word,
+    sort_slots,
+)
 from spectrace.core.engines.native.codegen.llvm.emit import Num, ones
 from spectrace.core.engines.native.codegen.llvm.module import Emitter
 from spectrace.core.engines.native.codegen.values.comparisons import select_value
@@ -85,9 +95,11 @@ def emit_permute(gen: Emitter, state: StateLayout, identities: Identities) -> No
             renamed = _rename(gen, identities, locate_variable(state, name, "%src"))
             store(gen, locate_variable(state, name, "%out").location, renamed)
         elif layout(t).bits:
-            narrow.setdefault(slot.word, Moves()).add(t, slot.shift)
+            if slot.word not in narrow:
+                narrow[slot.word] = Moves(gen.fn, gen.fn.load("%src", slot.word))
+            narrow[slot.word].add(t, 1 << slot.shift)
     for word, moves in narrow.items():
-        gen.fn.store(_rename_bits(gen, identities, moves, gen.fn.load("%src", word)), "%out", word)
+        gen.fn.store(_rename_bits(gen, identities, moves), "%out", word)
 
 
 def _rename(gen: Emitter, identities: Identities, value: Val) -> Val:
@@ -120,38 +132,55 @@ def _rename(gen: Emitter, identities: Identities, value: Val) -> Val:
                 position = to_rank(gen, rename(from_rank(gen, i, t.key)))
                 set_element(gen, result, position, rename(get_element(gen, value, i)))
         case types.Seq():
-            length = get_length(gen, value)
-            with fn.loop(length) as (i, _, _):
-                set_element(gen, result, i, rename(get_element(gen, value, i)))
-            set_length(gen, result, length)
+            _rename_slots(gen, identities, value, result)
+        case _ if can_sort_slots(t):
+            _rename_slots(gen, identities, value, result)
+            sort_slots(gen, result)
         case _:
             with each_element(gen, value) as (element, _):
                 insert_element(gen, result, rename(element))
     return load_if_small(gen, result)
 
 
+def _rename_slots(gen: Emitter, identities: Identities, value: Val, result: Val) -> None:
+    """Writes the renamed elements of a sequence, set or bag to `result`, in their old order."""
+    array = layout(value.type).array
+    assert array
+    length = get_length(gen, value)
+    if is_wholly_movable(array.elem):
+        with each_used_word(gen, value) as (index, word, count):
+            moves = Moves(gen.fn, word)
+            moves.add_slots(array, count, array.slot.shift)
+            gen.fn.store(_rename_bits(gen, identities, moves), result.location.ptr, index)
+    else:
+        with gen.fn.loop(length) as (i, _, _):
+            set_element(gen, result, i, _rename(gen, identities, get_element(gen, value, i)))
+    set_length(gen, result, length)
+
+
 def _rename_by_moves(gen: Emitter, identities: Identities, value: Val) -> Val:
-    moves = Moves()
-    moves.add(value.type, 0)
     shape = layout(value.type)
+    raw = (
+        gen.fn.load(get_address(gen, value), bits=shape.bits) if shape.wide else encode(gen, value)
+    )
+    moves = Moves(gen.fn, raw, max(WORD, shape.bits))
+    moves.add(value.type)
+    renamed = _rename_bits(gen, identities, moves)
     if not shape.wide:
-        return Val(value.type, _rename_bits(gen, identities, moves, encode(gen, value)))
-    raw = gen.fn.load(get_address(gen, value), bits=shape.bits)
+        return Val(value.type, renamed)
     result = allocate(gen, value.type, zero=False)
-    renamed = _rename_bits(gen, identities, moves, raw, shape.bits)
     gen.fn.store(renamed, result.location.ptr, bits=shape.bits)
     return result
 
 
-def _rename_bits(
-    gen: Emitter, identities: Identities, moves: Moves, raw: Num, bits: int = WORD
-) -> Num:
-    """Emits the renaming of the values that are packed into `raw`, as `moves` describes it.
+def _rename_bits(gen: Emitter, identities: Identities, moves: Moves) -> Num:
+    """Emits the renaming of the values that are packed into one number, as `moves` describes it.
 
     The parts that cannot be moved as groups of bits are first renamed one by one. Only a set that
     is stored as a bit mask has more than one word here.
     """
     fn = gen.fn
+    raw = moves.raw
     fields: list[tuple[Num, Num]] = []
     changed = 0
     for t, shift in moves.rest:
@@ -164,7 +193,7 @@ def _rename_bits(
     def look_up(sort: types.Sort, index: int) -> Num:
         return fn.load("%perm", identities.offsets[sort.name] + index)
 
-    return moves.emit(fn, raw, bits, look_up)
+    return moves.emit(raw, look_up)
 
 
 def mask_of_parts(t: types.Type, indices: Iterable[int]) -> int:

@@ -1,4 +1,4 @@
-; made from 0e051a845bd6da440f615c8d080c74d7de4847d3eeed4cde33634aefdfa4b5b5
+; made from b7fbb361f41accdaf6cf737e4f572b6d1b55164d930aee0e92d8ce8f1fd31b3c
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null

@@ -1,4 +1,4 @@
-; made from 91682e584d3a8780945a250e94b8b76921352790e8b2874adc9e6777ed9495b6
+; made from 931a3311efe4850ce8de457863cdbfbdb7f743a44b387693e764aabffc488b52
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, ptr readonly %7, i64 %8, i64 %9, ptr writeonly %10, i64 %11, i64 %12) nounwind {
   %14 = icmp slt i64 %11, 1
