@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from called import REPO
 from mirror_code import Mirror
-from raft_code import Peers
+from raft_code import BUGS, Peers
 
 import spectrace
 from spectrace.testing import Driver, DriverError, action, on, request
@@ -139,6 +139,14 @@ def test_the_network_is_that_of_the_instance(lead, network, faults, expected):
     text = RELAY.replace("network bag", f"network {network}")
     assert lead({"teardown": teardown}, text=text, faults=faults, steps=160, depth=30).exit == 0
     assert found == expected
+
+
+@pytest.mark.slow
+def test_a_partition_heals_if_the_protocol_needs_all_processes(lead):
+    reached = []
+    lead({"teardown": lambda self: reached.append((self.made, len(self.seen)))}, steps=600)
+    delivered = [seen for made, seen in reached if made + seen == 200]
+    assert min(delivered) > 15
 
 
 @pytest.mark.slow
@@ -382,10 +390,10 @@ def test_a_program_leads(bug, exit):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("bug", [None, "truncates", "any_log"])
+@pytest.mark.parametrize("bug", [None, *BUGS])
 def test_another_raft_under_the_shipped_properties(bug):
     driver = type("Peers", (Peers,), {"_bug": bug})
-    options = {"steps": 20_000 if bug else 400, "saved": False, "shrink": False, "strict": True}
+    options = {"steps": 3_000 if bug else 400, "saved": False, "shrink": False, "strict": True}
     result = spectrace.drive(driver, code_leads=True, **options)
     assert result.violation if bug else result.exit == 0, result
 
@@ -393,7 +401,8 @@ def test_another_raft_under_the_shipped_properties(bug):
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_a_crash_comes_between_the_requests_of_rivals(tmp_path, monkeypatch, seed):
-    monkeypatch.setattr("spectrace.drivers.leading.walks.RIVAL_CRASH_CHANCES", [0.9])
+    monkeypatch.setattr("spectrace.drivers.leading.walks.CRASH_CHANCES", [0])
+    monkeypatch.setattr("spectrace.drivers.leading.walks.EARLY_STEPS", 0)
     spec = tmp_path / "poll.spec"
     spec.write_text("""protocol poll
 sort Node
@@ -426,8 +435,9 @@ instance five: Node = 5, fault crash(Node) <= 1
             self.steps.append((to, message, sender))
             if message == "Ask":
                 self.network.send(sender, "Yes")
-            if [x[:2] for x in self.steps[-3:]] == [(to, "Ask"), (to, "crash"), (to, "Ask")]:
-                hits.append(self.steps[-3][2] != sender)
+            asked = [x[2] for x in self.steps if x[:2] == (to, "Ask")]
+            if [x[:2] for x in self.steps[-2:]] == [(to, "crash"), (to, "Ask")]:
+                hits.append(len(set(asked[-2:])) == 2)
 
     result = spectrace.drive(Poll, code_leads=True, steps=400, depth=40, seed=seed, saved=False)
-    assert sum(hits) > result.events["crash"] / 10
+    assert sum(hits) > result.events["crash"] / 5

@@ -16,6 +16,7 @@ from spectrace.core.interface.search import Trace
 from spectrace.core.models.search import search_breadth_first
 from spectrace.core.spec.semantics.initial import NoInitialValue
 from spectrace.core.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
+from spectrace.drivers.leading.guards import read_as
 from spectrace.drivers.models.opening import open_driven, open_observed
 from spectrace.testing import Driver
 
@@ -59,7 +60,8 @@ def compare_cached_guards(spec, states):
             used = set()
             enabled = model.list_enabled(position, state, (), me, used)
             found = [[x.value for x in each.arguments.values()] for each in enabled]
-            key = frozenset((n, state[n][me] if n in own else state[n]) for n in used)
+            names = tuple(sorted(used))
+            key = names, read_as(me, names, own, state)
             assert results.setdefault((position, me, key), found) == found, action.name
 
 

@@ -84,6 +84,8 @@ def snapshot(value: Any) -> Any:
     if kind in SCALARS:
         return value
     if kind is tuple or kind is list:
+        if SCALARS.issuperset(map(type, value)):
+            return value[:]
         return kind([x if type(x) in SCALARS else snapshot(x) for x in value])
     if kind is dict:
         if SCALARS.issuperset(map(type, value.values())):

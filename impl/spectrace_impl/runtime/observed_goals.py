@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
+from functools import cached_property
 
 from spectrace.core.interface.spec import Instance, State, Value, ir, statements, used_sizes
 from spectrace_impl.records.clients import DecidedEntries, Entries
@@ -50,10 +51,15 @@ class ObservedGoals:
 
     def _read_own(self, name: str, state: State) -> State:
         process, me = self.nodes[name]
-        own = (x for x in self.instance.vars.values() if x.process == process and x.name in state)
-        return {
-            x.name: state[x.name][me] if x.keyed else state[x.name] for x in own if not x.hidden
-        }
+        own = self._variables[process]
+        return {x: state[x][me] if own[x] else state[x] for x in own.keys() & state.keys()}
+
+    @cached_property
+    def _variables(self) -> dict[str, dict[str, bool]]:
+        """For each kind of process: its variables, and whether each has an entry per process."""
+        shown = [x for x in self.instance.vars.values() if not x.hidden]
+        kinds = {process for process, _ in self.nodes.values()}
+        return {kind: {x.name: x.keyed for x in shown if x.process == kind} for kind in kinds}
 
     def _list_takers(self, action: str) -> list[str]:
         processes = {x.process for x in self.instance.actions if x.name == action}

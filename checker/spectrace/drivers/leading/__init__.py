@@ -8,6 +8,5 @@ actions where their guards hold. After each step, the properties judge what the 
     failure ─ ../shrinking.py ─▶ result.py
     end of a walk ─ recovery.py ─▶ a stall
 
-walks.py draws on weighted.py and rivals.py.
 runner.py coordinates these. The event loop, shrinking and saved failures are those of `drive`.
 """

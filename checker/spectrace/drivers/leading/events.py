@@ -8,11 +8,22 @@ a `tag` when it is first taken, and keeps it in all behaviours that repeat it.
 from __future__ import annotations
 
 import math
-from collections.abc import Hashable
+from collections.abc import Callable, Hashable
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Any, NamedTuple
 
 from spectrace.drivers.graph import AbstractInput, Situation
+from spectrace.drivers.models.machine import Label, Signature
+
+DELIVERY = Signature("handler", "delivery")
+REDELIVERY = Signature("handler", "redelivery")
+TEXTS = {
+    "delivery": "{to} receives {message}",
+    "redelivery": "{to} again receives {message}",
+    "loss": "the network loses {message} to {to}",
+    "duplication": "the network duplicates {message} to {to}",
+}
 
 
 class Process(NamedTuple):
@@ -24,7 +35,7 @@ class Process(NamedTuple):
         return f"{self.kind} {self.identity}" if is_numbered else str(self.identity)
 
 
-@dataclass(eq=False)
+@dataclass(eq=False, slots=True)
 class Envelope:
     """A message of the code on its way to one process."""
 
@@ -36,10 +47,10 @@ class Envelope:
     receiver: Process
     step: int
     """The number of the step that has sent it; 0 for `setup`."""
-    cause: Hashable
-    """The tag of that step."""
     number: int = 1
     """Counts the messages of that step with this name and receiver."""
+    key: Hashable = None
+    """The tag of that step, with the name, the receiver and the number."""
     deadline: float = math.inf
     """The virtual time by which it has to arrive, if the driver has a `max_delay`."""
 
@@ -56,7 +67,7 @@ class Event(AbstractInput):
     unobserved: frozenset[str] = frozenset()
     """The variables for want of which some of its guards were not tested."""
 
-    def copy_with_tag(self, tag: Hashable) -> Event:
+    def copy(self) -> Event:
         """Takes a third of the time of `replace`."""
         return Event(
             self.label,
@@ -64,48 +75,94 @@ class Event(AbstractInput):
             self.text,
             self.signature,
             key=self.key,
-            tag=tag,
             envelope=self.envelope,
             position=self.position,
             unobserved=self.unobserved,
         )
 
 
-class Offer(Situation):
-    """The events that are possible between two steps, by their keys. The next step changes them.
+class MessageFault(NamedTuple):
+    """A loss or duplication of the spec. target: the name of its messages, or "" for all."""
 
-    actions: all but the deliveries, so also faults, requests and the timer.
-    changed: the process of the last step, if that has changed a variable.
-    sent: the messages of that step.
+    signature: Signature
+    position: int
+    target: str
+
+
+class Offer(Situation):
+    """What is possible between two steps. Each step updates it.
+
+    Most messages never arrive, so the event of a message is made only when it is asked for. Its key
+    is its signature with the key of the message. Guards, too, are evaluated only on demand.
     """
 
-    def __init__(
-        self,
-        actions: dict[Hashable, Event],
-        deliveries: dict[Hashable, Event],
-        redeliveries: dict[Hashable, Event],
-        changed: Process | None,
-        sent: list[Envelope],
-    ) -> None:
-        self.changed = changed
-        self.sent = sent
-        self.actions = actions
-        self.deliveries = deliveries
-        self.redeliveries = redeliveries
+    def __init__(self, find_actions: Callable[[], dict[Hashable, Event]]) -> None:
+        self._find_actions = find_actions
+        self.pending: dict[Hashable, Envelope] = {}
+        self.deliveries: dict[Hashable, Envelope] = {}  # those of them that can arrive next
+        self.redeliveries: dict[Hashable, Envelope] = {}
+        self.message_faults: list[MessageFault] = []
+        # Of the last step:
+        self.actor: Process | None = None
+        self.sent: list[Envelope] = []
+        self.has_changed = False
         self.groups = None
         self.nodes = ()
         self.results = {}
 
     @property
+    def actions(self) -> dict[Hashable, Event]:
+        """The events without a message, so also crashes, requests and the timer."""
+        return self._find_actions()
+
+    @property
     def inputs(self) -> tuple[AbstractInput, ...]:  # type: ignore[override]
-        return *self.deliveries.values(), *self.redeliveries.values(), *self.actions.values()
+        events = map(self.find_delivery, (self.deliveries | self.redeliveries).values())
+        faults = (
+            self.find((x.signature, key)) for x in self.message_faults for key in self.pending
+        )
+        return *filter(None, events), *self.actions.values(), *filter(None, faults)
 
     @property
     def is_empty(self) -> bool:
-        return not (self.actions or self.deliveries or self.redeliveries)
+        return not (self.deliveries or self.redeliveries or self.actions)
 
-    def find(self, key: Hashable) -> Event | None:
-        return self.deliveries.get(key) or self.actions.get(key) or self.redeliveries.get(key)
+    def find(self, key: Any) -> Event | None:
+        signature, subject = key
+        if signature.kind == "handler":
+            messages = self.deliveries if signature is DELIVERY else self.redeliveries
+            return _make_event(signature, messages[subject]) if subject in messages else None
+        if message := self.pending.get(subject):
+            for fault in reversed(self.message_faults):
+                if fault.signature is signature and fault.target in ("", message.name):
+                    return _make_event(signature, message, fault.position)
+        return self.actions.get(key)
+
+    def find_delivery(self, message: Envelope) -> Event | None:
+        if message.key in self.deliveries:
+            return _make_event(DELIVERY, message)
+        return self.find((REDELIVERY, message.key))
 
     def offers(self, input: AbstractInput, is_busy: bool) -> bool:
         return self.find(input.key) is not None if isinstance(input, Event) else is_busy
+
+
+def _make_event(signature: Signature, message: Envelope, position: int = -1) -> Event:
+    text, label = _describe(
+        signature, message.name, message.number, message.sender, message.receiver
+    )
+    event = Event(label, (), f"{text}, sent in step {message.step}", signature)
+    event.key = signature, message.key
+    event.envelope = message
+    event.position = position
+    return event
+
+
+@lru_cache(maxsize=1024)
+def _describe(
+    signature: Signature, name: str, number: int, sender: Process | None, to: Process
+) -> tuple[str, Label]:
+    # Saved failures have this text, so it leaves out the contents, which may differ each time.
+    message = name + (f" #{number}" if number > 1 else "") + (f" from {sender}" if sender else "")
+    text = TEXTS[signature.name].format(to=to, message=message)
+    return text, Label(-1, signature, {}, to.identity)

@@ -10,9 +10,9 @@ whose variables never changed, and a value that no type has room for.
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Collection, Hashable, Iterator, Mapping
-from functools import cache
+from functools import cache, lru_cache
 from typing import Any
 
 from spectrace.core.interface.machine import (
@@ -34,7 +34,7 @@ from spectrace.drivers.observing import MAX_WHOLE, Observer
 from spectrace.drivers.values import fingerprint
 
 PROPERTY_UNITS = 200_000  # the most work for one evaluation
-INTERPRETED_EVERY = 128  # evaluations of a property
+INTERPRETED_EVERY = 512  # evaluations of a property
 CONFIRMING_FACTOR = 200  # for that work, once compiled code has found a violation
 MAX_CACHED = 5_000
 
@@ -54,9 +54,10 @@ class Monitor:
         self._reached: set[str] = set()
         self._gaps: dict[str, str] = {}  # why a property was not evaluated after some step
         self._too_costly: set[Hashable] = set()  # the functions `holds` of properties
-        self._evaluations = Counter[Hashable]()  # of each such function
+        self._evaluations = defaultdict[Hashable, int](int)  # of each such function
         self._converted: dict[Hashable, tuple[Value, ObservedModel]] = {}
-        self._list_parts = cache(self._find_parts)
+        self._list_due = lru_cache(MAX_CACHED)(self._find_due)
+        self._find_part = cache(type(self.base).find_part)
         self._conjuncts: dict[Hashable, list[ObservedPart]] = {}  # by the function `holds`
         self._oversized: dict[str, str] = {}  # a value of a variable that its type lacks
 
@@ -66,9 +67,10 @@ class Monitor:
         self.state: State = {}
         self.states: list[State] = []
         self._prints: dict[str, object] = {}
-        self.is_still = False  # has the last step left the state as it was?
+        self.shown: frozenset[str] = frozenset()  # the variables of `state`
         self.fits = True
-        self._stuttered: set[int] = set()  # step properties that hold while nothing changes
+        # The variables that have changed in the last step; None if all count as new.
+        self._moved: frozenset[str] | None = None
 
     # ── states ──
 
@@ -98,11 +100,11 @@ class Monitor:
             else:
                 continue
             self._prints[name] = mark
+            self.observer.compared.add(name)
         if self.model is not model:
             state = self.model.pad(state)
             self.known = self.model.pad(self.known)
             self.states[-1:] = map(self.model.pad, self.states[-1:])
-        self.observer.compared |= observation.keys() & state.keys()
         self.state = state
         self.states.append(state)
 
@@ -120,11 +122,11 @@ class Monitor:
                 return ...
             kind = Mismatch if self.states and error.has_shape else DriverError
             raise kind(f"`observe`: {error.describe(name)}") from None
-        self._make_room(name, value)
+        self._make_room(name, value, self.state.get(name, ...) if self.fits else ...)
         return value
 
-    def _make_room(self, name: str, value: Value) -> None:
-        if fitting := self.model.find_fitting(name, value):
+    def _make_room(self, name: str, value: Value, old: Value = ...) -> None:
+        if fitting := self.model.find_fitting(name, value, old):
             self.model = fitting
             return
         self.fits = False
@@ -137,42 +139,38 @@ class Monitor:
         """Raises PropertyViolation if the last state, or the step to it, violates a property."""
         state = self.state
         before = self.states[-2] if len(self.states) > 1 else None
-        was_still = self.is_still
-        self.is_still = state == before
-        if self.is_still and was_still:  # such a step has just been judged
-            return
         old = before or {}
-        changed = {n for n, x in state.items() if x is not old.get(n, x) and x != old[n]}
+        changed = frozenset([n for n, x in state.items() if x is not old.get(n, x) and x != old[n]])
         self.changed = changed
+        if before is None or state.keys() != self.shown:  # other parts apply from now on
+            new = frozenset(state) - self.shown
+            self.shown = frozenset(state)
+            due = self._list_due(self.model, self.shown, new, before is None, None, None)
+            self._moved = None
+        elif changed or self._moved != changed:
+            due = self._list_due(self.model, self.shown, frozenset(), False, changed, self._moved)
+            self._moved = changed
+        else:
+            return
         self.observer.changed |= changed
-        new: frozenset[str] = frozenset()
-        if state.keys() != old.keys():  # other parts apply from now on
-            new = frozenset(state.keys() - old.keys())
-            self._stuttered.clear()
-        parts = self._list_parts(self.model, frozenset(state), new, before is None)
-        for number, part, is_whole in parts:
-            prop = part.property
-            if prop.name in self._reached:
-                continue
-            if not changed.isdisjoint(part.reads):
-                self._stuttered.discard(number)
-                if self._evaluate(part, before, is_whole) and prop.kind != "reachable":
-                    (self.tested if is_whole else self.partly_tested).add(prop.name)
-                continue
-            is_unjudged = (
-                number not in self._stuttered if prop.kind == "step" else not before or new
-            )
-            if is_unjudged:
-                if not new:
-                    self._stuttered.add(number)
-                self._evaluate(part, before, is_whole)
+        for part, is_whole in due:
+            is_tested = self._evaluate(part, before, is_whole) and changed & part.reads
+            if is_tested and part.property.kind != "reachable":
+                (self.tested if is_whole else self.partly_tested).add(part.property.name)
 
-    def _find_parts(
-        self, model: ObservedModel, shown: frozenset[str], new: frozenset[str], is_first: bool
-    ) -> list[tuple[int, ObservedPart, bool]]:
-        """What can be judged of each property: its position, its part, and whether that is all.
+    def _find_due(
+        self,
+        model: ObservedModel,
+        shown: frozenset[str],
+        new: frozenset[str],
+        is_first: bool,
+        changed: frozenset[str] | None,
+        moved: frozenset[str] | None,
+    ) -> list[tuple[ObservedPart, bool]]:
+        """The parts that may have another value than one step ago, each with whether it is whole.
 
         new: those of the `shown` variables that the state before lacks.
+        changed, moved: the variables that this step and the one before have changed; None for all.
         """
         parts = []
         for number, prop in enumerate(model.presenter.machine.properties):
@@ -185,8 +183,12 @@ class Monitor:
                 self._gaps.setdefault(
                     prop.name, f"it reads {names}, which the driver does not show"
                 )
-            if not (missing and prop.kind == "reachable") and prop.name not in self._reached:
-                parts.append((number, model.find_part(number, missing), not missing))
+            if (missing and prop.kind == "reachable") or prop.name in self._reached:
+                continue
+            part = self._find_part(model, number, missing)
+            changes = [changed, moved] if prop.kind == "step" else [changed]
+            if any(x is None or x & part.reads for x in changes):
+                parts.append((part, not missing))
         return parts
 
     def _evaluate(self, part: ObservedPart, before: State | None, is_whole: bool) -> bool:
@@ -228,6 +230,7 @@ class Monitor:
             raise PropertyViolation(prop)
         if prop.kind == "reachable" and holds:
             self._reached.add(prop.name)
+            self._list_due.cache_clear()
         return True
 
     def _evaluate_conjuncts(self, part: ObservedPart, before: State | None) -> None:

@@ -11,8 +11,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable
 from dataclasses import replace
-from functools import cache
-from itertools import filterfalse
 from typing import Any
 
 from spectrace.core.interface.machine import (
@@ -26,24 +24,18 @@ from spectrace.core.interface.machine import (
 from spectrace.drivers.aio.loop import INCARNATION
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.errors import DriverError, Mismatch
-from spectrace.drivers.leading.events import Envelope, Event, Process
+from spectrace.drivers.leading.events import REDELIVERY, Envelope, Process
 from spectrace.drivers.methods import DriverMethods
-from spectrace.drivers.models.machine import DrivenModel, Label, Message, Signature
+from spectrace.drivers.models.machine import DrivenModel, Message, Signature
 from spectrace.drivers.network import EVERYONE, Mailbox
 from spectrace.drivers.values import snapshot
 
-DELIVERY = Signature("handler", "delivery")
-REDELIVERY = Signature("handler", "redelivery")
-TEXTS = {
-    "delivery": "{to} receives {message}",
-    "redelivery": "{to} again receives {message}",
-    "loss": "the network loses {message} to {to}",
-    "duplication": "the network duplicates {message} to {to}",
-}
-
 
 class SimulatedNetwork(Mailbox):
-    """The messages of one behaviour. reads: the variables that properties read."""
+    """The messages of one behaviour. reads: the variables that properties read.
+
+    routes: the receivers for an address and the name of a message. All behaviours share them.
+    """
 
     def __init__(
         self,
@@ -51,6 +43,7 @@ class SimulatedNetwork(Mailbox):
         translate: Callable[[Any], Any],
         reads: set[str],
         runtime: Runtime,
+        routes: dict[Hashable, list[Process]],
     ) -> None:
         super().__init__(methods.spec, translate, ())
         self.methods = methods
@@ -58,14 +51,12 @@ class SimulatedNetwork(Mailbox):
         self.stopped: set[Process] = set()
         self._runtime = runtime
         self.undelivered: set[str] = set()  # the names of messages that nobody handles
-        self.pending: dict[Hashable, Event] = {}
-        """The deliveries of the messages in transit by their keys, the oldest first."""
-        self.redeliveries: dict[Hashable, Event] = {}
-        self._describe = cache(_describe)
-        self._receivers: dict[Hashable, list[Process]] = {}
+        self.pending: dict[Hashable, Envelope] = {}
+        """The messages in transit by their keys, the oldest first."""
+        self.redeliveries: dict[Hashable, Envelope] = {}
+        self._repeats = self.spec.network == "set" and "duplication" not in methods.driver.skip
+        self._routes = routes
         self._by_identity: dict[object, Process] = {x.identity: x for x in reversed(self.processes)}
-        self._events: dict[tuple[Envelope, Signature, int], Event] = {}
-        self._faults: dict[int, dict[Event, Event | None]] = {}  # by position and delivery
         kinds = self.spec.messages
         channels = {kind.channel for kind in kinds.values() if self.spec.network == "set"}
         channels -= {kinds[name].channel for name in methods.ignored_messages}
@@ -75,7 +66,8 @@ class SimulatedNetwork(Mailbox):
 
     def begin_step(self, number: int, tag: Hashable) -> None:
         self.sent: list[Envelope] = []
-        self._step = number, tag
+        self._step = number
+        self._tag = tag
         self._counts: dict[Hashable, int] = {}
 
     # ── sending ──
@@ -89,13 +81,12 @@ class SimulatedNetwork(Mailbox):
             self._remember(to, message, sender)
         content = snapshot(message)
         for receiver in self._find_receivers(to, name):
-            envelope = self._number(Envelope(name, content, fields, origin, receiver, *self._step))
+            envelope = self._number(Envelope(name, content, fields, origin, receiver, self._step))
             self.sent.append(envelope)
             if self.methods.driver.max_delay is not None:
                 envelope.deadline = self._runtime.now + self.methods.driver.max_delay
             if receiver not in self.stopped:
-                delivery = self._find_event(envelope, DELIVERY)
-                self.pending[delivery.key] = delivery
+                self.pending[envelope.key] = envelope
 
     def _remember(self, to: Any, message: Any, sender: Any) -> None:
         try:
@@ -113,6 +104,7 @@ class SimulatedNetwork(Mailbox):
     def _number(self, envelope: Envelope) -> Envelope:
         key = envelope.name, str(envelope.receiver)
         envelope.number = self._counts[key] = self._counts.get(key, 0) + 1
+        envelope.key = self._tag, envelope.name, envelope.receiver, envelope.number
         return envelope
 
     def _read(self, message: Any) -> tuple[str, dict[str, Any]]:
@@ -141,9 +133,9 @@ class SimulatedNetwork(Mailbox):
     def _find_receivers(self, to: Any, name: str) -> list[Process]:
         if type(to) not in (str, int) and to is not EVERYONE:  # it may have no hash
             return self._list_receivers(to, name)
-        if (to, name) not in self._receivers:
-            self._receivers[to, name] = self._list_receivers(to, name)
-        return self._receivers[to, name]
+        if (to, name) not in self._routes:
+            self._routes[to, name] = self._list_receivers(to, name)
+        return self._routes[to, name]
 
     def _list_receivers(self, to: Any, name: str) -> list[Process]:
         is_broadcast = to is EVERYONE or to is None
@@ -172,75 +164,38 @@ class SimulatedNetwork(Mailbox):
 
     # ── delivery ──
 
-    def list_in_transit(self) -> list[Envelope]:
-        return [x.envelope for x in self.pending.values() if x.envelope]
-
-    def find_deliveries(self) -> dict[Hashable, Event]:
+    def find_deliveries(self) -> dict[Hashable, Envelope]:
         """The part of `pending` that can arrive next."""
         if self.spec.network != "fifo":
             return self.pending
         first = {}
         earlier: dict[Process, set[Process | None]] = {}  # the senders, by receiver
-        for envelope, event in zip(self.list_in_transit(), self.pending.values()):
+        for envelope in self.pending.values():
             senders = earlier.setdefault(envelope.receiver, set())
             # An unknown sender may be any.
             is_behind = senders & {envelope.sender, None} if envelope.sender else senders
             if not is_behind:
-                first[event.key] = event
+                first[envelope.key] = envelope
             senders.add(envelope.sender)
         return first
 
     def drop(self, is_gone: Callable[[Envelope], bool], keeps_pending: bool = False) -> None:
         """Ends the delivery of some messages; with `keeps_pending`, only their repetition."""
-        for events in [self.redeliveries] if keeps_pending else [self.redeliveries, self.pending]:
-            for event in [x for x in events.values() if x.envelope and is_gone(x.envelope)]:
-                del events[event.key]
-
-    def list_faults(self, position: int) -> list[Event]:
-        """The events of a fault of the spec, which is named like "loss" or "loss of Vote"."""
-        target = self.spec.machine.actions[position].name.partition(" of ")[2]
-        signature = self.spec.signatures[position]
-        known = self._faults.setdefault(position, {})
-        for delivery in filterfalse(known.__contains__, self.pending.values()):
-            message = delivery.envelope
-            assert message
-            is_hit = target in ("", message.name)
-            known[delivery] = self._find_event(message, signature, position) if is_hit else None
-        return list(filter(None, map(known.get, self.pending.values())))
-
-    def _find_event(self, envelope: Envelope, signature: Signature, position: int = -1) -> Event:
-        if event := self._events.get((envelope, signature, position)):
-            return event
-        to = envelope.receiver
-        text, label = self._describe(signature, envelope.name, envelope.number, envelope.sender, to)
-        text += f", sent in step {envelope.step}"
-        key = signature, envelope.cause, envelope.name, to, envelope.number
-        event = Event(label, (), text, signature, key=key, envelope=envelope, position=position)
-        return self._events.setdefault((envelope, signature, position), event)
+        for kept in [self.redeliveries] if keeps_pending else [self.redeliveries, self.pending]:
+            for envelope in list(filter(is_gone, kept.values())):
+                del kept[envelope.key]
 
     def apply(self, envelope: Envelope, signature: Signature) -> None:
         """Changes the network by the delivery, loss or duplication of a message."""
         if signature.kind == "duplication":
-            copy = self._number(replace(envelope, step=self._step[0], cause=self._step[1]))
-            envelopes = self.list_in_transit()
+            copy = self._number(replace(envelope, step=self._step))
+            envelopes = list(self.pending.values())
             envelopes.insert(envelopes.index(envelope) + 1, copy)
-            deliveries = (self._find_event(x, DELIVERY) for x in envelopes)
-            self.pending = {x.key: x for x in deliveries}
+            self.pending = {x.key: x for x in envelopes}
         elif signature is not REDELIVERY:
-            del self.pending[self._find_event(envelope, DELIVERY).key]
-            if self.spec.network == "set" and "duplication" not in self.methods.driver.skip:
-                again = self._find_event(envelope, REDELIVERY)
-                self.redeliveries[again.key] = again
-
-
-def _describe(
-    signature: Signature, name: str, number: int, sender: Process | None, to: Process
-) -> tuple[str, Label]:
-    # Saved failures have this text, so it leaves out the contents, which may differ each time.
-    message = name + (f" #{number}" if number > 1 else "") + (f" from {sender}" if sender else "")
-    return TEXTS[signature.name].format(to=to, message=message), Label(
-        -1, signature, {}, to.identity
-    )
+            del self.pending[envelope.key]
+            if self._repeats:
+                self.redeliveries[envelope.key] = envelope
 
 
 def list_processes(spec: DrivenModel) -> list[Process]:

@@ -12,23 +12,21 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping
-from contextlib import nullcontext, suppress
 from dataclasses import dataclass, field
-from functools import cache
-from itertools import chain, repeat
 from typing import Any, NamedTuple
 
-from spectrace.core.interface.machine import BUDGETED_FAULTS, OpenCalls, State, Value, show_plain
+from spectrace.core.interface.machine import BUDGETED_FAULTS, OpenCalls, State, show_plain
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.driver import Input, Reply
 from spectrace.drivers.errors import DriverError, Mismatch, NothingWaits, WrongHistory
-from spectrace.drivers.graph import TURN, AbstractInput, InputGraph, Plan, describe_call
-from spectrace.drivers.leading.events import Envelope, Event, Offer, Process
-from spectrace.drivers.leading.monitor import MAX_CACHED, Monitor
+from spectrace.drivers.graph import TURN, AbstractInput, InputGraph, Plan
+from spectrace.drivers.leading.events import Envelope, Event, MessageFault, Offer, Process
+from spectrace.drivers.leading.guards import FAULT_TEXTS, Guards
+from spectrace.drivers.leading.monitor import Monitor
 from spectrace.drivers.leading.network import SimulatedNetwork
 from spectrace.drivers.methods import TIMERS
 from spectrace.drivers.models.machine import Label, Signature
-from spectrace.drivers.models.observed import Enabled, ObservedModel
+from spectrace.drivers.models.observed import ObservedModel
 from spectrace.drivers.models.requests import has_values
 from spectrace.drivers.player import Behaviour, Chooser, Player, Run, check_observation, make_input
 from spectrace.drivers.strategies import Walker
@@ -38,8 +36,7 @@ from spectrace.drivers.values import snapshot
 MAX_OPEN_CALLS = 3  # at one node; each multiplies the orders that a history may have
 PATIENCE = 40  # the steps after which a call no longer counts as open for that
 TIME = Signature("action", "timer")
-TIMER = Event(Label(-1, TIME, {}), (), "the next timer fires", TIME, key=TIME)
-FAULT_TEXTS = {"crash": "crashes and restarts", "stop": "stops for good"}
+TIMER = Event(Label(-1, TIME, {}), (), "the next timer fires", TIME, key=(TIME, None))
 
 
 class Effects(NamedTuple):
@@ -48,15 +45,6 @@ class Effects(NamedTuple):
     process: Process | None
     sent: list[Envelope]
     replies: list[str]
-
-
-class _Listing(NamedTuple):
-    """The `events` of an action, for these `values` of what its guards read (`...`: unobserved)."""
-
-    values: tuple[Value, ...]
-    rows: list[tuple[Value, ...]]  # for each process: its identity, and the values as it sees them
-    found: list[list[Event]]  # for each process
-    events: list[Event]
 
 
 @dataclass(eq=False)
@@ -83,98 +71,22 @@ class SimulationPlayer(Player):
         self.monitor = Monitor(self.observer, graph.methods.driver.skip)
         self.counts = Counter[Signature]()
         self.handlers = graph.methods.list_handlers()
-        self.used_handlers: set[str | None] = set()
+        self.used_handlers: dict[Hashable, str | None] = {}  # by kind of message
         self.undelivered: set[str] = set()
+        self.routes: dict[Hashable, list[Process]] = {}
         self.has_held_time = False
         self.has_exceeded_delay = False
         self.loses_messages = (
             graph.spec.network == "set" and "loss" not in graph.methods.driver.skip
         )
-        self.positions = [
-            n for n, s in enumerate(graph.spec.signatures) if graph.methods.is_called(s)
-        ]
         self.requests = [
-            Event(x.label, (), x.text, x.signature, key=x) for x in graph.calls.values()
+            Event(x.label, (), x.text, x.signature, key=(x.signature, x))
+            for x in graph.calls.values()
         ]
-        self._events: dict[Hashable, Event] = {}
-        self._list_reads = cache(self.monitor.base.list_guard_reads)
-        self._split_guards = cache(self.monitor.base.split_guards)
-        # For an action of a process: the variables that its guards read → their values → events
-        self._enabled: dict[Hashable, dict[tuple[str, ...], dict[Hashable, list[Event]]]] = {}
-        self._latest: dict[tuple[ObservedModel, int], _Listing] = {}
+        self.guards = Guards(graph, self.monitor)
 
     def play(self, plan: Plan, choose: Chooser, fires_timers: bool = False) -> Behaviour:
         return self.play_run(SimulatedRun(self, plan), choose)
-
-    def list_enabled(self, position: int) -> list[Event]:
-        """The events of an action or a fault of the spec in the last observed state."""
-        state = self.monitor.state
-        model = self.monitor.model
-        reads = self._list_reads(position)
-        values: tuple[Value, ...] = tuple(map(state.get, reads, repeat(...)))
-        latest = self._latest.get((model, position))
-        if latest and latest.values == values:
-            return latest.events
-        identities, own = self._split_guards(position)
-        columns = [
-            map(x.__getitem__, identities) if name in own and x is not ... else repeat(x)
-            for name, x in zip(reads, values)
-        ]
-        rows = list(zip(identities, *columns))
-        found = [
-            latest.found[n] if latest and latest.rows[n] == row else self._list_own(position, *row)
-            for n, row in enumerate(rows)
-        ]
-        latest = self._latest[model, position] = _Listing(values, rows, found, [*chain(*found)])
-        return latest.events
-
-    def _list_own(self, position: int, me: Value, *values: Value) -> list[Event]:
-        """The events of one process. Its guards are evaluated only if they would read a new value.
-
-        At a follower, `role == leader and len(log) < 9` reads nothing but its own `role`.
-        """
-        model = self.monitor.model
-        seen = dict(zip(self._list_reads(position), values))
-        caches = self._enabled.setdefault((model, position, me), {})
-        for names, known in caches.items():
-            if (events := known.get(tuple(map(seen.get, names)))) is not None:
-                return events
-        used = {name for name in seen if seen[name] is ...}
-        state = {name: self.monitor.state[name] for name in seen.keys() - used}
-        choices = self.graph.methods.list_dictated(self.graph.spec.signatures[position])
-        found = model.list_enabled(position, state, choices, me, used)
-        events = list(dict.fromkeys(self._find_event(position, x, choices) for x in found))
-        names = tuple(sorted(used))
-        known = caches.setdefault(names, {})
-        if len(known) > MAX_CACHED:
-            known.clear()
-        known[tuple(map(seen.get, names))] = events
-        return events
-
-    def _find_event(self, position: int, enabled: Enabled, choices: tuple[str, ...]) -> Event:
-        signature = self.graph.spec.signatures[position]
-        values = enabled.arguments
-        own = values.get("self") if signature.process else None
-        actor = own.shape.to_plain(own.value) if own else signature.process
-        label = Label(-1, signature, values, actor)
-        text = describe_call(
-            label, [n for n in (*self.graph.methods.list_given(signature), *choices) if n in values]
-        )
-        key = signature, text
-        if signature.kind in FAULT_TEXTS and not choices:
-            text = f"{Process(signature.process, actor)} {FAULT_TEXTS[signature.kind]}"
-        elif type(actor) is int:
-            text = f"{signature.process} {text}"
-        event = Event(
-            label,
-            choices,
-            text,
-            signature,
-            key=key,
-            position=position,
-            unobserved=enabled.unobserved,
-        )
-        return self._events.setdefault((key, position, enabled.unobserved), event)
 
 
 class SimulatedRun(Run):
@@ -190,8 +102,8 @@ class SimulatedRun(Run):
         self.orphans: list[Any] = []  # the timers of no process that have outlived a crash
         self.calls: list[tuple[Event, bool]] = []  # each with whether its action was enabled
         self.endings: list[tuple[int, str]] = []  # the numbers of calls, with their statuses
-        self._listed: list[Event] = []
-        self._actions: dict[Hashable, Event] = {}  # the same, by key
+        self._actions: dict[Hashable, Event] | None = None  # until this step needs them
+        self._message_faults: list[MessageFault] | None = None  # likewise, after a fault
         self.limits_calls = True
         self.crashed_at: dict[Hashable, int] = {}  # the step of each process's last crash
         self.open_calls: dict[int, tuple[Event, int]] = {}  # by number, each with its step
@@ -199,7 +111,9 @@ class SimulatedRun(Run):
 
     def _make_mailbox(self) -> SimulatedNetwork:
         reads = {name for names in self.monitor.reads for name in names}
-        self.network = SimulatedNetwork(self.methods, self.driver.translate, reads, self.runtime)
+        self.network = SimulatedNetwork(
+            self.methods, self.driver.translate, reads, self.runtime, self.player.routes
+        )
         return self.network
 
     def _run(self, choose: Chooser) -> None:
@@ -221,53 +135,55 @@ class SimulatedRun(Run):
             raise WrongHistory(wrong[1])
 
     def _take_steps(self, choose: Chooser) -> None:
+        offer = Offer(self._find_actions)
         while True:
-            last = self.behaviour.effects[-1].process if self.monitor.changed else None
-            offer = call_spec(self._make_offer, last)
+            call_spec(self._update_offer, offer)
             chosen = choose(offer, not (self.driver.settle or self.runtime.at_rest))
             if chosen is None:
                 break
             self.player.steps += 1
             self._take(chosen, offer)
             self._observe()
-            self.waiting = self.player.calls.follow(self.waiting, None)
+            if self.waiting:
+                self.waiting = self.player.calls.follow(self.waiting, None)
         self.player.undelivered |= self.network.undelivered
 
     # ── what can happen ──
 
-    def _make_offer(self, changed: Process | None) -> Offer:
+    def _update_offer(self, offer: Offer) -> None:
         network = self.network
         if self.methods.driver.max_delay is not None:
             now = self.runtime.now
             network.drop(lambda x: x.deadline < now, not self.player.loses_messages)
             self.player.has_time_passed |= now > self.began
             self.player.has_exceeded_delay |= self._is_overdue(now)
-        if (listed := self._list_actions()) != self._listed:
-            self._listed = listed
-            self._actions = {event.key: event for event in listed}
-        return Offer(
-            self._actions, network.find_deliveries(), network.redeliveries, changed, network.sent
-        )
+        self._actions = None
+        if self.methods.late_timers:
+            self.armed.update((x.key, x) for x in self.player.guards.list_late_timers())
+        if self._message_faults is None:
+            self._message_faults = self.player.guards.list_message_faults()
+        offer.message_faults = self._message_faults
+        offer.pending = network.pending
+        offer.deliveries = network.find_deliveries()
+        offer.redeliveries = network.redeliveries
+        offer.actor, offer.sent, _ = self.behaviour.effects[-1]
+        offer.has_changed = bool(self.monitor.changed)
+        offer.groups = None
 
     def _is_overdue(self, time: float) -> bool:
-        return any(x.deadline < time for x in self.network.list_in_transit())
+        return any(x.deadline < time for x in self.network.pending.values())
+
+    def _find_actions(self) -> dict[Hashable, Event]:
+        if self._actions is None:
+            self._actions = {x.key: x for x in call_spec(SimulatedRun._list_actions, self)}
+        return self._actions
 
     def _list_actions(self) -> list[Event]:
-        events = list(self._list_requests()) if self.player.requests else []
-        if not self.monitor.is_still:
-            self._enabled = [(n, self.player.list_enabled(n)) for n in self.player.positions]
-        for position, enabled in self._enabled:
-            signature = self.graph.spec.signatures[position]
-            if signature.kind in ("loss", "duplication"):
-                events += self.network.list_faults(position) if enabled else []
-            elif signature in self.methods.late_timers:
-                self.armed.update((event.key, event) for event in enabled)
-            else:
-                events += enabled
-        events += self.armed.values()
+        requests = self._list_requests() if self.player.requests else ()
+        events = [*requests, *self.player.guards.list_actions(), *self.armed.values()]
         if self.network.stopped:
             events = [x for x in events if find_process(x) not in self.network.stopped]
-        has_timer = self.runtime.at_rest and self.runtime.has_timers
+        has_timer = self.runtime.has_timers and self.runtime.at_rest
         if has_timer and not (self._holds_timers() or self._must_deliver_first()):
             events.append(TIMER)
         return events
@@ -314,7 +230,7 @@ class SimulatedRun(Run):
         if (position := self.find_action(request)) is None:
             return True
         given = {name: x.value for name, x in request.label.values.items()}
-        enabled = self.player.list_enabled(position)
+        enabled = self.player.guards.list_enabled(position)
         return any(event.label and has_values(event.label, given) for event in enabled)
 
     # ── steps ──
@@ -324,19 +240,24 @@ class SimulatedRun(Run):
             self._begin_step(TURN, len(self.inputs), None)
             self.runtime.turn()
             return
-        event = offer.find(chosen.key)
+        # An event with a tag comes from an earlier behaviour.
+        event = offer.find(chosen.key) if chosen.tag else chosen
         assert event and event.signature
         self.player.counts[event.signature] += 1
-        taken = event.copy_with_tag(chosen.tag or object())
+        taken = event if event.envelope else event.copy()  # actions are offered again
+        taken.tag = chosen.tag or object()
         if event is TIMER:
             _, owner = min(self.runtime.list_timers(), key=lambda pair: pair[0].when())
             self._begin_step(taken, taken.tag, self.network.find_process(owner))
             self.runtime.fire_next_timer()
         else:
             self._begin_step(taken, taken.tag, find_process(event))
-            # Where the guard could not be tested, this error shows that it was false.
-            with suppress(NothingWaits) if event.unobserved else nullcontext():
+            try:
                 self._perform(event, offer)
+            except NothingWaits:
+                # Where the guard could not be tested, this error shows that it was false.
+                if not event.unobserved:
+                    raise
 
     def _begin_step(self, input: AbstractInput, tag: Hashable, process: Process | None) -> None:
         self.inputs.append(input)
@@ -349,16 +270,18 @@ class SimulatedRun(Run):
         label = event.label
         assert label
         kind = label.signature.kind
-        step = make_input(self.methods, self.session, event, label)
-        self.armed.pop(event.key, None)
         if kind in BUDGETED_FAULTS:
+            self._message_faults = None
             arguments = {name: x.value for name, x in label.values.items()}
             self.monitor.known = self.monitor.base.count_fault(
                 event.position, arguments, self.monitor.known
             )
         if envelope := event.envelope:
             self.network.apply(envelope, label.signature)
-            step = self._add_message(step, envelope)
+            step = self._make_message_input(kind, envelope, event.text)
+        else:
+            step = make_input(self.methods, self.session, event, label)
+            self.armed.pop(event.key, None)
         if kind == "request":
             self._call(event, step)
             return
@@ -369,14 +292,15 @@ class SimulatedRun(Run):
         if task:
             self._follow_task(task, event, offer)
 
-    def _add_message(self, step: Input, envelope: Envelope) -> Input:
-        step.action = envelope.name
-        step.process = envelope.receiver.kind
-        step.message = snapshot(envelope.content)
-        step.sender = envelope.sender and envelope.sender.identity
-        if step.kind == "handler":
-            step.arguments = snapshot(envelope.fields)
-            self.player.used_handlers.add(self.methods.bind_message(step))
+    def _make_message_input(self, kind: str, envelope: Envelope, text: str) -> Input:
+        process, actor = envelope.receiver
+        fields = snapshot(envelope.fields) if envelope.fields and kind == "handler" else {}
+        sender = envelope.sender and envelope.sender.identity
+        message = snapshot(envelope.content)
+        step = Input(kind, envelope.name, process, actor, fields, message, sender, text)
+        key = envelope.name, process, bool(fields)
+        if kind == "handler" and key not in self.player.used_handlers:
+            self.player.used_handlers[key] = self.methods.bind_message(step)
         return step
 
     def _end_process(self, fault: Event, timers: list[tuple[Any, Hashable]]) -> None:
@@ -406,7 +330,8 @@ class SimulatedRun(Run):
 
     def _observe(self) -> None:
         observation = self.runtime.evaluate(self.driver.observe)
-        check_observation(observation)
+        if type(observation) is not dict:
+            check_observation(observation)
         if self.network.error:
             raise self.network.error
         self.session.reports.clear()

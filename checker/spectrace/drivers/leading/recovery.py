@@ -199,7 +199,9 @@ class _RecoveringRun(SimulatedRun):
         self.network.redeliveries.clear()
         # In a fixed order, two proposers could outbid each other for ever.
         first = list(islice(offer.deliveries.values(), MAX_BURST if self._is_restless else 1))
-        waiting = TURN if is_busy else self._rng.choice(first) if first else None
+        waiting = (
+            TURN if is_busy else offer.find_delivery(self._rng.choice(first)) if first else None
+        )
         if self._burst == 0:
             self._spent += 1 if self.network.sent or self.monitor.changed else IDLE_COST
         self._burst += 1
@@ -269,9 +271,9 @@ class _RecoveringRun(SimulatedRun):
                 return f"`{step.name}` is in `skip`"
             if step.kind != "action" or step.is_switched_off:
                 continue
-            if position not in player.positions and step not in taken:
+            if position not in player.guards.positions and step not in taken:
                 is_enabled = any(
-                    is_skipped or not x.unobserved for x in player.list_enabled(position)
+                    is_skipped or not x.unobserved for x in player.guards.list_enabled(position)
                 )
                 if is_enabled and not self.runtime.has_timers:
                     return f"the test never takes `{step.name}`"
@@ -294,7 +296,7 @@ class _RecoveringRun(SimulatedRun):
     def _follow_store(self) -> Iterator[list[Goal]]:
         player = self.player
         action = self._goals.protocol.service.action
-        if all(self.graph.spec.signatures[n].name != action for n in player.positions):
+        if all(self.graph.spec.signatures[n].name != action for n in player.guards.positions):
             raise Doubt(f"the test never takes `{action}`")
 
         def count() -> dict[str, int]:
@@ -378,7 +380,7 @@ class _RecoveringRun(SimulatedRun):
         action = self.graph.spec.signatures[position]
         if any(
             x.owner == request.owner and not x.unobserved
-            for x in self.player.list_enabled(position)
+            for x in self.player.guards.list_enabled(position)
         ):
             return False
         return bool(self._goals.waits_for_clients(action.process, action.name))

@@ -11,8 +11,7 @@ from spectrace.drivers.accounting import DECLARE, enter_members, enter_requests
 from spectrace.drivers.assertions import has_assertions
 from spectrace.drivers.errors import PropertyViolation, WrongHistory
 from spectrace.drivers.judging import FEW_TRANSITIONS, Judge
-from spectrace.drivers.leading.events import Event
-from spectrace.drivers.leading.network import DELIVERY
+from spectrace.drivers.leading.events import DELIVERY, Event
 from spectrace.drivers.leading.player import SimulatedBehaviour
 from spectrace.drivers.leading.recovery import HASTY_PATIENCE, PATIENCE, RecoveringPlayer
 from spectrace.drivers.leading.result import ObservedTrace, SimulationResult
@@ -164,7 +163,7 @@ class SimulationRunner(Runner):
             yield NotChecked(Unchecked.CONFIGURATION, f"refused {name}", reason, DECLARE)
         if any(action.kind == "byzantine" for action in self.graph.spec.machine.actions):
             yield NotChecked(Unchecked.ACTION, "byzantine", "no message is forged", DECLARE)
-        unused = player.handlers - player.used_handlers
+        unused = player.handlers - set(player.used_handlers.values())
         for name in sorted(
             unused if player.counts[DELIVERY] else unused or self.graph.spec.messages
         ):

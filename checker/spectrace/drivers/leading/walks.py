@@ -1,291 +1,383 @@
 """Chooses the events of a simulation.
 
 A deep bug needs a protocol to get far, and to be interrupted at the right moments. In figure 8 of
-the Raft paper, three leaders in a row are elected, take one step, and are cut off. So a walk
-delivers most messages promptly, within brief partitions:
+the Raft paper, three leaders in a row are elected, write, and are cut off. So a walk delivers most
+messages promptly, and takes few actions while any wait. It knows no protocol, and aims its faults
+by what the last step has done:
 
-- A partition isolates a minority. It is mostly aimed at a process that has just begun a new phase:
-  a message has made it send several, or has enabled an action. Only some others hear of that.
-- In some walks, a process crashes just before the request of a rival (rivals.py). In the others, it
-  crashes when it has just changed its state, and then gets old messages, which it should refuse.
-- A message across the partition is *held*, and seldom arrives. Every network allows that delay.
-- While other messages wait, actions are rare, since time-outs would prevent all progress. But one
-  that has just become enabled, such as a new leader's first write, is often taken at once.
+- A partition isolates a minority, mostly with the process of that step. A message across it is
+  *held*, perhaps for good. Every network allows that delay.
+- When a process sends a request, it often gets a held reply to an earlier one of that kind.
+- A process crashes just after it has replied, or before the same request from another process.
+  That shows whether it has stored its promise.
+- An action is *privileged* if most processes cannot take it at first, like a leader's write. It is
+  preferred to the others, which are mostly time-outs.
 
-Other bugs need rivals at the same moment. So in some walks, two processes often take the same
-action in a row. And some short walks are *hectic*: time-outs overtake the messages, which all
-arrive sooner or later. A run begins with some walks of another kind (weighted.py).
-
-Each walk draws its own chances for all this (Groce et al., *Swarm testing*, 2012).
+Each walk has a `Style`, and draws its own chances (Groce et al., *Swarm testing*, 2012).
 """
 
 from __future__ import annotations
 
 import random
-from collections.abc import Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from itertools import filterfalse
+from typing import NamedTuple
 
 from spectrace.core.interface.machine import BUDGETED_FAULTS
 from spectrace.drivers.graph import AbstractInput, Plan, Situation
 from spectrace.drivers.leading.events import Envelope, Event, Offer, Process
 from spectrace.drivers.leading.network import list_processes
-from spectrace.drivers.leading.rivals import Rivals
-from spectrace.drivers.leading.weighted import WeightedWalker, draw_recent
 from spectrace.drivers.models.machine import DrivenModel, Signature
 from spectrace.drivers.player import Behaviour, Player
 from spectrace.drivers.strategies import MIN_COST, Walker, is_fault
 
-# A walk draws one value from each of these.
-DEPTH_DIVISORS = (1, 1, 2, 2, 4, 8)  # its length is `depth` divided by this
-PERIODS = (2, 6, 30, 30)  # the mean steps of a partition, for each process
-CUT_CHANCES = (0.3, 0.8, 0.8, 1.0)  # that a process is cut off when it begins a phase
-CUT_DELAYS = (0, 0, 1, 3)  # the most steps until then, for each process
-ACTION_CHANCES = (0.05, 0.2, 0.3, 1.0)  # while messages wait; divided by the number of processes
-NEW_ACTION_CHANCES = (0.0, 0.5, 0.7)
-OLD_MESSAGE_CHANCES = (0.0, 0.02, 0.05, 0.2)  # that a held or repeated message arrives
-HOLD_CHANCES = (0.0, 0.0, 0.0, 0.15)  # for a message that crosses no partition
-RELEASE_CHANCES = (0.0, 0.0, 0.5)  # that the held messages go on when a partition ends
-RIVAL_CRASH_CHANCES = (0.0, 0.0, 0.0, 0.9)  # of a crash before the request of a rival
-WEIGHTS = (0.1, 0.3, 1.0, 1.0, 1.0)  # for each kind of action
 
-WEIGHTED_SHARE = 0.08  # of the steps of a run, at its start
-WEIGHTED_DIVISORS = (1, 1, 2, 4, 8, 8, 8, 12)
-HECTIC_CHANCE = 0.35  # that a walk is hectic
-HECTIC_DIVISORS = (3, 5, 8)
-HECTIC_ACTION_CHANCES = (0.7, 1.2, 1.7)
-AIM_CHANCE = 0.7  # that the partition of a new period isolates the process that has just changed
-HEALED_CHANCE = 0.15  # that a period has no partition
+class Style(NamedTuple):
+    """How a walk behaves. `cut_after_x` is the chance to isolate a process after such a step."""
+
+    divisor: int  # the walk's length is `depth` divided by this
+    cut_after_broadcast: float = 0  # a message has made it send several, as a new leader does
+    cut_after_reply: float = 0
+    cut_after_change: float = 0  # a message has changed it silently, as a commit does
+    cut_after_privileged: float = 0
+    cut_after_action: float = 0
+    cut_delay: int = 0  # the most steps until that cut, for each process
+    period: int = 30  # the mean steps between partitions that are not aimed, for each process
+    heal_chance: float = 0  # that a new partition isolates nobody
+    release_chance: float = 1  # that the held messages go on when a partition ends
+    action_chance: float = 0.06  # while messages wait; divided by the number of processes
+    isolated_weight: float = 1  # of the actions of an isolated process
+    fault_weight: float = 0.05  # of the crashes and stops that are not aimed
+    newest_first: bool = True  # or else messages arrive in random order
+    rival_crash_chance: float = 0  # between the same requests of two processes
+
+
+def draw_style(rng: random.Random, is_early: bool) -> Style:
+    """Draws one of five kinds of walks. Their chances were tuned on planted bugs."""
+    draw = rng.choice
+    # Leaders follow each other, and leave their work half done.
+    interrupted = Style(
+        divisor=1,
+        cut_after_broadcast=draw((0, 0.3, 0.6)),
+        cut_after_change=draw((0.3, 0.9)),
+        cut_after_privileged=0.8,
+        cut_delay=draw((0, 1, 2, 4)),
+        heal_chance=draw((0, 0, 0, 0.3)),
+        release_chance=draw((0, 0, 0.1)),
+        isolated_weight=draw((0.2, 1)),
+        newest_first=draw((False, True, True)),
+    )
+    # A leader stays for longer, and its majority changes.
+    shifting = interrupted._replace(
+        cut_after_reply=draw((0.15, 0.3)),
+        cut_after_change=0.3,
+        cut_after_privileged=0.4,
+        cut_delay=draw((2, 4)),
+        period=8,
+        isolated_weight=0.03,
+    )
+    # Whoever begins something has to wait until a rival has begun too.
+    contested = Style(
+        divisor=draw((3, 4, 6)),
+        cut_after_broadcast=0.9,
+        cut_after_privileged=0.9,
+        cut_after_action=0.9,
+        action_chance=draw((0.02, 0.1, 0.3)),
+        isolated_weight=0.1,
+        rival_crash_chance=0.9,
+    )
+    # Time-outs overtake the messages.
+    hectic = Style(
+        divisor=draw((2, 4, 8)),
+        period=2,
+        heal_chance=0.3,
+        action_chance=draw((0.7, 1.2, 1.7)),
+        fault_weight=1,
+        newest_first=False,
+        rival_crash_chance=draw((0, 0.6)),
+    )
+    # Some protocols get far only while all processes take part.
+    calm = hectic._replace(divisor=draw((1, 2, 8)), heal_chance=0.8, action_chance=0.3)
+    if is_early:  # even a short run has to take all kinds of steps
+        return draw((hectic, calm))._replace(divisor=draw((4, 8)))
+    return rng.choices((interrupted, shifting, contested, hectic, calm), (3, 3, 5, 3, 1))[0]
+
+
+# In any style, a walk draws one value from each of these.
+CRASH_CHANCES = (0.04, 0.15, 0.4)  # after a reply or a silent change
+DUPLICATION_CHANCES = (0.02, 0.1, 0.3)
+LOSS_CHANCES = (0.01, 0.04, 0.3)
+HOLD_CHANCES = (0, 0, 0, 0.1)  # for a message that crosses no partition
+OLD_MESSAGE_CHANCES = (0.01, 0.05, 0.15)  # that a process gets one after its step
+EAGER_CHANCES = (0, 0, 0.6)  # that a privileged action follows a broadcast at once
+PRIVILEGED_WEIGHTS = (1, 2, 4)
+WEIGHTS = (0.2, 1.0, 1.0, 1.0)  # for each kind of action
+
+EARLY_STEPS = 500
+PATIENCE = 6  # steps for each process, after which a partition without progress heals
+PRIVILEGE_CHANCE = 0.15  # for any kind of action, since the guards may be in the code
+STALE_REPLY_CHANCE = 0.6
 REPEAT_CHANCE = 0.3  # that an old message is one that has arrived before
-AIMED_CRASH_CHANCE = 0.25
-SAME_REQUEST_CHANCE = 0.5  # that the rivals of a walk are those that ask for the same
-IMITATION_CHANCE = 0.6  # that another process takes the same action in the next step
-SIMULTANEOUS_STEPS = 3  # for each process, between two requests that compete
-STALE_COUNTS = (0, 1, 3, 3)  # of the old messages that a process gets after its crash
-CRASH_FACTOR = 0.1  # for the weight of crashes that are not aimed
+CRASH_FREE_SHARE = 0.4  # at most, at the start of a walk
+SAME_PROCESS_WEIGHT = 0.3  # of the actions of the process that has taken the last one
+RARE_WEIGHT = 0.1  # of crashes that are not aimed, and of actions such as heartbeats
 
 
-class _PartitionWalker(Walker):
-    """met: the values of `ask_the_same` for which the walks of this run have found a crash."""
+class _Partition:
+    """Decides which messages are held."""
 
-    def __init__(self, rng: random.Random, length: int, spec: DrivenModel, met: set[bool]) -> None:
-        super().__init__(rng, length)
-        self._processes = dict.fromkeys(list_processes(spec))
-        self._has_faults = any(x.kind in BUDGETED_FAULTS for x in spec.actions)
-        self._period = rng.choice(PERIODS)
-        self._cut_chance = rng.choice(CUT_CHANCES)
-        self._cut_delay = rng.choice(CUT_DELAYS)
-        self._action_chance = rng.choice(ACTION_CHANCES)
-        self._new_action_chance = rng.choice(NEW_ACTION_CHANCES)
-        self._old_message_chance = rng.choice(OLD_MESSAGE_CHANCES)
-        self._hold_chance = rng.choice(HOLD_CHANCES)
+    def __init__(self, rng: random.Random, style: Style, spec: DrivenModel) -> None:
+        self._rng = rng
+        self._style = style
         # In a fifo network, one held message would block its link for the rest of the walk.
-        self._release_chance = 1.0 if spec.network == "fifo" else rng.choice(RELEASE_CHANCES)
-        has_crashes = any(x.kind == "crash" for x in spec.actions)
-        self._rival_crash_chance = rng.choice(RIVAL_CRASH_CHANCES) if has_crashes else 0.0
-        self._rivals = Rivals(ask_the_same=rng.random() < SAME_REQUEST_CHANCE)
-        self._imitates = self._rival_crash_chance > 0 and self._rivals.ask_the_same
-        self._met = met
-        self._received: Envelope | None = None  # in the last step
-        self._isolated: Sequence[Process | None] | None = None
-        self._is_held: dict[Event, bool] = {}
-        self._enabled: dict[Hashable, Event] | None = None  # the actions before the last step
-        self._cut: tuple[int, Process | None] | None = None  # at this value of `left`
-        self._planned: list[Event] = []  # the next steps, from the end
-        self._may_begin_phase = False  # was the last step a delivery, or a newly enabled action?
+        self._release_chance = 1 if spec.network == "fifo" else style.release_chance
+        self.processes = dict.fromkeys(list_processes(spec))
+        self.held: set[Envelope] = set()
+        self.isolate(None)
 
-    def make_hectic(self) -> None:
-        self._action_chance = self.rng.choice(HECTIC_ACTION_CHANCES)
-        self._period = min(PERIODS)
-        self._cut_chance = 0.0
-        self._release_chance = 1.0
-
-    def pick(self, situation: Situation) -> AbstractInput:
-        assert isinstance(situation, Offer)
-        before = self._enabled
-        self._enabled = situation.actions
-        new = []
-        if before is not None and before is not self._enabled:
-            new = [
-                x
-                for key, x in situation.actions.items()
-                if not (x.envelope or key in before or is_fault(x))
-            ]
-        self._change_partition(situation, new)
-        if self._rival_crash_chance:
-            self._rivals.note_step(self._received, situation.sent)
-        planned = situation.find(self._planned.pop().key) if self._planned else None
-        event = planned or self._crash_between_requests(situation)
-        event = event or self._plan_around(self._choose(situation, new), situation)
-        self._received = event.envelope
-        self._may_begin_phase = bool(event.envelope) or (event in new and not self._cut)
-        return event
-
-    def _choose(self, situation: Offer, new: list[Event]) -> Event:
-        rng = self.rng
-        size = max(len(self._processes), 2)
-        held = self._is_held
-        prompt = [
-            x for x in filterfalse(held.get, situation.deliveries.values()) if not self._hold(x)
-        ]
-        actions = self._list_actions(situation)
-        if (
-            self._has_faults
-            and situation.changed
-            and rng.random() < AIMED_CRASH_CHANCE
-            and (crash := _find_crash(actions, situation.changed))
-        ):
-            return crash
-        if new and rng.random() < self._new_action_chance:
-            return rng.choice(new)
-        is_quiet = not prompt and all(map(is_fault, actions))
-        wants_old = is_quiet or rng.random() < self._old_message_chance
-        if wants_old and (old := self._list_old(situation)):
-            return draw_recent(rng, old)
-        if prompt and (not actions or rng.random() * size > self._action_chance):
-            return rng.choice(prompt)
-        return draw_action(rng, actions or [*situation.actions.values()], self._weights)
-
-    def _list_actions(self, offer: Offer) -> list[Event]:
-        """Leaves out the faults that have to wait."""
-        actions = list(offer.actions.values())
-        if not self._has_faults:
-            return actions
-        fault = next(filter(is_fault, actions), None)
-        if fault and self.is_postponed(fault):
-            return [x for x in actions if not (x.envelope or is_fault(x))]
-        # Other faults would use up the budget, or begin a new pause.
-        if self._rival_crash_chance and self._rivals.ask_the_same in self._met:
-            return [x for x in actions if not (x.envelope or x.name == "crash")]
-        return actions
-
-    def _plan_around(self, event: Event, offer: Offer) -> Event:
-        """Returns the event, or a crash that comes before it. Plans the steps that follow."""
-        rng = self.rng
-        if event.name == "crash" and (count := rng.choice(STALE_COUNTS)):
-            old = [
-                x
-                for x in self._list_old(offer)
-                if x.envelope and x.envelope.receiver == event.owner
-            ]
-            self._planned = old[-count:]
-            rng.shuffle(self._planned)
-            self._isolated = []
-        if is_fault(event):
-            return event
-        if event.envelope:
-            return self._crash_before(event, offer, is_urgent=False) or event
-        if self._imitates and rng.random() < IMITATION_CHANCE:
-            same = (x for x in offer.actions.values() if x.signature is event.signature)
-            if others := [x for x in same if x.owner != event.owner]:
-                self._planned = [rng.choice(others)]
-        return event
-
-    def _crash_between_requests(self, offer: Offer) -> Event | None:
-        """A crash of the process that has just answered, if a rival has asked at the same time."""
-        last = self._received
-        if not (last and offer.sent and self._imitates):
-            return None
-        for delivery in reversed(offer.deliveries.values()):
-            message = delivery.envelope
-            if message and message.receiver == last.receiver and self._rivals.is_rival(message):
-                is_near = abs(message.step - last.step) < SIMULTANEOUS_STEPS * len(self._processes)
-                return self._crash_before(delivery, offer, is_urgent=True) if is_near else None
-        return None
-
-    def _crash_before(self, delivery: Event, offer: Offer, is_urgent: bool) -> Event | None:
-        """May return a crash, and plan the delivery after it. An urgent one needs no pause."""
-        message = delivery.envelope
-        assert message
-        if not self._rivals.is_rival(message) or self.rng.random() >= self._rival_crash_chance:
-            return None
-        crash = _find_crash(offer.actions.values(), message.receiver)
-        if not crash or (not is_urgent and self.is_postponed(crash)):
-            return None
-        self._met.add(self._rivals.ask_the_same)
-        self._planned = [delivery]
-        former = self._rivals.served.pop(message.receiver).sender
-        if self._rivals.ask_the_same:  # both have to get their answers
-            self._isolated = []
-        elif former != message.receiver:  # it could tell the rival what was forgotten
-            self._isolated = [former]
-        return crash
-
-    def _change_partition(self, offer: Offer, new: list[Event]) -> None:
-        rng = self.rng
-        size = max(len(self._processes), 2)
-        if self._cut and self.left <= self._cut[0]:
-            self._isolate(self._cut[1])
-            self._cut = None
-        elif self._isolated is None or rng.random() * self._period * size < 1:
-            self._isolate(offer.changed if rng.random() < AIM_CHANCE else None)
-            if rng.random() < HEALED_CHANCE:
-                self._isolated = []
-        actor = offer.sent[0].sender if offer.sent else offer.changed
-        is_phase = len(offer.sent) > 1 or (new and not offer.sent and not self._cut)
-        if is_phase and self._may_begin_phase and rng.random() < self._cut_chance:
-            self._cut = self.left - rng.randint(1, max(2, size * self._cut_delay)), actor
-
-    def _isolate(self, target: Process | None) -> None:
-        rng = self.rng
-        processes = rng.sample(list(self._processes), len(self._processes))
-        processes.sort(key=lambda x: x != target)
-        self._isolated = processes[: len(processes) // 2]
+    def isolate(self, target: Process | None) -> None:
+        """Cuts off up to half of each kind of process, and the target in any case."""
+        rng = self._rng
         if rng.random() < self._release_chance:
-            self._is_held.clear()
+            self.held.clear()
+        self.isolated: set[Process] = set()
+        if rng.random() < self._style.heal_chance:
+            return
+        processes = sorted(self.processes, key=lambda x: -1 if x == target else rng.random())
+        self.isolated.update([target] if target else [])
+        for kind in {x.kind for x in processes}:
+            peers = [x for x in processes if x.kind == kind]
+            self.isolated.update(peers[: len(peers) // 2])
 
-    def _hold(self, delivery: Event) -> bool:
-        """Decides whether a message is held from now on."""
-        envelope = delivery.envelope
-        assert envelope and self._isolated is not None
-        is_held = (envelope.sender in self._isolated) != (envelope.receiver in self._isolated)
-        if delivery not in self._is_held:
-            self._processes[envelope.receiver] = None  # a spec need not declare its processes
-            is_held |= self.rng.random() < self._hold_chance
-        self._is_held[delivery] = is_held
-        return is_held
+    def heal(self) -> None:
+        self.isolated.clear()
+        if self._rng.random() < max(self._release_chance, 0.5):
+            self.held.clear()
 
-    def _list_old(self, offer: Offer) -> list[Event]:
-        held = list(filter(self._is_held.get, offer.deliveries.values()))
-        if held and self.rng.random() > REPEAT_CHANCE:
+    def list_prompt(self, offer: Offer) -> list[Envelope]:
+        """Holds the messages that cross the partition, and returns the others."""
+        prompt = []
+        for message in filterfalse(self.held.__contains__, offer.deliveries.values()):
+            self.processes[message.receiver] = None  # a spec need not declare its processes
+            if (message.sender in self.isolated) == (message.receiver in self.isolated):
+                prompt.append(message)
+            else:
+                self.held.add(message)
+        return prompt
+
+    def list_old(self, offer: Offer) -> list[Envelope]:
+        """The held messages, or at times those that may arrive again."""
+        held = list(filter(self.held.__contains__, offer.deliveries.values()))
+        if held and self._rng.random() > REPEAT_CHANCE:
             return held
         return list(offer.redeliveries.values()) or held
 
 
-def _find_crash(events: Iterable[Event], process: Process) -> Event | None:
-    return next((x for x in events if x.name == "crash" and x.owner == process), None)
+class _PartitionWalker(Walker):
+    def __init__(self, rng: random.Random, length: int, style: Style, spec: DrivenModel) -> None:
+        super().__init__(rng, length)
+        self._style = style
+        self._spec = spec
+        self._partition = _Partition(rng, style, spec)
+        self._faults = {x for x in spec.actions if x.kind in BUDGETED_FAULTS}
+        has_crashes = any(x.kind == "crash" for x in self._faults)
+        self._crashes_from = length * (1 - CRASH_FREE_SHARE * rng.random()) if has_crashes else -1
+        self._crash_chance = rng.choice(CRASH_CHANCES)
+        self._fault_chances = {
+            "loss": rng.choice(LOSS_CHANCES),
+            "duplication": rng.choice(DUPLICATION_CHANCES),
+        }
+        self._hold_chance = rng.choice(HOLD_CHANCES)
+        self._old_message_chance = rng.choice(OLD_MESSAGE_CHANCES)
+        self._eager_chance = rng.choice(EAGER_CHANCES)
+        self._privileged_weight = rng.choice(PRIVILEGED_WEIGHTS)
+        self._ordinary: set[Signature | None] = set()  # the actions that are not privileged
+        self._only_sends: dict[Signature | None, bool] = {}  # when the action was last taken
+        self._requests: dict[Envelope, str] = {}  # for a reply, the name of what it answers
+        self._answered: dict[Process, Envelope] = {}  # the last such request at each process
+        self._cut: tuple[int, Process | None] | None = None  # at this value of `left`
+        self._progressed_at = length  # the value of `left` when a message last changed the state
+        self._healed_until = length
+        self._acted: Process | None = None
+        self._last: Event | None = None
+        self._planned: Envelope | None = None  # the message that follows a crash
+
+    def pick(self, situation: Situation) -> AbstractInput:
+        assert isinstance(situation, Offer)
+        size = max(len(self._partition.processes), 2)
+        event = None
+        if self._last:
+            self._change_partition(self._note_step(self._last, situation), situation, size)
+        else:
+            self._find_ordinary(situation)
+        prompt = self._partition.list_prompt(situation)
+        if self._planned:
+            event = situation.find_delivery(self._planned)
+            self._planned = None
+        elif self._last:
+            event = self._follow_up(self._last, situation)
+        self._last = event or self._choose(situation, prompt, size)
+        return self._last
+
+    def _find_ordinary(self, first: Offer) -> None:
+        for kind, events in _group_by_kind(list(first.actions.values())).items():
+            assert kind
+            count = len(self._spec.sorts[kind.process]) if kind.process else 1
+            is_common = 2 * len({x.owner for x in events}) > count and kind.kind != "request"
+            if is_common and self.rng.random() > PRIVILEGE_CHANCE:
+                self._ordinary.add(kind)
+
+    def _note_step(self, last: Event, offer: Offer) -> float:
+        """Remembers what the last step has done, and returns the chance of a cut after it."""
+        style = self._style
+        if self._hold_chance:
+            self._partition.held.update(
+                x for x in offer.sent if self.rng.random() < self._hold_chance
+            )
+        if last.signature in self._faults or not (offer.sent or offer.has_changed):
+            return 0
+        if not last.envelope:
+            self._acted = offer.actor
+            # The next timer is another one each time.
+            self._only_sends[last.signature] = not offer.has_changed and last.position >= 0
+            if last.signature in self._ordinary:
+                return style.cut_after_action
+            return style.cut_after_privileged * (1 if offer.has_changed else RARE_WEIGHT)
+        if offer.has_changed:
+            self._progressed_at = self.left
+        if len(offer.sent) == 1:
+            self._requests[offer.sent[0]] = last.envelope.name
+            self._answered[last.envelope.receiver] = last.envelope
+            return style.cut_after_reply
+        return style.cut_after_broadcast if offer.sent else style.cut_after_change
+
+    def _change_partition(self, cut_chance: float, offer: Offer, size: int) -> None:
+        rng = self.rng
+        partition = self._partition
+        if self.left > self._healed_until:
+            return
+        if not self._cut and rng.random() < cut_chance and offer.actor not in partition.isolated:
+            self._cut = self.left - rng.randint(0, size * self._style.cut_delay), offer.actor
+        if self._cut and self.left <= self._cut[0]:
+            partition.isolate(self._cut[1])
+            self._cut = None
+        elif rng.random() * self._style.period * size < 1:
+            partition.isolate(rng.choice([None, *partition.processes]))
+        elif self._progressed_at - self.left > PATIENCE * size:  # it may need all processes
+            partition.heal()
+            self._healed_until = self._progressed_at = self.left - rng.randint(0, PATIENCE * size)
+
+    def _follow_up(self, last: Event, offer: Offer) -> Event | None:
+        """May return an event that is aimed at the process of the last step."""
+        rng = self.rng
+        sent = offer.sent
+        if not (sent or offer.has_changed):
+            return None
+        is_reply = last.envelope and len(sent) <= 1
+        if is_reply and (crash := self._draw_crash(offer, offer.actor, self._crash_chance)):
+            return crash
+        if last.envelope and not is_reply and rng.random() < self._eager_chance:
+            own = (x for x in offer.actions.values() if x.owner == offer.actor and not is_fault(x))
+            if privileged := [x for x in own if x.signature not in self._ordinary]:
+                return draw_action(rng, privileged, self._weights, self._weigh)
+        old = []
+        if rng.random() < self._old_message_chance:
+            old = self._partition.list_old(offer)
+        elif sent and not is_reply and offer.has_changed and rng.random() < STALE_REPLY_CHANCE:
+            replies = filter(self._requests.__contains__, self._partition.list_old(offer))
+            old = [x for x in replies if self._requests[x] == sent[0].name]
+        if old and offer.actor:
+            old = [x for x in old if x.receiver == offer.actor]
+        return self._deliver(_draw_recent(rng, old), offer) if old else None
+
+    def _choose(self, offer: Offer, prompt: list[Envelope], size: int) -> Event:
+        rng = self.rng
+        actions = []
+        if not prompt or rng.random() * size < self._style.action_chance:
+            actions = list(offer.actions.values())
+            if self._faults:
+                actions = list(filterfalse(self.is_postponed, actions))
+        if prompt and not actions:
+            message = prompt[-1] if self._style.newest_first else rng.choice(prompt)
+            return self._deliver(message, offer)
+        is_quiet = not prompt and all(map(is_fault, actions))
+        if is_quiet and (old := self._partition.list_old(offer)):
+            return self._deliver(_draw_recent(rng, old), offer)
+        return draw_action(rng, actions or [*offer.actions.values()], self._weights, self._weigh)
+
+    def _weigh(self, action: Event) -> float:
+        if action.signature in self._faults:
+            return self._style.fault_weight
+        weight = 1.0 if action.signature in self._ordinary else self._privileged_weight
+        if self._only_sends.get(action.signature):
+            weight *= RARE_WEIGHT
+        owner = action.owner
+        if owner == self._acted:
+            weight *= SAME_PROCESS_WEIGHT
+        if owner in self._partition.isolated:
+            weight *= self._style.isolated_weight
+        return weight
+
+    def _deliver(self, message: Envelope, offer: Offer) -> Event:
+        """The delivery of a message, or a fault in its place."""
+        rng = self.rng
+        former = self._answered.get(message.receiver)
+        is_rival = former and former.name == message.name and former.sender != message.sender
+        chance = self._style.rival_crash_chance
+        if is_rival and (crash := self._draw_crash(offer, message.receiver, chance)):
+            del self._answered[message.receiver]
+            self._planned = message
+            return crash
+        for fault in offer.message_faults:
+            is_drawn = rng.random() < self._fault_chances[fault.signature.kind]
+            if is_drawn and (event := offer.find((fault.signature, message.key))):
+                if rng.getrandbits(1):  # one copy of a duplicate comes late
+                    self._partition.held.add(message)
+                return event
+        delivery = offer.find_delivery(message)
+        assert delivery
+        return delivery
+
+    def _draw_crash(self, offer: Offer, process: Process | None, chance: float) -> Event | None:
+        if self.left > self._crashes_from or self.rng.random() >= chance:
+            return None
+        crashes = (x for x in offer.actions.values() if x.name == "crash")
+        return next((x for x in crashes if x.owner == process), None)
 
 
-def draw_action(
-    rng: random.Random, actions: Sequence[Event], weights: dict[Signature | None, float]
-) -> Event:
-    """Draws a kind of step, and then one of that kind. A new kind gets a random weight."""
+def _draw_recent(rng: random.Random, messages: Sequence[Envelope]) -> Envelope:
+    """Old messages pile up, but the recent ones take a protocol further."""
+    return messages[-1 - int(len(messages) * rng.random() ** 2)]
+
+
+def _group_by_kind(actions: Sequence[Event]) -> dict[Signature | None, list[Event]]:
     by_kind: dict[Signature | None, list[Event]] = {}
     for event in actions:
         by_kind.setdefault(event.signature, []).append(event)
-        if event.signature not in weights:
-            factor = CRASH_FACTOR if event.name == "crash" else 1
-            weights[event.signature] = factor * rng.choice(WEIGHTS)
-    (group,) = rng.choices(list(by_kind.values()), [weights[kind] for kind in by_kind])
-    return rng.choice(group)
+    return by_kind
+
+
+def draw_action(
+    rng: random.Random,
+    actions: Sequence[Event],
+    weights: dict[Signature | None, float],
+    weigh: Callable[[Event], float] = lambda _: 1,
+) -> Event:
+    """The actions of a kind share its weight. A new kind gets a random one."""
+    by_kind = _group_by_kind(actions)
+    for kind in filterfalse(weights.__contains__, by_kind):
+        factor = RARE_WEIGHT if kind and kind.kind == "crash" else 1
+        weights[kind] = factor * rng.choice(WEIGHTS)
+    shares = [weigh(x) * weights[x.signature] / len(by_kind[x.signature]) for x in actions]
+    return rng.choices(actions, shares)[0]
 
 
 def play_walks(player: Player, rng: random.Random, steps: int, depth: int) -> Iterator[Behaviour]:
-    def draw_length(divisors: Sequence[int], most: int) -> int:
-        return min(most, depth, max(MIN_COST, depth // rng.choice(divisors)))
-
-    spec = player.graph.spec
-    met: set[bool] = set()
-    reserved = steps - int(steps * WEIGHTED_SHARE)
+    later_steps = steps - EARLY_STEPS
     while steps > 0:
-        walker: Walker
-        if steps >= reserved + MIN_COST:
-            walker = WeightedWalker(rng, draw_length(WEIGHTED_DIVISORS, steps - reserved))
-        elif rng.random() < HECTIC_CHANCE:
-            walker = _PartitionWalker(rng, draw_length(HECTIC_DIVISORS, steps), spec, met)
-            walker.make_hectic()
-        else:
-            walker = _PartitionWalker(rng, draw_length(DEPTH_DIVISORS, steps), spec, met)
-        length = walker.left
+        style = draw_style(rng, is_early=steps > later_steps)
+        length = min(steps, depth, max(MIN_COST, depth // style.divisor))
+        walker = _PartitionWalker(rng, length, style, player.graph.spec)
         plan = Plan(rng.randrange(len(player.graph.starts)), rng.getrandbits(32))
         yield player.play(plan, walker)
         steps -= max(MIN_COST, length - walker.left)

@@ -83,17 +83,23 @@ class ObservedModel(ABC):
         """The reason why such a part is false at the end of a trace, if one is found."""
         return self.presenter.explain(prop, trace)
 
-    def split_guards(self, position: int) -> tuple[Sequence[Value], Collection[str]]:
-        """The identities that take an action, and the maps in which each reads only its entry."""
-        return [None], ()
+    def split_guards(self, position: int) -> tuple[Sequence[Value], dict[str, bool]]:
+        """The identities that take an action, and the maps in which each reads only its entry.
+
+        A map comes with True if only the length of that entry matters.
+        """
+        return [None], {}
 
     @property
     def larger(self) -> ObservedModel:
         """The next larger model, or this one if there is none."""
         return self
 
-    def find_fitting(self, name: str, value: Value) -> ObservedModel | None:
-        """The least model, from this one on, whose type for a variable has this value."""
+    def find_fitting(self, name: str, value: Value, old: Value = ...) -> ObservedModel | None:
+        """The least model, from this one on, whose type for a variable has this value.
+
+        old: a value that fits this model. What the two share is not examined again.
+        """
         return self
 
     def pad(self, state: State) -> State:

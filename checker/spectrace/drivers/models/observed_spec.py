@@ -144,9 +144,9 @@ class ObservedSpec(ObservedModel):
                     return larger
         return self
 
-    def find_fitting(self, name: str, value: Value) -> ObservedModel | None:
+    def find_fitting(self, name: str, value: Value, old: Value = ...) -> ObservedModel | None:
         t = self.instance.vars[name].type
-        if types.is_member(value, t) and _has_valid_keys(value, t):
+        if _fits(value, t, old):
             return self
         is_growing = self.larger.instance.vars[name].type != t
         return self.larger.find_fitting(name, value) if is_growing else None
@@ -320,19 +320,19 @@ class ObservedSpec(ObservedModel):
         expressions = (e for s in statements(body) for e in expressions_of(s))
         return sorted(assigned_variables(body).union(*map(self._collect_reads, expressions)))
 
-    def split_guards(self, position: int) -> tuple[Sequence[Value], Collection[str]]:
-        params = self.instance.actions[position].params
-        if not params or params[0][0] != "self":
-            return [None], ()
-        own = {name for name, var in self.instance.vars.items() if var.keyed}
+    def split_guards(self, position: int) -> tuple[Sequence[Value], dict[str, bool]]:
+        action = self.instance.actions[position]
+        if not action.params or action.params[0][0] != "self":
+            return [None], {}
+        body = self._find_guards(position)
+        uses = {x for s in statements(body) for e in expressions_of(s) for x in _list_uses(e)}
+        uses |= {(name, "entry") for name in assigned_variables(body)}
         own = {
-            name
-            for name in own
-            if self.instance.vars[name].process == self.instance.actions[position].process
+            name: (name, "length") in uses and (name, "entry") not in uses
+            for name, var in self.instance.vars.items()
+            if var.keyed and var.process == action.process and (name, "all") not in uses
         }
-        for s in statements(self._find_guards(position)):
-            own = own.difference(*map(_list_shared_reads, expressions_of(s)))
-        return list(types.values(params[0][1])), own
+        return list(types.values(action.params[0][1])), own
 
     def _prepare_guards(self, position: int) -> tuple[Body, dict[str, Any], list[list[Value]]]:
         """An action's guards, the shapes of the names that they bind, and its arguments."""
@@ -408,15 +408,16 @@ def _compile_property(instance: Instance) -> Callable[[State | None, State], boo
     return lambda _, state: compiled.holds(state, None, None)
 
 
-def _list_shared_reads(e: ir.Expr) -> Iterator[str]:
-    """The variables that an expression reads other than as `variable[self]`."""
+def _list_uses(e: ir.Expr, is_measured: bool = False) -> Iterator[tuple[str, str]]:
+    """What is read of each variable: the "entry" `x[self]`, the "length" of that, or "all"."""
     match e:
-        case ir.Apply(op="index", args=(ir.Read(), ir.Local(name="self"))):
+        case ir.Apply(op="index", args=(ir.Read(var=name), ir.Local(name="self"))):
+            yield name, "length" if is_measured and isinstance(e.type, types.Seq) else "entry"
             return
         case ir.Read():
-            yield e.var
+            yield e.var, "all"
     for part in parts(e):
-        yield from _list_shared_reads(part)
+        yield from _list_uses(part, isinstance(e, ir.Apply) and e.op == "len")
 
 
 def _cut_after_guards(body: Body) -> Body:
@@ -485,6 +486,18 @@ def _try_executing(s: ir.Assign | ir.ForAll, env: Env, scope: EvaluationScope) -
         return execute(s, env, scope)
     lost = assigned_variables([s])
     return EvaluationScope(scope.instance, {n: x for n, x in scope.state.items() if n not in lost})
+
+
+def _fits(value: Value, t: types.Type, old: Value) -> bool:
+    if type(t) is types.MapOf and type(value) is type(old) is Map and value.keys() == old.keys():
+        for key, x in value.items():
+            if x is not old[key] and not _fits(x, t.val, old[key]):
+                return False
+        return True
+    if type(t) is types.Seq and old is not ... and isinstance(t.cap, int):
+        new = value[len(old) :] if value[: len(old)] == old else value
+        return len(value) <= t.cap and types.is_member(new, t)
+    return types.is_member(value, t) and _has_valid_keys(value, t)
 
 
 def _has_valid_keys(value: Value, t: types.Type) -> bool:

@@ -214,10 +214,10 @@ def split_tagged(given: Any, names: Collection[str]) -> tuple[Any, Any]:
         return name, given
     if isinstance(given, Rec):
         return given.name, given.values
-    if isinstance(given, Mapping):
-        name = given.get(TYPE)
-    elif type(given) in (tuple, list):
+    if type(given) in (tuple, list):
         name, given = (given[0], given[1:]) if given else (None, given)
+    elif isinstance(given, Mapping):
+        name = given.get(TYPE)
     elif isinstance(given, str | enum.Enum):
         name, given = given, ()
     else:
