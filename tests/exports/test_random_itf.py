@@ -144,7 +144,7 @@ def test_some_behaviours() -> None:
 
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::hypothesis.errors.HypothesisDeprecationWarning")
-@pytest.mark.parametrize("chunk", chunks(4))
+@pytest.mark.parametrize("chunk", chunks(8))
 def test_many_behaviours(chunk: int) -> None:
-    for seed in range(12 + chunk, 300, 4):
+    for seed in range(12 + chunk, 300, 8):
         check_round_trip(seed)

@@ -297,8 +297,10 @@ def steps_in(output: str, invariant: str) -> int:
 
 
 @pytest.mark.slow
+@pytest.mark.long_except("poll, bag", "store, fifo, fault crash(Node) <= 1, volatile disk")
 @pytest.mark.parametrize("case", CASES, ids=str)
 def test_tlc_finds_these_numbers(case: Case, tmp_path: Path) -> None:
+    """This runs none of our code. Run its long cases after changing CASES or the modules."""
     jar()
     if case.counts is not None:
         holding = [

@@ -15,6 +15,7 @@ from typing import Any
 
 import pytest
 from shipped import load
+from tiers import chunks
 
 import spectrace
 from spectrace.core.base.errors import UsageError
@@ -144,7 +145,8 @@ def test_a_bug_is_found(bug: str, tmp_path: Path) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("bug", BUGS)
-def test_run_and_validate_agree(bug: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize("seed", chunks(2))
+def test_run_and_validate_agree(bug: str, seed: int, tmp_path: Path) -> None:
     scenario, _ = CAUGHT[bug]
     record = tmp_path / "record.ndjson"
     options = {
@@ -152,12 +154,11 @@ def test_run_and_validate_agree(bug: str, tmp_path: Path) -> None:
         "clients": scenario.clients,
         "workload": scenario.workload,
     }
-    for seed in range(2):
-        result = spectrace.run(
-            scenario.spec, nodes=3, seed=seed, duration=2, bug=bug, record=record, **options
-        )
-        validated = spectrace.validate(scenario.spec, record)
-        assert bool(result.exit) == bool(validated.exit), (seed, str(result), str(validated))
+    result = spectrace.run(
+        scenario.spec, nodes=3, seed=seed, duration=2, bug=bug, record=record, **options
+    )
+    validated = spectrace.validate(scenario.spec, record)
+    assert bool(result.exit) == bool(validated.exit), (seed, str(result), str(validated))
 
 
 @pytest.mark.mostly_slow(every=6)

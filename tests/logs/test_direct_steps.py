@@ -8,6 +8,7 @@ from collections import Counter
 from pathlib import Path
 
 import pytest
+from tiers import long
 
 import spectrace
 from spectrace.logs.events.binding import parse_binding
@@ -67,7 +68,7 @@ def outcome(model, path, binding):
     return {key: value for key, value in data.items() if "second" not in key}
 
 
-@pytest.mark.parametrize("logs", [8, pytest.param(150, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("logs", [8, pytest.param(50, marks=pytest.mark.slow), long(150)])
 def test_the_shortcuts_change_no_result(logs, tmp_path, monkeypatch):
     monkeypatch.syspath_prepend(BENCHMARKS)
     benchmark = runpy.run_path(str(BENCHMARKS / "logs.py"))

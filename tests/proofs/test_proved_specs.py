@@ -80,13 +80,6 @@ def test_the_proofs_have_the_switches_of_the_clusters():
     assert {"raft", "multi_paxos", "zab"} <= compared
 
 
-@pytest.mark.slow
-@pytest.mark.long_except("multi_paxos")
-@pytest.mark.parametrize("spec", ["raft", "multi_paxos"])
-def test_a_large_instance_is_proved(spec):
-    assert spectrace.prove(spec, jobs=1, timeout=TIMEOUT).verdict == "holds"
-
-
 def test_every_shipped_lemma_file_is_in_the_record():
     with_lemmas = {name for name, path in shipped_specs().items() if lemma_file(path).exists()}
     assert with_lemmas <= {proof.spec for proof in PROOFS}

@@ -32,9 +32,9 @@ def test_a_short_sleep_changes_no_verdict(seed, tmp_path):
         assert drive_program(sleeping, tmp_path) == drive_program(variant, tmp_path), variant
 
 
-@pytest.mark.parametrize("batch", chunks(8, always=1))
+@pytest.mark.parametrize("batch", chunks(20))
 def test_neither_pytest_nor_coverage_changes_a_verdict(batch, tmp_path):
-    seeds = list(range(200 + 5 * batch, 205 + 5 * batch))
+    seeds = list(range(200 + 2 * batch, 202 + 2 * batch))
 
     def run(*words):
         command = [sys.executable, *words, guarded_counters.__file__, *map(str, seeds)]
