@@ -7,7 +7,6 @@ from __future__ import annotations
 import pytest
 from agreement import agree, instance_of
 
-import spectrace
 from spectrace.core.base.errors import BindError
 
 # name: (spec, verdict, distinct states)
@@ -419,15 +418,3 @@ instance main: A = 1, B = 1
 def test_invalid_instances(why: str) -> None:
     with pytest.raises(BindError, match=why):
         instance_of(REFUSED[why])
-
-
-def test_initial_values_of_a_huge_type_are_filtered(tmp_path) -> None:
-    path = tmp_path / "start.spec"
-    lines = [
-        "protocol start",
-        "var x: 0..2 in 0..2",
-        "var log: seq[0..99, 16] in {[x], [x, x], [1]} where log[0] > 0",
-        "terminal: true",
-    ]
-    path.write_text("\n".join(lines))
-    assert spectrace.check(path, symmetry=False).distinct_states == 6

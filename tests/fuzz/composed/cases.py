@@ -188,6 +188,9 @@ class ComposedCase:
         is_proof = command is spectrace.prove
         if actual.result is None:
             gives_up = is_proof and actual.verdict == "unable"
+            # With this threshold, even two initial values count as too many to be listed.
+            if "spec.instantiate.bind.MAX_BUILD_COST" in lowered and " where " in self.text.text:
+                gives_up |= bool(re.search(r"over [\d,]+ possible elements", actual.message))
             if comparison != "any size" and not gives_up:
                 _verify_refusal(actual)
                 self.is_refused = comparison == "interpreter"

@@ -379,10 +379,6 @@ class Binder:
         domain = self.expr(e.domain, env)
         if _is_untyped_empty(domain):
             return keep_errors(EMPTY_SET, domain)
-        # In `var x: T in S where P`, S is converted to a set of T, which may be far too large.
-        match domain:
-            case ir.Fit(types.Set(element, None), ir.Expr(type=types.Set() as source)):
-                domain = replace(domain, type=result_set_type(element, max_elements(source)))
         inner = {**env, e.name: elem(domain)}
         where = self.expr(e.where, inner)
         body = self.expr(e.body, inner)
