@@ -17,6 +17,7 @@ from tiers import chunks, long
 import spectrace
 from spectrace.core.base.errors import BindError
 from spectrace.core.engines.native import carry
+from spectrace.core.engines.native.searching.finished import CarryFailed
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_file
 from spectrace.experiments.mutants.changes import generate_mutants
@@ -253,11 +254,16 @@ def test_single_steps_get_a_larger_budget_too(budget: int, monkeypatch: pytest.M
 
 
 @pytest.mark.slow(drafts=True)
-def test_macro_steps_are_kept_only_if_they_save_states(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("trial", [600, 30_000])
+def test_macro_steps_are_kept_only_if_they_save_states(
+    trial: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
     expected = count(check(ELECTION, symmetry=False, audit=False))
     monkeypatch.setattr(f"{REDUCTION}.explore.COMPARED_STATES", 600)
     assert expected[0] > 600 and count(check(ELECTION, symmetry=False, audit=False)) == expected
     monkeypatch.setattr(f"{REDUCTION}.explore.BUDGETS", ((1, 0),))
+    monkeypatch.setattr("spectrace.core.sizing.widening.TRIAL", spectrace.Limits(max_states=trial))
+    monkeypatch.setattr("spectrace.core.base.cache.read", lambda _: None)
     task = {"spec": PLAIN / "stenning.spec", "sizes": {"messages": 7}}
     result = spectrace.check(**task, reduce=True)
     assert (result.verdict, result.macro_steps) == ("holds", False)
@@ -341,3 +347,54 @@ def test_early_sends_enlarge_the_network() -> None:
     with always_macro_steps(tables=False):
         result = check(text.replace("        now += 1\n", ""), deadlock=False)
     assert (result.verdict, len(result.trace)) == ("violated", 2)
+
+
+MERGING = """protocol merging
+message A(n: 0..3999)
+message B(n: 0..199)
+action Inject
+    send A(0)
+single process Sink
+    var seen: bool = false
+    on A(n)
+        seen := true
+single process Sender
+    var i: 0..200 = 0
+    action Post
+        require i < 200
+        send B(i)
+        i += 1
+    action Omit
+        require i < 2
+        i += 1
+single process Receiver
+    var is_open: bool = true
+    var got: bool = false
+    on B(n)
+        require is_open
+        got := true
+    action Close
+        is_open := false
+invariant Caused: got implies i > 0
+reachable Done: seen and got and i == 200
+terminal: true
+"""
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("is_foreseen", [True, False])
+def test_no_levels_are_kept_whose_rows_would_merge(
+    is_foreseen: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """B can be dropped only once a larger capacity has turned its list into a mask."""
+    monkeypatch.setattr("spectrace.core.base.cache.read", lambda _: None)
+    limits = spectrace.Limits(max_depth=1000)
+    expected = check(MERGING, limits=limits)
+    monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
+    failure = mock.Mock(return_value=None)
+    monkeypatch.setattr(CarryFailed, "__init__", failure)
+    if not is_foreseen:
+        monkeypatch.setattr(f"{REDUCTION}.explore._describe_reduction", lambda _: None)
+    result = check(MERGING, limits=limits)
+    assert (result.levels, result.fired) == (expected.levels, expected.fired)
+    assert result.verdict == "holds" and failure.called != is_foreseen

@@ -70,7 +70,7 @@ class ReductionTables:
             self._keep_alive(np.array(records, np.int64)),
             self._keep_alive(np.array(keeps, np.uint64)),
             self._keep_alive(np.array(network, np.uint64)),
-            mask_words,
+            mask_words if self.kinds or lists else 0,
             len(lists),
             self._keep_alive(np.array(lists, np.int64)),
         )

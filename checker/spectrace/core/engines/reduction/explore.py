@@ -272,6 +272,7 @@ class ReducedSearch:
 
     def _run_briefly(self, single: Exploration, states: int) -> Result:
         """Searches the first states, in memory. Raises KeyboardInterrupt."""
+        single.is_trial = True  # it does not repay optimising
         result = single.run(self._limit_states(states))
         if result.stopped_by == StopCause.INTERRUPT:
             raise KeyboardInterrupt
@@ -294,7 +295,9 @@ class ReducedSearch:
         if has_shared_bits(single.program):
             return None
         exploration, result = self._explore(self._make_macro, self._is_strict)
-        if not self.takes_macro_steps:
+        # A trial only measures capacities, so single steps need not repeat one that is complete.
+        has_measured = self._is_trial and self._limits.max_states == COMPARED_STATES
+        if not (self.takes_macro_steps or has_measured):
             exploration.close()
             return None
         if result.stopped_by == StopCause.SIZE and self._postpones:

@@ -129,7 +129,7 @@ def forget(row, out, tables):
     """Writes the representative of `row` to `out`, which is followed by scratch for `kept`.
 
     That mask has the words of a row, for the messages that are bits of it, and then a bit for each
-    message that a list can hold.
+    message that a list can hold. It has no words if no message may be removed.
     """
     words = load(tables, fields.WIDTH)
     kept = out + 8 * words
@@ -155,7 +155,7 @@ def forget(row, out, tables):
         useful = load(tables, fields.USEFUL_MASKS) + 8 * mask_words * (mask_number - 1)
         for w in range(mask_words):
             put(kept, w, get(kept, w) | get(useful, w))
-    for w in range(words):
+    for w in range(words if mask_words else 0):
         put(out, w, get(out, w) & (get(kept, w) | ~get(load(tables, fields.REMOVABLE), w)))
     for i in range(load(tables, fields.LISTS) if all_known else 0):
         filter_list(

@@ -1,4 +1,4 @@
-; made from 5dfc31ba238c51f86b9c12f540d2079d935576c44973b035519555d97f1e29cc
+; made from 31d25d2c964f5a22f6ed1efa5e212e56ad6cc3af8e52ea5f5fd1cc1e513aa286
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
@@ -9,571 +9,574 @@ define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %9 = inttoptr i64 %8 to ptr
   %10 = load i64, ptr %9, align 8
   %11 = icmp slt i64 %5, 1
-  br i1 %11, label %12, label %383
+  br i1 %11, label %12, label %386
 12:
   %13 = icmp slt i64 %10, 1
-  br i1 %13, label %14, label %393
+  br i1 %13, label %14, label %396
 14:
   %15 = add i64 %2, 8
   %16 = inttoptr i64 %15 to ptr
   %17 = load i64, ptr %16, align 8
   %18 = icmp slt i64 %17, 1
-  br i1 %18, label %25, label %19
+  br i1 %18, label %102, label %19
 19:
   %20 = add i64 %2, 16
   %21 = inttoptr i64 %20 to ptr
   %22 = add i64 %2, 24
   %23 = inttoptr i64 %22 to ptr
   %24 = shl nsw i64 %10, 3
-  br label %400
+  br label %403
 25:
-  %26 = phi i1 [ true, %14 ], [ %381, %380 ]
-  br i1 %11, label %107, label %27
-27:
-  %28 = add i64 %2, 32
-  %29 = inttoptr i64 %28 to ptr
-  br label %465
-30:
-  %31 = phi i64 [ -2960836687051489901, %400 ], [ %95, %76 ]
-  %32 = add i64 %406, 24
-  %33 = inttoptr i64 %32 to ptr
-  %34 = load i64, ptr %33, align 8
-  %35 = add nsw i64 %34, -1
-  %36 = add i64 %406, 32
-  %37 = inttoptr i64 %36 to ptr
-  %38 = load i64, ptr %37, align 8
-  %39 = shl i64 %408, 4
-  %40 = or disjoint i64 %39, 8
-  br label %41
+  %26 = phi i64 [ -2960836687051489901, %403 ], [ %90, %71 ]
+  %27 = add i64 %409, 24
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i64, ptr %28, align 8
+  %30 = add nsw i64 %29, -1
+  %31 = add i64 %409, 32
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i64, ptr %32, align 8
+  %34 = shl i64 %411, 4
+  %35 = or disjoint i64 %34, 8
+  br label %36
+36:
+  %37 = phi i64 [ %26, %25 ], [ %70, %66 ]
+  %38 = and i64 %37, %30
+  %39 = mul nsw i64 %38, %35
+  %40 = add nsw i64 %39, %33
+  br i1 %418, label %423, label %41
 41:
-  %42 = phi i64 [ %31, %30 ], [ %75, %71 ]
-  %43 = and i64 %42, %35
-  %44 = mul nsw i64 %43, %40
-  %45 = add nsw i64 %44, %38
-  br i1 %415, label %420, label %46
-46:
-  %47 = add i64 %45, 8
-  br label %97
-48:
-  %49 = shl i64 %99, 3
-  %50 = add i64 %47, %49
-  %51 = inttoptr i64 %50 to ptr
-  %52 = load i64, ptr %51, align 8
-  %53 = add i64 %49, %411
-  %54 = inttoptr i64 %53 to ptr
-  %55 = load i64, ptr %54, align 8
-  %56 = shl i64 %55, 3
-  %57 = add i64 %56, %0
-  %58 = inttoptr i64 %57 to ptr
-  %59 = load i64, ptr %58, align 8
-  %60 = add i64 %49, %414
-  %61 = inttoptr i64 %60 to ptr
-  %62 = load i64, ptr %61, align 8
-  %63 = and i64 %62, %59
-  %64 = icmp eq i64 %52, %63
-  %65 = icmp eq i64 %408, %100
-  br i1 %65, label %70, label %68
+  %42 = add i64 %40, 8
+  br label %92
+43:
+  %44 = shl i64 %94, 3
+  %45 = add i64 %42, %44
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = add i64 %44, %414
+  %49 = inttoptr i64 %48 to ptr
+  %50 = load i64, ptr %49, align 8
+  %51 = shl i64 %50, 3
+  %52 = add i64 %51, %0
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i64, ptr %53, align 8
+  %55 = add i64 %44, %417
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load i64, ptr %56, align 8
+  %58 = and i64 %57, %54
+  %59 = icmp eq i64 %47, %58
+  %60 = icmp eq i64 %411, %95
+  br i1 %60, label %65, label %63
+61:
+  %62 = icmp eq i64 %411, %95
+  br i1 %62, label %66, label %63
+63:
+  %64 = phi i1 [ %59, %43 ], [ false, %61 ]
+  br label %92
+65:
+  br i1 %59, label %419, label %66
 66:
-  %67 = icmp eq i64 %408, %100
-  br i1 %67, label %71, label %68
-68:
-  %69 = phi i1 [ %64, %48 ], [ false, %66 ]
-  br label %97
-70:
-  br i1 %64, label %416, label %71
+  %67 = inttoptr i64 %40 to ptr
+  %68 = load i64, ptr %67, align 8
+  %69 = icmp eq i64 %68, 0
+  %70 = add nsw i64 %38, 1
+  br i1 %69, label %429, label %36
 71:
-  %72 = inttoptr i64 %45 to ptr
-  %73 = load i64, ptr %72, align 8
-  %74 = icmp eq i64 %73, 0
-  %75 = add nsw i64 %43, 1
-  br i1 %74, label %426, label %41
-76:
-  %77 = phi i64 [ %95, %76 ], [ -2960836687051489901, %400 ]
-  %78 = phi i64 [ %79, %76 ], [ 0, %400 ]
-  %79 = add nuw nsw i64 %78, 1
-  %80 = shl i64 %78, 3
-  %81 = add i64 %80, %411
-  %82 = inttoptr i64 %81 to ptr
-  %83 = load i64, ptr %82, align 8
-  %84 = shl i64 %83, 3
-  %85 = add i64 %84, %0
-  %86 = inttoptr i64 %85 to ptr
-  %87 = load i64, ptr %86, align 8
-  %88 = add i64 %80, %414
-  %89 = inttoptr i64 %88 to ptr
-  %90 = load i64, ptr %89, align 8
-  %91 = and i64 %90, %87
-  %92 = xor i64 %91, %77
-  %93 = mul i64 %92, -2960836687051489901
-  %94 = lshr i64 %93, 32
-  %95 = xor i64 %94, %93
-  %96 = icmp eq i64 %408, %79
-  br i1 %96, label %30, label %76
-97:
-  %98 = phi i1 [ true, %46 ], [ %69, %68 ]
-  %99 = phi i64 [ 0, %46 ], [ %100, %68 ]
-  %100 = add nuw nsw i64 %99, 1
-  br i1 %98, label %48, label %66
-101:
-  %102 = phi i64 [ %422, %420 ], [ %418, %434 ]
-  %103 = load i64, ptr %23, align 8
-  %104 = add nsw i64 %102, -1
-  %105 = mul nsw i64 %24, %104
-  %106 = add nsw i64 %105, %103
-  br i1 %13, label %380, label %453
+  %72 = phi i64 [ %90, %71 ], [ -2960836687051489901, %403 ]
+  %73 = phi i64 [ %74, %71 ], [ 0, %403 ]
+  %74 = add nuw nsw i64 %73, 1
+  %75 = shl i64 %73, 3
+  %76 = add i64 %75, %414
+  %77 = inttoptr i64 %76 to ptr
+  %78 = load i64, ptr %77, align 8
+  %79 = shl i64 %78, 3
+  %80 = add i64 %79, %0
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i64, ptr %81, align 8
+  %83 = add i64 %75, %417
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = and i64 %85, %82
+  %87 = xor i64 %86, %72
+  %88 = mul i64 %87, -2960836687051489901
+  %89 = lshr i64 %88, 32
+  %90 = xor i64 %89, %88
+  %91 = icmp eq i64 %411, %74
+  br i1 %91, label %25, label %71
+92:
+  %93 = phi i1 [ true, %41 ], [ %64, %63 ]
+  %94 = phi i64 [ 0, %41 ], [ %95, %63 ]
+  %95 = add nuw nsw i64 %94, 1
+  br i1 %93, label %43, label %61
+96:
+  %97 = phi i64 [ %425, %423 ], [ %421, %437 ]
+  %98 = load i64, ptr %23, align 8
+  %99 = add nsw i64 %97, -1
+  %100 = mul nsw i64 %24, %99
+  %101 = add nsw i64 %100, %98
+  br i1 %13, label %383, label %456
+102:
+  %103 = phi i1 [ true, %14 ], [ %384, %383 ]
+  %104 = icmp ne i64 %10, 0
+  %105 = icmp sgt i64 %5, 0
+  %106 = and i1 %105, %104
+  br i1 %106, label %107, label %110
 107:
-  br i1 %26, label %108, label %496
-108:
-  %109 = add i64 %2, 48
-  %110 = inttoptr i64 %109 to ptr
-  %111 = load i64, ptr %110, align 8
-  %112 = freeze i64 %111
-  %113 = icmp slt i64 %112, 1
-  br i1 %113, label %496, label %114
-114:
-  %115 = add nsw i64 %7, %6
-  %116 = add i64 %2, 56
-  %117 = inttoptr i64 %116 to ptr
-  br label %483
-118:
-  %119 = add i64 %488, 48
+  %108 = add i64 %2, 32
+  %109 = inttoptr i64 %108 to ptr
+  br label %468
+110:
+  br i1 %103, label %111, label %499
+111:
+  %112 = add i64 %2, 48
+  %113 = inttoptr i64 %112 to ptr
+  %114 = load i64, ptr %113, align 8
+  %115 = freeze i64 %114
+  %116 = icmp slt i64 %115, 1
+  br i1 %116, label %499, label %117
+117:
+  %118 = add nsw i64 %7, %6
+  %119 = add i64 %2, 56
   %120 = inttoptr i64 %119 to ptr
-  %121 = load i64, ptr %120, align 8
-  %122 = sub nsw i64 64, %121
-  %123 = lshr i64 -1, %122
-  br label %124
-124:
-  %125 = phi i64 [ %123, %118 ], [ -1, %483 ]
-  %126 = inttoptr i64 %488 to ptr
-  %127 = load i64, ptr %126, align 8
-  %128 = add i64 %488, 8
-  %129 = inttoptr i64 %128 to ptr
+  br label %486
+121:
+  %122 = add i64 %491, 48
+  %123 = inttoptr i64 %122 to ptr
+  %124 = load i64, ptr %123, align 8
+  %125 = sub nsw i64 64, %124
+  %126 = lshr i64 -1, %125
+  br label %127
+127:
+  %128 = phi i64 [ %126, %121 ], [ -1, %486 ]
+  %129 = inttoptr i64 %491 to ptr
   %130 = load i64, ptr %129, align 8
-  %131 = shl i64 %127, 3
-  %132 = add i64 %131, %1
-  %133 = inttoptr i64 %132 to ptr
-  %134 = load i64, ptr %133, align 8
-  %135 = ashr i64 %134, %130
-  %136 = add i64 %488, 16
-  %137 = inttoptr i64 %136 to ptr
-  %138 = load i64, ptr %137, align 8
-  %139 = shl nsw i64 -1, %138
-  %140 = xor i64 %139, -1
-  %141 = and i64 %135, %140
-  %142 = icmp eq i64 %141, 0
-  br i1 %142, label %230, label %143
-143:
-  %144 = add i64 %488, 32
-  %145 = inttoptr i64 %144 to ptr
-  %146 = add i64 %488, 48
-  %147 = inttoptr i64 %146 to ptr
-  %148 = add i64 %488, 24
-  %149 = inttoptr i64 %148 to ptr
-  %150 = add i64 %488, 64
-  %151 = inttoptr i64 %150 to ptr
-  %152 = add i64 %488, 72
-  %153 = inttoptr i64 %152 to ptr
-  %154 = icmp slt i64 %491, 1
-  br label %284
-155:
-  %156 = load i64, ptr %149, align 8
-  %157 = load i64, ptr %490, align 8
-  %158 = mul nsw i64 %157, %286
-  %159 = add nsw i64 %158, %156
-  br label %177
-160:
-  %161 = sdiv i64 %286, %288
-  %162 = srem i64 %286, %288
-  %163 = icmp ne i64 %162, 0
-  %164 = icmp slt i64 %288, 0
-  %165 = and i1 %164, %163
-  %166 = sext i1 %165 to i64
-  %167 = add i64 %161, %166
-  %168 = select i1 %165, i64 %288, i64 0
-  %169 = add i64 %168, %162
-  %170 = load i64, ptr %147, align 8
-  %171 = mul nsw i64 %169, %170
-  %172 = load i64, ptr %145, align 8
-  %173 = add nsw i64 %171, %172
-  %174 = load i64, ptr %149, align 8
-  %175 = add nsw i64 %167, %174
-  %176 = load i64, ptr %490, align 8
-  br label %177
-177:
-  %178 = phi i64 [ %156, %155 ], [ %174, %160 ]
-  %179 = phi i64 [ %157, %155 ], [ %176, %160 ]
-  %180 = phi i64 [ 0, %155 ], [ %173, %160 ]
-  %181 = phi i64 [ %159, %155 ], [ %175, %160 ]
-  %182 = shl nsw i64 %181, 3
-  %183 = add nsw i64 %182, %1
-  %184 = icmp slt i64 %179, 1
-  br i1 %184, label %290, label %324
-185:
-  %186 = add nsw i64 %303, -1
-  %187 = lshr i64 %186, 3
-  %188 = and i64 %187, 2305843009213693944
-  %189 = add i64 %115, %188
-  %190 = inttoptr i64 %189 to ptr
-  %191 = load i64, ptr %190, align 8
-  %192 = and i64 %186, 63
-  %193 = shl nuw i64 1, %192
-  %194 = and i64 %191, %193
-  %195 = icmp eq i64 %194, 0
-  br i1 %195, label %227, label %196
-196:
-  br i1 %289, label %197, label %199
-197:
-  %198 = mul nsw i64 %179, %285
-  br label %218
+  %131 = add i64 %491, 8
+  %132 = inttoptr i64 %131 to ptr
+  %133 = load i64, ptr %132, align 8
+  %134 = shl i64 %130, 3
+  %135 = add i64 %134, %1
+  %136 = inttoptr i64 %135 to ptr
+  %137 = load i64, ptr %136, align 8
+  %138 = ashr i64 %137, %133
+  %139 = add i64 %491, 16
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load i64, ptr %140, align 8
+  %142 = shl nsw i64 -1, %141
+  %143 = xor i64 %142, -1
+  %144 = and i64 %138, %143
+  %145 = icmp eq i64 %144, 0
+  br i1 %145, label %233, label %146
+146:
+  %147 = add i64 %491, 32
+  %148 = inttoptr i64 %147 to ptr
+  %149 = add i64 %491, 48
+  %150 = inttoptr i64 %149 to ptr
+  %151 = add i64 %491, 24
+  %152 = inttoptr i64 %151 to ptr
+  %153 = add i64 %491, 64
+  %154 = inttoptr i64 %153 to ptr
+  %155 = add i64 %491, 72
+  %156 = inttoptr i64 %155 to ptr
+  %157 = icmp slt i64 %494, 1
+  br label %287
+158:
+  %159 = load i64, ptr %152, align 8
+  %160 = load i64, ptr %493, align 8
+  %161 = mul nsw i64 %160, %289
+  %162 = add nsw i64 %161, %159
+  br label %180
+163:
+  %164 = sdiv i64 %289, %291
+  %165 = srem i64 %289, %291
+  %166 = icmp ne i64 %165, 0
+  %167 = icmp slt i64 %291, 0
+  %168 = and i1 %167, %166
+  %169 = sext i1 %168 to i64
+  %170 = add i64 %164, %169
+  %171 = select i1 %168, i64 %291, i64 0
+  %172 = add i64 %171, %165
+  %173 = load i64, ptr %150, align 8
+  %174 = mul nsw i64 %172, %173
+  %175 = load i64, ptr %148, align 8
+  %176 = add nsw i64 %174, %175
+  %177 = load i64, ptr %152, align 8
+  %178 = add nsw i64 %170, %177
+  %179 = load i64, ptr %493, align 8
+  br label %180
+180:
+  %181 = phi i64 [ %159, %158 ], [ %177, %163 ]
+  %182 = phi i64 [ %160, %158 ], [ %179, %163 ]
+  %183 = phi i64 [ 0, %158 ], [ %176, %163 ]
+  %184 = phi i64 [ %162, %158 ], [ %178, %163 ]
+  %185 = shl nsw i64 %184, 3
+  %186 = add nsw i64 %185, %1
+  %187 = icmp slt i64 %182, 1
+  br i1 %187, label %293, label %327
+188:
+  %189 = add nsw i64 %306, -1
+  %190 = lshr i64 %189, 3
+  %191 = and i64 %190, 2305843009213693944
+  %192 = add i64 %118, %191
+  %193 = inttoptr i64 %192 to ptr
+  %194 = load i64, ptr %193, align 8
+  %195 = and i64 %189, 63
+  %196 = shl nuw i64 1, %195
+  %197 = and i64 %194, %196
+  %198 = icmp eq i64 %197, 0
+  br i1 %198, label %230, label %199
 199:
-  %200 = load i64, ptr %145, align 8
-  %201 = icmp ne i64 %285, -9223372036854775808
-  %202 = icmp ne i64 %288, -1
-  %203 = or i1 %201, %202
-  br i1 %203, label %204, label %218
-204:
-  %205 = srem i64 %285, %288
-  %206 = xor i64 %205, %288
-  %207 = icmp slt i64 %206, 0
-  %208 = icmp ne i64 %205, 0
-  %209 = and i1 %208, %207
-  %210 = select i1 %209, i64 %288, i64 0
-  %211 = add i64 %210, %205
-  %212 = load i64, ptr %147, align 8
-  %213 = mul nsw i64 %211, %212
-  %214 = add nsw i64 %213, %200
-  %215 = sdiv i64 %285, %288
-  %216 = sext i1 %209 to i64
-  %217 = add i64 %215, %216
-  br label %218
-218:
-  %219 = phi i64 [ 0, %197 ], [ %214, %204 ], [ %200, %199 ]
-  %220 = phi i64 [ %198, %197 ], [ %217, %204 ], [ 0, %199 ]
-  %221 = add nsw i64 %220, %178
-  br i1 %154, label %225, label %222
-222:
-  %223 = shl i64 %125, %219
-  %224 = xor i64 %223, -1
-  br label %346
+  br i1 %292, label %200, label %202
+200:
+  %201 = mul nsw i64 %182, %288
+  br label %221
+202:
+  %203 = load i64, ptr %148, align 8
+  %204 = icmp ne i64 %288, -9223372036854775808
+  %205 = icmp ne i64 %291, -1
+  %206 = or i1 %204, %205
+  br i1 %206, label %207, label %221
+207:
+  %208 = srem i64 %288, %291
+  %209 = xor i64 %208, %291
+  %210 = icmp slt i64 %209, 0
+  %211 = icmp ne i64 %208, 0
+  %212 = and i1 %211, %210
+  %213 = select i1 %212, i64 %291, i64 0
+  %214 = add i64 %213, %208
+  %215 = load i64, ptr %150, align 8
+  %216 = mul nsw i64 %214, %215
+  %217 = add nsw i64 %216, %203
+  %218 = sdiv i64 %288, %291
+  %219 = sext i1 %212 to i64
+  %220 = add i64 %218, %219
+  br label %221
+221:
+  %222 = phi i64 [ 0, %200 ], [ %217, %207 ], [ %203, %202 ]
+  %223 = phi i64 [ %201, %200 ], [ %220, %207 ], [ 0, %202 ]
+  %224 = add nsw i64 %223, %181
+  br i1 %157, label %228, label %225
 225:
-  %226 = add nsw i64 %285, 1
-  br label %227
-227:
-  %228 = phi i64 [ %226, %225 ], [ %285, %185 ], [ %285, %344 ]
-  %229 = icmp eq i64 %287, %141
-  br i1 %229, label %230, label %284
+  %226 = shl i64 %128, %222
+  %227 = xor i64 %226, -1
+  br label %349
+228:
+  %229 = add nsw i64 %288, 1
+  br label %230
 230:
-  %231 = phi i64 [ 0, %124 ], [ %228, %227 ]
-  %232 = sub i64 %141, %231
-  %233 = icmp slt i64 %232, 1
-  br i1 %233, label %279, label %234
-234:
-  %235 = add i64 %488, 32
-  %236 = inttoptr i64 %235 to ptr
-  %237 = add i64 %488, 48
-  %238 = inttoptr i64 %237 to ptr
-  %239 = add i64 %488, 24
-  %240 = inttoptr i64 %239 to ptr
-  %241 = icmp slt i64 %491, 1
-  br label %365
-242:
-  %243 = icmp eq i64 %367, %141
-  br i1 %243, label %279, label %365
-244:
-  %245 = load i64, ptr %240, align 8
-  %246 = load i64, ptr %490, align 8
-  %247 = mul nsw i64 %246, %366
-  %248 = add nsw i64 %247, %245
-  br label %273
-249:
-  %250 = load i64, ptr %236, align 8
-  %251 = icmp ne i64 %366, -9223372036854775808
-  %252 = icmp ne i64 %368, -1
-  %253 = or i1 %251, %252
-  br i1 %253, label %254, label %268
-254:
-  %255 = srem i64 %366, %368
-  %256 = xor i64 %255, %368
-  %257 = icmp slt i64 %256, 0
-  %258 = icmp ne i64 %255, 0
-  %259 = and i1 %258, %257
-  %260 = select i1 %259, i64 %368, i64 0
-  %261 = add i64 %260, %255
-  %262 = load i64, ptr %238, align 8
-  %263 = mul nsw i64 %261, %262
-  %264 = add nsw i64 %263, %250
-  %265 = sdiv i64 %366, %368
-  %266 = sext i1 %259 to i64
-  %267 = add i64 %265, %266
-  br label %268
-268:
-  %269 = phi i64 [ %264, %254 ], [ %250, %249 ]
-  %270 = phi i64 [ %267, %254 ], [ 0, %249 ]
-  %271 = load i64, ptr %240, align 8
-  %272 = add nsw i64 %271, %270
-  br label %273
-273:
-  %274 = phi i64 [ 0, %244 ], [ %269, %268 ]
-  %275 = phi i64 [ %248, %244 ], [ %272, %268 ]
-  br i1 %241, label %242, label %276
+  %231 = phi i64 [ %229, %228 ], [ %288, %188 ], [ %288, %347 ]
+  %232 = icmp eq i64 %290, %144
+  br i1 %232, label %233, label %287
+233:
+  %234 = phi i64 [ 0, %127 ], [ %231, %230 ]
+  %235 = sub i64 %144, %234
+  %236 = icmp slt i64 %235, 1
+  br i1 %236, label %282, label %237
+237:
+  %238 = add i64 %491, 32
+  %239 = inttoptr i64 %238 to ptr
+  %240 = add i64 %491, 48
+  %241 = inttoptr i64 %240 to ptr
+  %242 = add i64 %491, 24
+  %243 = inttoptr i64 %242 to ptr
+  %244 = icmp slt i64 %494, 1
+  br label %368
+245:
+  %246 = icmp eq i64 %370, %144
+  br i1 %246, label %282, label %368
+247:
+  %248 = load i64, ptr %243, align 8
+  %249 = load i64, ptr %493, align 8
+  %250 = mul nsw i64 %249, %369
+  %251 = add nsw i64 %250, %248
+  br label %276
+252:
+  %253 = load i64, ptr %239, align 8
+  %254 = icmp ne i64 %369, -9223372036854775808
+  %255 = icmp ne i64 %371, -1
+  %256 = or i1 %254, %255
+  br i1 %256, label %257, label %271
+257:
+  %258 = srem i64 %369, %371
+  %259 = xor i64 %258, %371
+  %260 = icmp slt i64 %259, 0
+  %261 = icmp ne i64 %258, 0
+  %262 = and i1 %261, %260
+  %263 = select i1 %262, i64 %371, i64 0
+  %264 = add i64 %263, %258
+  %265 = load i64, ptr %241, align 8
+  %266 = mul nsw i64 %264, %265
+  %267 = add nsw i64 %266, %253
+  %268 = sdiv i64 %369, %371
+  %269 = sext i1 %262 to i64
+  %270 = add i64 %268, %269
+  br label %271
+271:
+  %272 = phi i64 [ %267, %257 ], [ %253, %252 ]
+  %273 = phi i64 [ %270, %257 ], [ 0, %252 ]
+  %274 = load i64, ptr %243, align 8
+  %275 = add nsw i64 %274, %273
+  br label %276
 276:
-  %277 = shl i64 %125, %274
-  %278 = xor i64 %277, -1
-  br label %370
+  %277 = phi i64 [ 0, %247 ], [ %272, %271 ]
+  %278 = phi i64 [ %251, %247 ], [ %275, %271 ]
+  br i1 %244, label %245, label %279
 279:
-  %280 = load i64, ptr %133, align 8
-  %281 = shl i64 %232, %130
-  %282 = sub i64 %280, %281
-  store i64 %282, ptr %133, align 8
-  %283 = icmp eq i64 %485, %112
-  br i1 %283, label %496, label %483
-284:
-  %285 = phi i64 [ 0, %143 ], [ %228, %227 ]
-  %286 = phi i64 [ 0, %143 ], [ %287, %227 ]
-  %287 = add nuw nsw i64 %286, 1
-  %288 = load i64, ptr %493, align 8
-  %289 = icmp eq i64 %288, 0
-  br i1 %289, label %155, label %160
-290:
-  %291 = phi i64 [ -2960836687051489901, %177 ], [ %338, %324 ]
-  %292 = load i64, ptr %151, align 8
-  %293 = add nsw i64 %292, -1
-  %294 = load i64, ptr %153, align 8
-  %295 = shl i64 %179, 3
-  %296 = add i64 %295, 8
-  br label %297
-297:
-  %298 = phi i64 [ %291, %290 ], [ %323, %320 ]
-  %299 = and i64 %298, %293
-  %300 = mul nsw i64 %299, %296
-  %301 = add nsw i64 %300, %294
-  %302 = inttoptr i64 %301 to ptr
-  %303 = load i64, ptr %302, align 8
-  br i1 %184, label %344, label %304
-304:
-  %305 = add i64 %301, 8
-  br label %340
-306:
-  %307 = shl i64 %342, 3
-  %308 = add i64 %305, %307
-  %309 = inttoptr i64 %308 to ptr
-  %310 = load i64, ptr %309, align 8
-  %311 = add i64 %183, %307
+  %280 = shl i64 %128, %277
+  %281 = xor i64 %280, -1
+  br label %373
+282:
+  %283 = load i64, ptr %136, align 8
+  %284 = shl i64 %235, %133
+  %285 = sub i64 %283, %284
+  store i64 %285, ptr %136, align 8
+  %286 = icmp eq i64 %488, %115
+  br i1 %286, label %499, label %486
+287:
+  %288 = phi i64 [ 0, %146 ], [ %231, %230 ]
+  %289 = phi i64 [ 0, %146 ], [ %290, %230 ]
+  %290 = add nuw nsw i64 %289, 1
+  %291 = load i64, ptr %496, align 8
+  %292 = icmp eq i64 %291, 0
+  br i1 %292, label %158, label %163
+293:
+  %294 = phi i64 [ -2960836687051489901, %180 ], [ %341, %327 ]
+  %295 = load i64, ptr %154, align 8
+  %296 = add nsw i64 %295, -1
+  %297 = load i64, ptr %156, align 8
+  %298 = shl i64 %182, 3
+  %299 = add i64 %298, 8
+  br label %300
+300:
+  %301 = phi i64 [ %294, %293 ], [ %326, %323 ]
+  %302 = and i64 %301, %296
+  %303 = mul nsw i64 %302, %299
+  %304 = add nsw i64 %303, %297
+  %305 = inttoptr i64 %304 to ptr
+  %306 = load i64, ptr %305, align 8
+  br i1 %187, label %347, label %307
+307:
+  %308 = add i64 %304, 8
+  br label %343
+309:
+  %310 = shl i64 %345, 3
+  %311 = add i64 %308, %310
   %312 = inttoptr i64 %311 to ptr
   %313 = load i64, ptr %312, align 8
-  %314 = lshr i64 %313, %180
-  %315 = and i64 %314, %125
-  %316 = icmp eq i64 %310, %315
-  br label %317
-317:
-  %318 = phi i1 [ %316, %306 ], [ false, %340 ]
-  %319 = icmp eq i64 %179, %343
-  br i1 %319, label %320, label %340
+  %314 = add i64 %186, %310
+  %315 = inttoptr i64 %314 to ptr
+  %316 = load i64, ptr %315, align 8
+  %317 = lshr i64 %316, %183
+  %318 = and i64 %317, %128
+  %319 = icmp eq i64 %313, %318
+  br label %320
 320:
-  %321 = icmp slt i64 %303, 1
-  %322 = select i1 %318, i1 true, i1 %321
-  %323 = add nsw i64 %299, 1
-  br i1 %322, label %344, label %297
-324:
-  %325 = phi i64 [ %338, %324 ], [ -2960836687051489901, %177 ]
-  %326 = phi i64 [ %327, %324 ], [ 0, %177 ]
-  %327 = add nuw nsw i64 %326, 1
-  %328 = add i64 %326, %181
-  %329 = shl i64 %328, 3
-  %330 = add i64 %329, %1
-  %331 = inttoptr i64 %330 to ptr
-  %332 = load i64, ptr %331, align 8
-  %333 = lshr i64 %332, %180
-  %334 = and i64 %333, %125
-  %335 = xor i64 %334, %325
-  %336 = mul i64 %335, -2960836687051489901
-  %337 = lshr i64 %336, 32
-  %338 = xor i64 %337, %336
-  %339 = icmp eq i64 %179, %327
-  br i1 %339, label %290, label %324
-340:
-  %341 = phi i1 [ true, %304 ], [ %318, %317 ]
-  %342 = phi i64 [ 0, %304 ], [ %343, %317 ]
-  %343 = add nuw nsw i64 %342, 1
-  br i1 %341, label %306, label %317
-344:
-  %345 = icmp sgt i64 %303, 0
-  br i1 %345, label %185, label %227
-346:
-  %347 = phi i64 [ 0, %222 ], [ %348, %346 ]
-  %348 = add nuw nsw i64 %347, 1
-  %349 = add nsw i64 %347, %181
-  %350 = shl i64 %349, 3
-  %351 = add i64 %350, %1
-  %352 = inttoptr i64 %351 to ptr
-  %353 = load i64, ptr %352, align 8
-  %354 = lshr i64 %353, %180
-  %355 = and i64 %354, %125
-  %356 = add nsw i64 %221, %347
-  %357 = shl i64 %356, 3
-  %358 = add i64 %357, %1
-  %359 = inttoptr i64 %358 to ptr
-  %360 = load i64, ptr %359, align 8
-  %361 = and i64 %360, %224
-  %362 = shl i64 %355, %219
-  %363 = or i64 %362, %361
-  store i64 %363, ptr %359, align 8
-  %364 = icmp eq i64 %491, %348
-  br i1 %364, label %225, label %346
-365:
-  %366 = phi i64 [ %231, %234 ], [ %367, %242 ]
-  %367 = add i64 %366, 1
-  %368 = load i64, ptr %493, align 8
-  %369 = icmp eq i64 %368, 0
-  br i1 %369, label %244, label %249
-370:
-  %371 = phi i64 [ 0, %276 ], [ %372, %370 ]
-  %372 = add nuw nsw i64 %371, 1
-  %373 = add nsw i64 %371, %275
-  %374 = shl i64 %373, 3
-  %375 = add i64 %374, %1
-  %376 = inttoptr i64 %375 to ptr
-  %377 = load i64, ptr %376, align 8
-  %378 = and i64 %377, %278
-  store i64 %378, ptr %376, align 8
-  %379 = icmp eq i64 %491, %372
-  br i1 %379, label %242, label %370
-380:
-  %381 = phi i1 [ false, %426 ], [ %401, %101 ], [ false, %427 ], [ %401, %453 ]
-  %382 = icmp eq i64 %403, %17
-  br i1 %382, label %25, label %400
+  %321 = phi i1 [ %319, %309 ], [ false, %343 ]
+  %322 = icmp eq i64 %182, %346
+  br i1 %322, label %323, label %343
+323:
+  %324 = icmp slt i64 %306, 1
+  %325 = select i1 %321, i1 true, i1 %324
+  %326 = add nsw i64 %302, 1
+  br i1 %325, label %347, label %300
+327:
+  %328 = phi i64 [ %341, %327 ], [ -2960836687051489901, %180 ]
+  %329 = phi i64 [ %330, %327 ], [ 0, %180 ]
+  %330 = add nuw nsw i64 %329, 1
+  %331 = add i64 %329, %184
+  %332 = shl i64 %331, 3
+  %333 = add i64 %332, %1
+  %334 = inttoptr i64 %333 to ptr
+  %335 = load i64, ptr %334, align 8
+  %336 = lshr i64 %335, %183
+  %337 = and i64 %336, %128
+  %338 = xor i64 %337, %328
+  %339 = mul i64 %338, -2960836687051489901
+  %340 = lshr i64 %339, 32
+  %341 = xor i64 %340, %339
+  %342 = icmp eq i64 %182, %330
+  br i1 %342, label %293, label %327
+343:
+  %344 = phi i1 [ true, %307 ], [ %321, %320 ]
+  %345 = phi i64 [ 0, %307 ], [ %346, %320 ]
+  %346 = add nuw nsw i64 %345, 1
+  br i1 %344, label %309, label %320
+347:
+  %348 = icmp sgt i64 %306, 0
+  br i1 %348, label %188, label %230
+349:
+  %350 = phi i64 [ 0, %225 ], [ %351, %349 ]
+  %351 = add nuw nsw i64 %350, 1
+  %352 = add nsw i64 %350, %184
+  %353 = shl i64 %352, 3
+  %354 = add i64 %353, %1
+  %355 = inttoptr i64 %354 to ptr
+  %356 = load i64, ptr %355, align 8
+  %357 = lshr i64 %356, %183
+  %358 = and i64 %357, %128
+  %359 = add nsw i64 %224, %350
+  %360 = shl i64 %359, 3
+  %361 = add i64 %360, %1
+  %362 = inttoptr i64 %361 to ptr
+  %363 = load i64, ptr %362, align 8
+  %364 = and i64 %363, %227
+  %365 = shl i64 %358, %222
+  %366 = or i64 %365, %364
+  store i64 %366, ptr %362, align 8
+  %367 = icmp eq i64 %494, %351
+  br i1 %367, label %228, label %349
+368:
+  %369 = phi i64 [ %234, %237 ], [ %370, %245 ]
+  %370 = add i64 %369, 1
+  %371 = load i64, ptr %496, align 8
+  %372 = icmp eq i64 %371, 0
+  br i1 %372, label %247, label %252
+373:
+  %374 = phi i64 [ 0, %279 ], [ %375, %373 ]
+  %375 = add nuw nsw i64 %374, 1
+  %376 = add nsw i64 %374, %278
+  %377 = shl i64 %376, 3
+  %378 = add i64 %377, %1
+  %379 = inttoptr i64 %378 to ptr
+  %380 = load i64, ptr %379, align 8
+  %381 = and i64 %380, %281
+  store i64 %381, ptr %379, align 8
+  %382 = icmp eq i64 %494, %375
+  br i1 %382, label %245, label %373
 383:
-  %384 = phi i64 [ %385, %383 ], [ 0, %3 ]
-  %385 = add nuw nsw i64 %384, 1
-  %386 = shl i64 %384, 3
-  %387 = add i64 %386, %0
-  %388 = inttoptr i64 %387 to ptr
-  %389 = load i64, ptr %388, align 8
-  %390 = add i64 %386, %1
+  %384 = phi i1 [ false, %429 ], [ %404, %96 ], [ false, %430 ], [ %404, %456 ]
+  %385 = icmp eq i64 %406, %17
+  br i1 %385, label %102, label %403
+386:
+  %387 = phi i64 [ %388, %386 ], [ 0, %3 ]
+  %388 = add nuw nsw i64 %387, 1
+  %389 = shl i64 %387, 3
+  %390 = add i64 %389, %0
   %391 = inttoptr i64 %390 to ptr
-  store i64 %389, ptr %391, align 8
-  %392 = icmp eq i64 %5, %385
-  br i1 %392, label %12, label %383
-393:
-  %394 = phi i64 [ %395, %393 ], [ 0, %12 ]
-  %395 = add nuw nsw i64 %394, 1
-  %396 = shl i64 %394, 3
-  %397 = add i64 %396, %7
-  %398 = inttoptr i64 %397 to ptr
-  store i64 0, ptr %398, align 8
-  %399 = icmp eq i64 %10, %395
-  br i1 %399, label %14, label %393
-400:
-  %401 = phi i1 [ true, %19 ], [ %381, %380 ]
-  %402 = phi i64 [ 0, %19 ], [ %403, %380 ]
-  %403 = add nuw nsw i64 %402, 1
-  %404 = mul nuw nsw i64 %402, 40
-  %405 = load i64, ptr %21, align 8
-  %406 = add nsw i64 %405, %404
-  %407 = inttoptr i64 %406 to ptr
-  %408 = load i64, ptr %407, align 8
-  %409 = add i64 %406, 8
+  %392 = load i64, ptr %391, align 8
+  %393 = add i64 %389, %1
+  %394 = inttoptr i64 %393 to ptr
+  store i64 %392, ptr %394, align 8
+  %395 = icmp eq i64 %5, %388
+  br i1 %395, label %12, label %386
+396:
+  %397 = phi i64 [ %398, %396 ], [ 0, %12 ]
+  %398 = add nuw nsw i64 %397, 1
+  %399 = shl i64 %397, 3
+  %400 = add i64 %399, %7
+  %401 = inttoptr i64 %400 to ptr
+  store i64 0, ptr %401, align 8
+  %402 = icmp eq i64 %10, %398
+  br i1 %402, label %14, label %396
+403:
+  %404 = phi i1 [ true, %19 ], [ %384, %383 ]
+  %405 = phi i64 [ 0, %19 ], [ %406, %383 ]
+  %406 = add nuw nsw i64 %405, 1
+  %407 = mul nuw nsw i64 %405, 40
+  %408 = load i64, ptr %21, align 8
+  %409 = add nsw i64 %408, %407
   %410 = inttoptr i64 %409 to ptr
   %411 = load i64, ptr %410, align 8
-  %412 = add i64 %406, 16
+  %412 = add i64 %409, 8
   %413 = inttoptr i64 %412 to ptr
   %414 = load i64, ptr %413, align 8
-  %415 = icmp slt i64 %408, 1
-  br i1 %415, label %30, label %76
-416:
-  %417 = inttoptr i64 %45 to ptr
-  %418 = load i64, ptr %417, align 8
-  %419 = icmp eq i64 %418, 0
-  br i1 %419, label %426, label %424
-420:
-  %421 = inttoptr i64 %45 to ptr
-  %422 = load i64, ptr %421, align 8
-  %423 = icmp eq i64 %422, 0
-  br i1 %423, label %426, label %101
-424:
-  %425 = add nuw nsw i64 %408, 1
-  br label %434
-426:
-  br i1 %13, label %380, label %427
+  %415 = add i64 %409, 16
+  %416 = inttoptr i64 %415 to ptr
+  %417 = load i64, ptr %416, align 8
+  %418 = icmp slt i64 %411, 1
+  br i1 %418, label %25, label %71
+419:
+  %420 = inttoptr i64 %40 to ptr
+  %421 = load i64, ptr %420, align 8
+  %422 = icmp eq i64 %421, 0
+  br i1 %422, label %429, label %427
+423:
+  %424 = inttoptr i64 %40 to ptr
+  %425 = load i64, ptr %424, align 8
+  %426 = icmp eq i64 %425, 0
+  br i1 %426, label %429, label %96
 427:
-  %428 = phi i64 [ %429, %427 ], [ 0, %426 ]
-  %429 = add nuw nsw i64 %428, 1
-  %430 = shl i64 %428, 3
-  %431 = add i64 %430, %7
-  %432 = inttoptr i64 %431 to ptr
-  store i64 -1, ptr %432, align 8
-  %433 = icmp eq i64 %10, %429
-  br i1 %433, label %380, label %427
-434:
-  %435 = phi i64 [ 0, %424 ], [ %436, %434 ]
-  %436 = add nuw nsw i64 %435, 1
-  %437 = load i64, ptr %410, align 8
-  %438 = shl i64 %435, 3
-  %439 = add i64 %437, %438
-  %440 = inttoptr i64 %439 to ptr
-  %441 = load i64, ptr %440, align 8
-  %442 = shl i64 %441, 3
-  %443 = add i64 %442, %1
-  %444 = inttoptr i64 %443 to ptr
-  %445 = load i64, ptr %444, align 8
-  %446 = add nuw nsw i64 %425, %435
-  %447 = shl i64 %446, 3
-  %448 = add i64 %447, %45
-  %449 = inttoptr i64 %448 to ptr
-  %450 = load i64, ptr %449, align 8
-  %451 = xor i64 %450, %445
-  store i64 %451, ptr %444, align 8
-  %452 = icmp eq i64 %408, %436
-  br i1 %452, label %101, label %434
-453:
-  %454 = phi i64 [ %455, %453 ], [ 0, %101 ]
-  %455 = add nuw nsw i64 %454, 1
-  %456 = shl i64 %454, 3
-  %457 = add i64 %456, %7
-  %458 = inttoptr i64 %457 to ptr
-  %459 = load i64, ptr %458, align 8
-  %460 = add i64 %106, %456
+  %428 = add nuw nsw i64 %411, 1
+  br label %437
+429:
+  br i1 %13, label %383, label %430
+430:
+  %431 = phi i64 [ %432, %430 ], [ 0, %429 ]
+  %432 = add nuw nsw i64 %431, 1
+  %433 = shl i64 %431, 3
+  %434 = add i64 %433, %7
+  %435 = inttoptr i64 %434 to ptr
+  store i64 -1, ptr %435, align 8
+  %436 = icmp eq i64 %10, %432
+  br i1 %436, label %383, label %430
+437:
+  %438 = phi i64 [ 0, %427 ], [ %439, %437 ]
+  %439 = add nuw nsw i64 %438, 1
+  %440 = load i64, ptr %413, align 8
+  %441 = shl i64 %438, 3
+  %442 = add i64 %440, %441
+  %443 = inttoptr i64 %442 to ptr
+  %444 = load i64, ptr %443, align 8
+  %445 = shl i64 %444, 3
+  %446 = add i64 %445, %1
+  %447 = inttoptr i64 %446 to ptr
+  %448 = load i64, ptr %447, align 8
+  %449 = add nuw nsw i64 %428, %438
+  %450 = shl i64 %449, 3
+  %451 = add i64 %450, %40
+  %452 = inttoptr i64 %451 to ptr
+  %453 = load i64, ptr %452, align 8
+  %454 = xor i64 %453, %448
+  store i64 %454, ptr %447, align 8
+  %455 = icmp eq i64 %411, %439
+  br i1 %455, label %96, label %437
+456:
+  %457 = phi i64 [ %458, %456 ], [ 0, %96 ]
+  %458 = add nuw nsw i64 %457, 1
+  %459 = shl i64 %457, 3
+  %460 = add i64 %459, %7
   %461 = inttoptr i64 %460 to ptr
   %462 = load i64, ptr %461, align 8
-  %463 = or i64 %462, %459
-  store i64 %463, ptr %458, align 8
-  %464 = icmp eq i64 %10, %455
-  br i1 %464, label %380, label %453
-465:
-  %466 = phi i64 [ 0, %27 ], [ %467, %465 ]
-  %467 = add nuw nsw i64 %466, 1
-  %468 = shl i64 %466, 3
-  %469 = add i64 %468, %1
-  %470 = inttoptr i64 %469 to ptr
-  %471 = load i64, ptr %470, align 8
-  %472 = add i64 %468, %7
+  %463 = add i64 %101, %459
+  %464 = inttoptr i64 %463 to ptr
+  %465 = load i64, ptr %464, align 8
+  %466 = or i64 %465, %462
+  store i64 %466, ptr %461, align 8
+  %467 = icmp eq i64 %10, %458
+  br i1 %467, label %383, label %456
+468:
+  %469 = phi i64 [ 0, %107 ], [ %470, %468 ]
+  %470 = add nuw nsw i64 %469, 1
+  %471 = shl i64 %469, 3
+  %472 = add i64 %471, %1
   %473 = inttoptr i64 %472 to ptr
   %474 = load i64, ptr %473, align 8
-  %475 = load i64, ptr %29, align 8
-  %476 = add i64 %475, %468
-  %477 = inttoptr i64 %476 to ptr
-  %478 = load i64, ptr %477, align 8
-  %479 = xor i64 %478, -1
-  %480 = or i64 %474, %479
-  %481 = and i64 %480, %471
-  store i64 %481, ptr %470, align 8
-  %482 = icmp eq i64 %5, %467
-  br i1 %482, label %107, label %465
-483:
-  %484 = phi i64 [ 0, %114 ], [ %485, %279 ]
-  %485 = add nuw nsw i64 %484, 1
-  %486 = mul nuw nsw i64 %484, 80
-  %487 = load i64, ptr %117, align 8
-  %488 = add nsw i64 %487, %486
-  %489 = add i64 %488, 56
-  %490 = inttoptr i64 %489 to ptr
-  %491 = load i64, ptr %490, align 8
-  %492 = add i64 %488, 40
+  %475 = add i64 %471, %7
+  %476 = inttoptr i64 %475 to ptr
+  %477 = load i64, ptr %476, align 8
+  %478 = load i64, ptr %109, align 8
+  %479 = add i64 %478, %471
+  %480 = inttoptr i64 %479 to ptr
+  %481 = load i64, ptr %480, align 8
+  %482 = xor i64 %481, -1
+  %483 = or i64 %477, %482
+  %484 = and i64 %483, %474
+  store i64 %484, ptr %473, align 8
+  %485 = icmp eq i64 %470, %5
+  br i1 %485, label %110, label %468
+486:
+  %487 = phi i64 [ 0, %117 ], [ %488, %282 ]
+  %488 = add nuw nsw i64 %487, 1
+  %489 = mul nuw nsw i64 %487, 80
+  %490 = load i64, ptr %120, align 8
+  %491 = add nsw i64 %490, %489
+  %492 = add i64 %491, 56
   %493 = inttoptr i64 %492 to ptr
   %494 = load i64, ptr %493, align 8
-  %495 = icmp eq i64 %494, 0
-  br i1 %495, label %124, label %118
-496:
+  %495 = add i64 %491, 40
+  %496 = inttoptr i64 %495 to ptr
+  %497 = load i64, ptr %496, align 8
+  %498 = icmp eq i64 %497, 0
+  br i1 %498, label %127, label %121
+499:
   ret i64 0
 }
 define i64 @first_stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {

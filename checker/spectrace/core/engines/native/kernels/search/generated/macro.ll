@@ -1,4 +1,4 @@
-; made from bbebaca501c295ab64c8341b6c158ba98e4bf592d21d8d5e3d84055a74767490
+; made from 02f69c5958756353f1263171f75ec8d6d266c6b4eed5ba2265755036f2d5fddb
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 16
