@@ -102,6 +102,7 @@ FORMS = {
         "Descend(n, j % 2)",
     ],
     "all": [
+        r"(\A i \in 0..2 : \A j \in i..2 : (i < j \/ j # 1 \/ <guard>) /\ <assignment for j>)",
         r"(\A j \in 0..2 : <assignment for j>)",
         r"(\A j \in turn..node[n].a : <guard> /\ <assignment for j>) /\ turn' \in 0..1",
     ],
@@ -263,6 +264,16 @@ Next == x < 9000 /\ x' = x + 1 /\ y' = Cardinality({k \in 0..2 : k < y}) + y + 1
     for x in range(9001):
         assert states[x] == (x, y)
         y += min(3, y) + 1
+
+
+@pytest.mark.parametrize("form", [r"y' = y /\ ({})", r"({}) /\ y' = y"])
+def test_a_long_assigning_forall_needs_no_python(form: str) -> None:
+    """One element is true in two ways, and another is false at last."""
+    body = r"x' = x + 1 /\ a + b + x # 65 /\ (a = 3 /\ b = 7 => x < 2 \/ x < 9)"
+    step = form.format(rf"\A a \in 1..30 : \A b \in 1..30 : {body}")
+    text = module_text(f"VARIABLES x, y\nInit == x = 0 /\\ y = 0\nNext == {step}")
+    exploration = compare(text, "INIT Init NEXT Next CHECK_DEADLOCK FALSE", Tuning(busy_runs=0))
+    assert not any(exploration.machine.fallback.doubts.values())
 
 
 @pytest.mark.slow

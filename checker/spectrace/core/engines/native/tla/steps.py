@@ -331,12 +331,33 @@ def _solve_remaining(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> 
     forall, solved = term.operands
     elements, size = list_set(code, forall.operands[0])
     index = code.compute(f"lshr i64 {code.value(solved)}, 1")
+    if is_guard(forall, goal.missing) and not (forall.has_effects or goal.is_test):
+        index = _skip_passed(code, forall, goal, index)
     with code.when(code.compare("eq", index, size)):
         solve(code, rest, goal)
     with code.when(code.compare("slt", index, size)):
         element = code.call("item", elements, _locate_conjunct(code, index, size))
         values = {forall.data: element, solved: code.to_id(code.compute(f"add i64 {index}, 1"))}
         _solve_recursively(code, (forall.operands[1], term, *rest), values, goal)
+
+
+def _skip_passed(code: Emitter, forall: Term, goal: Goal, first: Operand) -> Operand:
+    """Emits a loop over the elements that need no recursion, as the body only tests, and is true.
+
+    Returns the index of the first other one. Where ways count, the body must have exactly one.
+    """
+    collection, body = forall.operands
+    elements, size = list_set(code, collection)
+
+    def is_other(offset: Operand) -> Operand:
+        position = _locate_conjunct(code, code.compute(f"add i64 {first}, {offset}"), size)
+        with code.bind({forall.data: code.call("item", elements, position)}):
+            if goal.missing:
+                return code.compare("ne", count_ways(code, body), ONE_WAY)
+            return code.negate(code.test(body))
+
+    passed = code.loop(code.compute(f"sub i64 {size}, {first}"), is_other)
+    return code.compute(f"add i64 {first}, {passed}")
 
 
 def _locate_conjunct(code: Emitter, index: Operand, size: Operand) -> Operand:
