@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from spectrace.core.engines.native.codegen.llvm.emit import Bit, Num
+from spectrace.core.engines.native.codegen.llvm.emit import Bit, Num, ones
 from spectrace.core.engines.native.codegen.llvm.module import Emitter
 from spectrace.core.engines.native.codegen.values.compounds import (
     each_variant,
@@ -26,7 +26,11 @@ from spectrace.core.engines.native.codegen.values.compounds import (
     set_element,
     set_length,
 )
-from spectrace.core.engines.native.codegen.values.elements import each_element, is_mask_set
+from spectrace.core.engines.native.codegen.values.elements import (
+    each_element,
+    is_mask_set,
+    lowest_bits,
+)
 from spectrace.core.engines.native.codegen.values.numbers import is_in_range
 from spectrace.core.engines.native.codegen.values.operands import (
     Val,
@@ -46,7 +50,7 @@ from spectrace.core.engines.native.codegen.values.packed import (
     to_register,
 )
 from spectrace.core.engines.native.codegen.values.updates import insert_element
-from spectrace.core.spec.lower.layout import is_number
+from spectrace.core.spec.lower.layout import WORD, is_number, layout
 from spectrace.core.spec.typed import types
 from spectrace.core.spec.typed.subtyping import is_subtype, variants
 from spectrace.core.spec.typed.values import Bag
@@ -79,6 +83,8 @@ def fits_type(gen: Emitter, value: Val, t: types.Type) -> Bit:
                 result = fn.and1(result, fits_type(gen, get_part(gen, value, i), part_type))
             return result
         case types.MapOf(key, old), types.MapOf(_, new):
+            if _are_alike_numbers(value.type, t) and not is_subtype(old, new):
+                return _are_entries_below(gen, value, types.card(new))
             return is_subtype(old, new) or _entries_fit(gen, value, types.card(key), new)
         case (
             (types.Set(old, _) | types.Seq(old, _) | types.BagOf(old, _)),
@@ -127,6 +133,40 @@ def _entries_fit(gen: Emitter, mapping: Val, count: int, t: types.Type) -> Bit:
     return fn.is_nonzero(fn.load(all_fit))
 
 
+def _are_alike_numbers(a: types.MapOf, b: types.MapOf) -> bool:
+    """Are these maps of one word each, whose entries are numbers with the same lower bound?
+
+    A step that the bound cuts converts such maps often, so all entries are handled at once.
+    """
+    if not (isinstance(a.val, types.Int) and isinstance(b.val, types.Int)):
+        return False
+    return a.val.lo == b.val.lo and all(0 < layout(t).bits <= WORD for t in (a, b))
+
+
+def _are_entries_below(gen: Emitter, mapping: Val, limit: int) -> Bit:
+    """Adds `2 ** bits - limit` to the bits of each entry, and tests that none has a carry."""
+    fn = gen.fn
+    array = layout(mapping.type).array
+    assert array
+    tops = lowest_bits(array) << array.bits - 1
+    addend = lowest_bits(array) * ((1 << array.bits) - limit)
+    word = encode(gen, mapping)
+    lower = fn.add(fn.and_(word, ~tops), addend & ~tops)  # no carry reaches the next entry
+    carries = fn.or_(word, lower) if addend & tops else fn.and_(word, lower)
+    return fn.is_zero(fn.and_(carries, tops))
+
+
+def _resize_entries(gen: Emitter, mapping: Val, t: types.MapOf) -> Val:
+    old, new = layout(mapping.type).array, layout(t).array
+    assert old and new
+    word = encode(gen, mapping)
+    if old.bits < new.bits:
+        word = gen.fn.pdep(word, lowest_bits(new) * ones(old.bits))
+    elif old.bits > new.bits:
+        word = gen.fn.pext(word, lowest_bits(old) * ones(new.bits))
+    return Val(t, word)
+
+
 def convert(gen: Emitter, value: Val, t: types.Type) -> Val:
     """Emits the conversion of a value to type t, which it must fit."""
     if value.type == t:
@@ -165,6 +205,8 @@ def convert(gen: Emitter, value: Val, t: types.Type) -> Val:
                 gen, t, [convert(gen, get_part(gen, value, i), u) for i, u in parts]
             )
         case types.MapOf(key, _), types.MapOf(_, entry):
+            if gen.module.use_bmi2 and _are_alike_numbers(value.type, t):
+                return _resize_entries(gen, value, t)
             result = allocate(gen, t)
             _convert_elements(gen, value, result, types.card(key), entry)
             return load_if_small(gen, result)
