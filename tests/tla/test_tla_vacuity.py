@@ -18,8 +18,9 @@ from spectrace.core.base.deadline import TimeLimitExceeded
 from spectrace.core.base.source import Source
 from spectrace.core.checking.tla import vacuity
 from spectrace.core.engines.native.searching import memory_levels
-from spectrace.core.engines.native.tla import run, witnesses
+from spectrace.core.engines.native.tla import linker, run, witnesses
 from spectrace.core.engines.native.tla.search import TlaMemorySearch
+from spectrace.core.system.forks import start_fork
 from spectrace.core.tla.pluscal.translate import translate
 
 DIAL = r"""CONSTANTS Off, Zero, Nobody, Many
@@ -79,6 +80,29 @@ def test_a_fork_lists_the_same_parts(check, fork, monkeypatch):
     with lowered(THREADS):
         result = check(*task, threads=2)
     assert sorted(list_entries(result)) == ["Inv", "Jump"]
+    assert (result.not_checked, result.warnings) == (expected.not_checked, expected.warnings)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("fork", ["answers", "dies"])
+def test_a_fork_takes_half_of_the_code_and_of_a_sweep(check, fork, monkeypatch):
+    body = DIAL + "Next == x < 9 /\\ (Turn \\/ Jump(7))\nInv == x > 5 => y = 0"
+    task = body, CONSTANTS + STEPS + "INVARIANT Inv", "compiled"
+    expected = check(*task)
+    forks = []
+
+    def start(answer):
+        forks.append(start_fork(answer if fork == "answers" else lambda: None))
+        return forks[-1]
+
+    monkeypatch.setattr("spectrace.core.base.side_task.start_fork", start)
+    monkeypatch.setattr("spectrace.core.base.side_task.can_fork", lambda: True)
+    monkeypatch.setattr(linker, "_is_worth_forking", lambda _: True)
+    monkeypatch.setattr(vacuity, "FORKED_EVALUATIONS", 1)
+    monkeypatch.setattr(vacuity, "has_idle_core", lambda: True)
+    monkeypatch.setattr(vacuity, "memory_in_use", lambda: 0)
+    result = check(*task, threads=1)
+    assert len(forks) == 2 and sorted(list_entries(result)) == ["Inv", "Jump"]
     assert (result.not_checked, result.warnings) == (expected.not_checked, expected.warnings)
 
 

@@ -8,14 +8,16 @@ from __future__ import annotations
 import os
 import pickle
 import threading
-from collections.abc import Callable, Iterator
+import time
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from typing import TypeVar
 
-from spectrace.core.base.threads import OwnThread
+from spectrace.core.base.threads import WAKE_SECONDS, OwnThread, start_thread
 from spectrace.core.system import IS_MACOS, IS_WINDOWS
 from spectrace.core.system.forks import kill_fork, start_fork
 
+T = TypeVar("T")
 R = TypeVar("R")
 
 
@@ -37,8 +39,15 @@ def start_side_task(task: Callable[[], R]) -> Iterator[Callable[[], R | None]]:
 
     The result is None if the task has raised, or if no fork could run it.
     """
+    parent = os.getpid()
+
+    def watch() -> None:  # a parent that is killed cannot end its fork
+        while os.getppid() == parent:
+            time.sleep(WAKE_SECONDS)
+        os._exit(1)
 
     def answer() -> None:
+        start_thread(watch)
         reader.close()
         pickle.dump(task(), writer)
         writer.flush()
@@ -55,3 +64,11 @@ def start_side_task(task: Callable[[], R]) -> Iterator[Callable[[], R | None]]:
             if can_fork():
                 cleanup.callback(kill_fork, start_fork(answer))
         yield wait
+
+
+def map_halves(work: Callable[[Sequence[T]], R], items: Sequence[T]) -> tuple[R, R]:
+    """Applies `work` to every other item here, and meanwhile to the rest in a fork, if it can."""
+    with start_side_task(lambda: work(items[1::2])) as wait:
+        own = work(items[::2])
+        other = wait()
+    return own, work(items[1::2]) if other is None else other

@@ -74,6 +74,7 @@ if TYPE_CHECKING:
 SAMPLE = 24  # states for the reference evaluator
 SAMPLE_UNITS = 2_000  # of work for one predicate, which is about what compiling it costs
 FORKED_STATES = 5_000  # after a smaller search, a fork would save less than it costs
+FORKED_EVALUATIONS = 80_000  # the least for which a fork takes half of the predicates of a sweep
 MAX_FORKED_BYTES = 1 << 30
 
 Sweep = Callable[[Collection[Term], bool], set[Term]]
@@ -137,7 +138,9 @@ def _prepare_fork(exploration: TlaExploration) -> bool:
     from spectrace.core.engines.native.searching.search import MemorySearch
 
     search, machine = exploration.search, exploration.machine
-    if not (IS_LINUX and isinstance(search, MemorySearch)) or is_paging() or machine.has_effects:
+    if not (IS_LINUX and isinstance(search, MemorySearch)) or is_paging():
+        return False
+    if machine.units.is_stateful:  # mere output does no harm, since the predicates have no effects
         return False
     if memory_in_use() > min(MAX_FORKED_BYTES, search.memory // 4):
         return False
@@ -147,6 +150,7 @@ def _prepare_fork(exploration: TlaExploration) -> bool:
 
 def check_vacuity_natively(exploration: TlaExploration, conclusion: TlaConclusion) -> None:
     """Adds the unused parts to the conclusion of a search by machine code."""
+    from spectrace.core.base.side_task import map_halves
     from spectrace.core.engines.native.tla.heap import NotCompilable
     from spectrace.core.engines.native.tla.witnesses import find_witnesses
 
@@ -169,8 +173,17 @@ def check_vacuity_natively(exploration: TlaExploration, conclusion: TlaConclusio
 
     def sweep(predicates: Collection[Term], is_sample: bool) -> set[Term]:
         rest = [term for term in predicates if not (is_sample and is_in_sample(term))]
-        witnesses = find_witnesses(machine, search, conclusion.threads, rest, is_sample)
-        return set(rest) - witnesses.keys()
+
+        def list_false(terms: Sequence[Term]) -> list[int]:
+            witnesses = find_witnesses(machine, search, conclusion.threads, terms, is_sample)
+            return [rest.index(term) for term in terms if term not in witnesses]
+
+        # By now the audit has often ended, and left its core idle.
+        is_long = (len(rest) // 2) * conclusion.result.distinct_states >= FORKED_EVALUATIONS
+        if is_long and not is_sample and conclusion.threads == 1 and _prepare_fork(exploration):
+            search.partition.pool.close()  # a fork would lack its threads
+            return {rest[i] for half in map_halves(list_false, rest) for i in half}
+        return {rest[i] for i in list_false(rest)}
 
     with _keeping_verdict(conclusion, NotCompilable):
         _list_unused(evaluator, sweep, conclusion)

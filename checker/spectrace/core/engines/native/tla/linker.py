@@ -33,6 +33,7 @@ from __future__ import annotations
 import re
 import threading
 import time
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache
@@ -42,6 +43,7 @@ import llvmlite.binding as llvm
 import numpy as np
 from numpy.typing import NDArray
 
+from spectrace.core.base.side_task import map_halves
 from spectrace.core.base.threads import start_thread
 from spectrace.core.engines.native.jit.machine import (
     Effort,
@@ -78,6 +80,8 @@ from spectrace.core.engines.native.tla.rewriting import count_uses
 from spectrace.core.engines.native.tla.shapes import Shapes
 from spectrace.core.engines.native.tla.units import Mode, Unit, Units
 from spectrace.core.engines.native.tla.writer import Operand
+from spectrace.core.system.cores import has_idle_core
+from spectrace.core.system.memory import memory_in_use
 from spectrace.core.system.native import synchronise_code
 from spectrace.core.tla.semantics.terms import Kind, Term
 
@@ -112,6 +116,8 @@ RUNS_PER_RETRY = 50  # flat code is written again if more than one in so many ru
 MIN_RETRIES = 1000  # so many retries are tolerated on top of that
 DOUBT_RETRIES = 20  # a doubt counts as so many retries
 MAX_FAILURES = 3  # a unit whose flat code has been rejected so often gets general code
+FORKED_LINES = 8000  # a fork compiles half of a first module of this length, if a core is idle
+MAX_FORKED_BYTES = 1 << 29  # a larger process takes too long to fork
 
 # For each level. Flat code is short and straight, so all of LLVM's passes gain only a fifth, and
 # take four to eight times as long.
@@ -309,7 +315,12 @@ class Linker:
     def _install(self, module: _Module) -> None:
         """Compiles a module, and switches the tables to its functions."""
         started = time.thread_time()
-        engine = _compile(module.write(), module.effort)
+        functions = list(module.functions.values())
+        # The search waits for the first module, and has not yet filled the memory.
+        if not self._engines and _is_worth_forking(functions):
+            engine = create_engine(*map_halves(module.compile, functions))
+        else:
+            engine = create_engine(module.compile(functions))
         if module.effort is _EFFORTS[1]:
             self._first_level_seconds += time.thread_time() - started
         self._engines.append(engine)
@@ -364,17 +375,24 @@ class _Module:
         self._inlined[kernel] = self._definitions[kernel]
         return f"@kernel.{kernel}"
 
-    def write(self) -> str:
-        return "\n".join([*self.functions.values(), *self._inlined.values(), *self._declarations])
+    def compile(self, functions: Sequence[str]) -> bytes:
+        """Returns object code for some of the functions. They call each other through tables."""
+        ir = "\n".join([*functions, *self._inlined.values(), *self._declarations])
+        return _compile(ir, self.effort)
 
 
-def _compile(ir: str, effort: Effort) -> Any:
-    """Compiles LLVM IR, and returns the execution engine that owns the code.
+def _is_worth_forking(functions: list[str]) -> bool:
+    is_long = sum(text.count("\n") for text in functions) >= FORKED_LINES
+    return is_long and memory_in_use() <= MAX_FORKED_BYTES and has_idle_core()
+
+
+def _compile(ir: str, effort: Effort) -> bytes:
+    """Compiles LLVM IR to object code.
 
     Inlining and register allocation give most of the speed, so only FULL runs LLVM's usual passes.
     """
     if effort is Effort.FULL:
-        return create_engine(compile_with(ir, effort))
+        return compile_with(ir, effort)
     target = create_target_machine(opt=int(effort is not Effort.NONE))
     module = llvm.parse_assembly(ir)
     module.verify()
@@ -393,7 +411,7 @@ def _compile(ir: str, effort: Effort) -> Any:
             if not function.is_declaration:
                 function.add_function_attribute("noinline")
                 function.add_function_attribute("optnone")
-    return create_engine(bytes(target.emit_object(module)))
+    return bytes(target.emit_object(module))
 
 
 def _write_body(code: Emitter, unit: Unit) -> Operand:

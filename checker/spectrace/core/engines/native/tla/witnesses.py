@@ -30,6 +30,7 @@ from spectrace.core.engines.native.tla.search import REPAYING_SECONDS
 from spectrace.core.tla.semantics.terms import Term
 
 STRIDES = (1021, 61)  # of the samples; primes, since states often come in regular patterns
+MIN_END = 512  # states that a sample takes from each end of the search
 PIECE = 1 << 12  # states that stay in the processor's cache for all predicates
 
 
@@ -96,7 +97,8 @@ def _sample(search: StateStore) -> Iterator[Rows]:
     yield from search.thin_out(STRIDES[0])
     if isinstance(search, MemorySearch):
         states = range(search.partition.count)
-        for end in (states[:PIECE], states[PIECE:][-PIECE:]):
+        size = min(PIECE, MIN_END + len(states) // STRIDES[1])
+        for end in (states[:size], states[size:][-size:]):
             yield from search.partition.arena.read_pieces(end) if end else ()
     yield from search.thin_out(STRIDES[1])
 
