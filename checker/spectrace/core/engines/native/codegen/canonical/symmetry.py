@@ -47,7 +47,12 @@ from spectrace.core.engines.native.codegen.values.compounds import (
     set_length,
 )
 from spectrace.core.engines.native.codegen.values.elements import each_element, is_member
-from spectrace.core.engines.native.codegen.values.operands import Val, locate_variable, part_types
+from spectrace.core.engines.native.codegen.values.operands import (
+    Mem,
+    Val,
+    locate_variable,
+    part_types,
+)
 from spectrace.core.engines.native.codegen.values.packed import (
     allocate,
     as_word,
@@ -92,8 +97,8 @@ def emit_permute(gen: Emitter, state: StateLayout, identities: Identities) -> No
     for name, t in state.types.items():
         slot = state.slots[name]
         if layout(t).wide:
-            renamed = _rename(gen, identities, locate_variable(state, name, "%src"))
-            store(gen, locate_variable(state, name, "%out").location, renamed)
+            target = locate_variable(state, name, "%out")
+            _rename_into(gen, identities, locate_variable(state, name, "%src"), target)
         elif layout(t).bits:
             if slot.word not in narrow:
                 narrow[slot.word] = Moves(gen.fn, gen.fn.load("%src", slot.word))
@@ -102,8 +107,16 @@ def emit_permute(gen: Emitter, state: StateLayout, identities: Identities) -> No
         gen.fn.store(_rename_bits(gen, identities, moves), "%out", word)
 
 
-def _rename(gen: Emitter, identities: Identities, value: Val) -> Val:
-    """The value with every identity renamed by `%perm`."""
+def _rename_into(gen: Emitter, identities: Identities, value: Val, target: Val) -> None:
+    """Writes the renamed value to zeroed memory. An empty channel thus needs no copy."""
+    space = Val(value.type, mem=Mem(get_address(gen, target))) if layout(value.type).wide else None
+    renamed = _rename(gen, identities, value, space)
+    if renamed is not space:
+        store(gen, target.location, renamed)
+
+
+def _rename(gen: Emitter, identities: Identities, value: Val, space: Val | None = None) -> Val:
+    """The value with every identity renamed by `%perm`. It may be built in the zeroed `space`."""
     t = value.type
     if not has_identities(t):
         return value
@@ -122,7 +135,7 @@ def _rename(gen: Emitter, identities: Identities, value: Val) -> Val:
             count = len(part_types(t))
             return make_product(gen, t, [rename(get_part(gen, value, i)) for i in range(count)])
 
-    result = allocate(gen, t)
+    result = space or allocate(gen, t)
     match t:
         case types.Union(records):
             for _, record in each_variant(gen, value, [r.name for r in records]):
@@ -130,7 +143,8 @@ def _rename(gen: Emitter, identities: Identities, value: Val) -> Val:
         case types.MapOf():
             with fn.loop(types.card(t.key)) as (i, _, _):
                 position = to_rank(gen, rename(from_rank(gen, i, t.key)))
-                set_element(gen, result, position, rename(get_element(gen, value, i)))
+                target = get_element(gen, result, position)
+                _rename_into(gen, identities, get_element(gen, value, i), target)
         case types.Seq():
             _rename_slots(gen, identities, value, result)
         case _ if can_sort_slots(t):
