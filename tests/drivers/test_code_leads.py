@@ -159,6 +159,14 @@ def test_only_a_parameter_that_is_not_unbounded_limits_the_run(lead, tmp_path):
     assert "leaves its type" in list_gaps(doubled)["made"]
 
 
+@pytest.mark.parametrize("budget", [2, 0])
+def test_a_fault_without_a_message_in_the_spec_is_listed(lead, budget):
+    text = RELAY.replace("message Item(n: 0..most)\n", "").replace("send Item(made)", "")
+    text = text.replace("on Item(n)", "action Take(n: 0..most)")
+    result = lead(text=text, faults=f"loss <= {budget}")
+    assert ("losses" in list_gaps(result)) == (budget > 0)
+
+
 def test_a_map_over_an_unbounded_range_needs_only_its_used_entries(lead):
     text = RELAY + "ghost has: map 0..most -> bool = {n: false for n in 0..most}\n"
     text += "invariant Few: forall n: 0..most. has[n] implies n < 9\n"

@@ -124,5 +124,5 @@ class ObservedModel(ABC):
         return None
 
     def list_limits(self) -> Iterator[NotChecked]:
-        """Yields the parameters that may have kept the code from going further."""
+        """Yields the parameters that may have held the code back, and faults without effect."""
         return iter(())

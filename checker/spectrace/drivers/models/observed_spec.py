@@ -202,6 +202,12 @@ class ObservedSpec(ObservedModel):
                 reason = "guards keep to this parameter, so it may have limited the run"
                 remedy = 'if it only bounds the model, raise it with -D or make it "unbounded"'
                 yield NotChecked(Unchecked.CONFIGURATION, name, reason, remedy)
+        for name, var in self.instance.vars.items():
+            is_budget = var.hidden == "fault" and isinstance(var.type, types.Int) and var.type.hi
+            if is_budget and name not in self._assigned:
+                reason = "the instance allows them, but the spec has no message for them to hit"
+                remedy = "declare a `message` with a handler"
+                yield NotChecked(Unchecked.CONFIGURATION, name, reason, remedy)
 
     # ── recovery ──
 
