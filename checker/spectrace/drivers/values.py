@@ -84,9 +84,10 @@ def snapshot(value: Any) -> Any:
     if kind in SCALARS:
         return value
     if kind is tuple or kind is list:
-        if SCALARS.issuperset(map(type, value)):
-            return value[:]
-        return kind([x if type(x) in SCALARS else snapshot(x) for x in value])
+        for part in value:
+            if type(part) not in SCALARS:
+                return kind([x if type(x) in SCALARS else snapshot(x) for x in value])
+        return value[:]
     if kind is dict:
         if SCALARS.issuperset(map(type, value.values())):
             return value.copy()

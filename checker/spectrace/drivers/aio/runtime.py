@@ -115,7 +115,7 @@ class Runtime:
 
     @property
     def has_timers(self) -> bool:
-        return self._loop.next_timer() is not None
+        return bool(self._loop.timers) and self._loop.next_timer() is not None
 
     def list_timers(self) -> list[tuple[asyncio.TimerHandle, Hashable]]:
         """The pending timers, each with its process or None."""

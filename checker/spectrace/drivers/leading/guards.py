@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Hashable
 from functools import cache
+from operator import is_
 
 from spectrace.core.interface.machine import State, Value
 from spectrace.drivers.graph import InputGraph, describe_call
@@ -38,6 +39,7 @@ class Guards:
         self._list_reads = cache(monitor.base.list_guard_reads)
         self._split_guards = cache(monitor.base.split_guards)
         self._results: dict[Hashable, list[Results]] = {}  # for each process of an action
+        self._latest: dict[Hashable, tuple[list[Value], list[Event]]] = {}
         self._events: dict[Hashable, Event] = {}
 
     def list_actions(self) -> list[Event]:
@@ -56,8 +58,11 @@ class Guards:
 
     def list_enabled(self, position: int) -> list[Event]:
         state = self._monitor.state
-        identities, own = self._split_guards(position)
         key = self._monitor.model, self._monitor.shown, position
+        values = list(map(state.get, self._list_reads(position)))
+        if (latest := self._latest.get(key)) and all(map(is_, values, latest[0])):
+            return latest[1]
+        identities, own = self._split_guards(position)
         if key not in self._results:
             self._results[key] = [{} for _ in identities]
         events = []
@@ -73,6 +78,7 @@ class Guards:
                     known.clear()
                 known[read_as(me, names, own, state)] = found
             events += found
+        self._latest[key] = values, events
         return events
 
     def _evaluate(self, position: int, me: Value) -> tuple[list[Event], tuple[str, ...]]:

@@ -10,6 +10,7 @@ A stopped process gets none of them.
 
 from __future__ import annotations
 
+from asyncio import Future
 from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping
 from dataclasses import dataclass, field
@@ -253,7 +254,8 @@ class SimulatedRun(Run):
         else:
             self._begin_step(taken, taken.tag, find_process(event))
             try:
-                self._perform(event, offer)
+                if task := self._perform(event):
+                    self._follow_task(task, event, offer)
             except NothingWaits:
                 # Where the guard could not be tested, this error shows that it was false.
                 if not event.unobserved:
@@ -266,7 +268,13 @@ class SimulatedRun(Run):
         self.runtime.act_as(process.identity if process else None)
         self.runtime.scope.step = input.name
 
-    def _perform(self, event: Event, offer: Offer) -> None:
+    def _perform(self, event: Event) -> Future[Any] | None:
+        """Returns the task of an async step."""
+        if self.armed:
+            self.armed.pop(event.key, None)
+        if event.call:
+            method, args = event.call
+            return self.runtime.step(getattr(self.driver, method), *args)
         label = event.label
         assert label
         kind = label.signature.kind
@@ -281,16 +289,15 @@ class SimulatedRun(Run):
             step = self._make_message_input(kind, envelope, event.text)
         else:
             step = make_input(self.methods, self.session, event, label)
-            self.armed.pop(event.key, None)
+            event.call = self.methods.find_constant_call(step)
         if kind == "request":
             self._call(event, step)
-            return
+            return None
         timers = self.runtime.list_timers() if kind in FAULT_TEXTS else []
         task = self.runtime.step(self.driver.perform, step)
         if kind in FAULT_TEXTS:
             self._end_process(event, timers)
-        if task:
-            self._follow_task(task, event, offer)
+        return task
 
     def _make_message_input(self, kind: str, envelope: Envelope, text: str) -> Input:
         process, actor = envelope.receiver
