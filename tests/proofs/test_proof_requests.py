@@ -241,3 +241,16 @@ lemma Addressed: not sent Ping to 0
 invariant Claim: {claim}
 """
     assert prove(write(tmp_path, text), unbounded=True).verdict == verdict
+
+
+def test_a_base_case_that_needs_more_room_than_the_steps_had_gives_no_proof(tmp_path, monkeypatch):
+    text = """var day: 0..6 = 0
+var cash: int = 0
+action Pass
+    cash += 70 if day == 0 else 0
+    day := min(day + 1, 6)
+invariant Poor: day < 6 or cash < 70
+"""
+    instance = spectrace.bind(write(tmp_path, text))
+    proof = induction.prove(instance, induction.Settings(k=2, deadlock=False, jobs=1))
+    assert proof.verdict == "unknown"
