@@ -179,7 +179,8 @@ class WholeSteps(Composer):
             ]
             lines += [Line(f"let {name}_ = {y}"), self.rng.choice(forms)]  # no value goes unread
         if variables[1:] and self.chance(30):  # an overflow of `x` leaves the other one unknown
-            lines.append(Line(f"{self._draw_number(variables[1])} := Req({x} // 2).slot"))
+            y = self._draw_number(variables[1])
+            lines.append(Line(f"{y} := Req({x} // 2).slot + 0 * {y}"))  # no value goes unread
         block.assigned.update(variables)
         return lines + (self.statements.draw_block(block, 1) if self.chance(40) else [])
 
