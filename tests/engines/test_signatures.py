@@ -182,13 +182,17 @@ def draw_type(rng, leaves, depth):
 
 
 def check_random_types(seed):
-    """Compares renaming with Python's, and the forms of two builds. Returns the forms' checksum."""
     rng = random.Random(seed)
     sorts = {"A": rng.choice((2, 3, 3, 4, 5)), "B": rng.randint(1, 3)}
     leaves = [types.Sort(*sort) for sort in sorts.items()]
     leaves += [leaves[0], types.Option(leaves[0]), types.BOOL, types.Int(1, 6)]
     variables = {f"x{i}": draw_type(rng, leaves, depth) for i, depth in enumerate((0, 1, 2, 3))}
     variables["messages"] = types.BagOf(draw_type(rng, leaves, 2), rng.choice((4, 11, 40)))
+    return check_forms(seed, rng, sorts, variables)
+
+
+def check_forms(seed, rng, sorts, variables, draw_value=random_value):
+    """Compares renaming with Python's, and the forms of two builds. Returns the forms' checksum."""
     layout = state_layout(variables)
     program = lower(instance_of(SPEC.format(variables="var x: Bit = 0")))
     engines, plans = [], []
@@ -203,7 +207,7 @@ def check_random_types(seed):
     group = list(renamings(sorts))
     checksum = 0
     for _ in range(30):
-        state = {name: random_value(t, rng) for name, t in variables.items()}
+        state = {name: draw_value(t, rng) for name, t in variables.items()}
         how = rng.choice(group)
         new = [renamed(Id(sort, i), how).index for sort, n in sorts.items() for i in range(n)]
         permutation = np.array(new, np.int64)
@@ -224,6 +228,30 @@ def test_random_types_with_a_memo_of_few_entries(seeds, monkeypatch):
     monkeypatch.setattr(f"{module}.RANK_MEMO_WORDS", 128)
     for seed in seeds:
         check_random_types(seed)
+
+
+@pytest.mark.parametrize("words", [2, 8, 9])
+def test_the_memo_tells_apart_values_that_differ_in_one_word(words):
+    sort = types.Sort("A", 5)
+    word = types.Tuple((sort,) * 4 + (types.Int(0, 1 << 40),))
+    identities = list(types.values(sort))
+
+    def draw_value(_, rng):
+        value = [(*identities[:4], 0)] * words
+        value[rng.randrange(words)] = (*rng.choices(identities, k=4), 0)
+        return tuple(value)
+
+    check_forms(1, random.Random(0), {"A": 5}, {"x": types.Seq(word, words)}, draw_value)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("size", [3, 8])
+def test_channels_and_unusual_keys(size):
+    a, b = types.Sort("A", size), types.Sort("B", 2)
+    keys = types.Tuple((a, a)), types.Tuple((a, b)), types.Set(b, None), types.Seq(b, 2)
+    entries = types.BOOL, types.Seq(a, 2), types.Int(0, 0)
+    variables = {str((key, entry)): types.MapOf(key, entry) for key in keys for entry in entries}
+    check_forms(1, random.Random(0), {"A": size, "B": 2}, variables)
 
 
 def test_forms_are_those_of_saved_searches():

@@ -85,8 +85,9 @@ def test_a_fork_lists_the_same_parts(check, fork, monkeypatch):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("fork", ["answers", "dies"])
-def test_a_fork_takes_half_of_the_code_and_of_a_sweep(check, fork, monkeypatch):
-    body = DIAL + "Next == x < 9 /\\ (Turn \\/ Jump(7))\nInv == x > 5 => y = 0"
+@pytest.mark.parametrize("forked_states", [0, 5000], ids=["nested", "alone"])
+def test_a_fork_takes_half_of_the_code_and_of_a_sweep(check, fork, forked_states, monkeypatch):
+    body = DIAL + "Next == PrintT(x) /\\ x < 9 /\\ (Turn \\/ Jump(7))\nInv == x > 5 => y = 0"
     task = body, CONSTANTS + STEPS + "INVARIANT Inv", "compiled"
     expected = check(*task)
     forks = []
@@ -99,10 +100,12 @@ def test_a_fork_takes_half_of_the_code_and_of_a_sweep(check, fork, monkeypatch):
     monkeypatch.setattr("spectrace.core.base.side_task.can_fork", lambda: True)
     monkeypatch.setattr(linker, "_is_worth_forking", lambda _: True)
     monkeypatch.setattr(vacuity, "FORKED_EVALUATIONS", 1)
+    monkeypatch.setattr(vacuity, "FORKED_STATES", forked_states)
     monkeypatch.setattr(vacuity, "has_idle_core", lambda: True)
     monkeypatch.setattr(vacuity, "memory_in_use", lambda: 0)
     result = check(*task, threads=1)
-    assert len(forks) == 2 and sorted(list_entries(result)) == ["Inv", "Jump"]
+    assert len(forks) == (3 if (fork, forked_states) == ("dies", 0) else 2)
+    assert sorted(list_entries(result)) == ["Inv", "Jump"]
     assert (result.not_checked, result.warnings) == (expected.not_checked, expected.warnings)
 
 

@@ -67,7 +67,10 @@ def start_side_task(task: Callable[[], R]) -> Iterator[Callable[[], R | None]]:
 
 
 def map_halves(work: Callable[[Sequence[T]], R], items: Sequence[T]) -> tuple[R, R]:
-    """Applies `work` to every other item here, and meanwhile to the rest in a fork, if it can."""
+    """Applies `work` to every other item here, and meanwhile to the rest in a fork, if it can.
+
+    `work` must not return None, which stands for a fork that has failed.
+    """
     with start_side_task(lambda: work(items[1::2])) as wait:
         own = work(items[::2])
         other = wait()

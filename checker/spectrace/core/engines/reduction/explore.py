@@ -52,7 +52,7 @@ WITNESS_STATES = 1 << 14  # searched by single steps for shorter witnesses
 BUDGETS = ((120_000, 0), (400_000, 1 << 21), (3_000_000, 1 << 24))
 # After this many states, macro steps are compared with single ones. They take several times as long
 # for a state, so they are given up if they store more than this share of the states.
-COMPARED_STATES = 1 << 15
+COMPARED_STATES = 1 << 15  # as many as in a trial, so that one search serves for both
 MAX_STORED_SHARE = 0.5
 MACRO_COST = 16  # of a transition, in single ones
 # If they store only a small share and their levels still double, a plain search would be endless by
@@ -295,7 +295,7 @@ class ReducedSearch:
         if has_shared_bits(single.program):
             return None
         exploration, result = self._explore(self._make_macro, self._is_strict)
-        # A trial only measures capacities, so single steps need not repeat one that is complete.
+        # A trial only measures capacities, so single steps need not repeat one that hit its limit.
         has_measured = self._is_trial and self._limits.max_states == COMPARED_STATES
         if not (self.takes_macro_steps or has_measured):
             exploration.close()

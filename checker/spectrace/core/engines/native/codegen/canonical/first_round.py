@@ -1,7 +1,7 @@
 """Emits the first round of refinement with a memo. For most states it is the only round.
 
 Signatures are sums over the *parts* of a state: its variables, the entries of maps, and the
-elements of sets and bags (signatures.py). In the first round, the colours are the same in every
+elements of bags and lists (signatures.py). In the first round, the colours are the same in every
 state, so what a part adds depends on its bits alone. A million states may have only a few hundred
 different messages. So each thread keeps these sums in a direct-mapped table, whose entries are
 
@@ -32,7 +32,7 @@ from spectrace.core.engines.native.searching.plan import RANK_MEMO_WORDS
 from spectrace.core.spec.lower.layout import WORD, layout
 from spectrace.core.spec.typed import types
 
-MAX_PART_WORDS = 8  # a wider part is hashed without the memo
+MAX_PART_WORDS = 8  # a wider part is always hashed, with an entry as scratch space
 MAX_WHOLE_BITS = 12  # a variable up to this size is one part
 
 
@@ -41,11 +41,11 @@ class FirstRoundHasher(RoleHasher):
 
     def __init__(self, gen: Emitter, identities: Identities, sig: str) -> None:
         super().__init__(gen, identities, sig)
-        self._count = sum(identities.sizes.values())
-        self._variables = 0
+        self._identity_count = sum(identities.sizes.values())
+        self._variable_number = 0
 
     def add_variable(self, variable: Val, context: int, salt: int) -> None:
-        self._variables += 1
+        self._variable_number += 1
         t = variable.type
         shape = layout(t)
         if shape.bits <= MAX_WHOLE_BITS or not shape.array or isinstance(t, types.Seq):
@@ -72,10 +72,10 @@ class FirstRoundHasher(RoleHasher):
         fn = self.fn
         shape = layout(part.type)
         is_kept = shape.words <= MAX_PART_WORDS
-        key = {0: fn.add(position, self._variables << 32)}  # by the offset in an entry
+        key = {0: fn.add(position, self._variable_number << 32)}  # by the offset in an entry
         for i in range(shape.words if is_kept else 0):
             word = fn.load(get_address(self.gen, part), i) if shape.wide else encode(self.gen, part)
-            key[1 + self._count + i] = word
+            key[1 + self._identity_count + i] = word
         entry = self._locate(list(key.values()))
         difference: Num = 0
         for offset, word in key.items():
@@ -84,9 +84,9 @@ class FirstRoundHasher(RoleHasher):
         with fn.only_if(fn.is_nonzero(difference) if is_kept else True):
             for offset, word in key.items():
                 fn.store(word, entry, offset)
-            fn.zero(sums, self._count)
+            fn.zero(sums, self._identity_count)
             yield RoleHasher(self.gen, self.identities, sums)
-        for i in range(self._count):
+        for i in range(self._identity_count):
             fn.increment(self.sig, i, by=fn.load(sums, i))
 
     def _locate(self, key: list[Num]) -> str:
@@ -95,6 +95,6 @@ class FirstRoundHasher(RoleHasher):
         hashed: Num = 0
         for word in key:
             hashed = fn.mul(fn.add(hashed, word), MULTIPLIER)
-        entry_words = 1 + self._count + MAX_PART_WORDS
+        entry_words = 1 + self._identity_count + MAX_PART_WORDS
         index_bits = (RANK_MEMO_WORDS // entry_words).bit_length() - 1
         return fn.word("%memo", fn.mul(fn.lshr(hashed, WORD - index_bits), entry_words))

@@ -61,11 +61,11 @@ def is_movable(t: types.Type) -> bool:
         case types.MapOf(key, _):
             return _has_digits(key) and types.card(key) <= WORD
         case types.Seq(elem, _):
-            return is_wholly_movable(elem)
-    return is_wholly_movable(t)
+            return is_guardable(elem)
+    return is_guardable(t)
 
 
-def is_wholly_movable(t: types.Type) -> bool:
+def is_guardable(t: types.Type) -> bool:
     """Can `Moves` rename all of such a value, even if only a `Guard` tells where it is?"""
     match t:
         case _ if layout(t).wide:
@@ -75,13 +75,13 @@ def is_wholly_movable(t: types.Type) -> bool:
         case types.Sort():
             return _has_digits(t)
         case types.Option(elem):
-            return is_wholly_movable(elem)
+            return is_guardable(elem)
         case types.Record() | types.Tuple():
-            return all(map(is_wholly_movable, part_types(t)))
+            return all(map(is_guardable, part_types(t)))
         case types.Union(records):
-            return all(map(is_wholly_movable, records))
+            return all(map(is_guardable, records))
         case types.MapOf(_, entry):
-            return is_movable(t) and is_wholly_movable(entry)
+            return is_movable(t) and is_guardable(entry)
     return isinstance(t, types.Set) and is_movable(t)
 
 

@@ -84,7 +84,7 @@ def _sort_in_vector(gen: Emitter, collection: Val, array: Array, lanes: int, bit
         return fn.shl(fn.lshr(ones(array.per * array.bits), unused_bits), shifts[0])
 
     vector = f"<{lanes} x i{bits}>"
-    ptr = fn.alloca(lanes * bits // 64)
+    ptr = fn.alloca(max(1, lanes * bits // 64))
     fn.emit_void(f"store {vector} splat (i{bits} -1), ptr {ptr}, align 8")
     with each_used_word(gen, collection) as (_, word, count):
         padded = fn.or_(word, fn.invert(mask_slots(count)))
@@ -100,7 +100,7 @@ def _sort_in_vector(gen: Emitter, collection: Val, array: Array, lanes: int, bit
             )
             element = fn.resize(fn.emit(f"load i{bits}, ptr {lane}"), bits, 64, sign=False)
             word = fn.or_(word, fn.shl(element, shift))
-        fn.store(fn.and_(word, mask_slots(count)), collection.location.ptr, index)
+        fn.store(fn.and_(word, mask_slots(count)), get_address(gen, collection), index)
     set_length(gen, collection, length)
 
 

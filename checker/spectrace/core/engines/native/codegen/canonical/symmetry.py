@@ -22,8 +22,8 @@ from math import prod
 from spectrace.core.engines.native.codegen.canonical.moves import (
     Moves,
     has_identities,
+    is_guardable,
     is_movable,
-    is_wholly_movable,
 )
 from spectrace.core.engines.native.codegen.canonical.slots import (
     can_sort_slots,
@@ -161,11 +161,11 @@ def _rename_slots(gen: Emitter, identities: Identities, value: Val, result: Val)
     array = layout(value.type).array
     assert array
     length = get_length(gen, value)
-    if is_wholly_movable(array.elem):
+    if is_guardable(array.elem):
         with each_used_word(gen, value) as (index, word, count):
             moves = Moves(gen.fn, word)
             moves.add_slots(array, count, array.slot.shift)
-            gen.fn.store(_rename_bits(gen, identities, moves), result.location.ptr, index)
+            gen.fn.store(_rename_bits(gen, identities, moves), get_address(gen, result), index)
     else:
         with gen.fn.loop(length) as (i, _, _):
             set_element(gen, result, i, _rename(gen, identities, get_element(gen, value, i)))
