@@ -4,6 +4,7 @@ import asyncio
 import json
 import sys
 import uuid
+from itertools import permutations
 from pathlib import Path
 
 import pytest
@@ -147,6 +148,30 @@ def test_a_partition_heals_if_the_protocol_needs_all_processes(lead):
     lead({"teardown": lambda self: reached.append((self.made, len(self.seen)))}, steps=600)
     delivered = [seen for made, seen in reached if made + seen == 200]
     assert min(delivered) > 15
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_heartbeat", [False, True])
+@pytest.mark.parametrize(
+    ("network", "faults"), [("set", "crash(Sink) <= 1"), ("bag", "duplication <= 1")]
+)
+def test_every_short_order_of_silent_steps_is_taken(lead, network, faults, has_heartbeat):
+    text = RELAY.replace("network bag", f"network {network}").replace("made < most", "made < 1")
+    text += "var done: bool = false\naction Finish\n    require not done\n    done := true\n"
+    text += "action Beat\n    require done or not done\n" * has_heartbeat
+    orders = set()
+    members = {
+        "deliver": lambda self, to, message: self.seen.append("get"),
+        "restart": lambda self, _: self.seen.append("crash"),
+        "Finish": action("Finish")(lambda self: self.seen.append("finish")),
+        "observe": lambda self: {"made": self.made, "done": "finish" in self.seen},
+        "teardown": lambda self: orders.add(tuple(self.seen[:3])),
+    }
+    if has_heartbeat:
+        members["Beat"] = action("Beat")(lambda self: None)
+    lead(members, text=text, faults=faults, steps=2000, depth=12)
+    steps = ["get", "get", "finish"] + ["crash"] * (network == "set")
+    assert orders >= set(permutations(steps, 3))
 
 
 @pytest.mark.slow

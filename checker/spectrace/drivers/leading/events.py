@@ -102,6 +102,7 @@ class Offer(Situation):
         self.deliveries: dict[Hashable, Envelope] = {}  # those of them that can arrive next
         self.redeliveries: dict[Hashable, Envelope] = {}
         self.message_faults: list[MessageFault] = []
+        self._made: dict[tuple[Envelope, bool], Event | None] = {}
         # Of the last step:
         self.actor: Process | None = None
         self.sent: list[Envelope] = []
@@ -117,7 +118,7 @@ class Offer(Situation):
 
     @property
     def inputs(self) -> tuple[AbstractInput, ...]:  # type: ignore[override]
-        events = map(self.find_delivery, (self.deliveries | self.redeliveries).values())
+        events = map(self._reuse_delivery, (self.deliveries | self.redeliveries).values())
         faults = (
             self.find((x.signature, key)) for x in self.message_faults for key in self.pending
         )
@@ -143,12 +144,19 @@ class Offer(Situation):
             return _make_event(DELIVERY, message)
         return self.find((REDELIVERY, message.key))
 
+    def _reuse_delivery(self, message: Envelope) -> Event | None:
+        """Replays list all events in each step. One that was taken has a tag, and is made anew."""
+        key = message, message.key in self.deliveries
+        if not (event := self._made.get(key)) or event.tag:
+            event = self._made[key] = self.find_delivery(message)
+        return event
+
     def offers(self, input: AbstractInput, is_busy: bool) -> bool:
         return self.find(input.key) is not None if isinstance(input, Event) else is_busy
 
 
 def _make_event(signature: Signature, message: Envelope, position: int = -1) -> Event:
-    text, label = _describe(
+    text, label = describe_event(
         signature, message.name, message.number, message.sender, message.receiver
     )
     event = Event(label, (), f"{text}, sent in step {message.step}", signature)
@@ -159,7 +167,7 @@ def _make_event(signature: Signature, message: Envelope, position: int = -1) -> 
 
 
 @lru_cache(maxsize=1024)
-def _describe(
+def describe_event(
     signature: Signature, name: str, number: int, sender: Process | None, to: Process
 ) -> tuple[str, Label]:
     # Saved failures have this text, so it leaves out the contents, which may differ each time.

@@ -70,7 +70,7 @@ class Monitor:
         self.shown: frozenset[str] = frozenset()  # the variables of `state`
         self.fits = True
         # The variables that have changed in the last step; None if all count as new.
-        self._moved: frozenset[str] | None = None
+        self._changed_before: frozenset[str] | None = None
 
     # ── states ──
 
@@ -146,10 +146,12 @@ class Monitor:
             new = frozenset(state) - self.shown
             self.shown = frozenset(state)
             due = self._list_due(self.model, self.shown, new, before is None, None, None)
-            self._moved = None
-        elif changed or self._moved != changed:
-            due = self._list_due(self.model, self.shown, frozenset(), False, changed, self._moved)
-            self._moved = changed
+            self._changed_before = None
+        elif changed or self._changed_before != changed:
+            due = self._list_due(
+                self.model, self.shown, frozenset(), False, changed, self._changed_before
+            )
+            self._changed_before = changed
         else:
             return
         self.observer.changed |= changed
@@ -165,12 +167,12 @@ class Monitor:
         new: frozenset[str],
         is_first: bool,
         changed: frozenset[str] | None,
-        moved: frozenset[str] | None,
+        changed_before: frozenset[str] | None,
     ) -> list[tuple[ObservedPart, bool]]:
         """The parts that may have another value than one step ago, each with whether it is whole.
 
         new: those of the `shown` variables that the state before lacks.
-        changed, moved: the variables that this step and the one before have changed; None for all.
+        changed, changed_before: what this step and the one before have changed; None for all.
         """
         parts = []
         for number, prop in enumerate(model.presenter.machine.properties):
@@ -186,7 +188,7 @@ class Monitor:
             if (missing and prop.kind == "reachable") or prop.name in self._reached:
                 continue
             part = self._find_part(model, number, missing)
-            changes = [changed, moved] if prop.kind == "step" else [changed]
+            changes = [changed, changed_before] if prop.kind == "step" else [changed]
             if any(x is None or x & part.reads for x in changes):
                 parts.append((part, not missing))
         return parts

@@ -21,7 +21,14 @@ from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.driver import Input, Reply
 from spectrace.drivers.errors import DriverError, Mismatch, NothingWaits, WrongHistory
 from spectrace.drivers.graph import TURN, AbstractInput, InputGraph, Plan
-from spectrace.drivers.leading.events import Envelope, Event, MessageFault, Offer, Process
+from spectrace.drivers.leading.events import (
+    Envelope,
+    Event,
+    MessageFault,
+    Offer,
+    Process,
+    describe_event,
+)
 from spectrace.drivers.leading.guards import FAULT_TEXTS, Guards
 from spectrace.drivers.leading.monitor import Monitor
 from spectrace.drivers.leading.network import SimulatedNetwork
@@ -68,6 +75,7 @@ class SimulationPlayer(Player):
 
     def __init__(self, graph: InputGraph, runtime: Runtime, fixtures: Mapping[str, Any]) -> None:
         super().__init__(graph, runtime, fixtures)
+        describe_event.cache_clear()  # equal addresses of another driver may print differently
         self.refusals = None
         self.monitor = Monitor(self.observer, graph.methods.driver.skip)
         self.counts = Counter[Signature]()
@@ -115,6 +123,7 @@ class SimulatedRun(Run):
         self.network = SimulatedNetwork(
             self.methods, self.driver.translate, reads, self.runtime, self.player.routes
         )
+        self.network.undelivered = self.player.undelivered
         return self.network
 
     def _run(self, choose: Chooser) -> None:
@@ -147,7 +156,6 @@ class SimulatedRun(Run):
             self._observe()
             if self.waiting:
                 self.waiting = self.player.calls.follow(self.waiting, None)
-        self.player.undelivered |= self.network.undelivered
 
     # ── what can happen ──
 
@@ -167,7 +175,9 @@ class SimulatedRun(Run):
         offer.pending = network.pending
         offer.deliveries = network.find_deliveries()
         offer.redeliveries = network.redeliveries
-        offer.actor, offer.sent, _ = self.behaviour.effects[-1]
+        if self.inputs and self.inputs[-1] is not TURN:  # a turn goes on with the step before it
+            offer.actor = self.behaviour.effects[-1].process
+        offer.sent = network.sent
         offer.has_changed = bool(self.monitor.changed)
         offer.groups = None
 

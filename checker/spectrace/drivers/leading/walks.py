@@ -14,6 +14,7 @@ by what the last step has done:
   preferred to the others, which are mostly time-outs.
 
 Each walk has a `Style`, and draws its own chances (Groce et al., *Swarm testing*, 2012).
+Any such aim has blind spots, so some walks are plainly random.
 """
 
 from __future__ import annotations
@@ -25,7 +26,7 @@ from typing import NamedTuple
 
 from spectrace.core.interface.machine import BUDGETED_FAULTS
 from spectrace.drivers.graph import AbstractInput, Plan, Situation
-from spectrace.drivers.leading.events import Envelope, Event, Offer, Process
+from spectrace.drivers.leading.events import DELIVERY, REDELIVERY, Envelope, Event, Offer, Process
 from spectrace.drivers.leading.network import list_processes
 from spectrace.drivers.models.machine import DrivenModel, Signature
 from spectrace.drivers.player import Behaviour, Player
@@ -35,7 +36,7 @@ from spectrace.drivers.strategies import MIN_COST, Walker, is_fault
 class Style(NamedTuple):
     """How a walk behaves. `cut_after_x` is the chance to isolate a process after such a step."""
 
-    divisor: int  # the walk's length is `depth` divided by this
+    depth_divisor: int  # the walk's length is `depth` divided by this
     cut_after_broadcast: float = 0  # a message has made it send several, as a new leader does
     cut_after_reply: float = 0
     cut_after_change: float = 0  # a message has changed it silently, as a commit does
@@ -57,7 +58,7 @@ def draw_style(rng: random.Random, is_early: bool) -> Style:
     draw = rng.choice
     # Leaders follow each other, and leave their work half done.
     interrupted = Style(
-        divisor=1,
+        depth_divisor=1,
         cut_after_broadcast=draw((0, 0.3, 0.6)),
         cut_after_change=draw((0.3, 0.9)),
         cut_after_privileged=0.8,
@@ -78,7 +79,7 @@ def draw_style(rng: random.Random, is_early: bool) -> Style:
     )
     # Whoever begins something has to wait until a rival has begun too.
     contested = Style(
-        divisor=draw((3, 4, 6)),
+        depth_divisor=draw((3, 4, 6)),
         cut_after_broadcast=0.9,
         cut_after_privileged=0.9,
         cut_after_action=0.9,
@@ -88,7 +89,7 @@ def draw_style(rng: random.Random, is_early: bool) -> Style:
     )
     # Time-outs overtake the messages.
     hectic = Style(
-        divisor=draw((2, 4, 8)),
+        depth_divisor=draw((2, 4, 8)),
         period=2,
         heal_chance=0.3,
         action_chance=draw((0.7, 1.2, 1.7)),
@@ -97,9 +98,9 @@ def draw_style(rng: random.Random, is_early: bool) -> Style:
         rival_crash_chance=draw((0, 0.6)),
     )
     # Some protocols get far only while all processes take part.
-    calm = hectic._replace(divisor=draw((1, 2, 8)), heal_chance=0.8, action_chance=0.3)
+    calm = hectic._replace(depth_divisor=draw((1, 2, 8)), heal_chance=0.8, action_chance=0.3)
     if is_early:  # even a short run has to take all kinds of steps
-        return draw((hectic, calm))._replace(divisor=draw((4, 8)))
+        return draw((hectic, calm))._replace(depth_divisor=draw((4, 8)))
     return rng.choices((interrupted, shifting, contested, hectic, calm), (3, 3, 5, 3, 1))[0]
 
 
@@ -107,20 +108,37 @@ def draw_style(rng: random.Random, is_early: bool) -> Style:
 CRASH_CHANCES = (0.04, 0.15, 0.4)  # after a reply or a silent change
 DUPLICATION_CHANCES = (0.02, 0.1, 0.3)
 LOSS_CHANCES = (0.01, 0.04, 0.3)
+FAULT_FREE_SHARES = (0, 0.2, 0.4, 1)  # at most, at the start of a walk
 HOLD_CHANCES = (0, 0, 0, 0.1)  # for a message that crosses no partition
 OLD_MESSAGE_CHANCES = (0.01, 0.05, 0.15)  # that a process gets one after its step
 EAGER_CHANCES = (0, 0, 0.6)  # that a privileged action follows a broadcast at once
 PRIVILEGED_WEIGHTS = (1, 2, 4)
 WEIGHTS = (0.2, 1.0, 1.0, 1.0)  # for each kind of action
 
+RANDOM_SHARE = 0.25  # of the walks
+RANDOM_DIVISORS = (1, 4, 8, 8, 16, 16, 16, 16)  # of `depth`, for their lengths
 EARLY_STEPS = 500
-PATIENCE = 6  # steps for each process, after which a partition without progress heals
+HEALING_STEPS = 6  # for each process, after which a partition without progress heals
 PRIVILEGE_CHANCE = 0.15  # for any kind of action, since the guards may be in the code
+OTHER_CRASH_CHANCE = 0.02  # after an action or a broadcast
+OLD_AFTER_CRASH_CHANCE = 0.3
 STALE_REPLY_CHANCE = 0.6
 REPEAT_CHANCE = 0.3  # that an old message is one that has arrived before
-CRASH_FREE_SHARE = 0.4  # at most, at the start of a walk
 SAME_PROCESS_WEIGHT = 0.3  # of the actions of the process that has taken the last one
 RARE_WEIGHT = 0.1  # of crashes that are not aimed, and of actions such as heartbeats
+
+
+class _RandomWalker(Walker):
+    """Draws among all kinds of events, each kind of a message's event for one random message."""
+
+    def pick(self, situation: Situation) -> AbstractInput:
+        assert isinstance(situation, Offer)
+        kinds = [(DELIVERY, situation.deliveries), (REDELIVERY, situation.redeliveries)]
+        kinds += [(x.signature, situation.pending) for x in situation.message_faults]
+        drawn = [situation.find((x, self.rng.choice(list(keys)))) for x, keys in kinds if keys]
+        events = [*situation.actions.values(), *filter(None, drawn)]
+        situation.groups = [list(x) for x in _group_by_kind(events).values()]
+        return super().pick(situation)
 
 
 class _Partition:
@@ -154,16 +172,16 @@ class _Partition:
         if self._rng.random() < max(self._release_chance, 0.5):
             self.held.clear()
 
-    def list_prompt(self, offer: Offer) -> list[Envelope]:
+    def list_ready(self, offer: Offer) -> list[Envelope]:
         """Holds the messages that cross the partition, and returns the others."""
-        prompt = []
+        ready = []
         for message in filterfalse(self.held.__contains__, offer.deliveries.values()):
             self.processes[message.receiver] = None  # a spec need not declare its processes
             if (message.sender in self.isolated) == (message.receiver in self.isolated):
-                prompt.append(message)
+                ready.append(message)
             else:
                 self.held.add(message)
-        return prompt
+        return ready
 
     def list_old(self, offer: Offer) -> list[Envelope]:
         """The held messages, or at times those that may arrive again."""
@@ -180,8 +198,8 @@ class _PartitionWalker(Walker):
         self._spec = spec
         self._partition = _Partition(rng, style, spec)
         self._faults = {x for x in spec.actions if x.kind in BUDGETED_FAULTS}
-        has_crashes = any(x.kind == "crash" for x in self._faults)
-        self._crashes_from = length * (1 - CRASH_FREE_SHARE * rng.random()) if has_crashes else -1
+        # Aimed faults soon use up their budgets, so they begin at this value of `left`.
+        self._faults_from = length * (1 - rng.random() * rng.choice(FAULT_FREE_SHARES))
         self._crash_chance = rng.choice(CRASH_CHANCES)
         self._fault_chances = {
             "loss": rng.choice(LOSS_CHANCES),
@@ -210,13 +228,13 @@ class _PartitionWalker(Walker):
             self._change_partition(self._note_step(self._last, situation), situation, size)
         else:
             self._find_ordinary(situation)
-        prompt = self._partition.list_prompt(situation)
+        ready = self._partition.list_ready(situation)
         if self._planned:
             event = situation.find_delivery(self._planned)
             self._planned = None
         elif self._last:
             event = self._follow_up(self._last, situation)
-        self._last = event or self._choose(situation, prompt, size)
+        self._last = event or self._choose(situation, ready, size)
         return self._last
 
     def _find_ordinary(self, first: Offer) -> None:
@@ -263,25 +281,29 @@ class _PartitionWalker(Walker):
             self._cut = None
         elif rng.random() * self._style.period * size < 1:
             partition.isolate(rng.choice([None, *partition.processes]))
-        elif self._progressed_at - self.left > PATIENCE * size:  # it may need all processes
+        elif self._progressed_at - self.left > HEALING_STEPS * size:  # it may need all processes
             partition.heal()
-            self._healed_until = self._progressed_at = self.left - rng.randint(0, PATIENCE * size)
+            self._healed_until = self._progressed_at = self.left - rng.randint(
+                0, HEALING_STEPS * size
+            )
 
     def _follow_up(self, last: Event, offer: Offer) -> Event | None:
         """May return an event that is aimed at the process of the last step."""
         rng = self.rng
         sent = offer.sent
-        if not (sent or offer.has_changed):
+        has_crashed = last.signature in self._faults and not last.envelope
+        if not (sent or offer.has_changed or has_crashed):
             return None
         is_reply = last.envelope and len(sent) <= 1
-        if is_reply and (crash := self._draw_crash(offer, offer.actor, self._crash_chance)):
+        chance = self._crash_chance if is_reply else OTHER_CRASH_CHANCE
+        if crash := self._draw_crash(offer, offer.actor, chance):
             return crash
         if last.envelope and not is_reply and rng.random() < self._eager_chance:
             own = (x for x in offer.actions.values() if x.owner == offer.actor and not is_fault(x))
             if privileged := [x for x in own if x.signature not in self._ordinary]:
                 return draw_action(rng, privileged, self._weights, self._weigh)
         old = []
-        if rng.random() < self._old_message_chance:
+        if rng.random() < (OLD_AFTER_CRASH_CHANCE if has_crashed else self._old_message_chance):
             old = self._partition.list_old(offer)
         elif sent and not is_reply and offer.has_changed and rng.random() < STALE_REPLY_CHANCE:
             replies = filter(self._requests.__contains__, self._partition.list_old(offer))
@@ -290,18 +312,20 @@ class _PartitionWalker(Walker):
             old = [x for x in old if x.receiver == offer.actor]
         return self._deliver(_draw_recent(rng, old), offer) if old else None
 
-    def _choose(self, offer: Offer, prompt: list[Envelope], size: int) -> Event:
+    def _choose(self, offer: Offer, ready: list[Envelope], size: int) -> Event:
         rng = self.rng
         actions = []
-        if not prompt or rng.random() * size < self._style.action_chance:
+        if not ready or rng.random() * size < self._style.action_chance:
             actions = list(offer.actions.values())
             if self._faults:
                 actions = list(filterfalse(self.is_postponed, actions))
-        if prompt and not actions:
-            message = prompt[-1] if self._style.newest_first else rng.choice(prompt)
+        if ready and not actions:
+            message = ready[-1] if self._style.newest_first else rng.choice(ready)
             return self._deliver(message, offer)
-        is_quiet = not prompt and all(map(is_fault, actions))
-        if is_quiet and (old := self._partition.list_old(offer)):
+        chance = self._old_message_chance / size
+        if not ready and all(map(is_fault, actions)):  # the protocol is at rest
+            chance = 0.5 if actions else 1
+        if rng.random() < chance and (old := self._partition.list_old(offer)):
             return self._deliver(_draw_recent(rng, old), offer)
         return draw_action(rng, actions or [*offer.actions.values()], self._weights, self._weigh)
 
@@ -328,7 +352,7 @@ class _PartitionWalker(Walker):
             del self._answered[message.receiver]
             self._planned = message
             return crash
-        for fault in offer.message_faults:
+        for fault in offer.message_faults if self.left <= self._faults_from else ():
             is_drawn = rng.random() < self._fault_chances[fault.signature.kind]
             if is_drawn and (event := offer.find((fault.signature, message.key))):
                 if rng.getrandbits(1):  # one copy of a duplicate comes late
@@ -339,10 +363,11 @@ class _PartitionWalker(Walker):
         return delivery
 
     def _draw_crash(self, offer: Offer, process: Process | None, chance: float) -> Event | None:
-        if self.left > self._crashes_from or self.rng.random() >= chance:
+        if not self._faults or self.left > self._faults_from or self.rng.random() >= chance:
             return None
-        crashes = (x for x in offer.actions.values() if x.name == "crash")
-        return next((x for x in crashes if x.owner == process), None)
+        faults = filter(is_fault, offer.actions.values())
+        crashes = [x for x in faults if x.name == "crash" and x.owner == process]
+        return self.rng.choice(crashes) if crashes else None
 
 
 def _draw_recent(rng: random.Random, messages: Sequence[Envelope]) -> Envelope:
@@ -376,8 +401,14 @@ def play_walks(player: Player, rng: random.Random, steps: int, depth: int) -> It
     later_steps = steps - EARLY_STEPS
     while steps > 0:
         style = draw_style(rng, is_early=steps > later_steps)
-        length = min(steps, depth, max(MIN_COST, depth // style.divisor))
-        walker = _PartitionWalker(rng, length, style, player.graph.spec)
+        is_random = rng.random() < RANDOM_SHARE
+        divisor = rng.choice(RANDOM_DIVISORS) if is_random else style.depth_divisor
+        length = min(steps, depth, max(MIN_COST, depth // divisor))
+        walker: Walker
+        if is_random:
+            walker = _RandomWalker(rng, length)
+        else:
+            walker = _PartitionWalker(rng, length, style, player.graph.spec)
         plan = Plan(rng.randrange(len(player.graph.starts)), rng.getrandbits(32))
         yield player.play(plan, walker)
         steps -= max(MIN_COST, length - walker.left)
