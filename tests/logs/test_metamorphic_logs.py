@@ -191,6 +191,9 @@ def test_a_broken_log_is_rejected_or_the_item_is_listed(spec, drawn):
         verdict, listed = validate(spec, layout.write(broken), layout.binding)
         if "vc" in names:  # what refutes the new order may be a part that the binding leaves out
             names |= {*listed} - {"Enter", "Leave", "Flee"}
+        amounts = {f"{layout.prefix}total", f"{layout.prefix}paid"}
+        if "fee" in names and amounts <= set(listed):  # any fee is legal, so only they refute it
+            names = amounts
         assert verdict != "accept" or names.intersection(listed), (seed, names, listed)
         outcomes.add(verdict)
     assert outcomes >= {"accept", "reject"}
