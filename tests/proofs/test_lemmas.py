@@ -415,7 +415,7 @@ action Vote(n: Node)
 
 
 @pytest.mark.slow(drafts=True)
-def test_a_lemma_that_is_not_proved_is_not_written(tmp_path: Path, monkeypatch) -> None:
+def test_a_lemma_that_is_not_proved_is_dropped(tmp_path: Path, monkeypatch) -> None:
     """The lemma is false only after more steps than any search takes."""
 
     def run(finder: Finder):
@@ -429,5 +429,5 @@ def test_a_lemma_that_is_not_proved_is_not_written(tmp_path: Path, monkeypatch) 
     text = "protocol far\nvar x: int = 0\naction Up\n    x += 2\ninvariant Even: x != 7\n"
     path.write_text(text)
     result = spectrace.prove(path, unbounded=True, find_lemmas=True, write=True, max_states=50)
-    assert "not proved and may be false" in str(result)
+    assert "Found1" not in str(result) and not result.data()["partial_lemmas"]
     assert path.read_text() == text

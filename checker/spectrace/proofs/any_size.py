@@ -110,6 +110,13 @@ class UnboundedAttempt(Attempt):
             model = self.instance.model
             self.encoded.strategies.load(f"{Path(model.source.name).absolute()} {model.name}")
 
+    def try_query(self, query: Query) -> Answered:
+        self.encoded.end = self.settings.end
+        answer = self.encoded.ask_quickly(query)
+        if answer.status == "unknown" and self.encoded.second:
+            answer = self.encoded.second.ask_quickly(query)
+        return answer
+
     def solve(self) -> None:
         """Asks the queries that have no answer yet. It runs again when a stopped proof is resumed.
 

@@ -480,7 +480,7 @@ def _keep_lemmas(
 
     destination = saving.find_destination(instance.model.source) if options.write else None
     proof, search = run()
-    if destination and search and search.lemmas and search.can_be_written and search.are_proved:
+    if destination and search and search.lemmas and search.can_be_written:
         if search.needs_lemma_file:
             destination = destination.with_suffix(".lemmas")
         saving.append_lemmas(destination, search.lemmas)

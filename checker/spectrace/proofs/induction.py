@@ -16,7 +16,7 @@ property holds only if all its queries are proved.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterator
 from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -80,7 +80,8 @@ class Attempt:
         started = perf_counter()
         try:
             with enforce_deadline(self.settings.end):
-                self.encode()
+                if not self.is_encoded:
+                    self.encode()
         except TimeLimitExceeded:
             return False
         self.is_encoded = True
@@ -112,6 +113,19 @@ class Attempt:
         self.settle()
         return self.proof
 
+    def list_unproved(self, names: Container[str]) -> set[str]:
+        """Before `ask`, tries the queries about these properties. Returns those that fail one."""
+        self.encode()
+        self.is_encoded = True
+        failed: set[str] = set()
+        for query in list_unanswered(self.proof):
+            if query.target and query.target in names and query.target not in failed:
+                if (answer := self.try_query(query)).status == "proved":
+                    self.proof.answered.append(answer)
+                else:
+                    failed.add(query.target)
+        return failed
+
     def ask_start(self, ask: Ask) -> None:
         """Asks whether an initial value has an evaluation error, if any can and it is not known
         yet.
@@ -137,6 +151,9 @@ class Attempt:
             p.name_actions(self.instance.actions),
             [],
         )
+
+    def try_query(self, query: Query) -> Answered:
+        return self.induction.ask(query, cap_timeout(self.settings.end, FIRST_TIMEOUT))
 
     def solve(self) -> None:
         settings = self.proof.settings

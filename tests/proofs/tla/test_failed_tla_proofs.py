@@ -82,7 +82,7 @@ def test_small_constants_that_violate_an_assume_give_way_to_the_configured_ones(
     assert (result.exit, result.data()["cti"]["sizes"]) == (15, {"Delay": 6})
 
 
-def test_a_step_that_breaks_a_found_lemma_is_not_blamed_on_an_assume(prove, monkeypatch):
+def test_a_lemma_that_a_step_breaks_is_dropped_and_no_assume_is_blamed(prove, monkeypatch):
     def find_half_of_the_lemmas(finder):
         _, middle, _ = finder.model.vars
         finder.names = {"Found1": None}
@@ -94,7 +94,8 @@ def test_a_step_that_breaks_a_found_lemma_is_not_blamed_on_an_assume(prove, monk
     module = r"""VARIABLES a, b, c Init == a = FALSE /\ b = FALSE /\ c = FALSE
         Next == a' = c /\ b' = a /\ c' = b Safe == ~c"""
     result = prove(module, find_lemmas=True, time_limit=600)
-    assert (result.exit, result.data()["cti"]["property"]) == (15, "Lemma1")
+    assert (result.exit, result.data()["cti"]["property"]) == (15, "Safe")
+    assert "Lemma1" not in str(result)
     assert "time limit reached" in str(result) and "ASSUME" not in str(result)
 
 

@@ -25,7 +25,7 @@ Every `end` is a deadline on the clock `perf_counter`.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import chain, count
@@ -80,6 +80,7 @@ from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 SECONDS = 120.0  # for everything, by default
 FIRST_PROOF_SHARE = 0.4  # of the time, at most, for a proof without new lemmas
 EXPLAIN_SECONDS = 15.0  # at most, kept for showing what is missing after a failure
+CTI_SHARE = 0.35  # of that, at least, for a counterexample after the lemmas are proved
 SALVAGE_SHARE = 0.05  # of the time, kept for sorting out the lemmas after a failure
 PATIENT_SHARE = 0.5  # of the remaining time, for a proof with long time-outs
 MAX_EXACT_SIZE = 8  # an instance with a larger sort is at first searched through smaller ones
@@ -107,7 +108,7 @@ class FoundLemmas:
     """The result of a lemma search."""
 
     lemmas: list[str] = field(default_factory=list)
-    """Declarations for the spec. Without a proof, those that are inductive in small instances."""
+    """Declarations for the spec. Without a proof, those that are inductive so far."""
     proof: Proof | None = None
     """The proof of the spec with the lemmas."""
     statistics: Statistics = field(default_factory=Statistics)
@@ -131,7 +132,7 @@ class FoundLemmas:
     are_assumed: bool = True
     """Are the lemmas among the hypotheses of the failed proof that is reported?"""
     are_proved: bool = True
-    """Do the lemmas hold as long as the invariants do? Otherwise they may be false."""
+    """Always true: only lemmas that hold as long as the invariants do are kept."""
 
     @property
     def is_out_of_time(self) -> bool:
@@ -209,14 +210,12 @@ def prove_with_search(
     proof = None
     if search.lemmas or not (has_state and search.is_out_of_time):
         proof = finder.explain_failure(end)
-    # This is noted before `proof` may be replaced: the lemmas stay proved whichever attempt is
-    # shown.
-    are_proved = proof is not None and _are_proved(proof, finder.names)
     # Fall back on the first attempt if there is no second, or if the second says nothing
     # (`is_silent`) while the first has a CTI or shows that the user's own sizes are inductive
-    # (`is_helpful`).
+    # (`is_helpful`). But its CTI may break the lemmas, which only the report for TLA+ checks.
     is_silent = proof and proof.verdict is Verdict.UNKNOWN and not proof.is_inductive_as_configured
     is_helpful = has_state or (is_explainable and first.proof.is_inductive_as_configured)
+    is_helpful &= settings.is_translated or not search.lemmas
     if proof is None or (is_helpful and is_silent and not proof.interrupted):
         if has_state:
             first.proof.stopped = False  # so `finish` skips the other queries, which take long
@@ -235,10 +234,8 @@ def prove_with_search(
         search.lemmas = []
     elif artefact := finder.artefact or proof.artefact:
         proof.artefact = artefact
-        search.are_proved = are_proved
         search.failure = ARTEFACT
     else:
-        search.are_proved = are_proved
         search.open = [_describe_obligation(proof, x.query) for x in proof.status("refuted")]
         add_suspects(proof)
         search.suspects = proof.suspects
@@ -258,12 +255,6 @@ def _list_settled(proof: Proof) -> set[Query]:
     proved = {answer.query for answer in proof.status("proved")}
     unproved = {replace(x, action=None) for x in proof.plan.rest(proof.implied) if x not in proved}
     return {replace(x, action=None) for x in proof.plan.rest(frozenset())} - unproved
-
-
-def _are_proved(proof: Proof, lemmas: Collection[str]) -> bool:
-    """Has the proof shown all queries about the lemmas with these names?"""
-    proved = {answer.query for answer in proof.status("proved")}
-    return all(x in proved for x in proof.plan.rest(proof.implied) if x.target in lemmas)
 
 
 def _describe_obligation(proof: Proof, query: Query) -> str:
@@ -647,16 +638,14 @@ class Finder:
     def explain_failure(self, end: float) -> Proof | None:
         """Returns the failed proof with the lemmas found so far, and with its counterexample.
 
-        Returns None if the time runs out, or if one of these lemmas is false.
+        Returns None if the time runs out.
         """
-        halfway = (perf_counter() + end) / 2
         try:
-            with enforce_deadline(halfway):
-                instance = self._instance_with_lemmas()
-            attempt = _attempt(instance, replace(self.settings, end=halfway), self.unbounded)
-            if not attempt.ask():
+            attempt = self._keep_proved(end - (end - perf_counter()) * CTI_SHARE)
+            attempt.settings = replace(attempt.settings, end=end)
+            if not attempt.ask(1 / 2):
                 return None
-        except TimeLimitExceeded:
+        except (TimeLimitExceeded, MemoryLimitExceeded):
             return None
         except KeyboardInterrupt:
             self.result.failure = INTERRUPTED
@@ -670,7 +659,7 @@ class Finder:
             attempt.small_seconds = end - perf_counter()  # a large spec takes long to encode
         proof = attempt.finish(end)
         if proof.counterexample and proof.counterexample.result.property in self.names:
-            # That is no fault of the spec: the lemma holds only in the sampled instances.
+            # That is no fault of the lemma, which holds only as long as the invariants do.
             self.result.lemmas = []
             return None
         proof.counterexample = proof.counterexample or self.result.violation
@@ -678,6 +667,23 @@ class Finder:
             with suppress(*STOPS), enforce_deadline(end):
                 self._show_obstacle(proof, end)
         return proof
+
+    def _keep_proved(self, end: float) -> Attempt:
+        """Drops lemmas until the prover confirms the rest, or all if it is stopped before that."""
+        result = self.result
+        settings = replace(self.settings, end=end)
+        try:
+            with enforce_deadline(end):
+                while True:
+                    attempt = _attempt(self._instance_with_lemmas(), settings, self.unbounded)
+                    if not (failed := attempt.list_unproved(self.names)):
+                        return attempt
+                    named = zip(self.names, result.lemmas, strict=True)
+                    result.lemmas = [text for name, text in named if name not in failed]
+                    self.names = {name: x for name, x in self.names.items() if name not in failed}
+        except STOPS:
+            result.lemmas = []
+            raise
 
     def _show_obstacle(self, proof: Proof, end: float) -> None:
         """Replaces the counterexample to induction by one that no lemma of the search excludes."""

@@ -15,7 +15,6 @@ MAX_GAPS = 4
 NEXT_STEP = "add a lemma or a `def` that excludes the first state above, and search again"
 MORE_TIME = "the search may succeed with more time, or with some of the lemmas written by hand"
 NOT_SAMPLED = "no instance was sampled; sizes such as `0..n` and `seq[T, n]` make that cheaper"
-NOT_PROVED = "they are not proved and may be false, so --write does not store them"
 NOT_WRITTEN = (
     "they cannot be added to the spec, which cannot quantify over `int` or `seq[T]`; "
     "to keep them, give these a size in messages and collections, as in `0..n` or `seq[T, n]`"
@@ -62,8 +61,6 @@ def _format_lemmas(search: FoundLemmas, heading: str) -> text.Lines:
     advice = f"added to {search.written_to}" if search.written_to else f"add to {place}"
     if not search.can_be_written:
         advice = NOT_WRITTEN
-    if not search.are_proved:
-        advice = NOT_PROVED
     return [
         Text.assemble((f"{heading}; {advice}", text.BOLD), ":"),
         Text(""),

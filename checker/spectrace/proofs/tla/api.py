@@ -617,7 +617,7 @@ class Attempt:
                 result.warnings.append(warning)
             else:
                 usable[name] = formula
-        if not (self.request.options.write and search.are_proved):
+        if not self.request.options.write:
             return
         # The lemmas have completed the proof. Their text in TLA+ must do so too.
         if search.proof:

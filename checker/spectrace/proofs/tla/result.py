@@ -48,7 +48,6 @@ from spectrace.core.interface.search import Result, Trace, Verdict
 from spectrace.core.interface.tla import ShownBehaviour, TlaReport, with_wide_integers
 from spectrace.proofs import report as typed_report
 from spectrace.proofs.lemmas.find import VIOLATED, FoundLemmas
-from spectrace.proofs.lemmas.report import NOT_PROVED
 from spectrace.proofs.result import Bounded, Inductive
 from spectrace.proofs.smt.plan import PRESERVED, STEP
 from spectrace.proofs.tla.audit import TranslationAudit
@@ -321,8 +320,6 @@ class TlaProof(CommandResult):
             found = f"{format_count(len(self.found_lemmas), 'lemma')} found"
             advice = f"added to {self.written_to}" if self.written_to else "--write keeps them"
             search = self.lemma_search
-            if search and not search.are_proved:
-                advice = NOT_PROVED
             if self.not_written:
                 advice = "they are not stored"
             if search and self.cti and not search.are_assumed:
