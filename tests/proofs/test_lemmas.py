@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from tiers import long
@@ -11,6 +12,7 @@ import spectrace
 from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import read
 from spectrace.core.engines.results import Verdict
+from spectrace.core.interface.runtime import TimeLimitExceeded
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.language.parsing.parse import parse
@@ -328,6 +330,16 @@ def test_a_person_can_add_one_lemma_after_a_failure(tmp_path: Path) -> None:
 
     path.write_text(path.read_text() + "lemma Power: a in {1, 4, 16, 23, 10, 40, 37, 25, 18, 31}\n")
     assert spectrace.prove(path, unbounded=True, jobs=1).verdict == "holds"
+
+
+@pytest.mark.slow(drafts=True)
+def test_lemmas_are_kept_if_the_small_instances_are_too_slow(tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.setattr(clause_search.Backward, "salvage", Mock(side_effect=TimeLimitExceeded))
+    path = tmp_path / "leak.spec"
+    path.write_text(LEAK)
+    spectrace.prove(path, find_lemmas=True, write=True, jobs=1)
+    assert ": not leaked" in path.read_text()
+    assert spectrace.check(path, engine="python").verdict == "holds"
 
 
 @pytest.mark.mostly_slow(every=3)

@@ -79,7 +79,8 @@ from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
 SECONDS = 120.0  # for everything, by default
 FIRST_PROOF_SHARE = 0.4  # of the time, at most, for a proof without new lemmas
-EXPLAIN_SECONDS = 15.0  # at most, kept for showing what is missing after a failure
+EXPLAIN_SECONDS = 15.0  # kept for showing what is missing after a failure
+EXPLAIN_SHARE = 0.1  # of the time, if that is more
 CTI_SHARE = 0.35  # of that, at least, for a counterexample after the lemmas are proved
 SALVAGE_SHARE = 0.05  # of the time, kept for sorting out the lemmas after a failure
 PATIENT_SHARE = 0.5  # of the remaining time, for a proof with long time-outs
@@ -190,7 +191,8 @@ def prove_with_search(
         note = f"searching for lemmas, which cannot express {'; '.join(gaps[:MAX_ANNOUNCED])}"
         progress(Progress(0, 0, 0, 0, perf_counter() - now, 0, note=note))
     remaining = end - perf_counter()
-    finder = Finder(instance, settings, unbounded, remaining - min(EXPLAIN_SECONDS, remaining / 3))
+    reserved = max(min(EXPLAIN_SECONDS, remaining / 3), remaining * EXPLAIN_SHARE)
+    finder = Finder(instance, settings, unbounded, remaining - reserved)
     if unbounded:
         finder.settled = _list_settled(first.proof) if first.is_encoded else set()
     search = finder.run()
@@ -361,7 +363,8 @@ class Finder:
     def _make_storable(self) -> None:
         """Rewrites the lemmas without infinite types, unless that loses their proof."""
         original = self.result.lemmas
-        with suppress(*STOPS, SpecErrors, BindError, NotEncodable), enforce_deadline(self.last_end):
+        end = self.last_end if self.result.proof else None  # `_salvage` may have used up the time
+        with suppress(*STOPS, SpecErrors, BindError, NotEncodable), enforce_deadline(end):
             self._name_lemmas(list(self.names.values()), finite=True)
             if self.result.proof is None:
                 self._instance_with_lemmas()  # raises if they are ill-typed
@@ -721,7 +724,7 @@ class Finder:
         ]
 
     def _salvage(self) -> None:
-        """Keeps only the lemmas that are inductive in the small instances."""
+        """Selects the lemmas that seem inductive. The prover decides, in `_keep_proved`."""
         self.names = {}
         self.result.lemmas = []
         if self.search is None or self.result.failure.startswith(VIOLATED):

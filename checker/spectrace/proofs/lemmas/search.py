@@ -48,7 +48,13 @@ from spectrace.core.interface.runtime import (
 from spectrace.core.interface.spec import Instance, types
 from spectrace.proofs.lemmas import derived
 from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, SlotType, read_atoms, type_check
-from spectrace.proofs.lemmas.backward import Backward, Inexpressible, Statistics, Swamped
+from spectrace.proofs.lemmas.backward import (
+    MAX_UNUSED,
+    Backward,
+    Inexpressible,
+    Statistics,
+    Swamped,
+)
 from spectrace.proofs.lemmas.circuit import slice_states
 from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.families import find_thresholds, list_declared
@@ -513,15 +519,16 @@ class ClauseSearch:
         return self._backward.find_obstacle(assumed)
 
     def salvage(self, only_short: bool) -> Iterator[list[Clause]]:
-        """After a failure, yields the clauses that are proved, each time more carefully.
+        """After a failure, yields the clauses that seem inductive, each time more carefully.
 
-        The first instance has most proofs already, so that result comes in time.
+        Even the first instance may be too slow, so the simplest clauses come first, unchecked.
         only_short: leaves out long clauses, which may be accidents that slow the report down.
         """
         if self._backward is None:
             return
         if only_short:
             self._backward.give_up([x for x in self._backward.clauses if len(x.literals) > SHORT])
+        yield sorted(self._backward.clauses, key=lambda x: (x.cost(self.atoms), x))[:MAX_UNUSED]
         yield from self._backward.salvage(self.instances[:1])
         while True:
             try:
