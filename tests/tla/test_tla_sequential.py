@@ -110,8 +110,19 @@ View == node % 7
         expected = spectrace.check(path, engine="python", **options)
         actual = spectrace.check(path, engine="compiled", **options)
         assert actual.engine == ("python" if "Narrow" in claim else "native")
-        for name in ("verdict", "stopped_by", "printed", "distinct_states", "depth"):
+        for name in ("printed", "distinct_states", "depth"):
             assert getattr(actual, name) == getattr(expected, name), (seed, name)
+        # The engines may pick different lassos of a view, and not each is a behaviour.
+        if options["depth_first"] and "view" in (actual.stopped_by, expected.stopped_by):
+            assert "holds" not in (actual.verdict, expected.verdict), seed
+            continue
+        # Machine code also finds a lasso through a queued state. The whole graph must confirm it.
+        if expected.stopped_by == "exit" and actual.property == "Live":
+            path.write_text(module.replace('TLCSet("exit", TRUE)', "TRUE"))
+            expected = spectrace.check(path, engine="python", **options | {"max_depth": 99})
+        else:
+            assert actual.stopped_by == expected.stopped_by, seed
+        assert actual.verdict == expected.verdict, seed
 
 
 def test_a_property_sees_the_queue_of_a_depth_first_search(tmp_path: Path) -> None:
