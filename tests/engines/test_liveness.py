@@ -293,7 +293,7 @@ def compare(numbers: range, make: Callable[[int], str]) -> None:
     assert len(tally) == 2, "all properties have the same verdict"
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("make", [random_text, circling_text, passing_text])
 def test_random_specs(make: Callable[[int], str]) -> None:
     compare(range(12), make)

@@ -116,7 +116,7 @@ def spell_out(x):
     return (x, x.name) if isinstance(x, Capacity) else x
 
 
-@pytest.mark.mostly_slow(every=8)
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 def test_random_edits(seed, tmp_path):
     rng = random.Random(seed)

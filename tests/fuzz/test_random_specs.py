@@ -44,7 +44,7 @@ def run_seed(seed, folder):
     return reports
 
 
-@pytest.mark.mostly_slow(every=6)
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", QUICK_SEEDS)
 def test_a_random_spec(seed, tmp_path):
     assert any(report.features for report in run_seed(seed, tmp_path))

@@ -243,8 +243,8 @@ FORMATS: dict[str, Callable[[list[Call]], str]] = {
 }
 
 
-@pytest.mark.mostly_slow(every=6)
-@pytest.mark.parametrize("count", [8, pytest.param(16, marks=pytest.mark.slow), long(80)])
+@pytest.mark.slow
+@pytest.mark.parametrize("count", [8, 16, long(80)])
 @pytest.mark.parametrize("domain", DOMAINS)
 def test_every_format_agrees_with_brute_force(
     tmp_path: Path, domain: str, count: int, monkeypatch: Any

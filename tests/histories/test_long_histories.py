@@ -43,7 +43,8 @@ def check(path, lines, **options):
     return spectrace.linearizable(path, **options)
 
 
-@pytest.mark.parametrize("count", [30, pytest.param(150, marks=pytest.mark.slow), long(500)])
+@pytest.mark.slow
+@pytest.mark.parametrize("count", [30, 150, long(500)])
 def test_the_quick_search_changes_no_result(count, tmp_path, monkeypatch):
     rng = random.Random(count)
     verdicts = set()

@@ -159,7 +159,7 @@ class Batching(Simulator):
         super()._on_sync(node, ready)
 
 
-@pytest.mark.mostly_slow(every=8)
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2))
 @pytest.mark.parametrize("spec", PROTOCOLS)
 def test_batches_are_linearizable_if_unsynced_writes_are_lost(spec, seed, tmp_path):

@@ -98,7 +98,8 @@ def test_the_tables_are_up_to_date() -> None:
     assert json.loads(TABLES.read_text())["grammar"] == grammar, "run tests/generate_parser.py"
 
 
-@pytest.mark.parametrize("count", [300, pytest.param(5000, marks=pytest.mark.slow)])
+@pytest.mark.slow
+@pytest.mark.parametrize("count", [300, 5000])
 def test_the_tables_agree_with_lark_on_damaged_declarations(count: int) -> None:
     dice = random.Random(count)
     texts = [path.read_text(encoding="utf-8") for path in shipped_specs().values()]

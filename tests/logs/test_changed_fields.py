@@ -85,9 +85,9 @@ def list_changes(value: Any) -> Iterator[Any]:
             yield from ([*value[:i], x, *value[i + 1 :]] for x in list_changes(item))
 
 
-@pytest.mark.mostly_slow(every=2)
+@pytest.mark.slow
 @pytest.mark.parametrize("per", [None, "Cart"])
-@pytest.mark.parametrize("seed", [0, pytest.param(1, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("seed", [0, 1])
 def test_a_changed_field_of_a_log_is_noticed(seed: int, per: str | None) -> None:
     rng = random.Random(seed)
     lines = draw_log(rng)

@@ -123,6 +123,7 @@ def test_independent_events_are_tried_in_one_order(run: Any) -> None:
     assert answer.data()["most_explanations"] <= 12  # one for each choice of the parameters
 
 
+@pytest.mark.slow
 def test_a_violation_after_a_long_prefix_is_rejected(run: Any) -> None:
     lines = concurrent([event(node, "Serve") for _ in range(50) for node in "pqrs"])
     known = dict.fromkeys("pqrs", 50)

@@ -68,7 +68,8 @@ def outcome(model, path, binding):
     return {key: value for key, value in data.items() if "second" not in key}
 
 
-@pytest.mark.parametrize("logs", [8, pytest.param(50, marks=pytest.mark.slow), long(150)])
+@pytest.mark.slow
+@pytest.mark.parametrize("logs", [8, 50, long(150)])
 def test_the_shortcuts_change_no_result(logs, tmp_path, monkeypatch):
     monkeypatch.syspath_prepend(BENCHMARKS)
     benchmark = runpy.run_path(str(BENCHMARKS / "logs.py"))

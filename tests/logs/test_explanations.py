@@ -161,6 +161,7 @@ def test_a_first_instance_that_differs_is_named(items, code):
     assert chosen.data()["instance"]["name"] == "short"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("network", "code"), [("fifo", 20), ("set", 0)])
 def test_only_a_stricter_network_can_hide_a_rejection(network, code):
     Path("bell.spec").write_text(
@@ -254,7 +255,7 @@ def test_an_overlong_line_is_refused(monkeypatch):
         spectrace.linearizable("log")
 
 
-@pytest.mark.mostly_slow(every=14)
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(14))
 def test_layered_functions_give_the_report_of_plain_ones(seed, monkeypatch):
     rng = random.Random(seed)

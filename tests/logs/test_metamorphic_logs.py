@@ -175,7 +175,7 @@ def break_one_thing(rng, lines, layout):
     return {item if item == "fee" else layout.prefix + item}
 
 
-@pytest.mark.mostly_slow(every=2)
+@pytest.mark.slow
 @pytest.mark.parametrize("spec", LANGUAGES)
 @pytest.mark.parametrize("drawn", seeds(12, 60))
 def test_a_broken_log_is_rejected_or_the_item_is_listed(spec, drawn):
@@ -235,6 +235,7 @@ def draw_default_logs(rng):
     return layout.write(lines)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("drawn", seeds(4, 20))
 def test_adding_nothing_changes_no_verdict_for_tla(drawn):
     verdicts = set()

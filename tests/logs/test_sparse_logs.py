@@ -206,6 +206,7 @@ def test_a_number_from_the_log_is_listed_unless_it_is_only_a_bound(spec, guard, 
     assert ("size of most" in list_gaps(result)) == depends
 
 
+@pytest.mark.slow
 @BOTH
 @pytest.mark.parametrize(
     ("plan", "is_listed"),

@@ -80,7 +80,7 @@ def test_the_page_marks_the_source(shop, tmp_path, capsys):
     assert "&lt;b&gt;sold out" in lines[6]
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["raft", "zab", "two_phase_commit"])
 def test_the_branches_are_those_that_the_interpreter_takes(name, monkeypatch):
     instance = spectrace.bind(name)

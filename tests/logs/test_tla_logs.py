@@ -93,7 +93,7 @@ def is_behaviour(lines, has_silent_takes):
     return bool(states)
 
 
-@pytest.mark.mostly_slow(every=6)
+@pytest.mark.slow
 @pytest.mark.parametrize("has_silent_takes", [False, True])
 @pytest.mark.parametrize("has_clocks", [False, True])
 def test_random_logs_agree_with_a_model_in_python(has_silent_takes, has_clocks):

@@ -29,8 +29,8 @@ def case(seed: int) -> Case:
     return Case(f"expression({seed}) = {e!r}", e, {n: t for n, t in STATE.items() if n in used})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("start", range(0, 150, BATCH_SIZE))
-@pytest.mark.mostly_slow(every=3)
 def test_expressions(start: int) -> None:
     check_cases([case(seed) for seed in range(start, start + BATCH_SIZE)])
 

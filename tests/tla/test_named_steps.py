@@ -135,7 +135,8 @@ def compare_with_all_successors(folder: Path, seed: int) -> int:
     return found
 
 
-@pytest.mark.parametrize("seeds", [range(8), pytest.param(range(8, 50), marks=pytest.mark.slow)])
+@pytest.mark.slow
+@pytest.mark.parametrize("seeds", [range(8), range(8, 50)])
 def test_named_steps_are_those_among_all_successors(seeds, tmp_path, monkeypatch) -> None:
     monkeypatch.setattr("spectrace.core.models.tla.solver.SMALL_SET", 2)
     assert sum(compare_with_all_successors(tmp_path, seed) for seed in seeds) > 5 * len(seeds)

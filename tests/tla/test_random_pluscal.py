@@ -66,6 +66,7 @@ def translate_officially(jar: str, texts: list[str], folder: Path) -> list[str |
     return [text if re.search("BEGIN TRANSLATION", text) else None for text in written]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(20))
 def test_both_syntaxes_give_the_same_states(chunk: int) -> None:
     outcomes: Counter[object] = Counter()

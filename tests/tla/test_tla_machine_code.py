@@ -164,6 +164,7 @@ EXPRESSIONS = r"""
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "pairs",
     [12, pytest.param(50, marks=pytest.mark.slow), long(150)],

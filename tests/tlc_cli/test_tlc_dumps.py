@@ -77,7 +77,7 @@ def read_graph(path="graph.dot"):
     return list(nodes.values()), {(positions[a], positions[b], label) for a, b, label in edges}
 
 
-@pytest.mark.mostly_slow(every=6)
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(1, 7))
 def test_machine_code_and_the_reference_give_the_same_graph_and_counts(seed):
     configure_at_random(seed)
