@@ -102,7 +102,7 @@ FORMS = {
         "Descend(n, j % 2)",
     ],
     "all": [
-        r"(\A i \in 0..2 : \A j \in i..2 : (i < j \/ j # 1 \/ <guard>) /\ <assignment for j>)",
+        r"(\A i \in 1..2 : \A j \in i..2 : (i < j \/ j # 1 \/ <guard>) /\ <assignment for j>)",
         r"(\A j \in 0..2 : <assignment for j>)",
         r"(\A j \in turn..node[n].a : <guard> /\ <assignment for j>) /\ turn' \in 0..1",
     ],
