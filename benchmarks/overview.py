@@ -30,7 +30,7 @@ from typing import Any
 import tla
 from first_runs import EDITED, STAGES, empty_cache, measure_edits
 from measuring import measure
-from overview_page import LISTING, LONG_SECONDS
+from overview_page import LISTING
 from run import WARM_UP_RUNS, describe_machine
 from tools import (
     HERE,
@@ -57,6 +57,8 @@ SEARCHES = {  # Rumur would need minutes for the larger two
 REDUCTIONS = {"ask": [], "ring": ["-DN=12"]}  # with SPIN's flags
 REDUCTION_SECONDS = 30
 EDIT_RUNS = 3
+LARGE_THREADS = 2
+LARGE_SECONDS = 1800  # the time limit for a model at its larger size
 
 
 def find_in_output(pattern: str, *command: str) -> str:
@@ -93,28 +95,35 @@ def run_check(command: list[str], seconds: float) -> Row:
     return asdict(tla.read_answer(run))
 
 
-def make_check_command(spec: Path, *flags: str) -> list[str]:
-    return [*spectrace_command(), "check", str(spec), *flags, "--threads", "1", "--json"]
+def make_check_command(spec: Path, *flags: str, threads: int = 1) -> list[str]:
+    return [*spectrace_command(), "check", str(spec), *flags, "--threads", str(threads), "--json"]
 
 
 def compare_with_tlc(
-    model: tla.Model, larger: list[str], models: Path, options: argparse.Namespace, _: Path
+    model: tla.Model, models: Path, jars: str, seconds: float, _: Path, threads: int = 1
 ) -> Row:
-    """`larger` has a text of the model and its replacement, in case TLC finishes too soon."""
     settings = argparse.Namespace(
-        tlc=options.tlc, tlc_time_limit=options.time_limit, jvm=JVM_OPTIONS, threads=1, library=[]
+        tlc=jars, tlc_time_limit=seconds, jvm=JVM_OPTIONS, threads=threads, library=[]
     )
     # If TLC runs out of time, a recorded answer must not take the place of its own.
-    model = replace(model, recorded=tla.Answer())
-    theirs = tla.run_tlc(model, models, settings, TLC_FLAG)
-    if larger and theirs.wall and theirs.wall <= LONG_SECONDS:
-        for file in (models / model.module, models / model.config):
-            file.write_text(file.read_text(encoding="utf-8").replace(*larger), encoding="utf-8")
-        theirs = replace(
-            tla.run_tlc(model, models, settings, TLC_FLAG), remark="at the larger size"
-        )
-    command = make_check_command(models / model.module, "--no-deadlock")
-    return {"spectrace": run_check(command, options.time_limit), "tlc": asdict(theirs)}
+    theirs = tla.run_tlc(replace(model, recorded=tla.Answer()), models, settings, TLC_FLAG)
+    command = make_check_command(models / model.module, "--no-deadlock", threads=threads)
+    return {"spectrace": run_check(command, seconds), "tlc": asdict(theirs)}
+
+
+def compare_enlarged(
+    model: tla.Model, larger: list[str], models: Path, jars: str, folder: Path
+) -> Row:
+    """`larger` has a text of the model, and its replacement."""
+    copy = shutil.copytree(models, folder / "models")
+    for file in (copy / model.module, copy / model.config):
+        file.write_text(file.read_text(encoding="utf-8").replace(*larger), encoding="utf-8")
+    row = compare_with_tlc(model, copy, jars, LARGE_SECONDS, folder, LARGE_THREADS)
+    # With a SYMMETRY, TLC's count can depend on which worker reaches a state first.
+    if row["tlc"]["distinct"] != row["spectrace"]["distinct"]:
+        serial = compare_with_tlc(model, copy, jars, LARGE_SECONDS, folder)["tlc"]
+        row["serial"] = {"distinct": serial["distinct"]}
+    return row
 
 
 def build_and_run(build: Callable[[], list[str]], tool: str, folder: Path) -> Row:
@@ -166,13 +175,16 @@ def list_cases(
     shutil.copytree(options.checkouts, models, ignore=shutil.ignore_patterns(".git"))
     shutil.copytree(HERE / "tla", models, dirs_exist_ok=True)
     entries = tomllib.loads(LISTING.read_text(encoding="utf-8"))
-    written = list(tla.write_models(models, LISTING, only=[""]))
-    for name, model in zip(entries, written, strict=True):
-        larger = entries[name].get("larger", [])
-        yield "models", name, partial(compare_with_tlc, model, larger, models, options)
+    written = dict(zip(entries, tla.write_models(models, LISTING, only=[""]), strict=True))
+    shared = (models, options.tlc, options.time_limit)
+    for name, model in written.items():
+        yield "models", name, partial(compare_with_tlc, model, *shared)
+    for name, model in written.items():
+        if larger := entries[name].get("larger"):
+            yield "large", name, partial(compare_enlarged, model, larger, models, options.tlc)
     for name in SMALL_MODELS:
         model = tla.Model(f"{name}.tla", f"{name}.cfg", deadlock=False)
-        yield "small", name, partial(compare_with_tlc, model, [], models, options)
+        yield "small", name, partial(compare_with_tlc, model, *shared)
     for name in SEARCHES:
         yield "searches", name, partial(compare_searches, name)
     for name in REDUCTIONS:
@@ -221,7 +233,7 @@ def main() -> None:
             folder = Path(tempfile.mkdtemp(dir=scratch))
             empty_cache(folder)
             rows[name] = measure_row(folder)
-            results["load"][name] = os.getloadavg()[0]  # shows whether the machine was idle
+            results["load"][f"{table} {name}"] = os.getloadavg()[0]  # was the machine idle?
             store_results(options.results, results)
             print(name, rows[name], flush=True)
 

@@ -21,7 +21,7 @@ Rows = dict[str, Row]  # by model
 
 HERE = Path(__file__).resolve().parent
 LISTING = HERE / "tla" / "held_out.toml"
-LONG_SECONDS = 20  # a model counts towards the headline if TLC needs longer
+LONG_SECONDS = 10  # a model counts towards the headline if TLC needs longer
 RIVALS = {"tlc": "TLC", "c": "hand-written C", "spin": "SPIN", "rumur": "Rumur"}
 BLOCK = re.compile(r"(<!-- generated: (\w+) -->\n).*?(<!-- end -->)", re.DOTALL)
 README_LINE = re.compile(r".*\(benchmarks/README\.md#beside-tlc\).*")
@@ -46,7 +46,8 @@ def has_passed(answer: Answer) -> bool:
 def compute_ratio(row: Row, cost: str = "wall") -> float:
     """TLC's cost over ours. Unless both pass with the same states, it is 0."""
     ours, tlc = row["spectrace"], row["tlc"]
-    if has_passed(ours) and has_passed(tlc) and ours["distinct"] == tlc["distinct"]:
+    expected = row.get("serial", tlc)["distinct"]  # that of one worker
+    if has_passed(ours) and has_passed(tlc) and ours["distinct"] == expected:
         return float(tlc[cost] / ours[cost])
     return 0
 
@@ -147,6 +148,15 @@ def describe_speed(models: Rows) -> str:
     )
 
 
+def describe_growth(large: Rows) -> str:
+    ratio, extent = summarise_ratios(large, "wall")
+    minutes = sorted(round(row["tlc"]["wall"] / 60) for row in large.values())
+    return (
+        f"On {len(large)} of them at sizes that take TLC {minutes[0]} to {minutes[-1]} minutes, "
+        f"with two workers each, the median is {ratio} times ({extent})."
+    )
+
+
 def describe_agreement(models: Rows) -> Iterator[str]:
     long = select_long(models)
     agreed = [row for row in models.values() if compute_ratio(row)]
@@ -193,19 +203,21 @@ def make_blocks(results: dict[str, Any]) -> dict[str, str]:
     models = results["models"]
     links = link_models()
     compared = models | results["small"] | results["searches"] | results["reductions"]
+    compared |= {f"large {name}": row for name, row in results["large"].items()}
     losses = [
         *list_losses(compared, "wall", "takes longer"),
         *list_losses(compared, "peak_mib", "needs more memory"),
     ]
     tables = {
         "models": [tabulate_model(link, models[name]) for name, link in links.items()],
+        "large": [tabulate_model(*item) for item in results["large"].items()],
         "small": [tabulate_model(f"`{name}`", row) for name, row in results["small"].items()],
         "searches": [tabulate_search(*item) for item in results["searches"].items()],
         "reductions": [tabulate_reduction(*item) for item in results["reductions"].items()],
         "edits": [tabulate_edits(*item) for item in results["edits"].items()],
     }
     return {name: format_table(rows) for name, rows in tables.items()} | {
-        "speed": describe_speed(select_long(models)),
+        "speed": describe_speed(select_long(models)) + "\n" + describe_growth(results["large"]),
         "agreement": "\n".join(describe_agreement(models)),
         "losses": "\n".join(losses),
         "setup": describe_setup(results["setup"]),
@@ -248,7 +260,8 @@ def generate_files(results: dict[str, Any]) -> dict[Path, str]:
     ratio, extent = summarise_ratios(long, "wall")
     headline = (
         f"With one worker, it checks {len(long)} public TLA+ models that it was never tuned on "
-        f"[a median of {ratio} times as fast as TLC](benchmarks/README.md#beside-tlc) ({extent})."
+        f"[a median of {ratio} times as fast as TLC](benchmarks/README.md#beside-tlc) ({extent}). "
+        f"{describe_growth(results['large'])}"
     )
 
     def fill(block: re.Match[str]) -> str:
