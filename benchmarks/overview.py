@@ -118,12 +118,7 @@ def compare_enlarged(
     copy = shutil.copytree(models, folder / "models")
     for file in (copy / model.module, copy / model.config):
         file.write_text(file.read_text(encoding="utf-8").replace(*larger), encoding="utf-8")
-    row = compare_with_tlc(model, copy, jars, LARGE_SECONDS, folder, LARGE_THREADS)
-    # With a SYMMETRY, TLC's count can depend on which worker reaches a state first.
-    if row["tlc"]["distinct"] != row["spectrace"]["distinct"]:
-        serial = compare_with_tlc(model, copy, jars, LARGE_SECONDS, folder)["tlc"]
-        row["serial"] = {"distinct": serial["distinct"]}
-    return row
+    return compare_with_tlc(model, copy, jars, LARGE_SECONDS, folder, LARGE_THREADS)
 
 
 def build_and_run(build: Callable[[], list[str]], tool: str, folder: Path) -> Row:

@@ -46,8 +46,7 @@ def has_passed(answer: Answer) -> bool:
 def compute_ratio(row: Row, cost: str = "wall") -> float:
     """TLC's cost over ours. Unless both pass with the same states, it is 0."""
     ours, tlc = row["spectrace"], row["tlc"]
-    expected = row.get("serial", tlc)["distinct"]  # that of one worker
-    if has_passed(ours) and has_passed(tlc) and ours["distinct"] == expected:
+    if has_passed(ours) and has_passed(tlc) and ours["distinct"] == tlc["distinct"]:
         return float(tlc[cost] / ours[cost])
     return 0
 
