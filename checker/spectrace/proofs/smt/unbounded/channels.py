@@ -3,8 +3,8 @@
 The encoding otherwise knows only which messages are in transit. A lemma file can add *channel
 ghosts* (spec/language/composition/channel_ghosts.py). These are variables for the proof only: for
 each sender and receiver, a *log* of all messages sent, and the *head*, the position of the next one
-to be received. This module adds the facts that a handler receives `log[head]`, and that `sent` is
-about the rest of the log.
+to be received. This module adds the facts that a handler receives `log[head]`, that `sent` is
+about the rest of the log, and that a log has only the kinds of message of its channel.
 
 Invariant: they are used only where the ghosts mirror the channels, which is in a `fifo` network
 that loses, duplicates and forges nothing.
@@ -32,7 +32,9 @@ from spectrace.proofs.smt.unbounded.terms import sequences
 from spectrace.proofs.smt.unbounded.terms.formula import (
     Formula,
     all_of,
+    any_of,
     both,
+    equivalent,
     every,
     fresh_const,
     implies,
@@ -61,13 +63,33 @@ def list_channel_axioms(theory: Theory, state: dict[str, Value], net: Net) -> It
     for message in model.handlers:
         if model.name_ghosts(message) and is_tested(model, message):
             yield from _link_log(Copies(theory, message), state, net)
+    if len(model.processes) > 1:
+        for ghosts in filter(None, dict.fromkeys(map(model.name_ghosts, model.handlers))):
+            carried = [x for x in model.handlers if model.name_ghosts(x) == ghosts]
+            yield from _restrict_log(theory, state, carried)
+
+
+def _restrict_log(theory: Theory, state: dict[str, Value], carried: list[str]) -> Iterator[Any]:
+    """Yields that a log has only the kinds of message that its sender sends to its receiver."""
+    address = _find_address(Copies(theory, carried[0]))
+    i = fresh_const(sequences.POSITION, "i")
+    for xs, ends in theory.bound_values(address):
+        log, head = _look_up(theory.model, state, carried[0], [*reversed(ends.values)])
+        yield every(xs, lift(z3.And(head.term >= 0, head.term <= log.length.term))).pos
+        is_carried = any_of(case_of(log.at(i), message).present for message in carried)
+        yield every([*xs, i], implies(theory.inside(i, log), is_carried)).pos
+
+
+def _find_address(kind: Copies) -> types.Tuple:
+    """A stored message ends with its receiver and its sender, unless these are single processes."""
+    width = len(kind.theory.model.messages[kind.message].payload.fields)
+    return types.Tuple(tuple(t for _, t in kind.fields[width:]))
 
 
 def _link_log(kind: Copies, state: dict[str, Value], net: Net) -> Iterator[Any]:
     theory = kind.theory
     width = len(theory.model.messages[kind.message].payload.fields)
-    # A stored message ends with its receiver and its sender, unless these are single processes.
-    address = types.Tuple(tuple(t for _, t in kind.fields[width:]))
+    address = _find_address(kind)
     i, j = (fresh_const(sequences.POSITION, name) for name in "ij")
 
     def read(ends: Sequence[Value], at: Any) -> tuple[Formula, list[Value]]:
@@ -109,12 +131,19 @@ def receive_next(theory: Theory, receive: Receive, path: ActionPath) -> ActionPa
     fields = [*message.value.values, *receiver, *sender]
     is_received = kind.matcher(fields)
     is_counted = receive.message in theory.relations.counted
-    if is_counted or is_tested(theory.model, receive.message):
-        path = path.assume(kind.is_in(path.net, fields))
     if is_counted:
-        return replace(path, net=kind.take(path.net, fields))
-    is_last = lift(fresh_const(z3.BoolSort(), "last copy"))
-    return replace(path, net=kind.without(path.net, lambda x: both(is_last, is_received(x))))
+        net = kind.take(path.net, fields)
+    else:
+        is_last = lift(fresh_const(z3.BoolSort(), "last copy"))
+        net = kind.without(path.net, lambda x: both(is_last, is_received(x)))
+    if is_counted or is_tested(theory.model, receive.message):
+        i = fresh_const(sequences.POSITION, "i")
+        other = case_of(log.at(i), receive.message)
+        is_copy = both(other.present, is_received([*other.value.values, *receiver, *sender]))
+        has_copy = some([i], all_of([lift(head.term < i), theory.inside(i, log), is_copy]))
+        path = path.assume(kind.is_in(path.net, fields))
+        path = path.assume(equivalent(kind.is_in(net, fields), has_copy))
+    return replace(path, net=net)
 
 
 def is_tested(model: Model, message: str) -> bool:
