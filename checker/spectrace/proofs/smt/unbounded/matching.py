@@ -201,7 +201,8 @@ def _with_numbered_variables(clause: Clause) -> Any:
 
 def _solver(formulas: list[Any], effort: Effort) -> z3.Solver:
     """Returns a solver that instantiates quantifiers only at their triggers, within the effort."""
-    solver = z3.SimpleSolver()
+    # A simple solver may keep the depth with which it was created, which is 10.
+    solver = z3.Tactic("smt").solver() if effort.is_strict else z3.SimpleSolver()
     solver.set("auto_config", False, "mbqi", False, "rlimit", effort.steps)
     solver.set("qi.eager_threshold", float(effort.depth), "qi.lazy_threshold", float(effort.depth))
     solver.set("qi.max_multi_patterns", 1000)

@@ -37,6 +37,7 @@ class Effort(NamedTuple):
     fills_wildcards: bool = False  # whether `sent M(a, _)` gives a term for the second field
     sums: int = DIFFERENCE  # the highest level of the axioms about sums
     is_costly: bool = False  # whether it has the axioms about three sets, and about products
+    is_strict: bool = False  # whether Z3 must observe the depth, which makes it slower to start
 
 
 QUICK = Effort(3, 30_000, sums=0)
@@ -48,7 +49,11 @@ ORDERED = Effort(5, 1_000_000, fills_wildcards=True, sums=ORDER)
 LONG = Effort(8, 2_000_000, fills_wildcards=True, sums=SINGLE)
 COSTLY = Effort(3, 1_000_000, sums=0, is_costly=True)
 THOROUGH = Effort(8, 3_000_000, marks_all=True, fills_wildcards=True, sums=SINGLE)
-EFFORTS = (QUICK, SHALLOW, BROAD, *DEEP, WHOLE, ORDERED, LONG, COSTLY, THOROUGH)
+# These end the matching loop of a lemma such as "each message is the last, or has a later one".
+STRICT = tuple(
+    Effort(depth, 600_000, fills_wildcards=True, sums=SINGLE, is_strict=True) for depth in (3, 4, 6)
+)
+EFFORTS = (QUICK, SHALLOW, BROAD, *DEEP, WHOLE, ORDERED, LONG, COSTLY, THOROUGH, *STRICT)
 
 
 class Attempt(NamedTuple):
@@ -62,6 +67,7 @@ class Hints:
     """The hints in the comments of a spec and its lemma file."""
 
     def __init__(self, model: Model) -> None:
+        self.has_logs = model.has_channel_ghosts
         self.lemmas = [prop.name for prop in model.properties if prop.kind == "lemma"]
         self.names = [x.name for x in model.properties if x.kind in ("lemma", "invariant")]
         self.by_target: dict[str, list[list[str]]] = {}  # for each property, the names in each hint
@@ -87,6 +93,11 @@ class Hints:
         if query.kind == p.POSSIBLE:
             return [alone]
         hints = self.by_target.get(FAULTS if query.kind == p.FAULT else query.target or "")
+        if hints is None and self.has_logs:
+            return [
+                self._attempt(query, STRICT[0], []),
+                *(self._attempt(query, x, self.names) for x in STRICT[:2]),
+            ]
         if hints is None:
             shallow = self._attempt(query, SHALLOW, self.lemmas)
             return [alone, shallow, self._attempt(query, WHOLE, self.names)]
@@ -95,7 +106,9 @@ class Hints:
     def last_attempts(self, query: Query) -> list[Attempt]:
         """Returns the costly attempts, which have all hypotheses."""
         efforts = (
-            () if query.kind == p.POSSIBLE else (ORDERED, COSTLY, LONG, *DEEP, BROAD, THOROUGH)
+            ()
+            if query.kind == p.POSSIBLE
+            else (ORDERED, *STRICT, COSTLY, LONG, *DEEP, BROAD, THOROUGH)
         )
         return [self._attempt(query, effort, self.names) for effort in efforts]
 
