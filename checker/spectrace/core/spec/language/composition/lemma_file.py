@@ -185,7 +185,7 @@ class _Restrictions:
             return
         stored = {x.message.name for x in _asking_for_senders(self.spec)}
         for node in _asking_for_senders(self.lemmas):
-            if node.message.name not in stored:
+            if node.message.name not in stored and not self.channel_ghost:
                 what = f"ask who sent `{node.message.name}`, as the spec counts messages"
                 self._refuse(what, node.span, "no `from`")
         # Channel ghosts ask for every sender, which only fifo channels store anyway.
