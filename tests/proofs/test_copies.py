@@ -14,12 +14,10 @@ from tiers import chunks
 import spectrace
 from spectrace.core.base.source import Source
 from spectrace.core.interface.runtime import TimeLimitExceeded
-from spectrace.core.interface.spec import EvaluationScope, evaluate, types
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.proofs.any_size import prepare
 from spectrace.proofs.lemmas.find import Finder
-from spectrace.proofs.lemmas.order import list_order_atoms, load_with_lemma_lines
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt.unbounded.copies import Copies
 
@@ -192,20 +190,18 @@ def test_the_ghosts_agree_with_sent_and_enabled_in_random_specs(monkeypatch, chu
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(6))
-def test_atoms_about_order_mean_what_their_text_says(chunk):
-    model = load_with_ghosts(chunk)
-    atoms = [atom.meaning for atom in list_order_atoms(model)]
-    lines = [f"lemma L{i}: forall a: Node. {x.pattern.fill('aa')}" for i, x in enumerate(atoms)]
-    model = replace(load_with_lemma_lines(model, lines), capacities=UNLIMITED_CAPACITIES)
-    instance = spectrace.bind(model, sizes={"Node": 1})
-    node = instance.vars["busy"].type.key
-    scopes = [EvaluationScope(instance, event.after) for event in events(instance)]
-    for atom, lemma in zip(atoms, instance.properties[-len(atoms) :], strict=True):
-        env = {name: next(iter(types.values(node))) for name, _ in atom.slots}
-        on_queues = atom.bind(instance, dict.fromkeys(env, node))
-        for scope in scopes:
-            assert evaluate(on_queues, env, scope) == evaluate(lemma.expr, {}, scope)
+@pytest.mark.parametrize("claim", ["sent {}", "len(sent {}) <= 1"], ids=["tested", "counted"])
+@pytest.mark.parametrize("chunk", chunks(8))
+def test_a_received_message_stays_if_its_log_has_a_copy(monkeypatch, chunk, claim):
+    monkeypatch.setattr("broken.QUERY_SECONDS", 0.1)
+    plain = load_with_ghosts(chunk)
+    lemmas = "".join(f"lemma Has{x}: {claim.format(x)}\n" for x in plain.messages)
+    model = load(plain.source.text, plain.source.lemmas.text + lemmas)
+    instance = spectrace.bind(replace(model, capacities=UNLIMITED_CAPACITIES), sizes={"Node": 1})
+    _, encoded = prepare(instance, Settings())
+    receptions = [x for x in events(instance) if (x.action or "").startswith("on ")]
+    for event in random.Random(chunk).sample(receptions, min(4, len(receptions))):
+        assert excluded(encoded, event) is None, (event, model.source.whole)
 
 
 @pytest.mark.slow
@@ -270,6 +266,7 @@ def test_the_smallest_instance_is_sampled_if_the_others_take_too_long(monkeypatc
         return original(finder, instance)
 
     monkeypatch.setattr(Finder, "_encode", encode)
+    monkeypatch.setattr("spectrace.proofs.lemmas.find.can_search", lambda _: False)
     search = prove(load(BATON), find_lemmas=True, audit=False).lemma_search
     assert search.sizes == "Runner = 1" and search.statistics.states
 

@@ -115,7 +115,8 @@ def test_lemmas_over_all_integers_are_written_with_finite_sets(name: str, tmp_pa
         ("log_shipping", "exists j in indices(log)"),
     ],
 )
-def test_each_kind_of_condition_is_found(name: str, part: str, tmp_path: Path) -> None:
+def test_each_kind_of_condition_is_found(name: str, part: str, tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.setattr("spectrace.proofs.lemmas.find.can_search", lambda _: False)
     _, result = search(tmp_path, read(name))
     assert result.verdict == "holds" and part in " ".join(result.data()["found_lemmas"])
 

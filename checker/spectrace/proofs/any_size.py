@@ -136,7 +136,7 @@ class UnboundedAttempt(Attempt):
             self.proof.vacuous = NO_START
             return
         try:
-            self._refute_in_small(self._ask_briefly())
+            self._refute_in_small(self.ask_briefly())
             ask_all(self.proof, self.encoded.ask, self.on_answer, ATTEMPTS, self._refute)
         except _Refuted:
             ask_all(self.proof, self._ask_after_failure, self.on_answer)
@@ -153,7 +153,7 @@ class UnboundedAttempt(Attempt):
     def _ask_quickly(self, query: Query, _timeout: float | None) -> Answered:
         return self.encoded.ask_quickly(query)
 
-    def _ask_briefly(self) -> list[Query]:
+    def ask_briefly(self) -> list[Query]:
         """Gives each query a short try, and records the proved ones. Returns the others."""
         proof = self.proof
         settings = proof.settings

@@ -89,7 +89,7 @@ from spectrace.proofs.trial_sizes import (
 if TYPE_CHECKING:
     from spectrace.proofs.audit import Claim, ProofAudit
     from spectrace.proofs.epr_report import EprReport
-    from spectrace.proofs.lemmas.find import FoundLemmas
+    from spectrace.proofs.lemmas.result import FoundLemmas
     from spectrace.proofs.proof import Proof, Settings
     from spectrace.proofs.tla.result import TlaProof
 

@@ -77,20 +77,23 @@ class Attempt:
 
         Returns False if there was no time to encode them. Raises TooLarge.
         """
-        started = perf_counter()
         try:
             with enforce_deadline(self.settings.end):
-                if not self.is_encoded:
-                    self.encode()
+                self.encode_once()
         except TimeLimitExceeded:
             return False
-        self.is_encoded = True
-        self.proof.seconds = {"encode": perf_counter() - started, "solve": 0.0, "explain": 0.0}
         if (end := self.settings.end) is not None:
             end -= (1 - share) * (end - perf_counter())
             self.proof.settings = replace(self.proof.settings, end=end)
         run_stage(self.proof, "solve", self.solve)
         return True
+
+    def encode_once(self) -> None:
+        if not self.is_encoded:
+            started = perf_counter()
+            self.encode()
+            self.proof.seconds = {"encode": perf_counter() - started, "solve": 0.0, "explain": 0.0}
+            self.is_encoded = True
 
     def finish(self, end: float | None) -> Proof:
         """Answers the remaining queries, then examines counterexamples.
@@ -115,8 +118,7 @@ class Attempt:
 
     def list_unproved(self, names: Container[str]) -> set[str]:
         """Before `ask`, tries the queries about these properties. Returns those that fail one."""
-        self.encode()
-        self.is_encoded = True
+        self.encode_once()
         failed: set[str] = set()
         for query in list_unanswered(self.proof):
             if query.target and query.target in names and query.target not in failed:

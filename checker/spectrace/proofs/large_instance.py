@@ -15,13 +15,9 @@ from spectrace.core.interface.runtime import perf_counter, suspend_limits
 from spectrace.core.interface.search import Verdict
 from spectrace.core.interface.spec import Instance
 from spectrace.proofs.any_size import UnboundedAttempt
-from spectrace.proofs.lemmas.find import (
-    FIRST_PROOF_SHARE,
-    INTERRUPTED,
-    SECONDS,
-    Finder,
-    FoundLemmas,
-)
+from spectrace.proofs.lemmas.find import FIRST_PROOF_SHARE, Finder
+from spectrace.proofs.lemmas.proving import SECONDS
+from spectrace.proofs.lemmas.result import INTERRUPTED, FoundLemmas
 from spectrace.proofs.lemmas.sizes import SizeChooser
 from spectrace.proofs.options import DEFAULT_DEPTH
 from spectrace.proofs.proof import Proof, Reachability, Settings

@@ -33,7 +33,7 @@ from spectrace.proofs.options import ProveArguments
 if TYPE_CHECKING:
     from spectrace.proofs.audit import ProofAudit
     from spectrace.proofs.confirmation import Confirmation
-    from spectrace.proofs.lemmas.find import FoundLemmas
+    from spectrace.proofs.lemmas.result import FoundLemmas
     from spectrace.proofs.proof import Proof
 
 

@@ -21,4 +21,6 @@ is text, which is proved like written lemmas. A bug in the search can only miss 
   swamped by false ones, it begins again with the atoms that focus.py selects for each bad state.
 - find.py tries the proof for any size. If that fails, it adds larger instances, and then does
   without the lemma that failed.
+
+These clauses have a variable for each field. messages/ finds those with one for each message.
 """

@@ -13,8 +13,10 @@ from __future__ import annotations
 
 from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
+from pathlib import PurePath
 
 from spectrace.core.interface.errors import SpecErrors
+from spectrace.core.interface.files import Source
 from spectrace.core.interface.spec import Model, elem, ir, load_model, types
 from spectrace.proofs.kernels.cover_fields import MAX_SLOTS
 from spectrace.proofs.lemmas.patterns import (
@@ -137,6 +139,15 @@ def type_check(
 def load_with_lines(model: Model, lines: Sequence[str]) -> Model:
     """Reads the text of a model again, followed by more declarations. Raises SpecErrors."""
     return load_model(replace(model.source, text="\n".join([model.source.text, *lines, ""])))
+
+
+def load_with_lemma_lines(model: Model, lines: Sequence[str]) -> Model:
+    """Reads a model again, with more declarations in its lemma file. Raises SpecErrors."""
+    source = model.source
+    lemmas = source.lemmas or Source(f"{PurePath(source.name).stem}.lemmas", "")
+    modules = [module for module in source.imported if module is not lemmas]
+    extended = replace(lemmas, text="\n".join([lemmas.text, *lines, ""]))
+    return load_model(replace(source, imported=(*modules, extended)))
 
 
 def _quantify(pattern: Pattern) -> str:

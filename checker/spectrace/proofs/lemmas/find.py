@@ -2,8 +2,8 @@
 
 An invariant is often true but not inductive, and then needs further invariants, the *lemmas*. The
 search (search.py) samples the states of small instances, and finds *clauses*, quantified
-disjunctions, that complete their proofs. This module adds these to the spec as text, and hands that
-to the prover of written lemmas. So nothing in the search is trusted.
+disjunctions, that complete their proofs. For any size, a spec with handlers is also searched for
+lemmas about whole messages (messages/). The prover of written lemmas judges both (proving.py).
 
 Clauses that suffice in small instances may fail in a proof for any size (`unbounded`). A series of
 remedies is then tried, such as larger instances, and finally a search without the lemma that
@@ -26,38 +26,58 @@ Every `end` is a deadline on the clock `perf_counter`.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from contextlib import suppress
-from dataclasses import dataclass, field, replace
-from itertools import chain, count
-from operator import attrgetter
+from contextlib import ExitStack, suppress
+from dataclasses import replace
+from itertools import chain
+from math import inf
+from time import sleep
 
 from spectrace.core.interface.errors import STOPS, BindError, SpecErrors
 from spectrace.core.interface.runtime import (
     MemoryLimitExceeded,
     Progress,
     TimeLimitExceeded,
+    can_fork,
     enforce_deadline,
+    enforce_limits,
     perf_counter,
+    seconds_left,
+    start_side_task,
+    suspend_limits,
 )
-from spectrace.core.interface.search import Verdict, capacities_of
-from spectrace.core.interface.spec import Instance, InstanceDecl, Model, SpecReport, bind, ir, types
+from spectrace.core.interface.search import Verdict
+from spectrace.core.interface.spec import Instance, SpecReport, bind, ir, types
 from spectrace.proofs.abstraction import find_artefact
 from spectrace.proofs.any_size import UnboundedAttempt, prepare
-from spectrace.proofs.induction import FIRST_TIMEOUT, Attempt
-from spectrace.proofs.lemmas.atoms import Atom, load_with_lines
-from spectrace.proofs.lemmas.backward import Inexpressible, Statistics, Swamped
+from spectrace.proofs.induction import FIRST_TIMEOUT
+from spectrace.proofs.lemmas.atoms import Atom
+from spectrace.proofs.lemmas.backward import Inexpressible, Swamped
 from spectrace.proofs.lemmas.clauses import Clause
+from spectrace.proofs.lemmas.families import find_thresholds
 from spectrace.proofs.lemmas.flow import without_unused
 from spectrace.proofs.lemmas.gaps import GENERAL_GAP, describe_gaps
 from spectrace.proofs.lemmas.instances import find_int_range
-from spectrace.proofs.lemmas.integers import without_stand_in
-from spectrace.proofs.lemmas.order import Ahead, load_with_lemma_lines
+from spectrace.proofs.lemmas.messages.find import MessageFinder
+from spectrace.proofs.lemmas.messages.instances import can_search
 from spectrace.proofs.lemmas.patterns import (
     ANY_INT,
-    declared_names,
-    with_stand_in,
 )
 from spectrace.proofs.lemmas.polarity import keep_encodable
+from spectrace.proofs.lemmas.proving import SECONDS, LemmaProver, ask_until_unproved, make_attempt
+from spectrace.proofs.lemmas.result import (
+    ARTEFACT,
+    INEXPRESSIBLE,
+    INTERRUPTED,
+    LARGE_NUMBERS,
+    NO_INSTANCE,
+    OUT_OF_MEMORY,
+    OUT_OF_TIME,
+    OVERFITTED,
+    SWAMPED,
+    UNPROVED,
+    VIOLATED,
+    FoundLemmas,
+)
 from spectrace.proofs.lemmas.scaling import list_copies, replace_numbers
 from spectrace.proofs.lemmas.search import ClauseSearch, Violated
 from spectrace.proofs.lemmas.sizes import SizeChooser
@@ -72,90 +92,24 @@ from spectrace.proofs.reachability import (
 )
 from spectrace.proofs.sizes import format_sizes, open_sizes
 from spectrace.proofs.smt import plan as p
-from spectrace.proofs.smt.always import keeps_order
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
-from spectrace.proofs.smt.plan import Answered, Query
+from spectrace.proofs.smt.plan import Query
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
-SECONDS = 120.0  # for everything, by default
+HEAD_START = 3.0  # seconds for lemmas about whole messages, before a second core tries the others
+SHORT_TRY = 4.0  # seconds for those others, if there is no second core
+SERIAL_SHARE = 1 / 3  # of the time; after that they get a full try
+SERIAL_SECONDS = 20.0  # if that is more
 FIRST_PROOF_SHARE = 0.4  # of the time, at most, for a proof without new lemmas
 EXPLAIN_SECONDS = 15.0  # kept for showing what is missing after a failure
 EXPLAIN_SHARE = 0.1  # of the time, if that is more
 CTI_SHARE = 0.35  # of that, at least, for a counterexample after the lemmas are proved
-SALVAGE_SHARE = 0.05  # of the time, kept for sorting out the lemmas after a failure
 PATIENT_SHARE = 0.5  # of the remaining time, for a proof with long time-outs
 MAX_EXACT_SIZE = 8  # an instance with a larger sort is at first searched through smaller ones
-MAX_EXPLORED = 10_000  # states in a search for a violation, if numbers or collections can grow
 MAX_REFUTATIONS = 5  # refuted proofs for any size of a spec with counters, until OVERFITTED
 MAX_BANS = 4  # lemmas that are banned from the search as a last remedy, until UNPROVED
 MAX_ANNOUNCED = 2  # the most gaps (`FoundLemmas.gaps`) that are announced before the search
 INTERRUPTED_SECONDS = 5.0  # after Ctrl-C, for sorting out the lemmas, and again for their proof
-# The reasons why a search ends without a proof, as the report states them.
-INTERRUPTED = "interrupted"
-OUT_OF_TIME = "time limit reached"
-OUT_OF_MEMORY = "memory limit reached"
-VIOLATED = "a property is violated"
-ARTEFACT = "the encoding for any size allows a violation that the spec does not"
-NO_INSTANCE = "no small instance has an initial state, and fits into the solver in time"
-OVERFITTED = "the lemmas that were found suffice only for small sizes and numbers"
-UNPROVED = "small instances need no further lemma, but the proof for any size fails"
-LARGE_NUMBERS = "the numbers in the spec are too large to search, and smaller ones break it"
-SWAMPED = "each lemma that was tried needs further ones"
-INEXPRESSIBLE = "there is a counterexample to induction that no such lemma excludes"
-
-
-@dataclass
-class FoundLemmas:
-    """The result of a lemma search."""
-
-    lemmas: list[str] = field(default_factory=list)
-    """Declarations for the spec. Without a proof, those that are inductive so far."""
-    proof: Proof | None = None
-    """The proof of the spec with the lemmas."""
-    statistics: Statistics = field(default_factory=Statistics)
-    failure: str = ""
-    """Why there is no proof."""
-    sizes: str = ""
-    """The sizes of the first instance in which lemmas were searched for."""
-    seconds: float = 0.0
-    open: list[str] = field(default_factory=list)
-    """The obligations that have a counterexample to induction in spite of the lemmas."""
-    suspects: list[str] = field(default_factory=list)
-    """Variables and messages whose values in the counterexample no sampled state has together."""
-    gaps: list[str] = field(default_factory=list)
-    """What the lemmas that were searched for cannot express about the spec."""
-    violation: SpecReport | None = None
-    """A counterexample from an initial state, in one of the small instances."""
-    written_to: str | None = None
-    """The file to which the lemmas were added."""
-    needs_lemma_file: bool = field(default=False, kw_only=True)
-    """Do the lemmas name channel ghosts, which a spec cannot do?"""
-    are_assumed: bool = True
-    """Are the lemmas among the hypotheses of the failed proof that is reported?"""
-    are_proved: bool = True
-    """Always true: only lemmas that hold as long as the invariants do are kept."""
-
-    @property
-    def is_out_of_time(self) -> bool:
-        return self.failure == OUT_OF_TIME
-
-    @property
-    def is_exhausted(self) -> bool:
-        """Has the search failed for another reason than the effort that it takes?"""
-        return self.failure not in ("", INTERRUPTED, OUT_OF_TIME, OUT_OF_MEMORY, SWAMPED)
-
-    @property
-    def can_be_written(self) -> bool:
-        """False if a lemma quantifies over `int` or `seq[T]`, which a spec cannot do."""
-        return all(lemma == with_stand_in(lemma) for lemma in self.lemmas)
-
-    # Former names.
-    tried = property(attrgetter("statistics"))
-    why = property(attrgetter("failure"))
-
-
-class _Unproved(Exception):
-    """Ends a proof at its first failure."""
 
 
 def prove_with_search(
@@ -175,10 +129,10 @@ def prove_with_search(
     if unbounded:  # capacities only limit its counterexamples, and small ones are found sooner
         instance = SizeChooser(instance, unbounded).narrow(instance)
     # The spec may need no new lemma.
-    first = _attempt(
+    first = make_attempt(
         instance, replace(settings, end=now + (end - now) * FIRST_PROOF_SHARE), unbounded
     )
-    if _ask_until_unproved(first):
+    if ask_until_unproved(first):
         if first.proof.vacuous:
             return first.proof, None
         if first.proof.verdict is Verdict.HOLDS:
@@ -187,12 +141,12 @@ def prove_with_search(
             return first.finish(end), FoundLemmas(failure=INTERRUPTED)
 
     # Search, but keep some time for explaining a failure.
-    if progress and (gaps := describe_gaps(instance.model, ())):
-        note = f"searching for lemmas, which cannot express {'; '.join(gaps[:MAX_ANNOUNCED])}"
-        progress(Progress(0, 0, 0, 0, perf_counter() - now, 0, note=note))
     remaining = end - perf_counter()
     reserved = max(min(EXPLAIN_SECONDS, remaining / 3), remaining * EXPLAIN_SHARE)
     finder = Finder(instance, settings, unbounded, remaining - reserved)
+    if progress and not finder.messages and (gaps := describe_gaps(instance.model, ())):
+        note = f"searching for lemmas, which cannot express {'; '.join(gaps[:MAX_ANNOUNCED])}"
+        progress(Progress(0, 0, 0, 0, perf_counter() - now, 0, note=note))
     if unbounded:
         finder.settled = _list_settled(first.proof) if first.is_encoded else set()
     search = finder.run()
@@ -234,6 +188,8 @@ def prove_with_search(
         search.failure = ""
     elif proof.counterexample is not None:
         search.lemmas = []
+        if search.failure.startswith(VIOLATED) and proof.counterexample is not search.violation:
+            search.failure = VIOLATED  # without its sizes, since the trace has others
     elif artefact := finder.artefact or proof.artefact:
         proof.artefact = artefact
         search.failure = ARTEFACT
@@ -241,7 +197,7 @@ def prove_with_search(
         search.open = [_describe_obligation(proof, x.query) for x in proof.status("refuted")]
         add_suspects(proof)
         search.suspects = proof.suspects
-        search.gaps = describe_gaps(instance.model, search.suspects)
+        search.gaps = describe_gaps(instance.model, search.suspects, bool(finder.messages))
         if search.failure in (INEXPRESSIBLE, OVERFITTED, SWAMPED) and not search.gaps:
             search.gaps = [GENERAL_GAP]
     return proof, search
@@ -272,35 +228,12 @@ def _describe_obligation(proof: Proof, query: Query) -> str:
     return texts.get(query.kind, f"{query.target or 'the initial state'} has no spec fault")
 
 
-def _attempt(instance: Instance, settings: Settings, unbounded: bool) -> Attempt:
-    return UnboundedAttempt(instance, settings) if unbounded else Attempt(instance, settings)
+def _describe_violation(instance: Instance) -> str:
+    sizes = format_sizes(open_sizes(instance))
+    return f"{VIOLATED} at {sizes}" if sizes else VIOLATED
 
 
-def _ask_until_unproved(attempt: Attempt) -> bool:
-    """Answers the queries of a proof up to the first failure, and leaves the others unknown.
-
-    Returns False if there was no time to encode them.
-    """
-
-    def stop_at_failure(answer: Answered) -> None:
-        # POSSIBLE (is an action ever enabled?) and IMPLIED (does an invariant follow from the
-        # others?) need not be proved. START is about errors in initial values, which no lemma can
-        # prevent.
-        if answer.status != "proved" and answer.query.kind not in (p.POSSIBLE, p.IMPLIED, p.START):
-            raise _Unproved
-
-    attempt.on_answer = stop_at_failure
-    try:
-        return attempt.ask()
-    except _Unproved:
-        attempt.proof.cut_short()
-        return True
-    finally:
-        attempt.on_answer = lambda _: None
-
-
-@dataclass
-class Finder:
+class Finder(LemmaProver):
     """One search for lemmas, for an instance or (unbounded) for any size.
 
     `instance` is what the user wants proved. `sizes` chooses the small instances to search, from
@@ -311,25 +244,10 @@ class Finder:
     the one before. The search raises `Inexpressible` if no clause of its language excludes some
     CTI, `Swamped` if there are too many CTIs, and `Violated` if a sampled state violates a
     property.
-
-    The search ends at `end`. The time from then until `last_end` is for `_salvage`.
     """
 
-    instance: Instance
-    settings: Settings
-    unbounded: bool
-    seconds: float = SECONDS
-    result: FoundLemmas = field(default_factory=FoundLemmas)
-
     def __post_init__(self) -> None:
-        self.started = perf_counter()
-        self.last_end = self.started + self.seconds
-        self.end = self.last_end - self.seconds * SALVAGE_SHARE
-        self.settings = replace(self.settings, end=self.end)
-        if self.unbounded and capacities_of(self.instance):  # its states may have no end
-            max_states = min(self.settings.max_states, MAX_EXPLORED)
-            self.settings = replace(self.settings, max_states=max_states)
-        self.model: Model = self.instance.model
+        super().__post_init__()
         self.sizes = SizeChooser(self.instance, self.unbounded)
         # If a copy with smaller numbers is searched, the spec's number for each of these.
         self.real_numbers: dict[int, int] = {}
@@ -337,6 +255,11 @@ class Finder:
         self.names: dict[str, Clause] = {}  # the lemmas of the result by name, the simplest first
         self.artefact: str | None = None  # the result of `find_artefact`, once it was asked
         self.settled: set[Query] = set()  # goals that small instances need not prove again
+        self.forked: FoundLemmas | None = None  # the result of this search, if a fork has run it
+        self.messages: MessageFinder | None = None
+        if self.unbounded and not self.settings.fixes_sizes and can_search(self.instance):
+            result = FoundLemmas(statistics=self.result.statistics)
+            self.messages = MessageFinder(self.instance, self.settings, True, self.seconds, result)
 
     def run(self) -> FoundLemmas:
         """Looks for lemmas until there is a proof. Raises NotEncodable."""
@@ -355,7 +278,7 @@ class Finder:
                 self._salvage()
             except KeyboardInterrupt:
                 self.result.failure = INTERRUPTED
-        if not (self.result.can_be_written or self.settings.is_translated):
+        if self.search and not (self.result.can_be_written or self.settings.is_translated):
             self._make_storable()
         self.result.seconds = perf_counter() - self.started
         return self.result
@@ -374,13 +297,108 @@ class Finder:
         self.result.lemmas = original
 
     def _search(self) -> str | None:
-        """Returns the reason why there is no proof, or None if one was found.
-
-        For any size, simpler copies of the spec are searched first: without the variables that only
-        record history (flow.py), or with smaller numbers (scaling.py).
-        """
+        """Returns the reason why there is no proof, or None if one was found."""
         if not self.unbounded:
             return self._search_copy()
+        if self.messages is None:
+            return self._search_copies()
+        failure = self._search_both(self.messages)
+        if self.messages.result.proof:
+            self.result = self.messages.result
+        self.result.internal_errors = self.messages.result.internal_errors
+        return None if self.result.proof else failure
+
+    def _search_both(self, messages: MessageFinder) -> str | None:
+        """Tries lemmas about whole messages, and those with a variable for each field.
+
+        The former usually succeed soon, so they get a head start. Then a second core begins with
+        the latter, or else the two take turns.
+        """
+        if self.settings.jobs > 1 and can_fork() and self.settings.memory is None:
+            self._run_with_fork(messages, 0 if self._is_consensus else HEAD_START)
+        elif not self._is_consensus:
+            self._take_turns(messages)
+        if self.result.proof or messages.result.proof:
+            return None
+        if violation := self._confirm_violation(messages):
+            return violation
+        if self.forked and not self.forked.failure:
+            self.result = replace(self.forked)
+            return None if self._prove(self.settings).verdict is Verdict.HOLDS else UNPROVED
+        if self.forked and not self.forked.is_final:
+            return self.forked.failure
+        # A fork cannot hand over a violation, so that is found again.
+        self.result.failure = self._search_copies() or ""
+        if self.result.is_final or messages.violated:
+            return self.result.failure
+        messages.run_until(inf)
+        return self._confirm_violation(messages) or self.result.failure
+
+    def _confirm_violation(self, messages: MessageFinder) -> str | None:
+        """The walks have more faults than the instance, and may ignore the order of messages."""
+        if messages.violated and (report := self._explore(messages.violated)):
+            self.result.violation = report
+            return _describe_violation(messages.violated)
+        return None
+
+    def _copy_without_messages(self, settings: Settings) -> Finder:
+        """Returns a new search for lemmas about fields, whose result comes before `end`."""
+        finder = Finder(self.instance, settings, True, seconds_left(self.end))
+        finder.messages, finder.settled = None, self.settled
+        return finder
+
+    def _take_turns(self, messages: MessageFinder) -> None:
+        """The search for lemmas about fields cannot pause, so its first turn is a short try."""
+        share = max(SERIAL_SECONDS, self.seconds * SERIAL_SHARE)
+        with suppress(TimeLimitExceeded), enforce_deadline(self.started + 1.5 * share):
+            if messages.run_until(self.started + HEAD_START):
+                return
+            finder = self._copy_without_messages(self.settings)
+            with suppress(TimeLimitExceeded), enforce_deadline(perf_counter() + SHORT_TRY):
+                finder.run()
+            if finder.result.failure == INTERRUPTED:
+                raise KeyboardInterrupt
+            if finder.result.proof and finder.result.seconds:  # these are set at its very end
+                self.result = finder.result
+            else:
+                messages.run_until(self.started + share)
+
+    @property
+    def _is_consensus(self) -> bool:
+        """Does it look like Paxos, whose lemmas have more variables than whole messages allow?"""
+        has_quorums = self.model.quorums or find_thresholds(self.model)
+        return bool(has_quorums) and self.instance.network == "set"
+
+    def _run_with_fork(self, messages: MessageFinder, head_start: float) -> None:
+        """Runs both searches until one is final or both have failed, and sets `forked`."""
+        shared = messages.settings = replace(self.settings, jobs=self.settings.jobs // 2)
+
+        def search_fields() -> FoundLemmas:
+            sleep(head_start)
+            return replace(self._copy_without_messages(shared).run(), proof=None, violation=None)
+
+        def is_fork_final() -> bool:
+            self.forked = self.forked or wait(block=False)
+            if self.forked:
+                messages.settings = self.settings
+            return self.forked is not None and self.forked.is_final
+
+        with ExitStack() as forks:
+            with suspend_limits():
+                wait = forks.enter_context(start_side_task(search_fields))
+            with suppress(TimeLimitExceeded), enforce_limits(None, None, is_fork_final):
+                messages.run_until(inf)
+            if not (messages.result.proof or messages.violated):
+                seconds_left(self.end)  # raises if it was not the fork that has ended the block
+                if perf_counter() > self.started + head_start:
+                    self.forked = self.forked or wait()
+
+    def _search_copies(self) -> str | None:
+        """Searches for lemmas with a variable for each field.
+
+        Simpler copies of the spec come first: without the variables that only record history
+        (flow.py), or with smaller numbers (scaling.py).
+        """
         # Each copy is a pair of an instance and its `real_numbers`, the quickest to search first.
         # If the spec has very many terms (`is_crowded`), the first is also tried with fewer
         # variables.
@@ -418,8 +436,7 @@ class Finder:
             if self.real_numbers:
                 return LARGE_NUMBERS
             self.result.violation = self.result.violation or self._explore(violated.instance)
-            sizes = format_sizes(open_sizes(violated.instance))
-            return f"{VIOLATED} at {sizes}" if sizes else VIOLATED
+            return _describe_violation(violated.instance)
         except Inexpressible:
             # A search takes a focus after being swamped: its clauses may then mention only what
             # the failed step reads. So not all lemmas have been tried.
@@ -465,9 +482,6 @@ class Finder:
             except Inexpressible:
                 if self.unbounded and self.artefact is None:
                     self.artefact = find_artefact(self.instance, self.settings)
-                    if self.artefact and self._can_use_order() and search.add_order():
-                        self.artefact = ""
-                        continue
                 if self.artefact:
                     raise
                 # When the second language has failed too, the property may simply be false, in a
@@ -479,12 +493,6 @@ class Finder:
                         raise Violated(main) from None
                 if not search.enlarge_language():
                     raise
-
-    def _can_use_order(self) -> bool:
-        if self.settings.fixes_sizes:  # a proof of one instance ignores a lemma file with ghosts
-            return False
-        decl = self.model.instances.get(self.instance.name, InstanceDecl(self.instance.name))
-        return keeps_order(replace(self.model, has_channel_ghosts=True), decl)
 
     def _explore(self, instance: Instance) -> SpecReport | None:
         """Returns a counterexample to what is to be proved, if the search of `check` finds one.
@@ -621,23 +629,6 @@ class Finder:
         target = failed[0].query.target if failed else None
         return self.names.get(target or "") or list(self.names.values())[-1]
 
-    def _prove(self, settings: Settings) -> Proof:
-        """Tries to prove the spec with the lemmas, up to the first failure.
-
-        A successful proof is stored in `result.proof`. Raises TimeLimitExceeded if there is no time
-        to encode it, and KeyboardInterrupt.
-        """
-        attempt = _attempt(self._instance_with_lemmas(), settings, self.unbounded)
-        if isinstance(attempt, UnboundedAttempt):
-            attempt.refutes_early = False  # only success matters here, not a CTI to show
-        if not _ask_until_unproved(attempt):
-            raise TimeLimitExceeded
-        if attempt.proof.interrupted:
-            raise KeyboardInterrupt
-        if attempt.proof.verdict is Verdict.HOLDS:
-            self.result.proof = attempt.proof
-        return attempt.proof
-
     def explain_failure(self, end: float) -> Proof | None:
         """Returns the failed proof with the lemmas found so far, and with its counterexample.
 
@@ -661,7 +652,7 @@ class Finder:
         if self.result.failure == SWAMPED and isinstance(attempt, UnboundedAttempt):
             attempt.small_seconds = end - perf_counter()  # a large spec takes long to encode
         proof = attempt.finish(end)
-        if proof.counterexample and proof.counterexample.result.property in self.names:
+        if proof.counterexample and proof.counterexample.result.property in self.result.names:
             # That is no fault of the lemma, which holds only as long as the invariants do.
             self.result.lemmas = []
             return None
@@ -671,29 +662,11 @@ class Finder:
                 self._show_obstacle(proof, end)
         return proof
 
-    def _keep_proved(self, end: float) -> Attempt:
-        """Drops lemmas until the prover confirms the rest, or all if it is stopped before that."""
-        result = self.result
-        settings = replace(self.settings, end=end)
-        try:
-            with enforce_deadline(end):
-                while True:
-                    attempt = _attempt(self._instance_with_lemmas(), settings, self.unbounded)
-                    if not (failed := attempt.list_unproved(self.names)):
-                        return attempt
-                    named = zip(self.names, result.lemmas, strict=True)
-                    result.lemmas = [text for name, text in named if name not in failed]
-                    self.names = {name: x for name, x in self.names.items() if name not in failed}
-        except STOPS:
-            result.lemmas = []
-            raise
-
     def _show_obstacle(self, proof: Proof, end: float) -> None:
         """Replaces the counterexample to induction by one that no lemma of the search excludes."""
-        assert self.search is not None
-        if self.sizes.given is not self.instance:
+        if self.search is None or self.sizes.given is not self.instance:
             return
-        found = self.search.find_obstacle(self.names.values(), end)
+        found = self.search.find_obstacle([self.names[name] for name in self.result.names], end)
         if found and (self.unbounded or found[0] is self.instance):
             describe_counterexample(proof, *found)
             examine_counterexample(proof)
@@ -701,33 +674,31 @@ class Finder:
     # lemmas
 
     def _name_lemmas(self, clauses: list[Clause], finite: bool = False) -> None:
-        """Makes the clauses the current lemmas: replaces `names` and the texts in `result.lemmas`.
-
-        They are named Found1, Found2 and so on, the simplest first, and get the spec's real
-        numbers.
-        """
+        """Makes the clauses the lemmas, the simplest first, with the spec's real numbers."""
         assert self.search is not None
         atoms = self.search.atoms
-        taken = declared_names(self.model)
-        names = (name for number in count(1) if (name := f"Found{number}") not in taken)
         ordered = sorted(clauses, key=lambda clause: (clause.cost(atoms), clause))
-        self.names = dict(zip(names, ordered, strict=False))
-        used = (atoms[atom].meaning for clause in clauses for atom, _, _ in clause.literals)
-        self.result.needs_lemma_file = any(isinstance(meaning, Ahead) for meaning in used)
         integers = ANY_INT if self.unbounded else types.show(find_int_range(self.instance))
         texts = (
             write_clause(clause, atoms, self.sizes.model, integers, finite) for clause in ordered
         )
-        self.result.lemmas = [
-            f"lemma {name}: {replace_numbers(text, self.real_numbers)}"
-            for name, text in zip(self.names, texts, strict=True)
-        ]
+        self._set_lemmas(replace_numbers(text, self.real_numbers) for text in texts)
+        self.names = dict(zip(self.result.names, ordered, strict=True))
 
     def _salvage(self) -> None:
         """Selects the lemmas that seem inductive. The prover decides, in `_keep_proved`."""
         self.names = {}
         self.result.lemmas = []
-        if self.search is None or self.result.failure.startswith(VIOLATED):
+        if self.result.failure.startswith(VIOLATED):
+            return
+        if self.forked:
+            self.result = replace(self.forked, failure=self.result.failure)
+        has_others = self._is_consensus and (self.search or self.result.lemmas)
+        if self.messages and not has_others and self.messages.salvage(self.last_end):
+            self.result = replace(self.messages.result, failure=self.result.failure)
+            self.search = None
+            self.artefact = None  # these lemmas may have added the order of messages
+        if self.search is None:
             return
         for queries in self.search.instances:
             queries.small.end = self.last_end
@@ -737,26 +708,3 @@ class Finder:
             # arrive in time stays.
             for clauses in self.search.salvage(only_short):
                 self._name_lemmas(clauses)
-
-    def _instance_with_lemmas(self) -> Instance:
-        """The given instance with the lemmas of the result."""
-        return bind(self._model_with_lemmas(), self.instance.name, self.instance.sizes)
-
-    def _model_with_lemmas(self) -> Model:
-        """Returns the model with the found lemmas, as they are read from their text.
-
-        Only the lemmas are taken from the reloaded spec, whose text lacks the injected faults and
-        the capacities of this run. The type checker rejects a quantifier over `int` or `seq[T]`, so
-        these get a finite *stand-in* size for loading, which is then removed.
-        """
-        load = load_with_lemma_lines if self.result.needs_lemma_file else load_with_lines
-        loaded = load(self.model, list(map(with_stand_in, self.result.lemmas)))
-        lemmas = [
-            replace(prop, expr=without_stand_in(prop.expr))
-            for prop in loaded.properties
-            if prop.name in self.names
-        ]
-        model = replace(self.model, source=loaded.source)
-        if self.result.needs_lemma_file:  # the ghosts change the variables and steps too
-            model = replace(loaded, instances=model.instances, capacities=model.capacities)
-        return replace(model, properties=(*self.model.properties, *lemmas))

@@ -30,15 +30,19 @@ GENERAL_GAP = (
 )
 
 
-def describe_gaps(model: Model, suspects: Collection[str]) -> list[str]:
+def describe_gaps(
+    model: Model, suspects: Collection[str], has_whole_messages: bool = False
+) -> list[str]:
     """Returns the texts of the gaps that concern the suspects, or all if none does.
 
     suspects: the variables and messages that the missing lemma seems to be about (suspects.py).
+    has_whole_messages: whether messages/ was tried too, which takes any field, and sums of them.
     """
-    gaps = [*_of_types(model), *_of_arithmetic(model)]
+    gaps = [] if has_whole_messages else [*_of_types(model), *_of_sums(model)]
+    gaps += _of_arithmetic(model)
     texts = [text for name, text in gaps if name in suspects] or [text for _, text in gaps]
     if model.messages and model.network.kind == "fifo":
-        texts.append("the order of more than two messages in a channel")
+        texts.append(f"the order of {'more than two ' * has_whole_messages}messages in a channel")
     return list(dict.fromkeys([*describe_recursion(model), *texts]))
 
 
@@ -60,8 +64,8 @@ def _of_types(model: Model) -> Iterator[tuple[str, str]]:
                 yield name, f"the field `{field}` of `{name}`, of type {types.show(t)}"
 
 
-def _of_arithmetic(model: Model) -> Iterator[tuple[str, str]]:
-    """Yields the variables that are computed by more than linear arithmetic, each with a text."""
+def _of_sums(model: Model) -> Iterator[tuple[str, str]]:
+    """Yields the variables to which received numbers are added, each with a text."""
     for action in model.actions:
         choices = (x for x in statements(action.body) if isinstance(x, ir.Choose))
         received = {x.name for x in choices if not types.is_scalar(x.type)}
@@ -70,6 +74,11 @@ def _of_arithmetic(model: Model) -> Iterator[tuple[str, str]]:
             if received.intersection(free_names(amount)) and not reads(amount):
                 name = assignment.var
                 yield name, f"sums over messages or records in a set, which change `{name}`"
+
+
+def _of_arithmetic(model: Model) -> Iterator[tuple[str, str]]:
+    """Yields the variables that are computed by more than linear arithmetic, each with a text."""
+    for action in model.actions:
         for step in statements(action.body):
             if isinstance(step, ir.Assign):
                 for node in walk_with_definitions(model, step.value):

@@ -54,7 +54,6 @@ from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, Literal, Qua
 from spectrace.proofs.lemmas.circuit import Circuit, Flags, Sliced, slice_states, unslice_states
 from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.integers import open_type
-from spectrace.proofs.lemmas.order import Ahead
 from spectrace.proofs.lemmas.patterns import ANY_INT
 from spectrace.proofs.lemmas.walks import Numbers, Walker
 from spectrace.proofs.smt import plan as p
@@ -181,8 +180,6 @@ class SmallInstance:
         assert isinstance(atom.meaning, Expression)
         slots = zip(atom.meaning.slots, atom.types, strict=True)
         env = {name: self._types[kind] for (name, _), kind in slots}
-        if isinstance(atom.meaning, Ahead):
-            return atom.meaning.bind(self.instance, env)
         return bind_expression(self.instance, atom.meaning.expr, env)
 
     def _encode_expression(self, atom: Atom) -> dict[tuple[int, ...], Sym]:

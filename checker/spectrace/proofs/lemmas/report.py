@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from spectrace.core.interface.errors import format_bugs
 from spectrace.core.interface.reports import Text, format_count, format_seconds, text
 from spectrace.proofs.lemmas.saving import format_lemmas
 
 if TYPE_CHECKING:  # importing it creates Z3 terms, and a report is written without the lock on Z3
-    from spectrace.proofs.lemmas.find import FoundLemmas
+    from spectrace.proofs.lemmas.result import FoundLemmas
 
 MAX_OPEN = 5  # obligations that are named
 MAX_GAPS = 4
@@ -23,6 +24,10 @@ NOT_WRITTEN = (
 
 def format_report(search: FoundLemmas, verbose: bool) -> text.Lines:
     """The lemmas, or why there is no proof and how to go on."""
+    return [*map(Text, format_bugs(search.internal_errors)), *_format_outcome(search, verbose)]
+
+
+def _format_outcome(search: FoundLemmas, verbose: bool) -> text.Lines:
     count = format_count(len(search.lemmas), "lemma")
     if search.proof is not None and not search.lemmas:
         return [Text(""), Text("no further lemma is needed")]
@@ -34,12 +39,11 @@ def format_report(search: FoundLemmas, verbose: bool) -> text.Lines:
     lines = [
         Text(""),
         Text.assemble(("no proof found", text.BOLD), f": {search.failure}"),
-        Text(
-            f"  tried: {_format_statistics(search)}"
-            if search.statistics.states
-            else f"  {NOT_SAMPLED}"
-        ),
     ]
+    if search.statistics.states:
+        lines.append(Text(f"  tried: {_format_statistics(search)}"))
+    elif not search.is_final:
+        lines.append(Text(f"  {NOT_SAMPLED}"))
     lines += [Text(f"  open: {obligation}") for obligation in search.open[:MAX_OPEN]]
     if len(search.open) > MAX_OPEN:
         lines.append(Text(f"  open: {len(search.open) - MAX_OPEN} more, marked in the table above"))

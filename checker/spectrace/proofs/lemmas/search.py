@@ -61,7 +61,6 @@ from spectrace.proofs.lemmas.families import find_thresholds, list_declared
 from spectrace.proofs.lemmas.focus import Focus
 from spectrace.proofs.lemmas.instances import SmallInstance, bind_types, list_values
 from spectrace.proofs.lemmas.integers import can_be_written, has_idle_number
-from spectrace.proofs.lemmas.order import list_order_atoms
 from spectrace.proofs.lemmas.patterns import Pattern, is_element
 from spectrace.proofs.lemmas.phrases import find_constant_conditions
 from spectrace.proofs.lemmas.pool import ClausePool, Language, StateSets
@@ -416,16 +415,6 @@ class ClauseSearch:
         assert self._backward is not None
         self._backward.pool = self._make_pool()
         return True
-
-    def add_order(self) -> bool:
-        """Adds the atoms about the order of messages. False if there are none."""
-        assert self._backward is not None
-        kinds = self.instances[0].small.domains.keys()
-        added = [x for x in list_order_atoms(self.vocabulary.model) if kinds >= set(x.types)]
-        if added:
-            self.atoms += added
-            self._backward.pool = self._make_pool()
-        return bool(added)
 
     def _raise_level(self) -> None:
         self.level += 1

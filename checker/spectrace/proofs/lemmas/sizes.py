@@ -22,8 +22,8 @@ set of identities, such as the clients. A *clause* is a candidate for a lemma. A
 limit that the spec leaves open: an end of an `int`, or the room in a collection. Capacities are set
 by name, and the names of lower and upper ends begin with LOWER_PREFIX and UPPER_PREFIX.
 
-`open_sizes` returns a new dict of an instance's numeric sizes. `_nearest` yields one instance or
-none, so `yield from self._nearest(...)` skips sizes that cannot be repaired.
+`open_sizes` returns a new dict of an instance's numeric sizes. `nearest` yields one instance or
+none, so `yield from self.nearest(...)` skips sizes that cannot be repaired.
 """
 
 from __future__ import annotations
@@ -124,7 +124,7 @@ class SizeChooser:
         fields = (t for x in self.model.messages.values() for t in types.walk_type(x.payload))
         has_collections = any(isinstance(t, types.Set | types.Seq | types.MapOf) for t in fields)
         self.has_wide_slots = has_collections and self.model.network.kind != "set"
-        self._extents = {*self.model.sorts, *_bounds_of_ranges(self.model)}
+        self._extents = {*self.model.sorts, *find_range_bounds(self.model)}
         # A family of quorums is declared, or shows in a comparison with a threshold.
         families = [*list_declared(self.model), *find_thresholds(self.model)]
         self._quorum_sorts = dict.fromkeys(
@@ -163,22 +163,22 @@ class SizeChooser:
         yield from self._above_literals(sizes)
         if self._collections and not self._quorum_sorts:
             fewer = {name: min(size, LEAST_SIZE) for name, size in sizes.items()}
-            usual = () if self.has_wide_slots else self._nearest(sizes)
-            yield from filter(self._can_list, chain(usual, self._nearest(fewer)))
+            usual = () if self.has_wide_slots else self.nearest(sizes)
+            yield from filter(self._can_list, chain(usual, self.nearest(fewer)))
         for most in range(MOST_SIZE, 0, -1):
-            yield from self._nearest({name: min(size, most) for name, size in sizes.items()})
+            yield from self.nearest({name: min(size, most) for name, size in sizes.items()})
         yield self.given
 
     def smallest(self) -> Iterator[Instance]:
         """Yields the last resort for the main instance: all sizes and capacities are at most 1."""
         sizes = {name: min(size, 1) for name, size in open_sizes(self.given).items()}
-        yield from self._nearest(sizes, elements=1)
+        yield from self.nearest(sizes, elements=1)
 
     def configured(self) -> Iterator[Instance]:
         """Yields the instance with the given sizes, at which the user has seen the spec work."""
         sizes = open_sizes(self.given)
         if all(size <= MAX_CONFIGURED for name, size in sizes.items() if name in self._extents):
-            yield from self._nearest(sizes)
+            yield from self.nearest(sizes)
 
     @property
     def needs_high_limits(self) -> bool:
@@ -201,8 +201,8 @@ class SizeChooser:
             for name, size in open_sizes(self.given).items()
             if name not in self.model.sorts and (below := [n for n in literals if n < size])
         }
-        for instance in self._nearest(sizes | raised) if raised else ():
-            small = next(self._nearest(sizes), None)
+        for instance in self.nearest(sizes | raised) if raised else ():
+            small = next(self.nearest(sizes), None)
             # The walks of the raised instance must take all actions of the small one, and more.
             if small is None or _list_taken(small) < _list_taken(instance):
                 yield instance
@@ -218,7 +218,7 @@ class SizeChooser:
         for name in self._amounts:
             # With a limit of 2, "no three clients at once" would pass for a lemma.
             lower = {other: sizes[other] - 1 for other in self._amounts}
-            yield from self._nearest(sizes | lower | {name: sizes[name] + 2}, name)
+            yield from self.nearest(sizes | lower | {name: sizes[name] + 2}, name)
         for name, size in sizes.items():
             # The loop above has lowered each of several amounts already.
             if len(self._amounts) > 1 and name in self._amounts:
@@ -228,14 +228,14 @@ class SizeChooser:
                 continue
             # A lower threshold is the harder case: quorums of that size need not meet any more.
             step = 1 if name in self._extents else -1
-            yield from self._nearest(sizes | {name: size + step}, name)
+            yield from self.nearest(sizes | {name: size + step}, name)
         for sort in self._quorum_sorts:
             small = {name: min(size, LEAST_SIZE) for name, size in sizes.items()}
-            yield from self._nearest(small | {sort: QUORUM_SIZE}, sort)
+            yield from self.nearest(small | {sort: QUORUM_SIZE}, sort)
         if self._has_offsets or self._amounts:
             yield from islice(self.larger(main, 1), 1)
         for most in (2, 1):
-            yield from self._nearest({name: min(size, most) for name, size in sizes.items()})
+            yield from self.nearest({name: min(size, most) for name, size in sizes.items()})
 
     def larger(self, main: Instance, step: int) -> Iterator[Instance]:
         """Yields an instance in which all extents have grown by `step`, and then one for each
@@ -248,11 +248,11 @@ class SizeChooser:
         extents = [name for name in sizes if name in self._extents]
         amounts = [] if self._quorum_sorts else self._amounts
         grown = sizes | {name: sizes[name] + step for name in (*extents, *amounts)}
-        yield from self._nearest(grown, None, ELEMENTS + step * self._has_offsets)
+        yield from self.nearest(grown, None, ELEMENTS + step * self._has_offsets)
         for name in extents:
-            yield from self._nearest(sizes | {name: sizes[name] + step + 1}, name)
+            yield from self.nearest(sizes | {name: sizes[name] + step + 1}, name)
 
-    def _nearest(
+    def nearest(
         self, sizes: Sizes, fixed: str | None = None, elements: int = ELEMENTS
     ) -> Iterator[Instance]:
         """Yields the nearest instance in which the assumptions hold, if there is one.
@@ -407,17 +407,17 @@ def _magnitude(literals: set[int], step: int) -> int:
 
 def _list_extents(model: Model, name: str) -> list[str]:
     """Returns the sizes that decide how many values a sort or range has."""
-    return [name] if name in model.sorts else sorted(_find_parameters([model.types[name]]))
+    return [name] if name in model.sorts else sorted(find_parameters([model.types[name]]))
 
 
-def _bounds_of_ranges(model: Model) -> set[str]:
+def find_range_bounds(model: Model) -> set[str]:
     """The parameters in the bounds of the ranges that types and variables declare."""
     todo: list[object] = [*model.types.values(), *(var.type for var in model.vars.values())]
     todo += [message.payload for message in model.messages.values()]
-    return _find_parameters(todo)
+    return find_parameters(todo)
 
 
-def _find_parameters(todo: list[object]) -> set[str]:
+def find_parameters(todo: list[object]) -> set[str]:
     names = set()
     for node in todo:
         if isinstance(node, types.Int):

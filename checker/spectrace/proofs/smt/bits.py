@@ -24,7 +24,9 @@ def term(bit: Bit) -> z3.BoolRef:
 
 def is_true_in(model: z3.ModelRef, bit: Bit) -> bool:
     """The value of a bit in a model. Variables that the model leaves open are false."""
-    return bool(z3.is_true(model.eval(term(bit), model_completion=True)))
+    value = (z3.Ast * 1)()
+    z3.Z3_model_eval(direct.C_CONTEXT, model.model, term(bit).ast, True, value)
+    return bool(value[0].value == direct.TRUE_ADDRESS)
 
 
 def all_of(bits: Iterable[Bit]) -> Bit:

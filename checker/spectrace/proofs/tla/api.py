@@ -74,7 +74,7 @@ from spectrace.proofs.account import TOO_LARGE, describe_deadlock, describe_igno
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.export import Wording, build_proof_files, confirm_proof
 from spectrace.proofs.induction import FIRST_TIMEOUT, EncodingTimeout, encoding_in_time, run_stage
-from spectrace.proofs.lemmas.find import SECONDS as SEARCH_SECONDS
+from spectrace.proofs.lemmas.proving import SECONDS as SEARCH_SECONDS
 from spectrace.proofs.lemmas.sizes import SizeChooser
 from spectrace.proofs.lemmas.suspects import add_suspects
 from spectrace.proofs.options import ProveArguments

@@ -47,7 +47,7 @@ from spectrace.core.interface.reports import (
 from spectrace.core.interface.search import Result, Trace, Verdict
 from spectrace.core.interface.tla import ShownBehaviour, TlaReport, with_wide_integers
 from spectrace.proofs import report as typed_report
-from spectrace.proofs.lemmas.find import VIOLATED, FoundLemmas
+from spectrace.proofs.lemmas.result import VIOLATED, FoundLemmas
 from spectrace.proofs.result import Bounded, Inductive
 from spectrace.proofs.smt.plan import PRESERVED, STEP
 from spectrace.proofs.tla.audit import TranslationAudit

@@ -1,0 +1,213 @@
+"""Finds the cheapest clause that excludes a counterexample to induction, and holds in all samples.
+
+A *scope* is a choice of up to three variables. A budget grows by one at a time, and each scope is
+searched for the clauses within it (covers.py, costs.py).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import cache, partial, reduce
+from itertools import (
+    combinations_with_replacement,
+    count,
+    islice,
+)
+from operator import and_, getitem
+from typing import NamedTuple
+
+from spectrace.core.interface.spec import types
+from spectrace.proofs.lemmas.messages import terms
+from spectrace.proofs.lemmas.messages.costs import (
+    CHANCE_COST,
+    IRRELEVANT_COST,
+    LITERAL_COST,
+    SCOPE_COSTS,
+    Costs,
+)
+from spectrace.proofs.lemmas.messages.covers import (
+    ALL,
+    ALONE,
+    CHEAP,
+    FIRST_ROWS,
+    BadRow,
+    Scope,
+    Truths,
+)
+from spectrace.proofs.lemmas.messages.grammar import Grammar
+from spectrace.proofs.lemmas.messages.solver import Counterexample
+from spectrace.proofs.lemmas.messages.terms import Clause, Evaluator, Term, Variable
+from spectrace.proofs.lemmas.messages.variables import RECEIVER, SENDER
+
+MIN_EVIDENCE = 4.0  # the rows that would refute a clause if its literals were independent
+MAX_COVERS = 30  # for one bad row and cost
+MAX_CHEAP_CLAUSE = 6
+MAX_CHEAP_LITERALS = 5
+
+
+class _Candidate(NamedTuple):
+    clause: Clause
+    truths: Truths
+    rank: tuple[float, ...]  # among those of the same cost
+
+
+class Pool:
+    """The clauses of a grammar that hold in its samples, and in the `admitted` states."""
+
+    def __init__(self, grammar: Grammar) -> None:
+        self.grammar = grammar
+        self.samples = [grammar.samples]  # the later ones only test the chosen clauses
+        self.banned: set[frozenset[tuple[Term, bool]]] = set()
+        self.admitted: list[Evaluator] = []
+        self.truths: dict[tuple[Scope, int], Truths] = {}
+        self._scopes = list(self._list_scopes())
+
+    def _list_scopes(self) -> Iterator[Scope]:
+        first, second = self.grammar.first, self.grammar.second
+        for size in range(len(SCOPE_COSTS)):
+            for chosen in combinations_with_replacement(range(len(first)), size):
+                scope = tuple(
+                    (second if i in chosen[:n] else first)[i] for n, i in enumerate(chosen)
+                )
+                # All records of a type are many, and messages or elements usually supply them.
+                if any(x.is_record_key for x in scope) and not all(x.is_key for x in scope):
+                    continue
+                is_plausible = (
+                    size < 3
+                    or scope[1].is_key
+                    or (scope[2].is_key and any(map(_has_collection, scope)))
+                )
+                if len(set(scope)) == size and is_plausible:
+                    yield scope
+
+    def find_excluding(
+        self, failure: Counterexample, similar: list[Evaluator], costs: Costs, max_cost: int
+    ) -> Clause | None:
+        """similar: the states of other failures. Each that a clause allows adds 1 to its cost."""
+        bad = failure.before
+        scopes = {x: costs.price_scope(x) for x in self._scopes if all(map(bad.get_domain, x))}
+        list_rows = cache(partial(self._list_bad_rows, bad, failure.relevance(), costs))
+        count_misses = cache(lambda clause: sum(bool(x.satisfies(clause)) for x in similar))
+
+        def rank(x: _Candidate) -> tuple[float, ...]:
+            return x.clause.cost + count_misses(x.clause), count_misses(x.clause), *x.rank
+
+        found: list[_Candidate] = []
+        for budget in count(1):
+            for scope, cost in scopes.items():
+                least = cost + LITERAL_COST * (len(scope) > 1 and scope[-1].is_key)
+                level = _choose_level(scope, budget, budget - cost)
+                for row in list_rows(scope, level) if least <= budget <= max_cost else ():
+                    for literals, price in islice(row.list_covers(budget - cost), MAX_COVERS):
+                        if _uses_all(literals, scope):
+                            found.append(_rate(literals, cost + price, row.truths))
+            due = [x for x in found if x.clause.cost <= budget and rank(x)[0] <= budget]
+            for clause, truths, _ in sorted(due, key=rank):
+                if self._holds(clause, truths):
+                    return self._widen(clause, truths)
+            if budget >= max_cost and len(due) == len(found):
+                break
+        return None
+
+    def forget_admitted(self) -> None:
+        if self.admitted:
+            self.admitted = []
+            self.truths = {}
+
+    def count_atoms(self) -> int:
+        return len(set().union(*(truths.rows for truths in self.truths.values())))
+
+    def _holds(self, clause: Clause, truths: Truths) -> bool:
+        """Tests a clause in all samples. Its table gets the rows that refute it."""
+        if frozenset(clause.literals) in self.banned or truths.find_false(clause.literals):
+            return False
+        cases = next(filter(None, (x.refute(clause) for x in self.samples)), [])
+        for snapshot, at in cases:
+            truths.add_rows(Evaluator(snapshot), [at])
+        return not cases
+
+    def _list_bad_rows(
+        self, bad: Evaluator, relevance: Evaluator, costs: Costs, scope: Scope, level: int
+    ) -> list[BadRow]:
+        """Returns the rows of the bad state that no sample has."""
+        if (scope, level) not in self.truths:
+            self.truths[scope, level] = Truths(self.grammar, scope, level)
+        truths = self.truths[scope, level]
+        truths.extend(self.admitted)
+        columns = truths.by_truth.values()
+        new: dict[tuple[bool, ...], tuple[bool, ...]] = {}
+        for at in bad.list_assignments(scope):
+            row = bad.test_all(truths.groups, at)
+            parts = truths.all & FIRST_ROWS, truths.all
+            if not any(reduce(and_, map(getitem, columns, row), x) for x in parts):
+                new[row] = max(relevance.test_all(truths.groups, at), new.get(row, ()), key=sum)
+        rows = []
+        for row, relevant in new.items():
+            prices = [
+                costs.price_literal(atom, not truth) + IRRELEVANT_COST * (not is_relevant)
+                for atom, truth, is_relevant in zip(truths.rows, row, relevant, strict=True)
+            ]
+            rows.append(BadRow(truths, row, prices))
+        return rows
+
+    def _widen(self, clause: Clause, truths: Truths) -> Clause:
+        """Extends a premise `phase == idle` to all members of the enum that the samples allow."""
+        for atom, sign in clause.literals:
+            if sign or not (test := _split_enum_test(atom)):
+                continue
+            rest = [x for x in clause.literals if x[0] is not atom]
+            members = [
+                other[1]
+                for x in truths.rows
+                if (other := _split_enum_test(x))
+                and other[0] is test[0]
+                and self._holds(clause._replace(literals=(*rest, (x, False))), truths)
+            ]
+            if 1 < len(members) < types.card(test[0].type):
+                wider = *rest, (self.grammar.test_members(test[0], members), False)
+                if frozenset(wider) not in self.banned:
+                    return clause._replace(literals=wider)
+        return clause
+
+
+def _count_addresses(literals: Sequence[tuple[Term, bool]]) -> int:
+    """Counts the senders and receivers in an implication, which may hold of every process."""
+    used = set(terms.walk(atom for atom, _ in literals)) if literals[1:] else ()
+    ends = {x.index for x in used if isinstance(x, terms.Part) and x.index in (SENDER, RECEIVER)}
+    return len(ends)
+
+
+def _uses_all(literals: list[tuple[Term, bool]], scope: Scope) -> bool:
+    used = {x for atom, _ in literals for x in atom.variables}
+    return all(x in used or not x.is_key for x in scope)
+
+
+def _rate(literals: list[tuple[Term, bool]], cost: int, truths: Truths) -> _Candidate:
+    evidence = truths.weigh(literals)
+    is_chance = evidence < min(MIN_EVIDENCE, truths.size / 500)
+    addresses = _count_addresses(literals)
+    clause = Clause(truths.scope, tuple(literals), cost + CHANCE_COST * is_chance + addresses)
+    # A clause with fewer hidden premises says more.
+    guards = sum(len(atom.guards) for atom, sign in literals if not sign)
+    return _Candidate(clause, truths, (guards, addresses, len(literals), -evidence))
+
+
+def _has_collection(variable: Variable) -> bool:
+    return any(isinstance(x.type, types.Set | types.MapOf) for x in variable.parts.values())
+
+
+def _choose_level(scope: Scope, budget: int, for_literals: int) -> int:
+    if len(scope) > 1 and for_literals < 2 * LITERAL_COST:
+        return ALONE
+    is_cheap = budget <= MAX_CHEAP_CLAUSE or (len(scope) > 1 and for_literals <= MAX_CHEAP_LITERALS)
+    return CHEAP if is_cheap else ALL
+
+
+def _split_enum_test(atom: Term) -> tuple[Term, str] | None:
+    match atom:
+        case terms.Application(
+            operator=terms.EQUAL,
+            args=(Term(types.Enum()) as term, terms.Application(args=()) as member),
+        ):
+            return term, member.operator.form
+    return None

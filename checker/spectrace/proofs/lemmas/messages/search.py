@@ -1,0 +1,288 @@
+"""Strengthens the claims of a spec with clauses until they are inductive in small instances.
+
+A *target* is a claim or a clause. If a step breaks it, the simplest clause that excludes the state
+before the step is assumed. Once no step does, the clauses that the proof has used, its *core*,
+become targets. The core must suffice in several instances first, so that no time is spent on
+clauses that help only at the smallest size.
+
+If no clause excludes that state, none can exclude its successor and be inductive. So the successor
+is admitted as a sample, which removes the target and all clauses that are wrong in the same way.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Iterator
+from functools import cache
+from itertools import chain, filterfalse, islice
+from operator import attrgetter
+from typing import NamedTuple
+
+from spectrace.proofs.lemmas.backward import Statistics
+from spectrace.proofs.lemmas.messages.costs import MAX_COST, Costs, is_counting
+from spectrace.proofs.lemmas.messages.pool import Pool
+from spectrace.proofs.lemmas.messages.solver import Counterexample, StepSolver, Target
+from spectrace.proofs.lemmas.messages.tables import Samples
+from spectrace.proofs.lemmas.messages.terms import Clause, Evaluator
+
+MINIMISING_WORK = 20_000_000  # in the solver's own units
+FIRST_SOLVERS = 3  # the others are asked only what the prover has left open
+MAX_SIMILAR = (
+    3  # earlier counterexamples, each of which adds 1 to the cost of a clause that allows it
+)
+CLAIM_COST = 4  # by which a clause in the proof of a claim may exceed the limit of its run
+MAX_RETAINED_COST = 5
+MAX_TRIED = 60  # clauses of a failed search, of which the inductive ones are sorted out
+MAX_KEPT = 12  # of these, beside those that their proofs use
+SAMPLING_INTERVAL = 30  # counterexamples, after which more states are sampled
+
+
+class Effort(NamedTuple):
+    """The limits of one run of the search."""
+
+    cost: int  # of a clause in the proof of another
+    clauses: int
+    setbacks: int  # clauses that could not be proved
+    presence: int  # the cost of claiming that a message is in transit, if the spec never asks
+
+
+# A false clause needs ever more far-fetched ones, so the first run soon gives it up.
+EFFORTS = (Effort(12, 80, 6, 8), Effort(18, 120, 12, 3), Effort(MAX_COST, 200, 40, 0))
+
+
+class Strengthening:
+    """One search. It takes further `solvers` and `samples` as it needs them."""
+
+    def __init__(
+        self,
+        pool: Pool,
+        solvers: Iterator[StepSolver],
+        samples: Iterator[Samples],
+        statistics: Statistics,
+    ) -> None:
+        self.pool = pool
+        self.statistics = statistics
+        self.solvers = list(islice(solvers, FIRST_SOLVERS))
+        self.clauses: list[Clause] = []
+        self._larger = cache(lambda: list(solvers))
+        self._known: dict[Target, list[Counterexample]] = defaultdict(list)
+        self._doubted: dict[Target, tuple[StepSolver, str]] = {}  # an action that needs patience
+        self._truths: dict[tuple[Evaluator, Clause], bool] = {}
+        self._samples = samples
+        self._may_count: dict[Target, bool] = {}  # see `avoid_counting`
+        self._latest: dict[Target, StepSolver] = {}
+        self._cores: dict[Target, list[Clause]] = {}
+        self.restart(EFFORTS[0])
+
+    def restart(self, effort: Effort) -> None:
+        """Begins another run, with only the simplest clauses of the one before."""
+        self.effort = effort
+        self.has_failed = False
+        self._goals: list[Target] = list(self.solvers[0].step.goals)
+        self._drop([x for x in self.clauses if x.cost > MAX_RETAINED_COST])
+        self.pool.forget_admitted()
+
+    def advance(self) -> bool:
+        """Proves a target, or handles a counterexample. Returns False if nothing is left to do."""
+        if (
+            len(self.clauses) > self.effort.clauses
+            or len(self.pool.admitted) > self.effort.setbacks
+        ):
+            self.has_failed = True
+            return False
+        needed = self.list_needed()
+        # The least plausible clause comes first, so that little is built on a false one.
+        for target in (*_costliest_first(needed), *self._goals):
+            if target not in self._cores:
+                if found := self._refute(target, needed, self.clauses):
+                    self._exclude(target, found)
+                return True
+        return False
+
+    def list_needed(self) -> list[Clause]:
+        found = list(self._goals)
+        for target in found:
+            found += [x for x in self._cores.get(target, ()) if x not in found]
+        return [x for x in found if isinstance(x, Clause)]
+
+    def list_inductive(self) -> list[Clause]:
+        """Returns the simplest clauses that are inductive, given the claims, in one instance."""
+        solver = self.solvers[0]
+        kept = _costliest_first(self.clauses)[-MAX_TRIED:]
+        while None in (cores := {x: solver.prove(x, kept) for x in kept}).values():
+            kept = [x for x in kept if cores[x] is not None]
+        chosen = kept[-MAX_KEPT:]
+        for clause in chosen:
+            chosen += [x for x in cores[clause] or () if x not in chosen]
+        return chosen
+
+    def doubt(self, steps: list[tuple[Target, str]], is_thorough: bool) -> bool:
+        """Looks harder for counterexamples to some targets, each by one action.
+
+        Returns whether the search has more to do. is_thorough: adds samples and instances.
+        """
+        needed = self.list_needed()
+        if is_thorough:
+            self._sample()
+        for solver in self._larger() if is_thorough else self.solvers:
+            for target, action in steps:
+                if solver.can_break(target, needed, action):
+                    self._known[target].append(solver.read_counterexample(target))
+                    self._latest[target] = solver
+                    self._doubted[target] = solver, action
+                    self._cores.pop(target, None)
+            if self.advance():
+                return True
+        return False
+
+    def avoid_counting(self, targets: Iterable[Target]) -> bool:
+        """Looks once for proofs that do not count. False if there is none to look for."""
+        counting = [
+            x
+            for x in targets
+            if x not in self._may_count and any(map(_has_counts, self._cores.get(x, ())))
+        ]
+        for target in counting:
+            self._may_count[target] = False
+            self._cores.pop(target, None)
+        return bool(counting)
+
+    def blame(self, target: Target) -> list[Clause]:
+        """Returns a clause without which the prover may succeed where it has failed."""
+        if isinstance(target, Clause):
+            return [target]
+        return _costliest_first(self._cores.get(target, []))[:1]
+
+    def ban(self, clauses: Collection[Clause]) -> None:
+        self.pool.banned.update(frozenset(x.literals) for x in clauses)
+        self._drop(clauses)
+
+    def _drop(self, false: Collection[Clause]) -> None:
+        self.statistics.banned += len(false)
+        self.clauses = [x for x in self.clauses if x not in false]
+        self._cores = {x: core for x, core in self._cores.items() if set(core).isdisjoint(false)}
+
+    def minimise(self) -> list[Clause]:
+        """Returns the clauses of a finished proof, without those that it can do without."""
+        limit = self.solvers[0].work + MINIMISING_WORK
+        # Without these, another counterexample that is hard to find might go unnoticed.
+        essential = set(self._goals).union(*(self._cores.get(x, ()) for x in self._doubted))
+        for clause in _costliest_first(x for x in self.list_needed() if x not in essential):
+            cores = dict(self._cores)
+            if self.solvers[0].work < limit and not self._prove_without(clause, essential):
+                essential.add(clause)
+                self._cores = cores
+        return self.list_needed()
+
+    def _prove_without(self, clause: Clause, essential: set[Target]) -> bool:
+        """Clauses whose proofs then fail are left out as well, unless they are essential."""
+        kept = [x for x in self.list_needed() if x != clause]
+        while True:
+            targets = *self._goals, *(x for x in self.list_needed() if x in kept)
+            broken = next((x for x in targets if not set(self._cores[x]) <= set(kept)), None)
+            if broken is None:
+                return True
+            if self._refute(broken, kept, kept):
+                if broken in essential:
+                    return False
+                kept = [x for x in kept if x != broken]
+
+    def _refute(
+        self, target: Target, needed: list[Clause], given: list[Clause]
+    ) -> Counterexample | None:
+        """Returns a counterexample in spite of the given clauses, or else records a core.
+
+        Proofs take longer than counterexamples. So the core is chosen anew until it excludes all
+        of these, and only one proof is made in each instance.
+        """
+        known = self._known[target]
+        if not self._may_count.get(target, True):
+            given = list(filterfalse(_has_counts, given))
+        while True:
+            options = [[x for x in given if not self._satisfies(k.before, x)] for k in known]
+            if [] in options:
+                return known[options.index([])]
+            core = _choose_cover(options, set(needed))
+            if not (solver := self._find_refuting(target, core)):
+                self._cores[target] = core
+                return None
+            known.append(solver.read_counterexample(target))
+            self._truths.update({(known[-1].before, x): True for x in core})
+
+    def _find_refuting(self, target: Target, core: list[Clause]) -> StepSolver | None:
+        # A larger instance that has had a counterexample is likely to have the next one too.
+        for solver in dict.fromkeys([self._latest.get(target, self.solvers[0]), *self.solvers]):
+            if solver.prove(target, core) is None:
+                self._latest[target] = solver
+                return solver
+        if target in self._doubted:
+            solver, action = self._doubted[target]
+            if solver.can_break(target, core, action):
+                return solver
+        return None
+
+    def _satisfies(self, state: Evaluator, clause: Clause) -> bool:
+        if (state, clause) not in self._truths:
+            self._truths[state, clause] = bool(state.satisfies(clause))
+        return self._truths[state, clause]
+
+    def _exclude(self, target: Target, found: Counterexample) -> None:
+        max_cost = min(MAX_COST, self.effort.cost + CLAIM_COST)
+        if isinstance(target, Clause):
+            max_cost = min(max_cost, max(self.effort.cost, target.cost + 1))
+        may_count = self._may_count.get(target, True)
+        costs = Costs(
+            target, found.related, self.pool.grammar.awaited, self.effort.presence, may_count
+        )
+        others = (x for x in self._known[target] if x is not found)
+        similar = [x.before for x in others if x.action == found.action][-MAX_SIMILAR:]
+        clause = self.pool.find_excluding(found, similar, costs, max_cost)
+        if clause in self.clauses:  # a partial phrase may have another value for the solver
+            self.ban([clause])
+        elif clause:
+            self.clauses.append(clause)
+            if (solver := self._latest[target]) not in self.solvers:
+                self._latest[clause] = solver
+        elif not may_count:
+            self._may_count[target] = True
+        elif isinstance(target, Clause):
+            after = found.after()
+            self.pool.admitted.append(after)
+            self._drop([x for x in self.clauses if x == target or not after.satisfies(x)])
+        else:
+            self.has_failed = True
+            self._goals.remove(target)  # the lemmas of the other claims are still of use
+        self.statistics.atoms = self.pool.count_atoms()
+        self.statistics.counterexamples += 1
+        if self.statistics.counterexamples % SAMPLING_INTERVAL == 0:
+            self._sample()
+
+    def _sample(self) -> None:
+        for samples in islice(self._samples, 1):
+            self.pool.samples.append(samples)
+            self._drop([x for x in self.clauses if samples.refute(x)])
+
+
+def _has_counts(clause: Clause) -> bool:
+    return any(is_counting(atom) for atom, _ in clause.literals)
+
+
+def _costliest_first(clauses: Iterable[Clause]) -> list[Clause]:
+    return sorted(clauses, key=attrgetter("cost"), reverse=True)
+
+
+def _choose_cover(options: list[list[Clause]], needed: set[Clause]) -> list[Clause]:
+    """Returns a few clauses, with one of each list. Those that are needed anyway cost little."""
+
+    def price(clause: Clause) -> int:
+        return 1 if clause in needed else clause.cost + 1
+
+    cover: list[Clause] = []
+    while left := [x for x in options if set(x).isdisjoint(cover)]:
+        counts = Counter(chain.from_iterable(left))
+        shortest = min(left, key=len)
+        cover.append(min(shortest, key=lambda x: price(x) / counts[x]))
+    for clause in sorted(cover, key=price, reverse=True):
+        if not any(map((set(cover) - {clause}).isdisjoint, options)):
+            cover.remove(clause)
+    return cover

@@ -1,0 +1,348 @@
+"""Writes a clause as the text of a lemma, with its negative literals as premises.
+
+A message is written `m in sent M`, unless its position matters. Then it is an item of the log of
+its channel, which only a lemma file can name.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Container, Iterable, Iterator
+from itertools import groupby
+from typing import NamedTuple
+
+from spectrace.core.interface.spec import Model, types
+from spectrace.proofs.lemmas.messages import terms as t
+from spectrace.proofs.lemmas.messages.terms import Application, Clause, Count, Term, Variable, walk
+from spectrace.proofs.lemmas.messages.variables import (
+    POSITION,
+    RECEIVER,
+    SENDER,
+    find_channel,
+    is_order,
+    is_position,
+)
+from spectrace.proofs.lemmas.patterns import declared_names, fresh_name, slot_text
+from spectrace.proofs.lemmas.phrases import NAME
+
+FEW_CLAUSES = 6  # so many are not joined
+MAX_CONJUNCTS = 4
+MAX_JOINED = 80  # characters of a clause that may share a lemma with others
+IN_QUORUM = re.compile(r"(\w+) in \{0\}")  # in the test of a declared quorum (phrases.py)
+
+
+def _list_numbered(clauses: Iterable[Clause]) -> Iterator[str]:
+    """Yields the kinds of message with whose positions a clause computes."""
+    for x in walk(atom for clause in clauses for atom, _ in clause.literals):
+        if isinstance(x, Application) and x.operator is t.PLUS_POSITION:
+            yield x.variables[0].message
+
+
+def _is_named(term: Term) -> bool:
+    """Is it a key, sender or receiver, each of which is written as a variable of its own?"""
+    return isinstance(term, t.Part) and (
+        term.variables[0].is_key or term.index in (SENDER, RECEIVER)
+    )
+
+
+def _list_equal(atom: Term) -> list[tuple[Term, ...]]:
+    """Returns the pairs of keys or addresses that are equal if the atom holds."""
+    if is_order(atom):
+        return list(zip(atom.args[2::2], atom.args[3::2], strict=True))
+    match atom:
+        case Application(operator=t.EQUAL, args=(a, b)) if a.type == b.type:
+            return [(a, b)] if _is_named(a) and _is_named(b) else []
+    return []
+
+
+def _quantify(heads: list[str]) -> str:
+    return f"forall {', '.join(heads)}. " if heads else ""
+
+
+class Lemma(NamedTuple):
+    text: str
+    clauses: list[Clause]
+    needs_lemma_file: bool
+
+
+def write_lemmas(model: Model, clauses: list[Clause], apart: Container[Clause]) -> list[Lemma]:
+    """Returns the simplest first. Clauses with the same quantifiers are joined, unless `apart`."""
+    numbered = set(_list_numbered(clauses))
+    groups: dict[object, list[Writer]] = defaultdict(list)
+    for clause in sorted(clauses, key=lambda x: x.cost):
+        writer = Writer(model, clause, numbered)
+        is_long = len(writer.premise + writer.claim) > MAX_JOINED
+        is_alone = is_long or clause in apart or len(clauses) <= FEW_CLAUSES
+        groups[clause if is_alone else writer.head].append(writer)
+    ordered = [sorted(group, key=lambda x: x.premise) for group in groups.values()]
+    return [
+        _join(x[i : i + MAX_CONJUNCTS]) for x in ordered for i in range(0, len(x), MAX_CONJUNCTS)
+    ]
+
+
+def _join(writers: list[Writer]) -> Lemma:
+    parts = [
+        (premise and f"{premise} implies ") + _conjoin([x.claim for x in group])
+        for premise, group in groupby(writers, lambda x: x.premise)
+    ]
+    needs_file = any(x.needs_lemma_file for x in writers)
+    return Lemma(writers[0].head + _conjoin(parts), [x.clause for x in writers], needs_file)
+
+
+def _conjoin(texts: list[str]) -> str:
+    return " and ".join(f"({x})" if texts[1:] and _is_loose(x) else x for x in texts)
+
+
+def _is_loose(text: str) -> bool:
+    """Has it an operator outside all brackets that binds less tightly than `and`?"""
+    while (outer := re.sub(r"[({][^(){}]*[)}]", "_", text)) != text:
+        text = outer
+    return bool(re.search(r"\b(implies|or|if|forall|exists|let)\b", text))
+
+
+class Writer:
+    """Writes one clause. `numbered`: the kinds of message to count by their logs."""
+
+    def __init__(self, model: Model, clause: Clause, numbered: Container[str] = ()) -> None:
+        self.model = model
+        self.clause = clause
+        self._numbered = numbered
+        self._used = set(walk(atom for atom, _ in clause.literals))
+        forms = (x.operator.form for x in self._used if isinstance(x, Application))
+        self._taken = declared_names(model).union(*map(NAME.findall, forms))
+        self._texts: dict[Term, str] = {}
+        self._logs: dict[str, str] = {}  # short names for the logs of the clause's messages
+        self._heads: dict[Term, str] = {}  # for each position, that of its channel's first message
+        self.head, self.premise, self.claim = self._write_clause()
+
+    @property
+    def needs_lemma_file(self) -> bool:
+        """Does it name the log of a channel, or a sender that the spec does not ask for?"""
+        senders = (
+            x.variables[0] for x in self._used if isinstance(x, t.Part) and x.index == SENDER
+        )
+        is_new = any(not self.model.messages[x.message].sender for x in senders)
+        return is_new or any(map(is_position, self._used))
+
+    def _write_clause(self) -> tuple[str, str, str]:
+        """Returns the quantifiers, the premise and the claim. The first two may be empty."""
+        denied = [atom for atom, sign in self.clause.literals if not sign]
+        claimed = [atom for atom, sign in self.clause.literals if sign]
+        heads, premises = self._bind(self.clause.variables, denied)
+        denied = [x for x in denied if not self._is_trivial(x)]
+        denied.sort(key=lambda x: (getattr(x, "operator", None) is not t.SOME, bool(x.reads)))
+        denied.sort(key=lambda x: getattr(x, "operator", None) is t.SEVERAL)
+        guards = dict.fromkeys(guard for atom in denied for guard in atom.guards)
+        claims = [
+            " and ".join(
+                self._write(x)
+                for x in (*atom.guards, atom)
+                if x not in (*guards, *denied) or x is atom
+            )
+            for atom in claimed
+        ]
+        if denied and not claims:
+            claims = [self._deny(denied.pop())]
+        premises += map(self._write, dict.fromkeys([*guards, *denied]))
+        if not claims:
+            last = premises.pop() if premises else "true"
+            claims = [f"not {last}" if last.startswith("sent ") else f"not ({last})"]
+        body = " or ".join(
+            f"({x})" if claims[1:] and " and " in x and x[0] != "(" else x for x in claims
+        )
+        premise = " and ".join(premises)
+        if body == f"len({premise}) <= 1":
+            premise = ""
+        return self._write_head(heads), premise, body
+
+    def _write_head(self, heads: list[str]) -> str:
+        if not self._logs:
+            return _quantify(heads)
+        keys = [x for x in heads if ": " in x]
+        lets = "".join(f"let {name} = {log}. " for log, name in self._logs.items())
+        return _quantify(keys) + lets + _quantify([x for x in heads if x not in keys])
+
+    def _name(self, hint: str) -> str:
+        name = fresh_name(hint, self._taken)
+        self._taken.add(name)
+        return name
+
+    def _is_trivial(self, atom: Term) -> bool:
+        """Is it an equation whose sides have got the same name?"""
+        return not is_order(atom) and any(
+            self._texts[a] == self._texts[b] for a, b in _list_equal(atom)
+        )
+
+    def _declare(self, part: Term, heads: list[str]) -> str:
+        others = (x for pair in self._equal if part in pair for x in pair if x in self._texts)
+        if other := next(others, None):
+            self._texts[part] = self._texts[other]
+        else:
+            kind = slot_text(part.type) or ""
+            self._texts[part] = self._name(kind)
+            heads.append(f"{self._texts[part]}: {kind}")
+        return self._texts[part]
+
+    def _bind(
+        self, variables: Iterable[Variable], assumed: Iterable[Term]
+    ) -> tuple[list[str], list[str]]:
+        """Names the parts of variables, and returns their quantifiers and conditions.
+
+        Keys and addresses that are assumed to be equal get one name.
+        """
+        heads: list[str] = []
+        premises: list[str] = []
+        self._equal = [pair for atom in assumed for pair in _list_equal(atom)]
+        for variable in variables:
+            for part in variable.parts.values():
+                self._texts.pop(part, None)  # another atom may have bound it too
+            self._bind_variable(variable, heads, premises)
+        return heads, premises
+
+    def _bind_count(self, count: Count) -> tuple[list[str], list[str]]:
+        heads, conditions = self._bind([count.bound], count.conditions)
+        return heads, conditions + [
+            self._write(x) for x in count.conditions if not self._is_trivial(x)
+        ]
+
+    def _bind_variable(self, variable: Variable, heads: list[str], premises: list[str]) -> None:
+        *keys, last = variable.parts.values()
+        if variable.message:
+            self._bind_message(variable, heads, premises)
+        elif variable.is_key:
+            self._declare(last, heads)
+        else:
+            text, stored = variable.source, self.model.vars[variable.source].type
+            for key in keys:
+                text += f"[{self._declare(key, heads)}]"
+                stored = types.children(stored)[-1]
+            is_sequence = isinstance(stored, types.Seq)
+            name = self._texts[last] = self._name("i" if is_sequence else "e")
+            heads.append(f"{name} in indices({text})" if is_sequence else f"{name} in {text}")
+
+    def _bind_message(self, variable: Variable, heads: list[str], premises: list[str]) -> None:
+        parts = variable.parts
+        fields = self.model.messages[variable.message].payload.fields
+        ends = {
+            i: self._declare(parts[i], heads)
+            for i in (SENDER, RECEIVER)
+            if i in parts and self._used & {parts[i], parts[POSITION]}
+        }
+        if parts[POSITION] in self._used:
+            keys = "".join(f"[{x}]" for x in ends.values())
+            log, head = (x + keys for x in self.model.name_ghosts(variable.message))
+            if variable in self.clause.variables and log not in self._logs:
+                self._logs[log] = self._name("q")
+            log = self._logs.get(log, log)
+            index = self._texts[parts[POSITION]] = self._name("i")
+            self._heads[parts[POSITION]] = head
+            name = f"{log}[{index}]"
+            heads.append(f"{index} in indices({log})")
+            premises += [f"{head} <= {index}", f"{name} in {variable.message}"]
+            if any(
+                parts[i] in self._used and self._is_ambiguous(x) for i, (x, _) in enumerate(fields)
+            ):
+                item, name = name, self._name("m")
+                heads.append(f"{name} in {self._write_sent(variable, ends)}")
+                premises[-1] = f"{item} == {name}"
+        elif any(parts[i] in self._used for i in range(len(fields))):
+            name = self._name("m")
+            heads.append(f"{name} in {self._write_sent(variable, ends)}")
+        else:
+            premises.append(self._write_sent(variable, ends))
+            return
+        self._texts |= {parts[i]: f"{name}.{field}" for i, (field, _) in enumerate(fields)}
+
+    def _is_ambiguous(self, field: str) -> bool:
+        """A log has all kinds of message, so it has no field whose type they disagree on."""
+        kinds = {
+            t for x in self.model.messages.values() for name, t in x.payload.fields if name == field
+        }
+        return len(kinds) > 1 and not all(isinstance(x, types.Int) for x in kinds)
+
+    def _write_sent(self, variable: Variable, given: dict[int, str]) -> str:
+        fields = [given.get(i, "_") for i in variable.parts if i >= 0]
+        text = f"sent {variable.message}"
+        if set(fields) - {"_"}:
+            text += f"({', '.join(fields)})"
+        ends = (RECEIVER, "to"), (SENDER, "from")
+        return text + "".join(f" {word} {given[i]}" for i, word in ends if i in given)
+
+    def _write_exists(self, count: Count) -> str:
+        bound = count.bound
+        if (pattern := count.pattern) is not None:
+            given = {i: self._write(pattern[x]) for i, x in bound.parts.items() if x in pattern}
+            return self._write_sent(bound, given)
+        heads, conditions = self._bind_count(count)
+        return f"(exists {', '.join(heads)}. {' and '.join(conditions) or 'true'})"
+
+    def _write_backlog(self, count: Count) -> str:
+        """Writes the length of a channel by its log, if other lemmas speak of positions in it."""
+        message, pattern = count.bound.message, count.pattern
+        if message not in self._numbered or pattern is None or not count.weight or count.kind:
+            return ""
+        channels = [find_channel(self.model, name) for name in self.model.messages]
+        log, head = channel = find_channel(self.model, message)
+        ends = [count.bound.parts[i] for i in (SENDER, RECEIVER) if i in count.bound.parts]
+        if channels.count(channel) > 1 or set(ends) != set(pattern):
+            return ""
+        keys = "".join(f"[{self._write(pattern[x])}]" for x in ends)
+        return f"len({log}{keys}) - {head}{keys}"
+
+    def _write_sum(self, count: Count, weight: Term) -> str:
+        self._used.update(x for i, x in count.bound.parts.items() if i >= 0)
+        heads, conditions = self._bind_count(count)
+        loops = " ".join(f"for {x.replace(': ', ' in ')}" for x in heads)
+        loops = re.sub(r"\bsent .*", r"copies(\g<0>)", loops)
+        tests = " and ".join(conditions)
+        return f"sum({self._write(weight)} {loops}{tests and ' if '}{tests})"
+
+    def _write(self, term: Term) -> str:
+        match term:
+            case t.Entry():
+                return f"len({term.name})" if term.name in self.model.sorts else term.name
+            case t.Members(bound=bound, conditions=(test,)):
+                keys = slot_text(bound.parts[0].type) or ""
+                name = self._texts[bound.parts[0]] = self._name(keys)
+                return f"{{{name} for {name} in {keys} if {self._write(test)}}}"
+            case Count() if backlog := self._write_backlog(term):
+                return backlog
+            case Count(weight=Term() as weight) if weight.variables or term.pattern is None:
+                return self._write_sum(term, weight)
+            case Count():
+                return f"len({self._write_exists(term)})"
+            case Application(operator=t.SOME):
+                cases = [self._write_exists(x) for x in walk(term.args) if isinstance(x, Count)]
+                return f"({' or '.join(cases)})" if cases[1:] else cases[0]
+            case Application(args=(t.Members() as voters, _)) if found := IN_QUORUM.search(
+                term.operator.form
+            ):
+                self._texts[voters.bound.parts[0]] = found[1]
+                return term.operator.form.replace(found[0], self._write(voters.conditions[0]))
+            case Application(operator=t.NOT):
+                return self._deny(term.args[0])
+            case Application():
+                return self._fill(term, term.operator.form)
+        return self._texts[term]
+
+    def _fill(self, term: Application, form: str) -> str:
+        if t.HEAD in form:
+            form = form.replace(t.HEAD, self._heads[term.args[0]])
+        if is_order(term) and all(self._texts[a] == self._texts[b] for a, b in _list_equal(term)):
+            form = form.partition(" and ")[0]
+        texts = list(map(self._write, term.args))
+        if term.operator is t.EQUAL and term.args[0].type == types.BOOL:
+            texts = [f"({x})" if " " in x else x for x in texts]
+        return form.format(*texts)
+
+    def _deny(self, atom: Term) -> str:
+        if isinstance(atom, Application) and atom.operator is t.NOT:
+            return self._write(atom.args[0])
+        if isinstance(atom, Application) and atom.operator.opposite:
+            return self._fill(atom, atom.operator.opposite)
+        text = self._write(atom)
+        if ahead := re.fullmatch(r"(\w+) < (\w+)", text):
+            return f"{ahead[2]} <= {ahead[1]}"
+        is_tight = " " not in text or getattr(atom, "operator", None) is t.SOME
+        return f"not {text}" if is_tight else f"not ({text})"

@@ -1,0 +1,88 @@
+"""The result of a lemma search."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from operator import attrgetter
+
+from spectrace.core.interface.spec import SpecReport
+from spectrace.proofs.lemmas.backward import Statistics
+from spectrace.proofs.lemmas.patterns import (
+    with_stand_in,
+)
+from spectrace.proofs.proof import Proof
+
+# The reasons why a search ends without a proof, as the report states them.
+INTERRUPTED = "interrupted"
+OUT_OF_TIME = "time limit reached"
+OUT_OF_MEMORY = "memory limit reached"
+VIOLATED = "a property is violated"
+ARTEFACT = "the encoding for any size allows a violation that the spec does not"
+NO_INSTANCE = "no small instance has an initial state, and fits into the solver in time"
+OVERFITTED = "the lemmas that were found suffice only for small sizes and numbers"
+UNPROVED = "small instances need no further lemma, but the proof for any size fails"
+LARGE_NUMBERS = "the numbers in the spec are too large to search, and smaller ones break it"
+SWAMPED = "each lemma that was tried needs further ones"
+INEXPRESSIBLE = "there is a counterexample to induction that no such lemma excludes"
+
+
+@dataclass
+class FoundLemmas:
+    """The result of a lemma search."""
+
+    lemmas: list[str] = field(default_factory=list)
+    """Declarations for the spec. Without a proof, those that are inductive so far."""
+    proof: Proof | None = None
+    """The proof of the spec with the lemmas."""
+    statistics: Statistics = field(default_factory=Statistics)
+    failure: str = ""
+    """Why there is no proof."""
+    sizes: str = ""
+    """The sizes of the first instance in which lemmas were searched for."""
+    seconds: float = 0.0
+    open: list[str] = field(default_factory=list)
+    """The obligations that have a counterexample to induction in spite of the lemmas."""
+    suspects: list[str] = field(default_factory=list)
+    """Variables and messages whose values in the counterexample no sampled state has together."""
+    gaps: list[str] = field(default_factory=list)
+    """What the lemmas that were searched for cannot express about the spec."""
+    violation: SpecReport | None = None
+    """A counterexample from an initial state, in one of the small instances."""
+    written_to: str | None = None
+    """The file to which the lemmas were added."""
+    needs_lemma_file: bool = field(default=False, kw_only=True)
+    """Do the lemmas name channel ghosts, which a spec cannot do?"""
+    are_assumed: bool = True
+    """Are the lemmas among the hypotheses of the failed proof that is reported?"""
+    are_proved: bool = True
+    """Always true: only lemmas that hold as long as the invariants do are kept."""
+    internal_errors: dict[str, str] = field(default_factory=dict, kw_only=True)
+    """The parts of the search that a bug has ended."""
+
+    @property
+    def names(self) -> list[str]:
+        """The names of the lemmas."""
+        return [text.removeprefix("lemma ").partition(":")[0] for text in self.lemmas]
+
+    @property
+    def is_final(self) -> bool:
+        """Has the search ended in a proof or a violation, so that no other search is of use?"""
+        return not self.failure or self.failure.startswith(VIOLATED)
+
+    @property
+    def is_out_of_time(self) -> bool:
+        return self.failure == OUT_OF_TIME
+
+    @property
+    def is_exhausted(self) -> bool:
+        """Has the search failed for another reason than the effort that it takes?"""
+        return self.failure not in ("", INTERRUPTED, OUT_OF_TIME, OUT_OF_MEMORY, SWAMPED)
+
+    @property
+    def can_be_written(self) -> bool:
+        """False if a lemma quantifies over `int` or `seq[T]`, which a spec cannot do."""
+        return all(lemma == with_stand_in(lemma) for lemma in self.lemmas)
+
+    # Former names.
+    tried = property(attrgetter("statistics"))
+    why = property(attrgetter("failure"))
