@@ -63,6 +63,26 @@ def test_a_flawed_design_is_refuted(seed, folder):
 
 
 @pytest.mark.usefixtures("only_messages")
+@for_seeds(range(6), 30)
+def test_faults_count_and_a_bound_hides_nothing(seed, folder):
+    fault = ["crash(Client)", "crash(Store)", "duplication", "stop(Client)"][seed % 4]
+    if fault == "duplication" and "network set" in write_service(seed):
+        fault = "stop(Store)"  # a set repeats its messages anyway
+    text = write_service(seed).replace("most = 2", f"most = 2, fault {fault} <= 1")
+    expected = explore(load_with_lemmas(folder, text, []))
+    _, result = search(folder, text + "    bound forall c: Client. issued[c] <= 1\n")
+    assert (result.verdict == "holds") == (expected == "holds")
+
+
+def test_a_bug_in_the_search_is_reported_beside_the_other_proof(tmp_path, monkeypatch):
+    monkeypatch.setattr(messages, "start_search", lambda *_, **__: 1 // 0)
+    model = load_with_lemmas(tmp_path, write_service(3), [])
+    result = spectrace.prove(model, unbounded=True, find_lemmas=True, jobs=1, audit=False)
+    assert result.verdict == "holds" and str(result).count("ZeroDivisionError") == 1
+    assert "ZeroDivisionError" in str(result.data()["internal_errors"])
+
+
+@pytest.mark.usefixtures("only_messages")
 def test_a_flaw_beyond_all_samples_is_not_proved(tmp_path, monkeypatch):
     monkeypatch.setattr(messages, "MAX_ROUNDS", 1)
     monkeypatch.setattr(messages, "EFFORTS", messages.EFFORTS[:1])

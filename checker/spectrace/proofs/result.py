@@ -217,6 +217,11 @@ class Inductive(ProofResult):
     found = property(attrgetter("lemma_search"))  # the former name
 
     @property
+    def internal_errors(self) -> dict[str, str]:
+        of_lemmas = self.lemma_search.internal_errors if self.lemma_search else {}
+        return super().internal_errors | of_lemmas
+
+    @property
     def verdict(self) -> Verdict:  # type: ignore[override]
         return self.proof.verdict
 

@@ -280,6 +280,8 @@ class Finder(LemmaProver):
                 self.result.failure = INTERRUPTED
         if self.search and not (self.result.can_be_written or self.settings.is_translated):
             self._make_storable()
+        if self.messages:
+            self.result.internal_errors = self.messages.result.internal_errors
         self.result.seconds = perf_counter() - self.started
         return self.result
 
@@ -305,7 +307,6 @@ class Finder(LemmaProver):
         failure = self._search_both(self.messages)
         if self.messages.result.proof:
             self.result = self.messages.result
-        self.result.internal_errors = self.messages.result.internal_errors
         return None if self.result.proof else failure
 
     def _search_both(self, messages: MessageFinder) -> str | None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.interface.errors import format_bugs
 from spectrace.core.interface.reports import Text, format_count, format_seconds, text
 from spectrace.proofs.lemmas.saving import format_lemmas
 
@@ -24,10 +23,6 @@ NOT_WRITTEN = (
 
 def format_report(search: FoundLemmas, verbose: bool) -> text.Lines:
     """The lemmas, or why there is no proof and how to go on."""
-    return [*map(Text, format_bugs(search.internal_errors)), *_format_outcome(search, verbose)]
-
-
-def _format_outcome(search: FoundLemmas, verbose: bool) -> text.Lines:
     count = format_count(len(search.lemmas), "lemma")
     if search.proof is not None and not search.lemmas:
         return [Text(""), Text("no further lemma is needed")]

@@ -25,7 +25,8 @@ def term(bit: Bit) -> z3.BoolRef:
 def is_true_in(model: z3.ModelRef, bit: Bit) -> bool:
     """The value of a bit in a model. Variables that the model leaves open are false."""
     value = (z3.Ast * 1)()
-    z3.Z3_model_eval(direct.C_CONTEXT, model.model, term(bit).ast, True, value)
+    if not z3.Z3_model_eval(direct.C_CONTEXT, model.model, term(bit).ast, True, value):
+        raise z3.Z3Exception("failed to evaluate a term in the model")
     return bool(value[0].value == direct.TRUE_ADDRESS)
 
 
