@@ -23,7 +23,7 @@ from operator import and_
 from spectrace.proofs.lemmas.messages import terms
 from spectrace.proofs.lemmas.messages.grammar import Grammar
 from spectrace.proofs.lemmas.messages.tables import MAX_ROWS
-from spectrace.proofs.lemmas.messages.terms import Evaluator, Term, Variable
+from spectrace.proofs.lemmas.messages.terms import Evaluator, Scope, Term
 
 MAX_LITERALS = 7
 MAX_BRANCHES = 1500  # of the search in one bad row, for one budget
@@ -34,8 +34,6 @@ FIRST_ROWS = (1 << 3000) - 1  # these are tried first, since short bit sets are 
 # Most clauses are cheap, so the atoms of a scope are evaluated in stages: those that make a cheap
 # clause alone, all cheap ones, and the rest.
 ALONE, CHEAP, ALL = range(3)
-
-Scope = tuple[Variable, ...]
 
 
 class Truths:

@@ -44,7 +44,7 @@ from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 MAX_ROUNDS = 6  # of one run; each ends with a proof for any size
 ROUND_TIMEOUT = 0.4  # seconds for an attempt at a query, times the number of the round
 ROUND_SECONDS = 4.0  # likewise for all open queries, times the root of their number
-MAX_DOUBTS = 12  # open queries at which the search looks again
+MAX_RECHECKED = 12  # open queries at which the search looks again
 LAYOUT = re.compile(r"#.*|[\s().]")  # what may differ once a lemma is stored and formatted
 UNSUPPORTED = (TooLarge, DomainTooLarge, NotEncodable, SpecErrors, *UNBINDABLE)
 
@@ -135,7 +135,7 @@ class MessageFinder(LemmaProver):
             attempt.proof.seconds["solve"] += perf_counter() - started
             if queries:
                 yield
-                if search.doubt(self._list_steps(attempt, queries), False):
+                if search.recheck(self._list_steps(attempt, queries), is_thorough=False):
                     continue
             seconds = ROUND_SECONDS * number * (1 + len(queries)) ** 0.5
             attempt.settings = replace(settings, end=min(self.end, perf_counter() + seconds))
@@ -145,10 +145,12 @@ class MessageFinder(LemmaProver):
             if self.result.proof or not steps:
                 return
             yield
-            if not (search.doubt(steps, True) or search.avoid_counting(x for x, _ in steps)):
-                if steps[0][0] in apart:
-                    search.ban(search.blame(steps[0][0]))
-                apart.update(target for target, _ in steps)
+            targets = [target for target, _ in steps]
+            if search.recheck(steps, is_thorough=True) or search.avoid_counting(targets):
+                continue
+            if targets[0] in apart:
+                search.ban(search.blame(targets[0]))
+            apart.update(targets)
 
     def _write(self, clauses: list[Clause], apart: set[Target]) -> None:
         lemmas = write_lemmas(self.model, clauses, {x for x in clauses if x in apart})
@@ -171,4 +173,4 @@ class MessageFinder(LemmaProver):
                 steps += [(clause, action) for clause in self._clauses[name]]
             elif self.search and name in self.search.solvers[0].step.goals:
                 steps.append((name, action))
-        return steps[:MAX_DOUBTS]
+        return steps[:MAX_RECHECKED]

@@ -38,7 +38,7 @@ SOLVED = (
 )
 MAX_GIVEN = 8  # larger sizes of the user's instance are reduced to this
 FAULTS = 3  # the budget of each kind, which walks refill
-MAX_CHOICES = 5000
+MAX_CHOICES = 5000  # values of one parameter or initial choice, in a sampled instance
 MAX_SAMPLES = 8  # how often each instance is sampled
 
 

@@ -31,12 +31,11 @@ from spectrace.proofs.lemmas.messages.covers import (
     CHEAP,
     FIRST_ROWS,
     BadRow,
-    Scope,
     Truths,
 )
 from spectrace.proofs.lemmas.messages.grammar import Grammar
 from spectrace.proofs.lemmas.messages.solver import Counterexample
-from spectrace.proofs.lemmas.messages.terms import Clause, Evaluator, Term, Variable
+from spectrace.proofs.lemmas.messages.terms import Clause, Evaluator, Scope, Term, Variable
 from spectrace.proofs.lemmas.messages.variables import RECEIVER, SENDER
 
 MIN_EVIDENCE = 4.0  # the rows that would refute a clause if its literals were independent

@@ -27,11 +27,9 @@ from spectrace.proofs.lemmas.messages.terms import Clause, Evaluator
 
 MINIMISING_WORK = 20_000_000  # in the solver's own units
 FIRST_SOLVERS = 3  # the others are asked only what the prover has left open
-MAX_SIMILAR = (
-    3  # earlier counterexamples, each of which adds 1 to the cost of a clause that allows it
-)
+MAX_SIMILAR = 3  # earlier counterexamples that a new clause should exclude too
 CLAIM_COST = 4  # by which a clause in the proof of a claim may exceed the limit of its run
-MAX_RETAINED_COST = 5
+MAX_RETAINED_COST = 5  # of the clauses that the next run begins with
 MAX_TRIED = 60  # clauses of a failed search, of which the inductive ones are sorted out
 MAX_KEPT = 12  # of these, beside those that their proofs use
 SAMPLING_INTERVAL = 30  # counterexamples, after which more states are sampled
@@ -66,11 +64,11 @@ class Strengthening:
         self.clauses: list[Clause] = []
         self._larger = cache(lambda: list(solvers))
         self._known: dict[Target, list[Counterexample]] = defaultdict(list)
-        self._doubted: dict[Target, tuple[StepSolver, str]] = {}  # an action that needs patience
+        self._rechecked: dict[Target, tuple[StepSolver, str]] = {}  # where, and by which action
         self._truths: dict[tuple[Evaluator, Clause], bool] = {}
         self._samples = samples
         self._may_count: dict[Target, bool] = {}  # see `avoid_counting`
-        self._latest: dict[Target, StepSolver] = {}
+        self._latest: dict[Target, StepSolver] = {}  # which has found its last counterexample
         self._cores: dict[Target, list[Clause]] = {}
         self.restart(EFFORTS[0])
 
@@ -116,7 +114,7 @@ class Strengthening:
             chosen += [x for x in cores[clause] or () if x not in chosen]
         return chosen
 
-    def doubt(self, steps: list[tuple[Target, str]], is_thorough: bool) -> bool:
+    def recheck(self, steps: list[tuple[Target, str]], is_thorough: bool) -> bool:
         """Looks harder for counterexamples to some targets, each by one action.
 
         Returns whether the search has more to do. is_thorough: adds samples and instances.
@@ -129,7 +127,7 @@ class Strengthening:
                 if solver.can_break(target, needed, action):
                     self._known[target].append(solver.read_counterexample(target))
                     self._latest[target] = solver
-                    self._doubted[target] = solver, action
+                    self._rechecked[target] = solver, action
                     self._cores.pop(target, None)
             if self.advance():
                 return True
@@ -166,7 +164,7 @@ class Strengthening:
         """Returns the clauses of a finished proof, without those that it can do without."""
         limit = self.solvers[0].work + MINIMISING_WORK
         # Without these, another counterexample that is hard to find might go unnoticed.
-        essential = set(self._goals).union(*(self._cores.get(x, ()) for x in self._doubted))
+        essential = set(self._goals).union(*(self._cores.get(x, ()) for x in self._rechecked))
         for clause in _costliest_first(x for x in self.list_needed() if x not in essential):
             cores = dict(self._cores)
             if self.solvers[0].work < limit and not self._prove_without(clause, essential):
@@ -215,8 +213,8 @@ class Strengthening:
             if solver.prove(target, core) is None:
                 self._latest[target] = solver
                 return solver
-        if target in self._doubted:
-            solver, action = self._doubted[target]
+        if target in self._rechecked:
+            solver, action = self._rechecked[target]
             if solver.can_break(target, core, action):
                 return solver
         return None

@@ -19,14 +19,13 @@ from spectrace.core.interface.spec import types
 from spectrace.proofs.lemmas.messages import terms as t
 from spectrace.proofs.lemmas.messages.building import TermBuilder, has_all, is_like
 from spectrace.proofs.lemmas.messages.tables import Column
-from spectrace.proofs.lemmas.messages.terms import Term, Variable
+from spectrace.proofs.lemmas.messages.terms import Scope, Term
 
 MAX_QUANTITIES = 150
 MAX_VALUE = 10_000  # of a quantity, so that floating point is exact enough
 MAX_SUMMANDS = 6  # in an equation
 MAX_BOUNDED = 12  # quantities of one class, of which up to three are added in an inequality
 
-Scope = tuple[Variable, ...]
 ListTests = Callable[[Scope], list[Term]]  # returns conditions on the last of some variables
 
 

@@ -294,6 +294,7 @@ IS_NEXT = Operator(
 SOME = Operator("{} > 0", bool, lambda n: negation(n.cases[0]))
 SEVERAL = make_test("{} > 1", "{} <= 1", lambda n: n > 1)
 
+Scope = tuple[Variable, ...]
 Assignment = dict[Variable, int]  # for each variable, the index of its value
 
 

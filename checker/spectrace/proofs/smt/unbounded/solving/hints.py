@@ -37,7 +37,7 @@ class Effort(NamedTuple):
     fills_wildcards: bool = False  # whether `sent M(a, _)` gives a term for the second field
     sums: int = DIFFERENCE  # the highest level of the axioms about sums
     is_costly: bool = False  # whether it has the axioms about three sets, and about products
-    is_strict: bool = False  # whether Z3 must observe the depth, which makes it slower to start
+    is_strict: bool = False  # whether Z3 must observe the depth; see matching.py
 
 
 QUICK = Effort(3, 30_000, sums=0)
