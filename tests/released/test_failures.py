@@ -67,3 +67,13 @@ def test_a_failure_of_leading_code_is_replayed(tmp_path: Path) -> None:
     driver = Path(__file__).parent / "specs" / "grant_driver.py"
     result = spectrace.drive(str(driver), code_leads=True, saved=tmp_path, shrink=False)
     assert (result.found_by, result.inputs) == ("saved", released["steps"])
+
+
+def test_a_saved_stall_is_replayed(tmp_path: Path) -> None:
+    shutil.copytree(DATA / "stalls", tmp_path, dirs_exist_ok=True)
+    (file,) = tmp_path.glob("*.json")
+    (released,) = json.loads(file.read_text())
+    driver = str(Path(__file__).parent / "specs" / "fetch_driver.py")
+    result = spectrace.drive(driver, code_leads=True, saved=tmp_path, shrink=False, steps=10)
+    assert result.stalls
+    assert (result.found_by, result.inputs) == ("saved", released["steps"])

@@ -87,6 +87,8 @@ SEARCHES |= {
     "v8_cut_steps": (4, {"spec": "rounds.spec"}, ("holds", 578, 6504)),
     "v8_cut_loop": (4, {"spec": "ticks.spec", "sizes": {"Node": 16}}, ("holds", 969, 16473)),
 }
+# saved by 0.9.0, whose states have room for the values that overflow
+SEARCHES |= {"v9_cut_steps": SEARCHES["v8_cut_steps"], "v9_cut_loop": SEARCHES["v8_cut_loop"]}
 
 
 def manifest(folder):
