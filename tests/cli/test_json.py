@@ -53,6 +53,7 @@ class Check(msgspec.Struct, forbid_unknown_fields=True):
     symmetry: bool
     symmetric_sorts: list[str]
     reduced: bool
+    safety: dict[str, object] | None
     obstacles: list[str]
     advice: str
     hint: str | None

@@ -359,7 +359,7 @@ def test_a_list_that_only_others_keep_short_is_given_up_early(
     ]
 
 
-def test_liveness_disables_the_reduction() -> None:
+def test_liveness_gets_a_second_search() -> None:
     result = spectrace.check(load("two_phase_commit"), "decided", reduce=True)
     assert (result.verdict, result.reduced, result.obstacles) == (
         "holds",

@@ -64,3 +64,5 @@ class Progress:
     """What the random walks beside the search have found, such as "Safe is violated"."""
     note: str = ""
     """In place of counts, something that the user should know before a long wait."""
+    is_safe: bool = False
+    """With a note: safety holds, and only liveness or refinement remains to be checked."""

@@ -140,6 +140,10 @@ class BackgroundWalks:
 
         Raises SearchAbandoned if the search cannot reach the depth of a counterexample.
         """
+        if progress.is_safe:  # the walks look only for violations of safety
+            self._has_ended = True
+            if self._process:
+                self._process.stop()
         if not self._has_ended:
             self._grant_share(progress)
             if self._process and _measure_spare_memory(progress) < 0:

@@ -326,6 +326,10 @@ class Result(LazilyReported):
     """What keeps `--reduce` from postponing each action, or from taking it at once."""
     saved_in: str | None = None
     """The folder from which a stopped search can be resumed."""
+    safety: Result | None = field(default=None, repr=False)
+    """With `--reduce`, the search that has shown safety before liveness or refinement was checked.
+    It stands even if the verdict is `unknown`.
+    """
 
     def __str__(self) -> str:
         return super().__str__() if self.reporter else repr(self)

@@ -344,6 +344,7 @@ class SearchReport(CommandResult, ABC):
             "symmetry": result.symmetry,
             "reduced": result.reduced,
             "obstacles": result.obstacles,
+            "safety": None,
             "advice": result.advice,
             "deadlock_checked": self.checks_deadlock,
             "stopped_by": None if result.stopped_by == StopCause.EVENT else result.stopped_by,

@@ -215,6 +215,11 @@ class SpecReport(SearchReport):
     def list_conditions(self, verbose: bool) -> Iterator[str]:
         instance = self.instance
         result = self.result
+        if result.safety and (verbose or result.verdict is not Verdict.HOLDS):
+            yield verdicts.describe_safety(instance, result.safety, self.deadlock)
+        if result.safety and result.verdict is Verdict.UNKNOWN:
+            names = verdicts.list_beyond_safety(instance)
+            yield f"undecided: {verdicts.join_properties(names, verbose)}"
         yield from verdicts.list_conditions(instance, result)
         if verbose or result.verdict is Verdict.UNKNOWN:
             yield from verdicts.describe_capacities(instance, result)
@@ -385,6 +390,16 @@ class SpecReport(SearchReport):
             "witness": encoder.trace(witness),
             "reason": self.reason_data(),
             "crosscheck": self.cross.data(encoder) if self.cross else None,
+            "safety": self._safety_data(result.safety) if result.safety else None,
+        }
+
+    def _safety_data(self, safety: Result) -> dict[str, Any]:
+        return {
+            "verdict": safety.verdict.value,
+            "properties": [prop.name for prop in self.instance.properties],
+            "deadlock_checked": self.deadlock,
+            "distinct_states": safety.distinct_states,
+            "exhaustive": safety.exhaustive,
         }
 
     def reason_data(self) -> dict[str, Any] | None:

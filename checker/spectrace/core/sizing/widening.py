@@ -235,6 +235,13 @@ def _rebind_cached(instance: Instance, capacities: Capacities) -> Instance:
     return rebind(instance, capacities)
 
 
+def with_capacities_of(instance: Instance, other: Instance) -> Instance:
+    """Gives an instance the capacities of another one, which may have other properties."""
+    if instance.model.capacities == other.model.capacities:
+        return instance
+    return _rebind_cached(instance, other.model.capacities)
+
+
 def with_unlimited_capacities(instance: Instance) -> Instance:
     """Gives an instance ample capacities, for code that does not pack states."""
     if instance.model.capacities == UNLIMITED_CAPACITIES:

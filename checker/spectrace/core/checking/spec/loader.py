@@ -76,12 +76,6 @@ class SpecLoader(ModelLoader):
 
             model.watched = parse_watched(instance, options.watch)
         model.omissions += _list_removed_sizes(instance.model, self.sizes)
-        if options.reduce and (instance.temporal or instance.refinements):
-            reason = "liveness and refinement need all states"
-            entry = NotChecked(
-                Unchecked.CONFIGURATION, "--reduce", reason, "omit it", intended=True
-            )
-            model.omissions.append(entry)
         if released:
             doubt = (
                 f"{options.resume} was saved with an earlier release's text of {released.name}, "

@@ -56,7 +56,8 @@ class SpecModel(CheckedModel[SpecConclusion]):
         self.actions = {action.name for action in instance.actions}
         self.faults = format_faults(instance)
         self.has_view = bool(instance.view)
-        self.is_reducible = not (instance.view or instance.model.limited)
+        may_have_lassos = instance.temporal or instance.refinements  # which would change in length
+        self.is_reducible = not (instance.view or instance.model.limited or may_have_lassos)
         self.has_liveness = any(prop.kind != "recoverable" for prop in instance.temporal)
         self._for_lassos: Instance | None = None  # with the capacities that `find_lasso` has needed
         self.watched: WatchedExpressions | None = None
@@ -77,10 +78,13 @@ class SpecModel(CheckedModel[SpecConclusion]):
 
             if conclusion := search_small(self.instance, options, end):
                 return conclusion
+        if options.reduce and options.engine != "python":
+            from spectrace.core.checking.spec.reduced import search_reduced
+
+            self._removes_messages = self.instance.network == "set"
+            return search_reduced(self.instance, options, end)
         from spectrace.core.checking.spec.search import run_search
 
-        is_reduced = options.reduce and not (self.instance.temporal or self.instance.refinements)
-        self._removes_messages = is_reduced and self.instance.network == "set"
         return run_search(self.instance, options, end)
 
     def complete(

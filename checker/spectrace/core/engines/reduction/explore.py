@@ -112,11 +112,6 @@ class ReducedSearch:
         self._disk = disk
         self._is_trial = is_trial
         self._compiled: dict[int, Exploration] = {}  # by the `id` of the tables
-        if names := [x.name for x in instance.temporal] + [x.name for x in instance.refinements]:
-            exploration = Exploration(instance, self.symmetry, self.deadlock)
-            self._pass_levels(exploration)
-            result = exploration.run(limits, self.threads, self.progress)
-            return exploration, result.with_(obstacles=[f"{names[0]} needs the full state graph"])
         with self._within_limits():
             self._rules = rules = Independence(instance, self._may_deadlock)
         explored = self._try_macro_steps()

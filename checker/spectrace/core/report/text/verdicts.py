@@ -24,6 +24,7 @@ from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 
 from spectrace.core.base.exits import StopCause
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Result, Trace, Verdict
 from spectrace.core.report.text.instances import (
@@ -112,8 +113,7 @@ def format_unknown(result: Result, states: str) -> str:
 def format_properties(instance: Instance, deadlock: bool, verbose: bool = True) -> str:
     """Lists everything that was checked, as in `Safe, 2 lemmas; Done reachable; no deadlock`."""
     names = [p.name for p in instance.properties if p.kind not in ("reachable", "lemma")]
-    names += [refinement.name for refinement in instance.refinements]
-    names += temporal_property_names(instance)
+    names += list_beyond_safety(instance)
     asserted = [join_properties(names, verbose)] if names else []
     if lemmas := sum(p.kind == "lemma" for p in instance.properties):
         asserted.append(format_count(lemmas, "lemma"))
@@ -126,6 +126,18 @@ def format_properties(instance: Instance, deadlock: bool, verbose: bool = True) 
     if deadlock:
         parts.append("no deadlock")
     return "; ".join(parts) or "no property"
+
+
+def describe_safety(instance: Instance, safety: Result, deadlock: bool) -> str:
+    """Says what holds by the search that `--reduce` makes before it checks liveness."""
+    part = replace(instance, temporal=(), refinements=(), scenarios=())
+    scope = _format_coverage(part, safety).removeprefix("in ").removesuffix(", exhaustive")
+    return f"safety holds ({format_properties(part, deadlock, verbose=False)}) in {scope}"
+
+
+def list_beyond_safety(instance: Instance) -> list[str]:
+    """The names of the refinements and the temporal properties."""
+    return [each.name for each in instance.refinements] + temporal_property_names(instance)
 
 
 def join_properties(names: list[str], verbose: bool) -> str:
@@ -267,7 +279,7 @@ def format_witnesses(result: Result) -> Lines:
     """When each `reachable` property was first reached; nothing if the check failed."""
     if result.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN):
         return []
-    reached = "reached" if result.macro_steps else "first reached"
+    reached = "reached" if (result.safety or result).macro_steps else "first reached"
     return [
         Text(f"  {name} {reached} after {format_count(depth, 'step')}")
         for name, depth in result.witnesses.items()

@@ -1,0 +1,80 @@
+"""The searches of `check --reduce`: first for safety, then for liveness and refinement.
+
+Safety allows more reduction than the properties of whole behaviours do. So it is decided as if the
+spec had none of those, and that result stands even if the second search meets a limit.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from spectrace.core.base.exits import StopCause
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.spec.conclusion import SpecConclusion
+from spectrace.core.checking.spec.search import run_search
+from spectrace.core.engines.results import Progress, Result, Verdict
+from spectrace.core.report.text.verdicts import describe_safety, list_beyond_safety
+from spectrace.core.sizing import widening
+from spectrace.core.spec.typed.instance import Instance
+
+
+def search_reduced(instance: Instance, options: SearchOptions, end: float | None) -> SpecConclusion:
+    """Checks all properties of an instance with `--reduce`."""
+    remaining = list_beyond_safety(instance)
+    safety_part = replace(instance, temporal=(), refinements=()) if remaining else instance
+    first = decide_safety(safety_part, options, end)
+    if not remaining:
+        return first
+    safety = first.result
+    if safety.verdict is not Verdict.HOLDS:
+        # The first states are enough to refute a refinement.
+        if instance.refinements and safety.stopped_by in (StopCause.STATES, StopCause.DEPTH):
+            return _check_behaviours(instance, options, end)
+        return _restore_properties(first, instance)
+    if options.progress:
+        note = describe_safety(instance, safety, options.deadlock)
+        note += f". Still to check: {', '.join(remaining)}."
+        counts = safety.distinct_states, safety.transitions, 0, safety.depth
+        options.progress(Progress(*counts, 0.0, 0, note=note, is_safe=True))
+    second = _check_behaviours(instance, options, end)
+    return replace(second, result=_join_results(safety, second.result))
+
+
+def decide_safety(instance: Instance, options: SearchOptions, end: float | None) -> SpecConclusion:
+    """Checks an instance that has neither a temporal property nor a refinement."""
+    return run_search(instance, options, end)
+
+
+def _check_behaviours(
+    instance: Instance, options: SearchOptions, end: float | None
+) -> SpecConclusion:
+    conclusion = run_search(instance, replace(options, reduce=False), end)
+    conclusion.result.obstacles = [f"{list_beyond_safety(instance)[0]} needs the full state graph"]
+    return conclusion
+
+
+def _restore_properties(conclusion: SpecConclusion, whole: Instance) -> SpecConclusion:
+    """Gives the instances of a conclusion the properties that its search has left out."""
+
+    def restore(part: Instance) -> Instance:
+        bound = widening.with_capacities_of(whole, part)
+        # The actions stay, since a trace refers to the unique names of their choices.
+        return replace(bound, actions=part.actions)
+
+    shown = conclusion.shown and restore(conclusion.shown)
+    return replace(conclusion, instance=restore(conclusion.instance), shown=shown)
+
+
+def _join_results(safety: Result, second: Result) -> Result:
+    """The verdict and the counts of the second search, with the findings and the cost of both."""
+    phases = safety.seconds | second.seconds
+    return second.with_(
+        safety=safety,
+        witnesses=safety.witnesses | second.witnesses,
+        obstacles=list(dict.fromkeys(safety.obstacles + second.obstacles)),
+        unreduced=safety.unreduced,
+        internal_errors=safety.internal_errors | second.internal_errors,
+        seconds={x: safety.seconds.get(x, 0.0) + second.seconds.get(x, 0.0) for x in phases},
+        cpu_seconds=safety.cpu_seconds + second.cpu_seconds,
+        peak_memory_bytes=max(safety.peak_memory_bytes, second.peak_memory_bytes),
+    )
