@@ -24,7 +24,7 @@ from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.errors import UsageError, arguments
 from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.loading import LoadOptions, TlaKeywords, locating_errors
-from spectrace.core.interface.reports import format_count
+from spectrace.core.interface.reports import DeclaredIn, format_count, mark_intended
 from spectrace.core.interface.runtime import (
     SIGINT,
     Budget,
@@ -90,6 +90,7 @@ def validate(
     follow: bool = False,
     max_memory: int | None = None,
     time_limit: float | None = None,
+    not_checked: Sequence[str] = (),
     strict: bool = False,
     audit: bool | float | str = True,
     explain: bool = False,
@@ -134,6 +135,9 @@ def validate(
                 ValidateOptions(chosen, names, binding, follow, per, progress, budget, explains)
             )
             result.shows_steps = explain
+            if not_checked:
+                entries = result.not_checked
+                entries[:] = mark_intended(entries, not_checked, DeclaredIn.FLAG)
             if output is not None and result.explanation:
                 spec_files.write(Path(output), json_text(result.explanation.itf()) + "\n")
             result.total = perf_counter() - started
