@@ -363,8 +363,8 @@ def test_liveness_gets_a_second_search() -> None:
     result = spectrace.check(load("two_phase_commit"), "decided", reduce=True)
     assert (result.verdict, result.reduced, result.obstacles) == (
         "holds",
-        False,
-        ["Decided needs the full state graph"],
+        True,
+        [],
     )
 
 

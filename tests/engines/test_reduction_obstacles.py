@@ -89,10 +89,10 @@ def test_a_spec_without_processes() -> None:
     assert list_obstacles(text) == ["its actions belong to no process"]
 
 
-def test_a_reduction_is_listed_as_unused_with_a_temporal_property(tmp_path: Path) -> None:
+def test_a_temporal_property_does_not_switch_the_reduction_off(tmp_path: Path) -> None:
     spec = write(tmp_path, f"{COUNTS}recoverable Full: P.x == 3\nterminal: true\n")
     result = spectrace.check(spec, reduce=True)
-    assert "configuration --reduce" in [entry.title for entry in result.not_checked]
+    assert result.reduced and not result.not_checked
 
 
 def test_a_read_of_a_variable_of_all_processes_includes_the_own_entry() -> None:

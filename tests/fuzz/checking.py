@@ -11,7 +11,7 @@ from oracle.values import Unspecified
 
 import spectrace
 from fuzz import scenarios
-from fuzz.comparing import compare_check
+from fuzz.comparing import FAILURES, compare_check
 from fuzz.product import Finding, Outcome, has_audit, outcome_of
 from fuzz.survey import Survey
 from fuzz.thresholds import memory_full_after
@@ -38,7 +38,7 @@ class CheckTrial:
         self.modes = run.modes
         self.workspace = run.workspace
         self.survey = survey
-        reduces = "reduce" in self.modes and run.rng("reduce").random() < 0.8  # or it would not
+        reduces = "reduce" in self.modes and run.rng("reduce").random() < 0.3  # or it has liveness
         sorts = "disk" in self.modes and run.rng("disk").random() < 0.5  # or it may be paged
         if reduces or sorts or "view" in self.modes:
             run.common |= {SAFETY_ONLY}
@@ -215,6 +215,10 @@ class CheckTrial:
             return
         missing_witness = expected.verdict == "violated" and expected.result.trace is None
         if "view" in self.modes and missing_witness and actual.verdict == "unknown":
+            return
+        # `--reduce` reports a failure of safety before a nearer one of a refinement.
+        is_safety_first = "reduce" in self.modes and expected.property == "abstract"
+        if is_safety_first and actual.verdict in FAILURES and not actual.result.safety:
             return
         if actual.verdict != expected.verdict:
             raise mismatch("verdict", expected, actual)

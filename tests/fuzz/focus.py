@@ -26,7 +26,7 @@ FEATURES = (
     "bound",
     "enabled",
 )
-SAFETY_MODES = ("reduce", "view", "disk")  # their trials leave out the temporal properties
+SAFETY_MODES = ("view", "disk")  # their trials leave out the temporal properties
 
 
 @dataclass(frozen=True)

@@ -60,7 +60,8 @@ def expectation_data(expect: Expect | None) -> dict[str, Any] | None:
 def get_count(name: str, result: Result) -> int | None:
     """The value of a count that `expect` names, or None if this run does not have it."""
     if name == "length":
-        may_be_longer = result.swarm or result.macro_steps
+        is_lasso = result.trace is not None and result.trace.loop is not None
+        may_be_longer = result.swarm or result.macro_steps or (result.reduced and is_lasso)
         return None if result.trace is None or may_be_longer else len(result.trace)
     if result.reduced or result.swarm:
         return None

@@ -12,6 +12,7 @@ from spectrace.core.base.exits import StopCause
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.spec.conclusion import SpecConclusion
 from spectrace.core.checking.spec.search import run_search
+from spectrace.core.engines.reduction.explore import SharedWork
 from spectrace.core.engines.results import Progress, Result, Verdict
 from spectrace.core.report.text.verdicts import describe_safety, list_beyond_safety
 from spectrace.core.sizing import widening
@@ -22,34 +23,62 @@ def search_reduced(instance: Instance, options: SearchOptions, end: float | None
     """Checks all properties of an instance with `--reduce`."""
     remaining = list_beyond_safety(instance)
     safety_part = replace(instance, temporal=(), refinements=()) if remaining else instance
-    first = decide_safety(safety_part, options, end)
+    shared = SharedWork(keeps_states=bool(instance.temporal) and not instance.refinements)
+    first = decide_safety(safety_part, options, end, shared)
     if not remaining:
         return first
     safety = first.result
     if safety.verdict is not Verdict.HOLDS:
         # The first states are enough to refute a refinement.
         if instance.refinements and safety.stopped_by in (StopCause.STATES, StopCause.DEPTH):
-            return _check_behaviours(instance, options, end)
+            return _check_unreduced(instance, options, end)
         return _restore_properties(first, instance)
     if options.progress:
         note = describe_safety(instance, safety, options.deadlock)
         note += f". Still to check: {', '.join(remaining)}."
         counts = safety.distinct_states, safety.transitions, 0, safety.depth
         options.progress(Progress(*counts, 0.0, 0, note=note, is_safe=True))
-    second = _check_behaviours(instance, options, end)
+    if instance.refinements:
+        second = _check_unreduced(instance, options, end)
+    else:
+        second = _check_liveness(instance, first, options, end, shared)
     return replace(second, result=_join_results(safety, second.result))
 
 
-def decide_safety(instance: Instance, options: SearchOptions, end: float | None) -> SpecConclusion:
+def decide_safety(
+    instance: Instance, options: SearchOptions, end: float | None, shared: SharedWork
+) -> SpecConclusion:
     """Checks an instance that has neither a temporal property nor a refinement."""
-    return run_search(instance, options, end)
+    return run_search(instance, options, end, shared)
 
 
-def _check_behaviours(
+def _check_liveness(
+    instance: Instance,
+    first: SpecConclusion,
+    options: SearchOptions,
+    end: float | None,
+    shared: SharedWork,
+) -> SpecConclusion:
+    """Checks the temporal properties alone, since the others would keep more states apart."""
+    safety = first.result
+    shared.keeps_states = False
+    part = instance
+    if safety.distinct_states >= (widening.TRIAL.max_states or 0):  # a trial has measured the sizes
+        part = widening.with_capacities_of(instance, first.instance)
+    options = replace(options, deadlock=False, witnesses=())
+    second = run_search(replace(part, properties=()), options, end, shared)
+    result = second.result
+    result.fired = safety.fired | {name: count for name, count in result.fired.items() if count}
+    result.witness_traces = safety.witness_traces
+    result.omit(*safety.omissions)
+    return _restore_properties(replace(second, shown=second.shown or first.shown), instance)
+
+
+def _check_unreduced(
     instance: Instance, options: SearchOptions, end: float | None
 ) -> SpecConclusion:
     conclusion = run_search(instance, replace(options, reduce=False), end)
-    conclusion.result.obstacles = [f"{list_beyond_safety(instance)[0]} needs the full state graph"]
+    conclusion.result.obstacles = [f"{instance.refinements[0].name} needs the full state graph"]
     return conclusion
 
 

@@ -47,7 +47,7 @@ if TYPE_CHECKING:
     from spectrace.core.engines.native.run import Exploration
     from spectrace.core.engines.native.searching.checkpoint import SearchFolder
     from spectrace.core.engines.python.explore import ReferenceSearch
-    from spectrace.core.engines.reduction.explore import ReducedSearch
+    from spectrace.core.engines.reduction.explore import ReducedSearch, SharedWork
     from spectrace.core.spec.typed.instance import Instance
     from spectrace.core.spec.typed.ir import Expr
     from spectrace.core.spec.typed.model import Model
@@ -83,12 +83,16 @@ def find_saved_model(model: Model, folder: str | Path) -> Model | None:
     return None
 
 
-def run_search(instance: Instance, options: SearchOptions, end: float | None) -> SpecConclusion:
+def run_search(
+    instance: Instance, options: SearchOptions, end: float | None, shared: SharedWork | None = None
+) -> SpecConclusion:
     """Searches an instance, with three ways to store its states. `end` is the deadline.
 
     The search begins in memory. When that is full, the engine itself *spills*: it goes on with its
     levels in a folder on disk. If memory ends the search even so, it is repeated with paging, which
     keeps the memory in mapped files.
+
+    shared: with `--reduce`, the work that the searches of one check share (reduced.py).
     """
     spilled: SearchFolder | None = None
 
@@ -98,7 +102,7 @@ def run_search(instance: Instance, options: SearchOptions, end: float | None) ->
         # it. The search with paging resumes from its checkpoint.
         if spilled and spilled.file.exists():
             options = replace(options, resume=spilled.path)
-        run = _search_once if options.resume is None else _resume
+        run = partial(_search_once, shared=shared) if options.resume is None else _resume
         conclusion, folder = run(instance, options, end)
         spilled = spilled or folder
         return conclusion
@@ -148,7 +152,11 @@ def _resume(
 
 
 def _search_once(
-    instance: Instance, options: SearchOptions, end: float | None, starts_over: bool = False
+    instance: Instance,
+    options: SearchOptions,
+    end: float | None,
+    starts_over: bool = False,
+    shared: SharedWork | None = None,
 ) -> tuple[SpecConclusion, SearchFolder | None]:
     """Searches with widening. Returns the conclusion, and the search's folder if it has one.
 
@@ -177,6 +185,7 @@ def _search_once(
         limits = shorten_limits(options.limits, end)  # connecting may have taken a while
         native = NativeSearch(options, cluster, checkpoints, spill)
         native.has_searched = starts_over
+        native.shared = shared
         attempt: widening.Explore = native.attempt
         if options.engine == "python":
             instance = widening.with_unlimited_capacities(instance)
@@ -195,7 +204,7 @@ def _search_once(
             instance, result = explore(shorten_limits(options.limits, end), attempt)
     if result.macro_steps and result.trace is not None:
         result = native.shorten(instance, result, end)
-    if result.reduced and result.verdict is Verdict.HOLDS:
+    if result.reduced and result.verdict is Verdict.HOLDS and not instance.temporal:
         from spectrace.core.checking.spec.untaken import confirm_untaken
 
         confirm_untaken(instance, result, options, end)
@@ -367,6 +376,7 @@ class NativeSearch:
         self._is_long = False  # does the last attempt predict that optimised code will pay?
         self.has_searched = False
         self.reduced: ReducedSearch | None = None
+        self.shared: SharedWork | None = None
         # the first instance in which macro steps overflowed, and the words of its states
         self._narrowest: tuple[Instance, int] | None = None
 
@@ -383,6 +393,8 @@ class NativeSearch:
                     result = self._conclude(instance, exploration, result, limits)
                     if self.reduced and widening.has_overflowed(result):
                         self.reduced.keep_levels(exploration)
+                    elif self.reduced and result.verdict is Verdict.HOLDS:
+                        self.reduced.share_levels(exploration)
                     return result
                 except KeyboardInterrupt:
                     return _interrupt(result)
@@ -426,7 +438,12 @@ class NativeSearch:
         if self.reduced is None:
             plain = widening.with_unlimited_capacities(instance)
             self.reduced = ReducedSearch(
-                plain, options.symmetry, options.deadlock, options.threads, options.progress
+                plain,
+                options.symmetry,
+                options.deadlock,
+                options.threads,
+                options.progress,
+                self.shared,
             )
         if options.single_steps or options.deepest:
             self.reduced.takes_macro_steps = False

@@ -51,6 +51,10 @@ class PreviousSearch:
         is_alike = [a.name for a in program.actions] == [a.name for a in self.program.actions]
         # Larger capacities can make more overflows possible, which have hidden variables.
         is_alike &= layout.types.keys() <= self.layout.types.keys()
+        # After a search for safety alone, the conditions of liveness may have unseen errors.
+        unseen = {x.name for x in program.instance.temporal}
+        unseen -= {x.name for x in self.program.instance.temporal}
+        is_alike &= unseen.isdisjoint(p.name for p in program.predicates)
         if isinstance(levels, SearchFolder):
             return self._carry_from_disk(levels, program, layout) if is_alike else None
         saved = levels.saved
@@ -88,7 +92,8 @@ class PreviousSearch:
         """
         bits = {(p.kind, p.name): bit for bit, p in enumerate(merge_properties(program).predicates)}
         old = merge_properties(self.program).predicates
-        return {bits[old[bit].kind, old[bit].name]: witness for bit, witness in witnesses.items()}
+        named = {(old[bit].kind, old[bit].name): witness for bit, witness in witnesses.items()}
+        return {bits[name]: witness for name, witness in named.items() if name in bits}
 
     def _compile(self, layout: StateLayout, states: int) -> tuple[int, object]:
         """Compiles the conversion. Returns its address, and the engine that owns the code."""

@@ -68,6 +68,8 @@ from spectrace.core.system.clocks import perf_counter
 if TYPE_CHECKING:
     from spectrace.core.engines.native.carry import PreviousSearch
     from spectrace.core.engines.native.shared_bits import SharedBits
+    from spectrace.core.spec.semantics.lasso import Lasso
+    from spectrace.core.spec.typed.instance import Instance
 
 # A search counts as long if its trial has reached the limit on states, and is estimated to have
 # more than this many states left to expand for each one that it has expanded.
@@ -123,6 +125,10 @@ class Exploration(NativeInstance):
         self.search.halt_with(code.halts)
         self.compiled.engines += code.engines  # kept alive: the search writes to their halt flags
         return code
+
+    def without_symmetry(self) -> Exploration:
+        """A new exploration of the same states, which ignores symmetry and deadlocks."""
+        return Exploration(self.instance, symmetry=False, deadlock=False)
 
     # the search
 
@@ -340,7 +346,7 @@ class Exploration(NativeInstance):
 
     def _report_events(self, result: Result, events: Sequence[SearchEvent]) -> Result:
         reporter = EventReporter(
-            self.instance, self.program, self.compiled, self.trace, self.last_row
+            self.traced, self.program, self.compiled, self.trace, self.last_row
         )
         return reporter.report(result, events)
 
@@ -361,6 +367,17 @@ class Exploration(NativeInstance):
                 )
 
     # traces
+
+    @property
+    def traced(self) -> Instance:
+        """The instance to which the traces belong."""
+        return self.instance
+
+    def replay_lasso(self, lasso: Lasso, state: Callable[[int], State]) -> Trace:
+        """The trace of a lasso through stored states, which `state` gives for its numbers."""
+        from spectrace.core.engines.liveness import replay_lasso
+
+        return replay_lasso(self.instance, lasso, state)
 
     def witness(self, name: str) -> Trace:
         """A shortest trace to a state where a `reachable` property is true."""

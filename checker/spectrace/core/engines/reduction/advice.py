@@ -34,9 +34,9 @@ def estimate_gain(exploration: Exploration, plain: Instance) -> str:
     """
     instance = exploration.instance
     search = exploration.search
-    if search is None or instance.temporal or instance.refinements:
+    if search is None or instance.refinements:
         return ""
-    if advice := _advise_macro_steps(plain, exploration.deadlock):
+    if not instance.temporal and (advice := _advise_macro_steps(plain, exploration.deadlock)):
         return advice
     seconds = min(ADVICE_SECONDS, ADVICE_SHARE * exploration.seconds)
     try:

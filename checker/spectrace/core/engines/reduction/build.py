@@ -11,17 +11,19 @@ can use. __init__.py explains why that keeps verdicts. This module joins the sta
 2. The graphs of local states are explored together. A *foreign* kind of message has a sender
    outside these graphs, so it may arrive with any content.
 3. Classes of local states are split until nothing changes. A message is *dead* as long as no class
-   has a use for it.
+   has a use for it. For liveness, fairness.py keeps some more states apart.
 4. Each class gets a representative, and the result is renamed for the other processes of a sort.
 """
 
 from __future__ import annotations
 
 from collections.abc import Collection, Hashable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from spectrace.core.engines.reduction.classes import BisimulationClasses
+from spectrace.core.engines.reduction.fairness import FairnessGuard
 from spectrace.core.engines.reduction.graph import (
+    LocalGraph,
     TooManyLocalStates,
     TooManySteps,
     explore_processes,
@@ -42,6 +44,10 @@ from spectrace.core.spec.typed.reduction import Local, ProcessReduction, Reducti
 from spectrace.core.spec.typed.traversal import assigned_variables, statements
 from spectrace.core.spec.typed.values import Rec
 
+# The graphs; why each other process was given up; and whether a larger budget might help.
+ExploredGraphs = tuple[list[LocalGraph], dict[str, str], bool]
+KnownGraphs = dict[Hashable, ExploredGraphs]
+
 
 @dataclass(frozen=True)
 class Analysis:
@@ -55,16 +61,20 @@ class Analysis:
 
 
 def build_reduction(
-    instance: Instance, strict: bool = False, budget: int | None = None
+    instance: Instance,
+    strict: bool = False,
+    budget: int | None = None,
+    known: KnownGraphs | None = None,
 ) -> tuple[Reduction, list[str]]:
     """Returns the reduction of an instance, and the reasons that prevent more.
 
     `strict`: keep stuttering steps, so that deadlocks are preserved.
     `budget`: as for `explore_processes`.
+    `known`: a cache for instances that differ only in their properties and capacities.
     """
     # In a bag or fifo network, a step that keeps the local state may still consume a message.
     strict = strict or instance.network != "set"
-    analysis = analyse(instance, strict, budget)
+    analysis = analyse(instance, strict, budget, known)
     processes: list[ProcessReduction] = []
     for classes, chosen in zip(analysis.classes, analysis.representatives, strict=True):
         processes += _make_reductions(classes, chosen)
@@ -74,7 +84,12 @@ def build_reduction(
     return tables, analysis.obstacles
 
 
-def analyse(instance: Instance, strict: bool = False, budget: int | None = None) -> Analysis:
+def analyse(
+    instance: Instance,
+    strict: bool = False,
+    budget: int | None = None,
+    known: KnownGraphs | None = None,
+) -> Analysis:
     """Explores each process in isolation, and partitions its local states."""
     observed = find_surroundings(instance, strict)
     obstacles = []
@@ -87,24 +102,46 @@ def analyse(instance: Instance, strict: bool = False, budget: int | None = None)
         except NotIsolated as error:
             obstacles.append(str(error))
 
-    # A process that is given up makes its messages foreign, so the others are explored again.
-    graphs = None
+    known = {} if known is None else known
+    key = budget, describe_local_types(instance), *isolated
+    if key not in known:
+        known[key] = _explore_graphs(instance, dict(isolated), budget)
+    graphs, given_up, exceeds_budget = known[key]
+    graphs = [replace(graph, process=isolated[graph.process.name]) for graph in graphs]
+    obstacles += given_up.values()
+
+    persistent = _find_persistent_kinds(instance)
+    fairness = FairnessGuard(instance)
+    kinds = _find_droppable_kinds(instance, isolated.keys() - given_up.keys(), observed)
+    kinds -= fairness.keep_messages(kinds - persistent)
+    classes = [BisimulationClasses(graph, strict, persistent) for graph in graphs]
+    representatives = _refine_to_fixpoint(instance, classes, kinds, fairness)
+    obstacles += sorted(fairness.obstacles)
+    return Analysis(classes, representatives, kinds, obstacles, exceeds_budget)
+
+
+def describe_local_types(instance: Instance) -> Hashable:
+    """The capacities on which the analysis depends: all but that of the network."""
+    variables = [v.type for v in instance.vars.values() if v.hidden != "network"]
+    return *variables, *instance.records.values(), *instance.depths.items()
+
+
+def _explore_graphs(
+    instance: Instance, isolated: dict[str, IsolatedProcess], budget: int | None
+) -> ExploredGraphs:
+    given_up: dict[str, str] = {}
     exceeds_budget = False
-    while graphs is None:
+    # A process that is given up makes its messages foreign, so the others are explored again.
+    while True:
         foreign = _find_foreign_kinds(instance, isolated.keys())
         try:
             graphs = explore_processes(instance, list(isolated.values()), foreign, budget)
+            return graphs, given_up, exceeds_budget
         except TooManyLocalStates as error:
-            obstacles.append(str(error))
+            given_up[error.process] = str(error)
             exceeds_budget |= isinstance(error, TooManySteps)
             del isolated[error.process]
             budget = budget and budget // 2  # so all attempts together cost at most twice as much
-
-    kinds = _find_droppable_kinds(instance, isolated.keys(), observed)
-    persistent = _find_persistent_kinds(instance)
-    classes = [BisimulationClasses(graph, strict, persistent) for graph in graphs]
-    representatives = _refine_to_fixpoint(instance, classes, kinds)
-    return Analysis(classes, representatives, kinds, obstacles, exceeds_budget)
 
 
 def _find_persistent_kinds(instance: Instance) -> frozenset[str]:
@@ -150,7 +187,10 @@ def _find_foreign_kinds(instance: Instance, isolated: Collection[str]) -> set[st
 
 
 def _refine_to_fixpoint(
-    instance: Instance, partitions: list[BisimulationClasses], kinds: frozenset[str]
+    instance: Instance,
+    partitions: list[BisimulationClasses],
+    kinds: frozenset[str],
+    fairness: FairnessGuard,
 ) -> list[dict[int, Local]]:
     """Refines the classes of each graph to a fixpoint, and returns their representatives.
 
@@ -164,6 +204,8 @@ def _refine_to_fixpoint(
         still_dead = dead.difference(*(p.used for p in partitions))
         if still_dead != dead or any(was_split):
             dead = still_dead
+            continue
+        if any(p.split(fairness.separate_states(p.graph, p.of), dead) for p in partitions):
             continue
         chosen = [
             choose_representatives(p.graph.states, p.of, instance.sorts, p.graph.me)

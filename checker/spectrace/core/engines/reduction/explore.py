@@ -15,7 +15,7 @@ from __future__ import annotations
 import math
 from collections.abc import Callable
 from contextlib import AbstractContextManager, closing, suppress
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import islice
 
@@ -34,7 +34,11 @@ from spectrace.core.engines.native.run import Exploration
 from spectrace.core.engines.native.search_runner import seconds_until
 from spectrace.core.engines.native.searching.checkpoint import SearchFolder
 from spectrace.core.engines.reduction.advice import advise_no_deadlock
-from spectrace.core.engines.reduction.build import build_reduction
+from spectrace.core.engines.reduction.build import (
+    KnownGraphs,
+    build_reduction,
+    describe_local_types,
+)
 from spectrace.core.engines.reduction.deadlocks import excludes_deadlock
 from spectrace.core.engines.reduction.explanations import explain_actions, list_postponed
 from spectrace.core.engines.reduction.independence import Independence
@@ -65,6 +69,16 @@ Explored = tuple[Exploration, Result]
 MakeSearch = Callable[[bool], ReducedExploration]  # its argument is `strict`
 
 
+@dataclass
+class SharedWork:
+    """What the search for safety leaves to that for liveness."""
+
+    keeps_states: bool = False  # will one follow?
+    graphs: KnownGraphs = field(default_factory=dict)
+    # The finished levels of the last search, and what another must share to continue there.
+    levels: tuple[object, PreviousSearch] | None = None
+
+
 class ReducedSearch:
     """The searches of one check, which share what does not depend on capacities.
 
@@ -78,7 +92,9 @@ class ReducedSearch:
         deadlock: bool = True,
         threads: int = 1,
         progress: Callable[[Progress], None] | None = None,
+        shared: SharedWork | None = None,
     ) -> None:
+        self.shared = shared or SharedWork()
         self.plain = plain
         self.symmetry = symmetry
         self.deadlock = deadlock
@@ -92,8 +108,8 @@ class ReducedSearch:
         self._has_compared = False
         self._is_exploding = False
         self._starts_strict = False
-        # The finished levels of the last search, and what another must share to continue there.
-        self._earlier: tuple[object, PreviousSearch] | None = None
+        self._earlier = self.shared.levels
+        self.shared.levels = None
 
     def explore(
         self,
@@ -112,6 +128,8 @@ class ReducedSearch:
         self._disk = disk
         self._is_trial = is_trial
         self._compiled: dict[int, Exploration] = {}  # by the `id` of the tables
+        if instance.temporal:
+            return self._explore(self._make_single)
         with self._within_limits():
             self._rules = rules = Independence(instance, self._may_deadlock)
         explored = self._try_macro_steps()
@@ -130,6 +148,12 @@ class ReducedSearch:
                 levels.transition_cost = MACRO_COST
             levels.has_other_parents = getattr(exploration.search, "has_other_parents", False)
             self._earlier = _describe_reduction(exploration), levels
+
+    def share_levels(self, exploration: Exploration) -> None:
+        """Leaves the states of a finished search to that for liveness, in case it merges alike."""
+        if self.shared.keeps_states and not isinstance(exploration, MacroExploration):
+            self.keep_levels(exploration)
+            self.shared.levels, self._earlier = self._earlier, None
 
     def _pass_levels(self, exploration: Exploration) -> None:
         if self._earlier and self._earlier[0] == _describe_reduction(exploration):
@@ -172,14 +196,15 @@ class ReducedSearch:
     def _analyse(self, strict: bool, stage: int = 0) -> tuple[Reduction, list[str]]:
         """Returns the tables and the obstacles, which the size of the network does not affect."""
         instance = self._instance
-        variables = [v.type for v in instance.vars.values() if v.hidden != "network"]
         budget, _ = self._budgets[stage]
-        key = strict, budget, *variables, *instance.records.values(), *instance.depths.items()
+        key = strict, budget, describe_local_types(instance)
         if (strict, budget) in self._reductions:
             return self._reductions[strict, budget]
         if key not in self._reductions:
             with self._within_limits():
-                self._reductions[key] = build_reduction(instance, strict, budget)
+                self._reductions[key] = build_reduction(
+                    instance, strict, budget, self.shared.graphs
+                )
         tables, _ = self._reductions[key]
         # After the trial, capacities only grow, so an analysis that gave nothing would fail again.
         if not (self._is_trial or tables.processes or tables.kinds):

@@ -39,9 +39,13 @@ from spectrace.core.engines.reduction.residue import inline_lets, subexpressions
 from spectrace.core.spec.instantiate.bind import bind_expression
 from spectrace.core.spec.lower.total import TotalExpressions
 from spectrace.core.spec.semantics.bounds import describes_cut
+from spectrace.core.spec.semantics.formulas import written_formula
 from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.build import elem
 from spectrace.core.spec.typed.instance import Instance, MessageType, Transition, Var
+from spectrace.core.spec.typed.model import Temporal
 from spectrace.core.spec.typed.operators.table import FALSE, TRUE, apply, fresh_name
+from spectrace.core.spec.typed.temporal import TemporalExpr, TemporalOp, TemporalQuant
 from spectrace.core.spec.typed.traversal import (
     assigned_variables,
     expressions_of,
@@ -166,8 +170,10 @@ def find_surroundings(instance: Instance, forged: bool) -> Surroundings:
     """
     steps = [p.expr for p in instance.properties if p.kind == "step"]
     # `asked` gives all that is evaluated in each state: invariants, the bound, `terminal` and so
-    # on.
-    conditions = tuple(inline_lets(p.expr) for p, _ in instance.asked())
+    # on. Of a temporal property it keeps only the evaluation errors.
+    observers = [p.expr for p, _ in replace(instance, temporal=()).asked()]
+    observers += [e for prop in instance.temporal for e in list_temporal_observers(prop)]
+    conditions = tuple(map(inline_lets, observers))
     visible = {v for e in steps for v in reads(e)}
     # `in_flight` reads the variables of the network.
     visible |= {v for e in conditions for v in reads(e) if instance.vars[v].hidden == "network"}
@@ -187,6 +193,29 @@ def find_surroundings(instance: Instance, forged: bool) -> Surroundings:
                 if forged or action.kind != "byzantine":
                     queried |= find_queried(e)
     return Surroundings(frozenset(visible), conditions, frozenset(queried))
+
+
+def list_temporal_observers(prop: Temporal) -> Iterator[ir.Expr]:
+    """Yields each condition of a property as a table of its values for all bound names.
+
+    `forall n. P(n) leads_to Q(n)` gives `{(n, P(n)) for n}` and `{(n, Q(n)) for n}`.
+    """
+
+    def tabulate(formula: TemporalExpr) -> Iterator[ir.Expr]:
+        if isinstance(formula, TemporalOp):
+            for operand in formula.operands:
+                yield from tabulate(operand)
+        elif isinstance(formula, TemporalQuant):
+            for inner in tabulate(formula.body):
+                pair = apply("tuple", ir.Local(elem(formula.domain), formula.name), inner)
+                yield ir.SetOf(types.Set(pair.type), formula.name, formula.domain, TRUE, pair)
+        else:
+            yield formula
+
+    whole = prop.first if prop.kind == "recoverable" else written_formula(prop)
+    for name, domain in reversed(prop.binders):
+        whole = TemporalQuant("forall", name, domain, whole)
+    return tabulate(whole)
 
 
 def bind_discard_condition(instance: Instance, action: Transition) -> ir.Expr | None:

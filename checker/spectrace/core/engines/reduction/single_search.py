@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable
 
 from spectrace.core.engines.native.run import Exploration
-from spectrace.core.engines.native.searching.search import SearchEvent
 from spectrace.core.engines.native.traces import replay_rows
-from spectrace.core.engines.native.verdicts import EventReporter
-from spectrace.core.engines.results import Result, State, Trace
+from spectrace.core.engines.reduction.lassos import LassoReplay
+from spectrace.core.engines.results import State, Trace
 from spectrace.core.spec.semantics.bounds import make_uncut_values
+from spectrace.core.spec.semantics.lasso import Lasso
 from spectrace.core.spec.typed.capacities import has_capacities
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.reduction import Reduction
@@ -43,9 +43,15 @@ class ReducedExploration(Exploration):
         self.antecedents = other.antecedents
         self._reduction_tables = other._reduction_tables
 
-    def _report_events(self, result: Result, events: Sequence[SearchEvent]) -> Result:
-        reporter = EventReporter(self.plain, self.program, self.compiled, self.trace, self.last_row)
-        return reporter.report(result, events)
+    def without_symmetry(self) -> Exploration:
+        return ReducedExploration(self.instance, self.plain, False, False, self.reduction)
+
+    @property
+    def traced(self) -> Instance:
+        return self.plain
+
+    def replay_lasso(self, lasso: Lasso, state: Callable[[int], State]) -> Trace:
+        return LassoReplay(self.plain, self.reduction).run(lasso, state)
 
     def _replay(self, rows: list[bytes]) -> Trace:
         layout = self.compiled.layout

@@ -22,8 +22,9 @@ from spectrace.core.engines.native.liveness.chunks import EdgeChunk, enlarge
 from spectrace.core.engines.native.liveness.graph import NO_MOVES, Array
 from spectrace.core.engines.native.searching.calls import KernelArguments, allocate_successors
 from spectrace.core.engines.native.searching.memory import address_of, allocate_private
-from spectrace.core.engines.native.searching.plan import CanonicalPlan
+from spectrace.core.engines.native.searching.plan import LIST_MASK_WORDS, CanonicalPlan
 from spectrace.core.engines.native.searching.states import StateStore
+from spectrace.core.engines.native.searching.worker import Kernel
 from spectrace.core.spec.lower.packing import StateLayout
 
 GRAPH_KERNELS = get_kernels("liveness/graph")
@@ -80,18 +81,15 @@ class LabelledActions(KernelArguments):
     The array `q` has their addresses, in the fields of kernels/liveness/graph_fields.py (here `g`).
 
     expand: the address of the compiled function that writes the successors of a state.
-    words: the length of a state, without the fairness and the label that follow it.
-    symmetric: make the successors canonical.
+    kernel: that of the search, which says how long a state is, and which states are merged.
     """
 
-    def __init__(
-        self, expand: int, actions: int, layout: StateLayout, words: int, symmetric: bool
-    ) -> None:
+    def __init__(self, expand: int, actions: int, layout: StateLayout, kernel: Kernel) -> None:
         super().__init__(g.Q_FIELDS)
         self.layout = layout
-        self.words = words
+        self.words = words = kernel.words
         self.label_words = layout.words - layout.slots[LABEL].word
-        self.symmetric = symmetric
+        self.symmetric = bool(kernel.sorts)
         self.set(
             {
                 g.EXPAND: expand,
@@ -100,8 +98,13 @@ class LabelledActions(KernelArguments):
                 g.LABEL: layout.slots[LABEL].word,
                 g.ROW: allocate_private(layout.words).view(np.uint64),
                 g.RECENT_MASK: RECENT_ROWS - 1,
+                g.SYMMETRIC: self.symmetric,
+                g.TABLES: kernel.forget,
             }
         )
+        if kernel.forget:
+            self.set({g.FORGET: get_kernels("search/forget").address("forget")})
+            self.allocate({g.MERGED: 3 * words + LIST_MASK_WORDS})  # two rows, and a mask
         self.allocate({g.STATS: actions, g.EVENT: EVENT_WORDS, g.RECENT: RECENT_ROWS * (words + 1)})
         self.enlarge(FIRST_CAP)
 
@@ -133,7 +136,7 @@ class EdgeCollector:
         self._p = search.partition.p.copy()
         if caller.symmetric:
             kernel = search.kernel
-            functions = kernel.refine, kernel.permute, kernel.key, kernel.forget
+            functions = kernel.refine, kernel.permute, kernel.key
             self._plan = CanonicalPlan(kernel.words, kernel.sorts, *functions)
             self._p[k.PLAN] = self._plan.address
 

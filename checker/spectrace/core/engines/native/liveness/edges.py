@@ -108,7 +108,8 @@ class LivenessGraph:
     """The graph of the states that a search has found.
 
     If a limit has ended the search, only the expanded states belong to the graph. A step that
-    leaves it still counts as enabled. A step that changes no variable is no edge.
+    leaves it still counts as enabled. A step that changes no variable is no edge, and with
+    `--reduce` neither is one between merged states.
 
     count, words: the number of states in the graph, and the number of words in each.
     ends: the edges of state n are those from ends[n] to ends[n + 1].
@@ -124,13 +125,13 @@ class LivenessGraph:
     """
 
     def __init__(self, exploration: Exploration, without_faults: bool = False) -> None:
-        """Builds the graph of a search that has ended, and has not erased data for `--reduce`.
+        """Builds the graph of a search that has ended.
 
         without_faults: leave out the steps of faults, such as crashes. `recoverable` needs that.
 
         Raises TooManyPermutations, MemoryLimitExceeded, TimeLimitExceeded.
         """
-        assert exploration.search and exploration.outcome and not exploration.forgetting
+        assert exploration.search and exploration.outcome
         self.exploration = exploration
         self.search = exploration.search
         self.instance = exploration.instance
@@ -151,7 +152,7 @@ class LivenessGraph:
         self.size = self.peak = 0  # bytes of the edges; the most bytes in use at one time
         # This is the address of the machine code that writes the labelled successors of a state.
         expand = exploration.compile_further(program, self.row_layout).addresses["expand"]
-        settings = expand, len(program.actions), self.row_layout, self.words, self.symmetric
+        settings = expand, len(program.actions), self.row_layout, self.search.kernel
         make_caller = partial(LabelledActions, *settings)
         # A step is one edge for each fairness condition of its action, so the search's count of
         # transitions gives an upper bound on the edges.

@@ -85,7 +85,7 @@ def check_liveness(exploration: Exploration, result: Result) -> Result:
 
 def _check_without_symmetry(exploration: Exploration, result: Result) -> Result:
     """Falls back to a second search without symmetry reduction."""
-    plain = Exploration(exploration.instance, symmetry=False, deadlock=False)
+    plain = exploration.without_symmetry()
     try:
         stopped_by = plain.run(remaining_limits(result, exploration.limits)).stopped_by
         assert exploration.outcome
@@ -116,7 +116,7 @@ class LivenessChecker:
                 with name_formula(prop.name):
                     trace = self.counterexample(prop)
                 if trace is not None:
-                    return report_liveness_violation(self.instance, result, prop, trace)
+                    return report_liveness_violation(self.exploration.traced, result, prop, trace)
         result.seconds["endless"] = perf_counter() - started  # the key of the time for liveness
         result.peak_memory_bytes = max(
             result.peak_memory_bytes, self.search.used_bytes + self.edges.peak

@@ -21,7 +21,6 @@ from dataclasses import replace
 
 import numpy as np
 
-from spectrace.core.engines.liveness import replay_lasso
 from spectrace.core.engines.native.liveness.edges import LivenessGraph
 from spectrace.core.engines.native.liveness.graph import Array
 from spectrace.core.engines.results import Trace
@@ -163,7 +162,7 @@ class GraphWalk:
 
         Identities are renumbered in the order in which the steps mention them.
         """
-        trace = replay_lasso(self.edges.instance, lasso, self.state)
+        trace = self.edges.exploration.replay_lasso(lasso, self.state)
         if not self.edges.symmetric:
             return trace
         mentioned: list[Id] = []
@@ -181,8 +180,7 @@ class GraphWalk:
             for n, conditions_met in lasso.cycle
         ]
         renamed = Lasso(lasso.stem, cycle, fair)
-        return replay_lasso(
-            self.edges.instance,
+        return self.edges.exploration.replay_lasso(
             renamed,
             lambda n: {var: rename_identities(v, names) for var, v in self.state(n).items()},
         )

@@ -56,18 +56,39 @@ def evaluate_cases(search, first, check, bit, row, case_word, cases, results):
 
 
 @called
+def merge_successors(program, first, count, words):
+    """Replaces the successors at the address `first` by their representatives under `--reduce`.
+
+    One that is merged with its source becomes equal to it, and so is no edge.
+    """
+    source = program[fields.MERGED]
+    target = source + 8 * words
+    call_at(program[fields.FORGET], program[fields.ROW], source, program[fields.TABLES])
+    for i in range(count):
+        row = first + 8 * program[fields.WIDTH] * i
+        if differ(row, program[fields.ROW], words):
+            call_at(program[fields.FORGET], row, target, program[fields.TABLES])
+            copy(target if differ(target, source, words) else program[fields.ROW], row, words)
+
+
+@called
 def expand(search, program, state, filled):
     """Writes the successors of a state to OUT, after `filled` rows, and returns their number."""
     copy(search[ARENA] + 8 * search[WORDS] * state, program[fields.ROW], search[WORDS])
     store(program[fields.EVENT], ERROR_SITE, 0)
-    return call_at(
+    first = program[fields.OUT] + 8 * program[fields.WIDTH] * filled
+    room = program[fields.CAP] - filled
+    count = call_at(
         program[fields.EXPAND],
         program[fields.ROW],
-        program[fields.OUT] + 8 * program[fields.WIDTH] * filled,
-        program[fields.CAP] - filled,
+        first,
+        room,
         program[fields.STATS],
         program[fields.EVENT],
     )
+    if program[fields.FORGET] and count <= room:
+        merge_successors(program, first, count, search[WORDS])
+    return count
 
 
 @kernel("int64(int64[::1], int64[::1], int64)")
@@ -178,7 +199,7 @@ def find_edges(search, program, begin, graph, idle, labels, permutations, progre
     ends, targets, edge_perms, _ = graph
     words = search[WORDS]
     width = 8 * program[fields.WIDTH]
-    symmetric = search[CANON] != 0
+    symmetric = program[fields.SYMMETRIC] != 0
     state = progress[fields.AT]
     while state < len(idle):
         progress[fields.AT] = state

@@ -43,6 +43,10 @@ ROWS = next(_index)  # its address,
 FORMS = next(_index)  # and its canonical form
 RECENT = next(_index)  # a cache of successors that were canonised
 RECENT_MASK = next(_index)  # its greatest index
+SYMMETRIC = next(_index)  # are successors made canonical?
+FORGET = next(_index)  # with `--reduce`, the address of the kernel `forget`,
+TABLES = next(_index)  # of its tables,
+MERGED = next(_index)  # and of room for two of its results
 Q_FIELDS = next(_index)  # the number of fields
 
 # The fields of `progress`, from which a kernel resumes.

@@ -1,4 +1,4 @@
-; made from b7fbb361f41accdaf6cf737e4f572b6d1b55164d930aee0e92d8ce8f1fd31b3c
+; made from 216d21a105831438cba0ff816c90c2833179b43b08a87da8ad1e509b9841fee6
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null
@@ -2963,7 +2963,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, ptr readonly %1
   %38 = phi i64 [ %36, %29 ], [ %26, %25 ]
   %39 = and i64 %7, 1
   %40 = icmp eq i64 %39, 0
-  br i1 %40, label %48, label %41
+  br i1 %40, label %303, label %41
 41:
   %42 = shl i64 %38, 3
   %43 = add i64 %42, %10
@@ -2972,28 +2972,325 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, ptr readonly %1
   %46 = add i64 %42, %12
   %47 = inttoptr i64 %46 to ptr
   store i64 %45, ptr %47, align 8
-  br label %48
+  br label %303
 48:
+  %49 = load i64, ptr %1, align 8
   tail call fastcc void @1(ptr null)
-  %49 = getelementptr i8, ptr %2, i64 40
-  %50 = load i64, ptr %49, align 8
-  %51 = add i64 %50, 8
-  %52 = inttoptr i64 %51 to ptr
-  store i64 0, ptr %52, align 8
-  %53 = load i64, ptr %2, align 8
-  %54 = load i64, ptr %11, align 8
-  %55 = getelementptr i8, ptr %2, i64 16
-  %56 = load i64, ptr %55, align 8
-  %57 = getelementptr i8, ptr %2, i64 24
-  %58 = load i64, ptr %57, align 8
-  %59 = getelementptr i8, ptr %2, i64 32
-  %60 = load i64, ptr %59, align 8
-  %61 = load i64, ptr %49, align 8
+  tail call fastcc void @0(ptr null)
+  %50 = getelementptr i8, ptr %2, i64 136
+  %51 = load i64, ptr %50, align 8
+  %52 = shl nsw i64 %49, 3
+  %53 = add nsw i64 %51, %52
+  %54 = load i64, ptr %319, align 8
+  %55 = load i64, ptr %11, align 8
+  %56 = getelementptr i8, ptr %2, i64 128
+  %57 = load i64, ptr %56, align 8
+  %58 = inttoptr i64 %54 to ptr
+  %59 = tail call i64 %58(i64 %55, i64 %51, i64 %57)
+  %60 = icmp slt i64 %318, 1
+  br i1 %60, label %301, label %61
+61:
+  %62 = getelementptr i8, ptr %2, i64 48
+  %63 = icmp sgt i64 %49, 3
+  %64 = and i64 %49, 2
+  %65 = icmp eq i64 %64, 0
+  %66 = and i64 %49, 1
+  %67 = icmp eq i64 %66, 0
+  %68 = tail call i64 @llvm.usub.sat.i64(i64 %49, i64 12)
+  %69 = icmp sgt i64 %68, 0
+  %70 = shl nsw i64 %68, 3
+  %71 = sub nsw i64 %49, %68
+  %72 = add nsw i64 %71, -4
+  %73 = shl i64 %72, 2
+  %74 = and i64 %73, -8
+  %75 = shl i64 %72, 3
+  %76 = inttoptr i64 %53 to ptr
+  %77 = inttoptr i64 %51 to ptr
+  %78 = add nsw i64 %53, %70
+  %79 = add nsw i64 %51, %70
+  %80 = inttoptr i64 %78 to ptr
+  %81 = add i64 %78, %74
+  %82 = inttoptr i64 %81 to ptr
+  %83 = add i64 %78, %75
+  %84 = inttoptr i64 %83 to ptr
+  %85 = inttoptr i64 %79 to ptr
+  %86 = add i64 %74, %79
+  %87 = inttoptr i64 %86 to ptr
+  %88 = add i64 %79, %75
+  %89 = inttoptr i64 %88 to ptr
+  br label %287
+90:
+  br i1 %69, label %91, label %124
+91:
+  %92 = phi i64 [ %122, %91 ], [ 0, %90 ]
+  %93 = phi i64 [ %121, %91 ], [ 0, %90 ]
+  %94 = shl nsw i64 %92, 3
+  %95 = add nsw i64 %94, %293
+  %96 = add nsw i64 %94, %294
+  %97 = inttoptr i64 %95 to ptr
+  %98 = load <4 x i64>, ptr %97, align 8
+  %99 = add i64 %95, 32
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load <4 x i64>, ptr %100, align 8
+  %102 = add i64 %95, 64
+  %103 = inttoptr i64 %102 to ptr
+  %104 = load <4 x i64>, ptr %103, align 8
+  %105 = inttoptr i64 %96 to ptr
+  %106 = load <4 x i64>, ptr %105, align 8
+  %107 = add i64 %96, 32
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load <4 x i64>, ptr %108, align 8
+  %110 = add i64 %96, 64
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load <4 x i64>, ptr %111, align 8
+  %113 = icmp ne <4 x i64> %98, %106
+  %114 = icmp ne <4 x i64> %101, %109
+  %115 = or <4 x i1> %113, %114
+  %116 = icmp ne <4 x i64> %104, %112
+  %117 = or <4 x i1> %115, %116
+  %118 = bitcast <4 x i1> %117 to i4
+  %119 = icmp ne i4 %118, 0
+  %120 = zext i1 %119 to i64
+  %121 = or i64 %93, %120
+  %122 = add nuw nsw i64 %92, 12
+  %123 = icmp slt i64 %122, %68
+  br i1 %123, label %91, label %124
+124:
+  %125 = phi i64 [ 0, %90 ], [ %121, %91 ]
+  %126 = add nsw i64 %293, %70
+  %127 = add nsw i64 %294, %70
+  %128 = inttoptr i64 %126 to ptr
+  %129 = load <4 x i64>, ptr %128, align 8
+  %130 = add i64 %126, %74
+  %131 = inttoptr i64 %130 to ptr
+  %132 = load <4 x i64>, ptr %131, align 8
+  %133 = add i64 %126, %75
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load <4 x i64>, ptr %134, align 8
+  %136 = inttoptr i64 %127 to ptr
+  %137 = load <4 x i64>, ptr %136, align 8
+  %138 = add i64 %127, %74
+  %139 = inttoptr i64 %138 to ptr
+  %140 = load <4 x i64>, ptr %139, align 8
+  %141 = add i64 %127, %75
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load <4 x i64>, ptr %142, align 8
+  %144 = icmp ne <4 x i64> %129, %137
+  %145 = icmp ne <4 x i64> %132, %140
+  %146 = or <4 x i1> %144, %145
+  %147 = icmp ne <4 x i64> %135, %143
+  %148 = or <4 x i1> %146, %147
+  %149 = bitcast <4 x i1> %148 to i4
+  %150 = icmp ne i4 %149, 0
+  %151 = zext i1 %150 to i64
+  %152 = or i64 %125, %151
+  br label %295
+153:
+  br i1 %65, label %162, label %154
+154:
+  %155 = inttoptr i64 %293 to ptr
+  %156 = load <2 x i64>, ptr %155, align 8
+  %157 = inttoptr i64 %294 to ptr
+  %158 = load <2 x i64>, ptr %157, align 8
+  %159 = icmp ne <2 x i64> %156, %158
+  %160 = bitcast <2 x i1> %159 to i2
+  %161 = zext i2 %160 to i64
+  br label %162
+162:
+  %163 = phi i64 [ 16, %154 ], [ 0, %153 ]
+  %164 = phi i64 [ %161, %154 ], [ 0, %153 ]
+  br i1 %67, label %295, label %165
+165:
+  %166 = add i64 %163, %293
+  %167 = inttoptr i64 %166 to ptr
+  %168 = load i64, ptr %167, align 8
+  %169 = add i64 %163, %294
+  %170 = inttoptr i64 %169 to ptr
+  %171 = load i64, ptr %170, align 8
+  %172 = icmp ne i64 %168, %171
+  %173 = zext i1 %172 to i64
+  %174 = or i64 %164, %173
+  br label %295
+175:
+  %176 = load i64, ptr %319, align 8
+  %177 = load i64, ptr %56, align 8
+  %178 = inttoptr i64 %176 to ptr
+  %179 = tail call i64 %178(i64 %293, i64 %53, i64 %177)
+  br i1 %63, label %180, label %231
+180:
+  br i1 %69, label %181, label %214
+181:
+  %182 = phi i64 [ %212, %181 ], [ 0, %180 ]
+  %183 = phi i64 [ %211, %181 ], [ 0, %180 ]
+  %184 = shl nsw i64 %182, 3
+  %185 = add nsw i64 %184, %53
+  %186 = add nsw i64 %184, %51
+  %187 = inttoptr i64 %185 to ptr
+  %188 = load <4 x i64>, ptr %187, align 8
+  %189 = add i64 %185, 32
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load <4 x i64>, ptr %190, align 8
+  %192 = add i64 %185, 64
+  %193 = inttoptr i64 %192 to ptr
+  %194 = load <4 x i64>, ptr %193, align 8
+  %195 = inttoptr i64 %186 to ptr
+  %196 = load <4 x i64>, ptr %195, align 8
+  %197 = add i64 %186, 32
+  %198 = inttoptr i64 %197 to ptr
+  %199 = load <4 x i64>, ptr %198, align 8
+  %200 = add i64 %186, 64
+  %201 = inttoptr i64 %200 to ptr
+  %202 = load <4 x i64>, ptr %201, align 8
+  %203 = icmp ne <4 x i64> %188, %196
+  %204 = icmp ne <4 x i64> %191, %199
+  %205 = or <4 x i1> %203, %204
+  %206 = icmp ne <4 x i64> %194, %202
+  %207 = or <4 x i1> %205, %206
+  %208 = bitcast <4 x i1> %207 to i4
+  %209 = icmp ne i4 %208, 0
+  %210 = zext i1 %209 to i64
+  %211 = or i64 %183, %210
+  %212 = add nuw nsw i64 %182, 12
+  %213 = icmp slt i64 %212, %68
+  br i1 %213, label %181, label %214
+214:
+  %215 = phi i64 [ 0, %180 ], [ %211, %181 ]
+  %216 = load <4 x i64>, ptr %80, align 8
+  %217 = load <4 x i64>, ptr %82, align 8
+  %218 = load <4 x i64>, ptr %84, align 8
+  %219 = load <4 x i64>, ptr %85, align 8
+  %220 = load <4 x i64>, ptr %87, align 8
+  %221 = load <4 x i64>, ptr %89, align 8
+  %222 = icmp ne <4 x i64> %216, %219
+  %223 = icmp ne <4 x i64> %217, %220
+  %224 = or <4 x i1> %222, %223
+  %225 = icmp ne <4 x i64> %218, %221
+  %226 = or <4 x i1> %224, %225
+  %227 = bitcast <4 x i1> %226 to i4
+  %228 = icmp ne i4 %227, 0
+  %229 = zext i1 %228 to i64
+  %230 = or i64 %215, %229
+  br label %298
+231:
+  br i1 %65, label %238, label %232
+232:
+  %233 = load <2 x i64>, ptr %76, align 8
+  %234 = load <2 x i64>, ptr %77, align 8
+  %235 = icmp ne <2 x i64> %233, %234
+  %236 = bitcast <2 x i1> %235 to i2
+  %237 = zext i2 %236 to i64
+  br label %238
+238:
+  %239 = phi i64 [ 16, %232 ], [ 0, %231 ]
+  %240 = phi i64 [ %237, %232 ], [ 0, %231 ]
+  br i1 %67, label %298, label %241
+241:
+  %242 = add i64 %239, %53
+  %243 = inttoptr i64 %242 to ptr
+  %244 = load i64, ptr %243, align 8
+  %245 = add i64 %239, %51
+  %246 = inttoptr i64 %245 to ptr
+  %247 = load i64, ptr %246, align 8
+  %248 = icmp ne i64 %244, %247
+  %249 = zext i1 %248 to i64
+  %250 = or i64 %240, %249
+  br label %298
+251:
+  %252 = load i64, ptr %11, align 8
+  br label %253
+253:
+  %254 = phi i64 [ %252, %251 ], [ %53, %298 ]
+  br i1 %63, label %255, label %266
+255:
+  %256 = phi i64 [ %263, %255 ], [ 0, %253 ]
+  %257 = shl nsw i64 %256, 3
+  %258 = add nsw i64 %257, %254
+  %259 = add nsw i64 %257, %293
+  %260 = inttoptr i64 %258 to ptr
+  %261 = load <4 x i64>, ptr %260, align 8
+  %262 = inttoptr i64 %259 to ptr
+  store <4 x i64> %261, ptr %262, align 8
+  %263 = add nuw nsw i64 %256, 4
+  %264 = add nuw nsw i64 %256, 8
+  %265 = icmp sgt i64 %264, %49
+  br i1 %265, label %266, label %255
+266:
+  %267 = phi i64 [ 0, %253 ], [ %263, %255 ]
+  br i1 %65, label %276, label %268
+268:
+  %269 = shl nsw i64 %267, 3
+  %270 = add nsw i64 %269, %254
+  %271 = add nsw i64 %269, %293
+  %272 = inttoptr i64 %270 to ptr
+  %273 = load <2 x i64>, ptr %272, align 8
+  %274 = inttoptr i64 %271 to ptr
+  store <2 x i64> %273, ptr %274, align 8
+  %275 = add nsw i64 %267, 2
+  br label %276
+276:
+  %277 = phi i64 [ %275, %268 ], [ %267, %266 ]
+  br i1 %67, label %285, label %278
+278:
+  %279 = shl i64 %277, 3
+  %280 = add i64 %279, %254
+  %281 = inttoptr i64 %280 to ptr
+  %282 = load i64, ptr %281, align 8
+  %283 = add i64 %279, %293
+  %284 = inttoptr i64 %283 to ptr
+  store i64 %282, ptr %284, align 8
+  br label %285
+285:
+  %286 = icmp eq i64 %289, %318
+  br i1 %286, label %301, label %287
+287:
+  %288 = phi i64 [ 0, %61 ], [ %289, %285 ]
+  %289 = add nuw nsw i64 %288, 1
+  %290 = load i64, ptr %62, align 8
+  %291 = shl i64 %288, 3
+  %292 = mul i64 %291, %290
+  %293 = add nsw i64 %292, %309
+  %294 = load i64, ptr %11, align 8
+  br i1 %63, label %90, label %153
+295:
+  %296 = phi i64 [ %152, %124 ], [ %174, %165 ], [ %164, %162 ]
+  %297 = icmp eq i64 %296, 0
+  br i1 %297, label %285, label %175
+298:
+  %299 = phi i64 [ %230, %214 ], [ %250, %241 ], [ %240, %238 ]
+  %300 = icmp eq i64 %299, 0
+  br i1 %300, label %251, label %253
+301:
   tail call fastcc void @1(ptr null)
-  %62 = inttoptr i64 %53 to ptr
-  %63 = tail call i64 %62(i64 %54, i64 %56, i64 %58, i64 %60, i64 %61)
-  store i64 %63, ptr %0, align 8
+  tail call fastcc void @1(ptr null)
+  br label %302
+302:
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  store i64 %318, ptr %0, align 8
   ret void
+303:
+  %304 = getelementptr i8, ptr %2, i64 40
+  %305 = load i64, ptr %304, align 8
+  %306 = add i64 %305, 8
+  %307 = inttoptr i64 %306 to ptr
+  store i64 0, ptr %307, align 8
+  %308 = getelementptr i8, ptr %2, i64 16
+  %309 = load i64, ptr %308, align 8
+  %310 = getelementptr i8, ptr %2, i64 24
+  %311 = load i64, ptr %310, align 8
+  %312 = load i64, ptr %2, align 8
+  %313 = load i64, ptr %11, align 8
+  %314 = getelementptr i8, ptr %2, i64 32
+  %315 = load i64, ptr %314, align 8
+  %316 = load i64, ptr %304, align 8
+  %317 = inttoptr i64 %312 to ptr
+  %318 = tail call i64 %317(i64 %313, i64 %309, i64 %311, i64 %315, i64 %316)
+  %319 = getelementptr i8, ptr %2, i64 120
+  %320 = load i64, ptr %319, align 8
+  %321 = icmp eq i64 %320, 0
+  %322 = icmp sgt i64 %318, %311
+  %323 = select i1 %321, i1 true, i1 %322
+  br i1 %323, label %302, label %48
 }
 define internal fastcc void @5(ptr noalias nonnull writeonly %0, ptr %1, ptr readonly %2, i64 %3, ptr %4, ptr %5, i64 %6, ptr %7, ptr writeonly %8, i64 %9) nounwind {
   tail call fastcc void @0(ptr %1)
