@@ -36,11 +36,11 @@ def explore_again(tmp_path, monkeypatch):
 
 
 @pytest.fixture
-def quick_code(explore_again):
+def light_code(explore_again):
     """Puts the code of the first step, which needs no subprocess, into the cache."""
     code = explore_again().compiled
     assert BackgroundOptimiser(code).poll(LONG, LONG)
-    assert code.efforts == [Effort.QUICK]
+    assert code.efforts == [Effort.LIGHT]
 
 
 def wait_for_code(optimiser: BackgroundOptimiser) -> None:
@@ -52,8 +52,8 @@ def wait_for_code(optimiser: BackgroundOptimiser) -> None:
 
 
 @pytest.mark.slow(drafts=True)
-def test_code_improves_step_by_step_and_is_cached(explore_again, monkeypatch):
-    monkeypatch.setattr(background, "FULL_FACTOR", 0)
+def test_long_code_improves_step_by_step_and_is_cached(explore_again, monkeypatch):
+    monkeypatch.setattr(background, "MAX_STALL_SECONDS", 0)
     monkeypatch.setattr(child_process, "compile_with", only_unoptimised)  # in this process
     expected = numbers(explore_again().run())
     exploration = explore_again()
@@ -69,16 +69,14 @@ def test_code_improves_step_by_step_and_is_cached(explore_again, monkeypatch):
 
 @pytest.mark.slow(drafts=True)
 @pytest.mark.usefixtures("explore_again")
-def test_symmetry_comes_first_if_the_steps_take_little_time(monkeypatch):
-    monkeypatch.setattr(background, "IN_PLACE_SECONDS", LONG)
+def test_short_code_gets_light_effort_at_once_and_full_effort_late():
     exploration = Exploration(instance_of(POINTERS))
-    code = exploration.compiled
-    code.optimise(Effort.QUICK)
-    optimiser = BackgroundOptimiser(code, measure_share=lambda: 0.1)
-    for efforts in ([Effort.QUICK, Effort.LIGHT], [Effort.LIGHT] * 2, [Effort.FULL] * 2):
-        assert optimiser.poll(LONG, LONG) and code.efforts == efforts
+    optimiser = BackgroundOptimiser(exploration.compiled)
+    seconds = 5 * optimiser._light_seconds
+    assert optimiser.poll(seconds, seconds) and exploration.compiled.efforts == [Effort.LIGHT] * 2
+    assert not optimiser.poll(seconds, seconds) and not optimiser._running
     assert exploration.run().distinct_states == 121  # partial functions on five unlabelled points
-    assert exploration.search.kernel.rank and exploration.search.measure_spec_share() > 0
+    assert exploration.search.kernel.rank
 
 
 def only_unoptimised(ir: str, effort: Effort) -> bytes:
@@ -86,7 +84,7 @@ def only_unoptimised(ir: str, effort: Effort) -> bytes:
     return compile_with(ir, effort)
 
 
-@pytest.mark.usefixtures("quick_code")
+@pytest.mark.usefixtures("light_code")
 def test_a_search_that_ends_first_leaves_a_note_and_no_process(explore_again, monkeypatch):
     monkeypatch.setattr(child_process, "CHILD_SCRIPT", NEVER_ENDS)
 
@@ -107,7 +105,7 @@ def test_a_search_that_ends_first_leaves_a_note_and_no_process(explore_again, mo
 
 
 @pytest.mark.slow(drafts=True)
-@pytest.mark.usefixtures("quick_code")
+@pytest.mark.usefixtures("light_code")
 def test_the_second_search_waits_for_its_code(explore_again, monkeypatch):
     monkeypatch.setattr(background, "MAX_WAIT_SECONDS", 60.0)
     for script in (NEVER_ENDS, child_process.CHILD_SCRIPT):
@@ -120,7 +118,7 @@ def test_the_second_search_waits_for_its_code(explore_again, monkeypatch):
 
 
 @pytest.mark.slow(drafts=True)
-@pytest.mark.usefixtures("quick_code")
+@pytest.mark.usefixtures("light_code")
 def test_the_second_search_reads_the_ir_from_the_cache(explore_again, monkeypatch):
     expected = numbers(explore_again().run())
     with monkeypatch.context() as patch:
@@ -135,7 +133,7 @@ def test_the_second_search_reads_the_ir_from_the_cache(explore_again, monkeypatc
     assert numbers(exploration.run()) == expected
 
 
-@pytest.mark.usefixtures("quick_code")
+@pytest.mark.usefixtures("light_code")
 def test_a_killed_subprocess_leaves_the_code_as_it_is(explore_again, monkeypatch):
     monkeypatch.setattr(child_process, "CHILD_SCRIPT", NEVER_ENDS)
     code = explore_again().compiled
@@ -146,10 +144,10 @@ def test_a_killed_subprocess_leaves_the_code_as_it_is(explore_again, monkeypatch
     job._process.wait()
     for _ in range(2):
         assert not optimiser.poll(LONG, LONG) and not optimiser._running
-    assert code.efforts == [Effort.QUICK]
+    assert code.efforts == [Effort.LIGHT]
 
 
-@pytest.mark.usefixtures("quick_code")
+@pytest.mark.usefixtures("light_code")
 def test_without_subprocesses_the_code_is_optimised_in_place(explore_again, monkeypatch):
     monkeypatch.setattr("sys.executable", "/nowhere/python")
     code = explore_again().compiled

@@ -98,7 +98,7 @@ GROUPS: list[Values] = [
     {f"{CODE}.canonical.moves.MAX_MOVED": 1, f"{CODE}.canonical.slots.MAX_VECTOR_BITS": 0},
     {f"{CODE}.repeats.{name}": 0 for name in ("MIN_ITERATIONS", "MIN_WORK")}
     | {f"{CODE}.repeats.MIN_REUSE": 1, f"{CODE}.expressions.LOOK_UP_LINES": -1},
-    {"engines.native.jit.background.FULL_FACTOR": -1},  # with OPTIMISED, light effort comes first
+    {"engines.native.jit.background.MAX_STALL_SECONDS": -1},  # quick effort comes first
     {f"{CODE}.llvm.emit.UNROLLED_WORDS": 0},
     {f"{CODE}.domains.MAX_BUILT_SET": 1},
     {f"{CODE}.filters.STRAIGHT_LINES": 0, f"{CODE}.filters.MAX_SCALAR_SLOTS": 0},

@@ -11,9 +11,9 @@ later overflow, the finished levels are carried over (engines/native/carry.py). 
 are cached, so the next check of the instance starts with them.
 
 The first search is a *trial* with generous capacities, since wide states cost nothing in a small
-search. If it reaches the limits in TRIAL, the search restarts with 1.5 times what it has needed.
-The trial uses one thread, so the capacities do not depend on the machine. If one overflows later,
-all that are near their limit grow with it.
+search. If it reaches the limits in TRIAL and is not nearly finished, the search restarts with 1.5
+times what it has needed. The trial uses one thread, so the capacities do not depend on the machine.
+If one overflows later, all that are near their limit grow with it.
 
 Nothing is carried over if the old and new states do not fit in memory together; on several machines
 or with `--reduce`; if a set overflows that had no capacity; or when capacities shrink after the
@@ -81,6 +81,9 @@ TRIAL = Limits(max_states=1 << 15, max_memory=1 << 28)
 # The trial's limit for a spec with a *view*, a list of expressions that alone tell states apart.
 # Counts of states then depend on the capacities, and so on this number, which must not change.
 VIEW_TRIAL_STATES = 1 << 17
+# A trial that is nearly finished may take this many times its states, which is about as costly as
+# compiling again.
+TRIAL_EXTENSION = 4
 SMALL_SIZE = 4  # see `_extrapolate`
 
 
@@ -373,6 +376,15 @@ def explore_with_widening(
             return _choose_result(instance, result, overflowed)
 
 
+def extend_trial(instance: Instance, limits: Limits) -> int:
+    """The states that a nearly finished trial may reach within the user's limits, or else 0."""
+    # `_hit_trial_limit` recognises the trial of a refinement by its number of states.
+    if instance.view or instance.refinements:
+        return 0
+    states = TRIAL_EXTENSION * (TRIAL.max_states or 0)
+    return states if limits.max_states is None else min(states, limits.max_states)
+
+
 def _extrapolate(trial: Result) -> dict[str, int]:
     """The sizes that a trial has needed, plus one for those that are small or still growing.
 
@@ -443,7 +455,7 @@ def _hit_trial_limit(result: Result, limits: Limits, trial: Limits) -> bool:
     assert trial.max_states is not None
     # A refinement is also checked after a limit; its violation then replaces `stopped_by`.
     stopped_by = (
-        StopCause.STATES if result.distinct_states >= trial.max_states else result.stopped_by
+        StopCause.STATES if result.distinct_states == trial.max_states else result.stopped_by
     )
     ends = {  # by `StopCause`: the user's limit and the trial's; None is no limit
         "states": (limits.max_states, trial.max_states),

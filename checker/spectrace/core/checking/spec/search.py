@@ -419,6 +419,8 @@ class NativeSearch:
         exploration.earlier = self._earlier
         exploration.is_long = self._is_long
         exploration.is_trial = is_trial
+        if is_trial:
+            exploration.states_to_finish = widening.extend_trial(instance, options.limits)
         self._earlier = None
         result = exploration.run(limits, options.threads, options.progress, checkpoints, spill)
         self.checkpoints = self.checkpoints or exploration.disk_folder

@@ -98,6 +98,7 @@ class Exploration(NativeInstance):
     # the levels of a search with smaller capacities, from which `run` continues
     earlier: PreviousSearch | None = None
     is_trial = False  # will the code be discarded if the search is long?
+    states_to_finish = 0  # as in a `MemorySearch`
     search_class = MemorySearch
     _threads = 1
 
@@ -178,14 +179,7 @@ class Exploration(NativeInstance):
 
     def _plan_upgrade(self) -> Upgrade:
         """Returns the callback by which the search gets optimised code, once that is ready."""
-
-        def measure_share() -> float:
-            return self.search.measure_spec_share() if type(self.search) is MemorySearch else 1.0
-
-        refines = self.symmetry and not self.compiled.addresses["key"]  # keys are cheap
-        optimiser = BackgroundOptimiser(
-            self.compiled, self._threads, measure_share if refines else None
-        )
+        optimiser = BackgroundOptimiser(self.compiled, self._threads)
         self._cleanup.callback(optimiser.close)
 
         # Callbacks run in reverse order, so this one comes before `optimiser.close`.
@@ -218,6 +212,7 @@ class Exploration(NativeInstance):
         search = self.search_class(*settings)
         # The checks of the state graph read the rows directly, so they need them uncompressed.
         search.may_compress = not self._graph_property
+        search.states_to_finish = self.states_to_finish
         return search
 
     def _prepare_spill(self, search: MemorySearch) -> bool:

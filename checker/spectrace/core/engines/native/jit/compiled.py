@@ -47,7 +47,7 @@ TIME_SHARES = {Effort.NONE: 0.0, Effort.QUICK: 0.5, Effort.LIGHT: 0.7}
 LINEAR_LINES = 6000  # in longer modules, full effort takes more time for each line
 MAX_SLOWDOWN = 5  # up to this many times as much
 # the fraction of the search time that each effort saves
-GAINS = {Effort.NONE: 0.0, Effort.QUICK: 0.3, Effort.LIGHT: 0.35, Effort.FULL: 0.4}
+GAINS = {Effort.NONE: 0.0, Effort.QUICK: 0.2, Effort.LIGHT: 0.38, Effort.FULL: 0.4}
 UNROLL_FACTOR = 2  # how much longer the IR is if it is generated for optimisation
 
 IrGenerator = Callable[[], list[str]]  # generates the modules of a program for optimisation

@@ -42,8 +42,7 @@ import numpy as np
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.engines.native.kernels import fields as k
-from spectrace.core.engines.native.kernels.event_fields import CUT, ERROR_SITE, EVENT_WORDS
-from spectrace.core.engines.native.kernels.kernel_code import get_kernels
+from spectrace.core.engines.native.kernels.event_fields import CUT, ERROR_SITE
 from spectrace.core.engines.native.searching.checkpoint import Checkpoint, Ids, SavedLevels
 from spectrace.core.engines.native.searching.findings import SearchEvent
 from spectrace.core.engines.native.searching.finished import CarriedLevels, CarryFailed
@@ -68,8 +67,6 @@ MAX_RETRACED = 1 << 20  # most states that are searched again to find a path thr
 THREAD_SECONDS = 0.002  # the least work for which another thread is woken
 NARROW_SECONDS = 0.3  # after so much CPU time, costly narrow levels get threads, too
 SCANNED_ROWS = 1 << 17  # the least rows that a thread gets when all are read
-TIMED_STATES = 500  # the most that `measure_spec_share` expands again,
-TIMED_SHARE = 16  # and at most one in this many
 COMPRESS_FROM_BYTES = 1 << 27  # compression starts once the rows take so many bytes,
 COMPRESS_FROM_SHARE = 32  # or one part in this many of the memory
 COMPRESSED_BYTES = 1 << 22  # the least bytes compressed at once, so that threads can share the work
@@ -77,6 +74,8 @@ COMPRESSION_SHARE = 0.2  # the largest share of CPU time for compression, while 
 NEWEST_SHARE = 1 / 8  # this end of the queue is not compressed, as many duplicates are found there
 READ_COST = 0.3  # the cost of reading a compressed row, relative to that of compressing it
 PENDING_FACTOR = 6  # a guess of the states still to come, for each that waits to be expanded
+LATE_GROWTH = 1.25  # a search whose levels grow faster than this is far from its end
+TELLING_LEVEL = 256  # the growth of a level with fewer states says little
 
 
 def memory_budget(limits: Limits, freed: int = 0) -> int:
@@ -155,6 +154,8 @@ class MemorySearch(MemoryLevels):
 
     may_compress = False
     """Allows compressing old rows. Set it before `run`, if no kernel reads the arena afterwards."""
+    states_to_finish = 0
+    """The search may pass its limit on states, as long as it is likely to end within this many."""
 
     def __init__(
         self,
@@ -365,25 +366,6 @@ class MemorySearch(MemoryLevels):
             # not all at once, since the old and the new form take memory together
             part.compress(min(end, part.compressed + self.memory // (16 * width)))
 
-    def measure_spec_share(self) -> float:
-        """Estimates the share of the time for steps and properties, from the last expanded states.
-
-        They run without their memos here, so it is rather too high, as it is in a resumed search.
-        """
-        kernel = self.kernel
-        expanded = self.partition.source
-        count = min(TIMED_STATES, expanded // TIMED_SHARE, expanded - self.partition.compressed)
-        if count <= 0:
-            return 1.0
-        rows = self.partition.arena.address + 8 * kernel.words * (expanded - count)
-        scratch = np.zeros((3, max(kernel.words, kernel.actions, EVENT_WORDS)), np.int64)
-        arguments = kernel.expand, kernel.check, kernel.stop, rows, count, kernel.words
-        run = get_kernels("search/timing").bind("run_spec", *arguments, *map(address_of, scratch))
-        started = perf_counter()  # on Windows, the clock of CPU time is too coarse
-        run()
-        seconds = perf_counter() - started
-        return seconds * expanded / count / (time.process_time() - self._cpu + seconds)
-
     def guess_growth(self) -> float:
         """The states that a search without limits would still expand, for each expanded one."""
         expanded = self.partition.source
@@ -423,11 +405,19 @@ class MemorySearch(MemoryLevels):
             return StopCause.DONE
         part = self.partition
         part.put(END=part.count, DEPTH=level + 1)
+        if self.states_to_finish and self._frontier >= TELLING_LEVEL:
+            part.put(QUOTA=self.states_to_finish if self._is_near_end() else self._quota)
         # A checkpoint needs the counters as they were between two levels.
         part.level_counters[:] = part.counters
         last = level + 1 == self.limits.max_depth
         self._save()
         return StopCause.DEPTH if last else None
+
+    def _is_near_end(self) -> bool:
+        """Between two levels: will the search probably end within `states_to_finish`?"""
+        *_, previous, last = 0, *self.level_sizes
+        expected = self._distinct + PENDING_FACTOR * last
+        return last <= LATE_GROWTH * previous and expected <= self.states_to_finish
 
     def _collect_events(self, level: int) -> None:
         """Turns the events that the kernels recorded in `level` into events and witnesses."""
@@ -502,7 +492,8 @@ class MemorySearch(MemoryLevels):
         has_event = any(worker.has_event for worker in self._workers)
         must_return = has_event or (self._checkpoint and self._checkpoint.due())
         part.put(LAST=part.depth if must_return else self._last_level)
-        part.put(WIDE_LEVEL=PARALLEL_LEVEL if self._may_use_threads else NO_LIMIT)
+        wide = PARALLEL_LEVEL if self._may_use_threads else NO_LIMIT
+        part.put(WIDE_LEVEL=min(wide, TELLING_LEVEL) if self.states_to_finish else wide)
         began = perf_counter()
         status = part.explore(self._slice)
         self._ends += part.take_ends()
