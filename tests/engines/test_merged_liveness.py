@@ -5,7 +5,7 @@ from agreement import instance_of
 
 import spectrace
 from spectrace.core.engines.native import carry
-from spectrace.core.engines.reduction import fairness, local
+from spectrace.core.engines.reduction import fairness, local, sharing
 from spectrace.core.spec.typed import instance
 
 HEAD = "single process P\n    var bit: bool = false\n    var done: bool = false"
@@ -179,26 +179,29 @@ reachable Top: n == 5
 
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize(
-    ("claim", "verdict", "is_carried"),
+    ("claim", "verdict"),
     [
-        ("eventually n == 5", "holds", True),
-        ("eventually always n == 4", "violated", True),
-        ("eventually 6 // (n - 1) == 1", "spec_fault", False),
+        ("eventually n == 5", "holds"),
+        ("eventually always n == 4", "violated"),
+        ("eventually 6 // (n - 1) == 1", "spec_fault"),
     ],
 )
-def test_liveness_takes_over_the_states_of_safety(claim, verdict, is_carried, monkeypatch) -> None:
+def test_liveness_takes_over_the_states_of_safety(claim, verdict, monkeypatch) -> None:
     carried = []
     make = carry.CarriedLevels
     monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
+    monkeypatch.setattr(sharing, "MIN_STATES", 0)
     monkeypatch.setattr(carry, "CarriedLevels", lambda *args: carried.append(1) or make(*args))
     result = check(f"{COUNTER}liveness Ends: {claim}\n")
-    assert (result.verdict, bool(carried)) == (verdict, is_carried)
+    assert result.verdict == verdict and carried
 
 
 @pytest.mark.slow(drafts=True)
-def test_states_that_safety_has_merged_further_are_not_taken_over(monkeypatch) -> None:
+@pytest.mark.parametrize("text", [JOINT, DISCARDED], ids=["local states", "messages"])
+def test_states_that_safety_has_merged_further_are_not_taken_over(text: str, monkeypatch) -> None:
     monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
-    text = COUNTER.replace(
-        "bit := n == 2", "choose b in {false, true}\n        bit := b and n == 2"
-    )
-    assert check(f"{text}liveness Ends: bit leads_to n == 0\n").verdict == "violated"
+    monkeypatch.setattr(sharing, "MIN_STATES", 0)
+    text += "reachable Done: done\n" + "reachable Set: bit\n" * (text == DISCARDED)
+    assert check(text).verdict == "violated"
+    monkeypatch.setattr(sharing, "is_finer", lambda *_: True)
+    assert check(text).verdict == "holds"

@@ -11,6 +11,7 @@ from tiers import long
 
 import spectrace
 from fuzz.fair_protocols import FairProtocol
+from fuzz.thresholds import REUSED_STATES, lowered
 from spectrace.core.engines.liveness import report_liveness_violation
 from spectrace.core.engines.native.liveness.edges import TooManyPermutations
 from spectrace.core.engines.native.liveness.properties import LivenessChecker
@@ -65,7 +66,8 @@ def compare(seed: int) -> Counter | None:
     violated, reduction = check_merged(instance, plain, symmetry=seed % 5 > 0)
     assert violated == expected, f"seed {seed}:\n{text}"
     if seed % WHOLE_CHECK_EVERY == 0:
-        result = spectrace.check(instance.model, reduce=True, every=True)
+        with lowered(REUSED_STATES if seed % 3 else {}):
+            result = spectrace.check(instance.model, reduce=True, every=True)
         assert {each.property for each in (result, *result.others)} - {None} == expected, text
         assert str(result) and result.data()["safety"] and not result.internal_errors
     merged = {frozenset(reduction.light(state).items()) for state in graph.states}

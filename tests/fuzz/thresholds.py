@@ -60,6 +60,11 @@ OPTIMISED: Values = {
     f"{CODE}.lanes.UNOPTIMISED_SPLITS": 1000,
     "engines.native.viewed.IMPROVED_AFTER": 0.0,
 }
+REUSED_STATES: Values = {
+    "engines.native.carry.MIN_TRANSITIONS": 0,
+    "engines.reduction.sharing.MIN_STATES": 0,
+    "engines.reduction.sharing.MIN_KEPT_SHARE": 0,
+}
 DIVIDED_AUDIT: Values = {
     "checking.auditing.division.MIN_UNITS": 0,
     "checking.auditing.division.UNITS_PER_STATE": 1 << 60,
@@ -76,7 +81,7 @@ GROUPS: list[Values] = [
     {f"{SEARCH}.partition.FIRST_BITS": 1, f"{SEARCH}.partition.HELD_ENTRIES": 0},
     {f"{SEARCH}.checkpoint.FIRST_SAVE_SECONDS": 0.0, f"{SEARCH}.checkpoint.CHUNK": 5},
     {f"{SEARCH}.memory_levels.RESTORE_CHUNK": 3, f"{SEARCH}.finished.PIECE_BYTES": 400},
-    {"engines.native.carry.MIN_TRANSITIONS": 0},
+    REUSED_STATES,
     {
         "engines.native.liveness.edge_collector.FIRST_CAP": 1,
         "engines.native.liveness.edge_collector.FIRST_TABLE_ROWS": 1,

@@ -102,7 +102,7 @@ class EarlyLiveness(Generic[C]):
         """Checks liveness if a check is due. Raises SearchAbandoned if it finds a lasso."""
         if self.options.progress:
             self.options.progress(progress)
-        if not self._is_due(progress):
+        if progress.is_safe or not self._is_due(progress):
             return
         # The check gets the memory that the search leaves, and is skipped if that is too little.
         memory = self.options.limits.max_memory

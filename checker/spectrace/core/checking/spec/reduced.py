@@ -12,7 +12,7 @@ from spectrace.core.base.exits import StopCause
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.spec.conclusion import SpecConclusion
 from spectrace.core.checking.spec.search import run_search
-from spectrace.core.engines.reduction.explore import SharedWork
+from spectrace.core.engines.reduction.sharing import SharedWork
 from spectrace.core.engines.results import Progress, Result, Verdict
 from spectrace.core.report.text.verdicts import describe_safety, list_beyond_safety
 from spectrace.core.sizing import widening
@@ -23,7 +23,7 @@ def search_reduced(instance: Instance, options: SearchOptions, end: float | None
     """Checks all properties of an instance with `--reduce`."""
     remaining = list_beyond_safety(instance)
     safety_part = replace(instance, temporal=(), refinements=()) if remaining else instance
-    shared = SharedWork(keeps_states=bool(instance.temporal) and not instance.refinements)
+    shared = SharedWork(is_wanted=bool(instance.temporal) and not instance.refinements)
     first = decide_safety(safety_part, options, end, shared)
     if not remaining:
         return first
@@ -61,7 +61,7 @@ def _check_liveness(
 ) -> SpecConclusion:
     """Checks the temporal properties alone, since the others would keep more states apart."""
     safety = first.result
-    shared.keeps_states = False
+    shared.is_wanted = False
     part = instance
     if safety.distinct_states >= (widening.TRIAL.max_states or 0):  # a trial has measured the sizes
         part = widening.with_capacities_of(instance, first.instance)

@@ -47,7 +47,8 @@ if TYPE_CHECKING:
     from spectrace.core.engines.native.run import Exploration
     from spectrace.core.engines.native.searching.checkpoint import SearchFolder
     from spectrace.core.engines.python.explore import ReferenceSearch
-    from spectrace.core.engines.reduction.explore import ReducedSearch, SharedWork
+    from spectrace.core.engines.reduction.explore import ReducedSearch
+    from spectrace.core.engines.reduction.sharing import SharedWork
     from spectrace.core.spec.typed.instance import Instance
     from spectrace.core.spec.typed.ir import Expr
     from spectrace.core.spec.typed.model import Model
@@ -394,7 +395,7 @@ class NativeSearch:
                     if self.reduced and widening.has_overflowed(result):
                         self.reduced.keep_levels(exploration)
                     elif self.reduced and result.verdict is Verdict.HOLDS:
-                        self.reduced.share_levels(exploration)
+                        self.reduced.hand_over(exploration)
                     return result
                 except KeyboardInterrupt:
                     return _interrupt(result)

@@ -41,6 +41,7 @@ class PreviousSearch:
     layout_hash: str
     transition_cost: int = 1  # in ordinary transitions
     has_other_parents: bool = False  # were these levels carried over from yet another layout?
+    is_complete: bool = False  # as in `CarriedLevels`
 
     def carry_over(
         self, program: Program, layout: StateLayout
@@ -51,10 +52,6 @@ class PreviousSearch:
         is_alike = [a.name for a in program.actions] == [a.name for a in self.program.actions]
         # Larger capacities can make more overflows possible, which have hidden variables.
         is_alike &= layout.types.keys() <= self.layout.types.keys()
-        # After a search for safety alone, the conditions of liveness may have unseen errors.
-        unseen = {x.name for x in program.instance.temporal}
-        unseen -= {x.name for x in self.program.instance.temporal}
-        is_alike &= unseen.isdisjoint(p.name for p in program.predicates)
         if isinstance(levels, SearchFolder):
             return self._carry_from_disk(levels, program, layout) if is_alike else None
         saved = levels.saved
@@ -63,7 +60,8 @@ class PreviousSearch:
             return None
         saved = replace(saved, witnesses=self._renumber(saved.witnesses, program))
         code = self._compile(layout, saved.ends[-1])
-        return CarriedLevels(levels, saved, *code, self.has_other_parents or layout != self.layout)
+        has_other_parents = self.has_other_parents or layout != self.layout
+        return CarriedLevels(levels, saved, *code, has_other_parents, self.is_complete)
 
     def _carry_from_disk(
         self, folder: SearchFolder, program: Program, layout: StateLayout

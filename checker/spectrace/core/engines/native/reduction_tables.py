@@ -60,7 +60,12 @@ class ReductionTables:
             for name in sorted(reduction.networks)
             if (table := self._list_record(name, reduction))
         ]
-        records = [self._process_record(process) for process in reduction.processes]
+        records = [
+            self._process_record(process)
+            for process in reduction.processes
+            # A table that changes nothing would still cost a lookup for each successor.
+            if self.kinds or any(local != other for local, (other, _) in process.states.items())
+        ]
         mask_words = row_layout.words + -(-len(self.numbers) // WORD)
         keeps = [self._message_mask(messages, mask_words) for messages in self._masks]
         # The header, in the order of forget_fields.py.

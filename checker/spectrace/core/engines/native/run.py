@@ -104,8 +104,8 @@ class Exploration(NativeInstance):
 
     @property
     def seconds(self) -> float:
-        """The duration of the search."""
-        return self.outcome.seconds if self.outcome else 0.0
+        """The duration of the search, without the time that it has waited for a core."""
+        return min(self.outcome.seconds, self.outcome.cpu_seconds) if self.outcome else 0.0
 
     def compile_further(
         self,

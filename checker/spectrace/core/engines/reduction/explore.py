@@ -15,7 +15,7 @@ from __future__ import annotations
 import math
 from collections.abc import Callable
 from contextlib import AbstractContextManager, closing, suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from functools import cached_property
 from itertools import islice
 
@@ -35,7 +35,6 @@ from spectrace.core.engines.native.search_runner import seconds_until
 from spectrace.core.engines.native.searching.checkpoint import SearchFolder
 from spectrace.core.engines.reduction.advice import advise_no_deadlock
 from spectrace.core.engines.reduction.build import (
-    KnownGraphs,
     build_reduction,
     describe_local_types,
 )
@@ -43,6 +42,7 @@ from spectrace.core.engines.reduction.deadlocks import excludes_deadlock
 from spectrace.core.engines.reduction.explanations import explain_actions, list_postponed
 from spectrace.core.engines.reduction.independence import Independence
 from spectrace.core.engines.reduction.macro_search import MacroExploration
+from spectrace.core.engines.reduction.sharing import SafeStates, SharedWork
 from spectrace.core.engines.reduction.single_search import ReducedExploration
 from spectrace.core.engines.results import Result, Trace, Verdict
 from spectrace.core.spec.typed.instance import Instance
@@ -69,16 +69,6 @@ Explored = tuple[Exploration, Result]
 MakeSearch = Callable[[bool], ReducedExploration]  # its argument is `strict`
 
 
-@dataclass
-class SharedWork:
-    """What the search for safety leaves to that for liveness."""
-
-    keeps_states: bool = False  # will one follow?
-    graphs: KnownGraphs = field(default_factory=dict)
-    # The finished levels of the last search, and what another must share to continue there.
-    levels: tuple[object, PreviousSearch] | None = None
-
-
 class ReducedSearch:
     """The searches of one check, which share what does not depend on capacities.
 
@@ -102,14 +92,14 @@ class ReducedSearch:
         self.progress = progress
         self.takes_macro_steps = True
         self._postpones = True
-        self._budgets = list(BUDGETS)  # from the current one on
+        self._budgets = self.shared.budgets or list(BUDGETS)  # from the current one on
         self._reductions: dict[object, tuple[Reduction, list[str]]] = {}
         self._witnesses: dict[str, Trace] = {}
         self._has_compared = False
         self._is_exploding = False
         self._starts_strict = False
-        self._earlier = self.shared.levels
-        self.shared.levels = None
+        # The finished levels of the last search, and what another must share to continue there.
+        self._earlier: tuple[object, PreviousSearch] | None = None
 
     def explore(
         self,
@@ -129,7 +119,7 @@ class ReducedSearch:
         self._is_trial = is_trial
         self._compiled: dict[int, Exploration] = {}  # by the `id` of the tables
         if instance.temporal:
-            return self._explore(self._make_single)
+            return self._reuse_states() or self._explore(self._make_single)
         with self._within_limits():
             self._rules = rules = Independence(instance, self._may_deadlock)
         explored = self._try_macro_steps()
@@ -149,11 +139,27 @@ class ReducedSearch:
             levels.has_other_parents = getattr(exploration.search, "has_other_parents", False)
             self._earlier = _describe_reduction(exploration), levels
 
-    def share_levels(self, exploration: Exploration) -> None:
-        """Leaves the states of a finished search to that for liveness, in case it merges alike."""
-        if self.shared.keeps_states and not isinstance(exploration, MacroExploration):
-            self.keep_levels(exploration)
-            self.shared.levels, self._earlier = self._earlier, None
+    def hand_over(self, exploration: Exploration) -> None:
+        """Leaves the work of a finished search to that for liveness, if one follows."""
+        if self.shared.is_wanted:
+            self.shared.budgets = self._budgets
+            if type(exploration) is ReducedExploration:
+                self.shared.states = SafeStates.take(exploration)
+
+    def _reuse_states(self) -> Explored | None:
+        """Loads the states of the search for safety, if they are the quickest way to liveness."""
+        safe, self.shared.states = self.shared.states, None
+        tables, obstacles = self._analyse(strict=False)
+        if safe is None or not safe.can_replace(self._instance, tables):
+            return None
+        single = ReducedExploration(self._instance, self.plain, self.symmetry, False, safe.tables)
+        single.earlier = safe.levels
+        result = self._run(single, self._limits.max_states)
+        if getattr(single.search, "carried_states", 0):  # their time belongs to the first search
+            result.cpu_seconds -= safe.outcome.cpu_seconds
+            for phase in ("explore", "total"):
+                result.seconds[phase] -= safe.outcome.seconds
+        return single, result.with_(reduced=True, obstacles=obstacles)
 
     def _pass_levels(self, exploration: Exploration) -> None:
         if self._earlier and self._earlier[0] == _describe_reduction(exploration):

@@ -394,7 +394,9 @@ def compile_program(
     recipe, modules = generate_ir(program, symmetry, extra, ALL, layout, unoptimised=True)
     effort = recipe.choose_effort(seconds)
     if effort is not Effort.NONE:
-        modules = generate_for_optimisation()
+        # Unrolling may make the IR far longer than was estimated.
+        unrolled, modules = generate_ir(program, symmetry, extra, ALL, layout)
+        effort = max(Effort.QUICK, unrolled.choose_effort(seconds))
     named = zip(modules, recipe.modules, strict=True)
     loaded = [build_module(text, effort, name) for text, name in named]
     return recipe.link(loaded, generate_for_optimisation)

@@ -31,7 +31,7 @@ from contextlib import suppress
 from spectrace.core.base import cache
 from spectrace.core.base.deadline import suspend_limits
 from spectrace.core.engines.native.jit.child_process import Compilation
-from spectrace.core.engines.native.jit.compiled import MachineCode, estimate_seconds
+from spectrace.core.engines.native.jit.compiled import BREAK_EVEN, MachineCode, estimate_seconds
 from spectrace.core.engines.native.jit.machine import Effort
 from spectrace.core.engines.native.jit.objects import build_module, make_key, store_module
 from spectrace.core.system.clocks import perf_counter
@@ -47,8 +47,6 @@ MAX_SPENT = 3
 # The cost is the step's duration times one of these factors, which is larger if it gains less.
 IN_PLACE_FACTOR = 1.5
 SUBPROCESS_FACTOR = 3
-# Full effort repays its CPU time in a search that is this many times as long as a light build.
-FULL_FACTOR = 30
 MAX_WAIT_SECONDS = 1.0  # the longest that `wait` blocks
 MIN_NOTED_SECONDS = 0.5  # a shorter search that has started no build leaves no note
 
@@ -197,7 +195,8 @@ class BackgroundOptimiser:
             return IN_PLACE_FACTOR * seconds
         if self._least is not Effort.LIGHT:
             return SUBPROCESS_FACTOR * seconds
-        return max(SUBPROCESS_FACTOR * seconds, FULL_FACTOR * self._light_seconds / self.threads)
+        break_even = BREAK_EVEN[Effort.FULL] * self._light_seconds / self.threads
+        return max(SUBPROCESS_FACTOR * seconds, break_even)
 
     def _is_due(self, spent: float, remaining: float) -> bool:
         """Should the planned steps start now?"""

@@ -46,8 +46,9 @@ SECONDS_PER_LINE = 50e-6  # the approximate time that LLVM takes to optimise a l
 TIME_SHARES = {Effort.NONE: 0.0, Effort.QUICK: 0.5, Effort.LIGHT: 0.7}
 LINEAR_LINES = 6000  # in longer modules, full effort takes more time for each line
 MAX_SLOWDOWN = 5  # up to this many times as much
-# the fraction of the search time that each effort saves
-GAINS = {Effort.NONE: 0.0, Effort.QUICK: 0.2, Effort.LIGHT: 0.38, Effort.FULL: 0.4}
+FULL_GAIN = 0.4  # the fraction of the time of unoptimised code that full effort saves, at least
+# Each effort is repaid by a run that takes this many times as long as a build with light effort.
+BREAK_EVEN = {Effort.NONE: 0, Effort.LIGHT: 2, Effort.FULL: 30}
 UNROLL_FACTOR = 2  # how much longer the IR is if it is generated for optimisation
 
 IrGenerator = Callable[[], list[str]]  # generates the modules of a program for optimisation
@@ -126,12 +127,9 @@ class Recipe:
         return sum(estimate_seconds(n, effort) for n in self.optimised_lines)
 
     def choose_effort(self, seconds: float = 0.0) -> Effort:
-        """The effort that saves most, less its cost, in a run of this many seconds."""
-
-        def estimate_saving(effort: Effort) -> float:
-            return seconds * GAINS[effort] - self.estimate_seconds(effort)
-
-        return max(reversed(Effort), key=estimate_saving)
+        """The greatest effort that a run of this many seconds repays."""
+        light = self.estimate_seconds(Effort.LIGHT)
+        return max(effort for effort, factor in BREAK_EVEN.items() if seconds >= factor * light)
 
     def link(self, loaded: list[Loaded], generate_ir: IrGenerator) -> MachineCode:
         """The machine code that consists of these modules."""
@@ -139,7 +137,7 @@ class Recipe:
         efforts = [effort for _, effort in loaded]
         break_even_seconds = math.inf
         if min(efforts) is not Effort.FULL:
-            break_even_seconds = self.estimate_seconds(Effort.FULL) / GAINS[Effort.FULL]
+            break_even_seconds = self.estimate_seconds(Effort.FULL) / FULL_GAIN
         return MachineCode(
             layout=self.layout,
             addresses=find_functions(engines, self.functions),

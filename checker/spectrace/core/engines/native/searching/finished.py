@@ -76,6 +76,8 @@ class CarriedLevels:
     """Keeps that function alive."""
     has_other_parents: bool = True
     """Were the parents chosen in another layout, and so another order of states?"""
+    is_complete: bool = False
+    """Are these all states, from a search that has checked other properties?"""
 
     def fits(self, words: int, memory: int) -> bool:
         """Do the old rows, and new ones of `words` words, fit into `memory` bytes together?"""

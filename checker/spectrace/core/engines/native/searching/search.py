@@ -39,6 +39,7 @@ from itertools import pairwise
 
 import numpy as np
 
+from spectrace.core.base.deadline import TimeLimitExceeded
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.engines.native.kernels import fields as k
@@ -280,7 +281,8 @@ class MemorySearch(MemoryLevels):
         saved = carried.saved
         self._began -= carried.levels.durations[0]  # the time of the earlier search counts
         self._cpu -= carried.levels.durations[1]
-        self._upgrade_if_due()
+        if not carried.is_complete:
+            self._upgrade_if_due()
         pieces = carried.pieces(self.partition.pool, self._take_loaders(saved))
         if self._checkpoint:
             pieces = self._checkpoint.take(pieces, saved.witnesses)
@@ -291,6 +293,12 @@ class MemorySearch(MemoryLevels):
             return stopped
         if self.partition.count != saved.ends[-1]:  # converted rows have merged
             raise CarryFailed
+        # Only a search from the start finds the nearest state in which a new property fails.
+        try:
+            if carried.is_complete and self.sweep(self.kernel.check, self.kernel.stop):
+                raise CarryFailed
+        except TimeLimitExceeded:
+            return StopCause.TIME
         stopped = self._resume(saved)
         self.carried_states = saved.ends[-1]
         self.has_other_parents = carried.has_other_parents
