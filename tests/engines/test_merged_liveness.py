@@ -96,7 +96,7 @@ CONDITIONS = {
     "a discarded message": (
         DISCARDED,
         (fairness.FairnessGuard, "keep_messages", lambda *_: set()),
-        "unused Noise messages are kept, because the fairness of `Work`",
+        "unused Noise messages are kept, because the fairness of an action such as `Work`",
     ),
     "each condition is observed": (PREMISE, ERRORS_ONLY, ""),
     "each case is observed": (CASES, ERRORS_ONLY, ""),
@@ -205,3 +205,19 @@ def test_states_that_safety_has_merged_further_are_not_taken_over(text: str, mon
     assert check(text).verdict == "violated"
     monkeypatch.setattr(sharing, "is_finer", lambda *_: True)
     assert check(text).verdict == "holds"
+
+
+@pytest.mark.slow(drafts=True)
+def test_a_useless_message_stays_in_a_list_with_an_observed_one() -> None:
+    text = f"""protocol listed
+network set capacity 3
+message Noise(n: 0..9999)
+message News(n: 0..9999)
+{HEAD}
+    fair action Tell
+        send Noise(0)
+        send News(0)
+liveness Told: eventually sent News
+"""
+    result = spectrace.check(instance_of(text).model, reduce=True)
+    assert result.verdict == "holds" and result.audit.complete

@@ -5,6 +5,7 @@
 """
 
 import random
+import re
 
 FAIRNESS = ("", "fair", "fair", "fair", "strongly fair", "jointly fair", "jointly strongly fair")
 GUARDS = ("phase == 0", "phase == 1", "phase < 2", "phase > 0", "phase != 1")
@@ -110,9 +111,19 @@ class FairProtocol:
         lines += self.maybe(0.08, *self.step("action Look(p: P)", "mark := phase[p] == 2"))
         lines += [self.claim(f"Claim{i}") for i in range(self.pick([1, 2, 3, 4]))]
         lines += self.maybe(0.3, "invariant Typed: forall p: P. junk[p] or phase[p] <= 2")
-        return "\n".join(
-            [*lines, "terminal: true", f"instance drawn: {', '.join(self.items())}", ""]
-        )
+        lines += ["terminal: true", f"instance drawn: {', '.join(self.items())}", ""]
+        text = "\n".join(lines)
+        can_share = self.network == "set" and "byzantine" not in text
+        return share_one_list(text, self.chance(0.5)) if can_share and self.chance(0.2) else text
+
+
+def share_one_list(text: str, is_queried: bool) -> str:
+    """With a capacity, the kinds of messages that are too large for a mask share one variable."""
+    for word, field in (("message", "padding: 0..9999"), ("send", "0"), ("on", "_")):
+        text = re.sub(rf"\b{word} (Request|Reply)", rf"\g<0>({field})", text)
+    if is_queried:
+        text = text.replace("terminal:", "recoverable Answered: sent Reply\nterminal:")
+    return text.replace("network set", "network set capacity 4")
 
 
 def indent(lines) -> list[str]:

@@ -65,7 +65,7 @@ def compare(seed: int) -> Counter | None:
     expected = {prop.name for prop in plain.temporal if is_violated(plain, graph, prop)}
     violated, reduction = check_merged(instance, plain, symmetry=seed % 5 > 0)
     assert violated == expected, f"seed {seed}:\n{text}"
-    if seed % WHOLE_CHECK_EVERY == 0:
+    if seed % WHOLE_CHECK_EVERY == 0 or instance.model.limited:
         with lowered(REUSED_STATES if seed % 3 else {}):
             result = spectrace.check(instance.model, reduce=True, every=True)
         assert {each.property for each in (result, *result.others)} - {None} == expected, text

@@ -114,6 +114,9 @@ def analyse(
     fairness = FairnessGuard(instance)
     kinds = _find_droppable_kinds(instance, isolated.keys() - given_up.keys(), observed)
     kinds -= fairness.keep_messages(kinds - persistent)
+    # Of the kinds that share a variable, machine code can only drop all or none.
+    kept = {m.var for kind, m in instance.messages.items() if kind not in kinds}
+    kinds = frozenset(kind for kind in kinds if instance.messages[kind].var not in kept)
     classes = [BisimulationClasses(graph, strict, persistent) for graph in graphs]
     representatives = _refine_to_fixpoint(instance, classes, kinds, fairness)
     obstacles += sorted(fairness.obstacles)

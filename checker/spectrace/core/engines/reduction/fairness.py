@@ -48,10 +48,11 @@ class FairnessGuard:
             for s in statements(action.body)
             if isinstance(s, ir.Send) and s.message in discarded
         }
-        for kind, name in senders.items():
+        if senders:
             self.obstacles.add(
-                f"unused {kind} messages are kept, because the fairness of `{name}` could be met "
-                "by sending a discarded one again and again"
+                f"unused {', '.join(senders)} messages are kept, because the fairness of an action "
+                f"such as `{min(senders.values())}` could be met by sending a discarded one again "
+                "and again"
             )
         return set(senders)
 
