@@ -113,7 +113,7 @@ def test_only_what_a_kernel_calls_is_compiled_and_only_once(tmp_path, monkeypatc
     assert all(ir.count("\ndefine ") == 1 for ir in compiled)
 
 
-@pytest.mark.parametrize("obstacle", [None, "processor", "system", "changed", "truncated"])
+@pytest.mark.parametrize("obstacle", [None, "processor", "system", "changed", "truncated", "bit"])
 def test_precompiled_code_is_used_only_if_it_fits(obstacle, tmp_path, monkeypatch) -> None:
     source = kernel_code.HERE / "liveness" / "product.py"
     ir = tmp_path / "product.ll"
@@ -127,6 +127,11 @@ def test_precompiled_code_is_used_only_if_it_fits(obstacle, tmp_path, monkeypatc
     if obstacle == "truncated":
         [file] = precompiled.FOLDER.iterdir()
         file.write_bytes(file.read_bytes()[:-100])
+    if obstacle == "bit":
+        [file] = precompiled.FOLDER.iterdir()
+        data = bytearray(file.read_bytes())
+        data[len(data) // 2] ^= 1
+        file.write_bytes(data)
     triple = "some-pc-other" if obstacle == "system" else "some-pc-system23.1"
     monkeypatch.setattr(precompiled.llvm, "get_process_triple", lambda: triple)
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path / "cache"))

@@ -14,6 +14,7 @@ from __future__ import annotations
 import marshal
 import os
 import shutil
+import zlib
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
@@ -27,6 +28,7 @@ from spectrace.core.system.cores import count_cores
 
 FOLDER = Path(__file__).parent / "objects"
 MARSHAL_VERSION = 4  # every supported Python reads it
+CHECKSUM_BYTES = 4
 X86_64_V3 = (
     "+avx,+avx2,+bmi,+bmi2,+cx16,+f16c,+fma,+lzcnt,+movbe,+popcnt,+sahf,+sse4.1,+sse4.2,+ssse3"
 )
@@ -59,10 +61,22 @@ def find_host_target() -> str | None:
 
 def read_precompiled(module: SplitModule) -> dict[str, bytes]:
     """The object code of each function for this machine; empty if the package has none."""
-    if target := find_host_target():
-        with suppress(OSError, EOFError, ValueError, TypeError):
-            return dict(marshal.loads(_locate(module, target).read_bytes()))
+    target = find_host_target()
+    return _read_objects(_locate(module, target)) if target else {}
+
+
+def _read_objects(file: Path) -> dict[str, bytes]:
+    """Returns nothing for a missing or damaged file, whose code could crash the process."""
+    with suppress(OSError, EOFError):
+        content = file.read_bytes()
+        data = content[:-CHECKSUM_BYTES]
+        if content == _append_checksum(data):
+            return dict(marshal.loads(data))
     return {}
+
+
+def _append_checksum(data: bytes) -> bytes:
+    return data + zlib.crc32(data).to_bytes(CHECKSUM_BYTES)
 
 
 def precompile(generated: Path, target: str, output: Path) -> None:
@@ -72,10 +86,11 @@ def precompile(generated: Path, target: str, output: Path) -> None:
     """
     module = SplitModule(generated.read_text(encoding="utf-8"))
     kept = _locate(module, target)
-    if kept.exists():
+    if _read_objects(kept):
         shutil.copy(kept, output)
         return
-    data = marshal.dumps(_compile_functions(module, TARGETS[target]), MARSHAL_VERSION)
+    functions = _compile_functions(module, TARGETS[target])
+    data = _append_checksum(marshal.dumps(functions, MARSHAL_VERSION))
     (output / kept.name).write_bytes(data)
     with suppress(OSError):
         FOLDER.mkdir(exist_ok=True)
