@@ -48,7 +48,10 @@ def test_properties_have_the_values_that_java_gives_them(monkeypatch):
         + f"\t-Dmy.{n}=0 -Dmy.all={n}"
         for n in range(4)
     ]
-    Path("options").write_text(f'# -Dmy.no=1\n{texts[3]} -Dmy.long="a\\\n   b" -Dmy.open="a b\n')
+    old_mac = '# a comment\r-Dmy.next=1 -Dmy.joined="a\\\r  b"\r'
+    Path("options").write_text(
+        f'# -Dmy.no=1\n{old_mac}{texts[3]} -Dmy.long="a\\\n   b" -Dmy.open="a b\n'
+    )
     monkeypatch.setenv("JAVA_TOOL_OPTIONS", texts[0])
     monkeypatch.setenv("JDK_JAVA_OPTIONS", f"{texts[1]} @options")
     monkeypatch.setenv("_JAVA_OPTIONS", texts[2])

@@ -28,8 +28,8 @@ JAVA_VARIABLES = ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "JAVA_OPTS", "_JAVA_O
 QUOTED = re.compile(r"""(["'])(.*?)\1""", re.S)
 VARIABLE_WORD = re.compile(r"""(?:[^\s"']|"[^"]*"|'[^']*')+""", re.A)
 # In a file of arguments, a quote also ends with its line, and only there does a backslash escape.
-FILE_QUOTED = re.compile(r"""(["'])((?:\\\r?\n\s*|\\.|(?!\1)[^\r\n])*)\1?""")
-FILE_WORD = re.compile(rf"""(?:[^\s"'#]|{FILE_QUOTED.pattern})*(?P<comment>#.*)?""", re.A)
+FILE_QUOTED = re.compile(r"""(["'])((?:\\[\r\n]\s*|\\.|(?!\1)[^\r\n])*)\1?""")
+FILE_WORD = re.compile(rf"""(?:[^\s"'#]|{FILE_QUOTED.pattern})*(?P<comment>#[^\r\n]*)?""", re.A)
 ESCAPES = {"n": "\n", "r": "\r", "t": "\t", "f": "\f"}
 EXTENDED_STATISTICS = "-Dtlc2.tool.Simulator.extendedStatistics"
 QUEUES = ("StateDeque", "MemStateQueue", "DiskStateQueue", "DiskByteArrayQueue")
@@ -337,7 +337,7 @@ def split_file(path: str) -> list[str]:
     """Returns the words of Java's `@file`. Raises UsageError."""
 
     def unquote(quoted: re.Match[str]) -> str:
-        return re.sub(r"\\(?:\r?\n\s*|(.))", lambda x: ESCAPES.get(x[1], x[1] or ""), quoted[2])
+        return re.sub(r"\\(?:[\r\n]\s*|(.))", lambda x: ESCAPES.get(x[1], x[1] or ""), quoted[2])
 
     words = FILE_WORD.finditer(os.fsdecode(load_bytes(Path(path))))
     return [FILE_QUOTED.sub(unquote, x[0]) for x in words if x[0] and not x["comment"]]
