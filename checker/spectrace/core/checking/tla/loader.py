@@ -36,12 +36,13 @@ if TYPE_CHECKING:
     from spectrace.core.models.tla.presenter import TlaPresenter
     from spectrace.core.spec.typed.model import Expect
 
-EXPECT_LINE = compile_on_use(r"\s*\\\*\s*(?:expect\b(.*)|(states\s+[0-9,_]+\s*(?:by .*)?))")
+EXPECT_LINE = compile_on_use(r"\s*\\\*\s*(?:expect\b\s*:?(.*)|(states\s+[0-9,_]+\s*(?:by .*)?))")
 EXPECTATION = compile_on_use(
     r"(?P<verdict>holds|deadlock|fault|violates \S+)"
     r"|states (?P<states>[0-9]{1,18}([,_][0-9]{3}){0,5})"
 )
 EXPECT_WORDS = ("holds", "deadlock", "fault", "violates", "states", "orbits", "transitions")
+MAX_EXPECT_WORDS = 4  # as in "violation of the invariant"
 EXPECT_HINT = "write `holds`, `violates NAME`, `deadlock`, `fault` or `states N`, one for each line"
 SLOW_LINE = compile_on_use(r"^\s*\\\*\s*slow\s*$", re.M)
 UNRECORDED_DATA = (
@@ -162,8 +163,6 @@ def _read_config(config: Path) -> str:
 
 def _parse_expectation(config: str, file: str) -> Expect:
     """Reads comments such as `\\* expect violates Safe`; by default `holds`. Raises UsageError."""
-    from difflib import get_close_matches
-
     from spectrace.core.spec.typed.model import Count, Expect
 
     found: dict[str | None, str] = {}
@@ -175,12 +174,8 @@ def _parse_expectation(config: str, file: str) -> Expect:
             value = item["verdict"] or item["states"]
             if found.setdefault(item.lastgroup, value) != value:
                 raise UsageError(f"{file}:{line}: this expectation contradicts an earlier one")
-        # A sentence such as "expect this to take an hour" is an ordinary comment.
-        elif (
-            len(words) < 2
-            or get_close_matches(words[0].lower(), EXPECT_WORDS, 1, 0.7)
-            or any(word.lower() in EXPECT_WORDS for word in words)
-        ):
+        # A sentence such as "expect no deadlock with three values" is an ordinary comment.
+        elif _is_misspelt(words):
             raise UsageError(f"{file}:{line}: malformed expectation; after `expect`, {EXPECT_HINT}")
     verdict, *names = found.get("verdict", "holds").split()
     counts = {}
@@ -189,3 +184,16 @@ def _parse_expectation(config: str, file: str) -> Expect:
             raise UsageError(f"{file}: `states` needs `holds`, as a failure ends the search early")
         counts["distinct states"] = Count(int(found["states"].replace(",", "")))
     return Expect(verdict, names[0] if names else None, counts)
+
+
+def _is_misspelt(words: list[str]) -> bool:
+    """Are the words after `expect` an attempt at an expectation, rather than a sentence?"""
+    from difflib import get_close_matches
+
+    text = " ".join(words).lower()
+    if re.fullmatch(r"(exactly )?[\d,_]+ (distinct )?states|an? (deadlock|fault)", text):
+        return True
+    if re.match(r"states \d|violates ", text):  # ignoring these could let a wrong result pass
+        return True
+    is_short = 0 < len(words) <= MAX_EXPECT_WORDS and not text.startswith("holds ")
+    return is_short and bool(get_close_matches(words[0].lower(), EXPECT_WORDS, 1, 0.7))
