@@ -357,3 +357,15 @@ Next == UNCHANGED x
 def test_the_next_value_of_an_unchanged_expression_is_shown_with_a_prime(cli, write) -> None:
     path = write("Next == x' = x + 1\nSame == [][UNCHANGED (x \\div 2)]_x", "PROPERTY Same")
     assert "(x \\div 2)' = 1, x \\div 2 = 0" in " ".join(cli("check", path).out.split())
+
+
+@pytest.mark.parametrize(
+    "use", ["F(1, G) = 6", "F(0, G) = 6", "<<G>>[1] # <<>>", "[g |-> G].g = G"]
+)
+def test_an_undefined_point_fails_wherever_it_is_needed(use: str, write) -> None:
+    body = (
+        "RECURSIVE F(_, _)\nF(n, f) == IF n < 2 THEN f[n] ELSE F(n - 1, f)\n"
+        f"G == [i \\in 0..2 |-> 6 \\div (i + x)]\nNext == x' = x\nInv == {use}"
+    )
+    result = spectrace.check(write(body, "INVARIANT Inv"), engine="python")
+    assert result.verdict == ("holds" if "F(1" in use else "spec_fault")

@@ -268,6 +268,12 @@ SPECIAL = {
     "new strings": 'Next == \\E s \\in {"b", "a"} : Len(ToString(x)) < 12 /\\ x\' = ToString(x) \\o s',
     "an argument that is not needed": "RECURSIVE F(_, _)\n"
     "F(n, bad) == IF n = 0 THEN 1 ELSE F(n - 1, bad)\nNext == x < 3 /\\ x' = x + F(20, 1 \\div (x - x))",
+    "a default that is needed at last": "RECURSIVE F(_, _)\n"
+    "F(n, d) == IF n = 0 THEN 1 ELSE IF n = 1 THEN d ELSE F(n - 2, d)\n"
+    "Next == \\E k \\in 1..2 : x' = x + F(x + k, k \\div (5 - x))",
+    "a partly defined function": "RECURSIVE F(_, _)\n"
+    "F(n, f) == IF n = 0 THEN 0 ELSE f[n] + F(n - 1, f)\n"
+    "Next == x' = x + 1\nInv == F(x, [i \\in 1..9 |-> 6 \\div (4 - i)]) < 99",
     "an infinite argument": "RECURSIVE F(_, _)\n"
     "F(n, S) == IF n \\in S THEN 1 + F(n - 1, S) ELSE 0\nNext == x < 9 /\\ x' = F(x, Nat)\nInv == F(x, Nat) > 0",
     "deep recursion": "RECURSIVE F(_)\n"

@@ -80,4 +80,14 @@ ASSUME Two (-) <<1, 5>> = <<1>> /\ EmptyBag \sqsubseteq Two /\ ~(Two \sqsubseteq
 ASSUME BagUnion({Two, <<1>>}) = <<3, 1>>
 ASSUME SubBag(<<2>>) = {<<>>, <<1>>, <<2>>}
 ASSUME ToString(-1..1 + 99) = "-1..100" /\ ToString(2..2) = "2..2" /\ ToString(2..1) = "{}"
+
+\* A function that is only applied may be undefined elsewhere
+RECURSIVE AddUp(_, _), AddRow(_, _)
+AddUp(f, n) == IF n = 0 THEN 0 ELSE f[n] + AddUp(f, n - 1)
+AddRow(r, n) == IF n = 0 THEN 0 ELSE r.row[n] + AddRow(r, n - 1)
+ASSUME AddUp([i \in 0..3 |-> 6 \div i], 3) = 11
+ASSUME AddRow([row |-> [i \in 0..3 |-> 6 \div i]], 2) = 9
+ASSUME [row |-> [i \in 0..3 |-> 6 \div i]].row[2] = 3
+ASSUME <<[i \in 0..3 |-> 6 \div i]>>[1][2] = 3
+ASSUME [[i \in 0..3 |-> 6 \div i] EXCEPT ![1] = 0][2] = 3
 ====

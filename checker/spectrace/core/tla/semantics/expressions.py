@@ -30,7 +30,8 @@ from __future__ import annotations
 
 import operator
 from collections.abc import Callable
-from functools import partial
+from contextlib import suppress
+from functools import cached_property, partial
 from typing import Any
 
 from spectrace.core.tla.semantics import operators, sets
@@ -70,6 +71,7 @@ _MEMO_COST = 24
 """A term with this many operators has a memo. A loop counts as that many."""
 _LARGEST_EAGER_FUNCTION = 100_000  # a function with more keys is computed point by point
 _LONGEST_SEARCHED_LIST = 16  # in `x \in {a, b, ...}`; a longer set is built first
+_PARTLY_DEFINED = "partly defined"  # in an environment: the parameters that can only be applied
 
 _FORMULAS = frozenset(
     {
@@ -475,7 +477,12 @@ class Expressions:
 
         def apply(env: Environment) -> Value:
             try:
-                function = function_code(env)
+                try:
+                    function = function_code(env)
+                except FAILURES:
+                    if (point := self._evaluate_lazily(term, env, is_whole=True)) is None:
+                        raise
+                    return point
                 key = key_code(env)
                 if type(function) is Function and key in function:
                     return function[key]
@@ -486,6 +493,29 @@ class Expressions:
                 raise locate(error, term) from None
 
         return apply
+
+    def _evaluate_lazily(self, term: Term, env: Environment, is_whole: bool = False) -> Value:
+        r"""Evaluates a term that has failed once more, with lazy functions. None if it fails again.
+
+        TLC builds no function on the left of `[x]`. So `[n \in Node |-> Head(queue[n])]` may be
+        undefined for some n, even if it gets there through an argument or a record.
+
+        is_whole: the result must be defined at all points.
+        """
+        if term.has_effects or (is_whole and term.operands[0].kind is Kind.RECORD):
+            return None
+        with suppress(*FAILURES):
+            value = self._lazy.value(term)(env.get(_PARTLY_DEFINED, {}) | env)
+            if is_whole:
+                hash(value)  # computes all points, at any depth
+            return value
+        return None
+
+    @cached_property
+    def _lazy(self) -> Expressions:
+        lazy = _LazyExpressions(self.context, self._action_test)
+        lazy.memos = self.memos
+        return lazy
 
     def _translate_except(self, term: Term) -> Code:
         """Translates EXCEPT. For a key outside the domain, the new value is not even evaluated."""
@@ -557,6 +587,10 @@ class Expressions:
                 except FAILURES as error:
                     errors[parameter] = locate(error, None)
                     inner.pop(parameter, None)
+            if errors:
+                passed = dict(zip(call.data.parameters, call.operands, strict=True))
+                values = {name: self._evaluate_lazily(passed[name], env) for name in errors}
+                inner[_PARTLY_DEFINED] = {name: x for name, x in values.items() if x is not None}
             return inner, errors
 
         return bind
@@ -590,6 +624,15 @@ class Expressions:
                 code = memoize(body.free, code, self.make_memo(), is_required=True)
             self._bodies[body, is_applied] = code
         return self._bodies[body, is_applied]
+
+
+class _LazyExpressions(Expressions):
+    """Computes a point of a function only when it is needed."""
+
+    _translate_function = Expressions._lazy_function
+
+    def _evaluate_lazily(self, term: Term, env: Environment, is_whole: bool = False) -> Value:
+        return None
 
 
 def _is_listed(value: Value, items: tuple[Value, ...]) -> bool:

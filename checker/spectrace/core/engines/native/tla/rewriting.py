@@ -27,7 +27,7 @@ model to them.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import cache
 from itertools import count
 
@@ -44,10 +44,14 @@ from spectrace.core.tla.semantics.terms import (
     TRUE,
     Function,
     Kind,
+    Level,
     Term,
     make,
     new_bound,
+    sort_terms,
     string,
+    substitute,
+    walk,
     with_operands,
 )
 
@@ -100,6 +104,8 @@ class Rewriter:
             if key.kind is Kind.STRING and key.data in (*STATISTICS, "duration"):
                 term = make(Kind.EFFECT, key, data=GET, location=term.location)
         result = self._done.get(term)
+        if result is None and term.kind is Kind.CALL and (call := _delay_default(term)):
+            result = self._done[term] = self.rewrite(call)
         if result is None:
             data = self._rewrite_function(term.data) if term.kind is Kind.CALL else term.data
             # The further operands of an ACTION are only the arguments that a trace shows.
@@ -294,6 +300,40 @@ def replace_part(term: Term, old: Term, new: Term) -> Term:
         return _merge_updates(changed) if is_update else changed
 
     return term if old is new else visit(term)
+
+
+def _delay_default(call: Term) -> Term | None:
+    """Moves an argument that a recursion only passes on and returns into a copy of its body.
+
+    Machine code evaluates all arguments, and TLC only the needed ones. So an undefined default, as
+    in `Find(s, key, Head(s))`, would send each call to Python.
+    """
+    old = call.data
+    for i, (parameter, default) in enumerate(zip(old.parameters, call.operands, strict=True)):
+        if not (default.operands and default.free) or call.has_effects or call.level > Level.STATE:
+            continue
+        users = [x for x in walk([old.body]) if parameter in x.operands or x.data is old]
+        if all(x.operands[i] is parameter if x.data is old else x.kind is Kind.IF for x in users):
+            break
+    else:
+        return None
+    captured = sort_terms(name for name in default.free if name.kind is Kind.BOUND)
+    names = [new_bound("captured") for _ in captured]
+    reads = old.free | default.free.difference(captured)
+    kept = (*old.parameters[:i], *old.parameters[i + 1 :])
+    new = Function(old.name, (*kept, *names), reads, max(old.level, default.level))
+
+    def call_copy(operands: Sequence[Term], more: Sequence[Term]) -> Term:
+        return make(Kind.CALL, *operands[:i], *operands[i + 1 :], *more, data=new)
+
+    @cache
+    def redirect(term: Term) -> Term:
+        operands = list(map(redirect, term.operands))
+        return call_copy(operands, names) if term.data is old else with_operands(term, operands)
+
+    moved = substitute(default, dict(zip(captured, names, strict=True)))
+    new.body = substitute(redirect(old.body), {parameter: moved})
+    return call_copy(call.operands, captured)
 
 
 def _binds_any(term: Term, names: frozenset[Term]) -> bool:
