@@ -6,11 +6,16 @@ import re
 
 import pytest
 import z3
+from called import REPO
+from message_specs import write_message_spec
+from ordinary_specs import KINDS, draw_spec
 from other_solver import cvc5_confirms
+from sized_specs import write_sized
 
 from spectrace.core.authoring.export import export
 from spectrace.core.base.deadline import TimeLimitExceeded
-from spectrace.core.base.errors import UnsupportedError, UsageError
+from spectrace.core.base.errors import AuditError, UnsupportedError, UsageError
+from spectrace.proofs import confirmation, smt2
 from spectrace.proofs.api import prove
 from spectrace.proofs.export_api import export_smt2
 
@@ -74,16 +79,51 @@ def test_an_export_does_without_a_small_instance_that_takes_too_long(monkeypatch
     assert len(tries) == 1
 
 
-@pytest.mark.parametrize("unbounded", [False, True])
-def test_unanswered_queries_are_written_as_unknown(
-    unbounded: bool, monkeypatch: pytest.MonkeyPatch
-) -> None:
+@pytest.fixture
+def no_answers(monkeypatch: pytest.MonkeyPatch) -> None:
     def time_out(*_: object, **__: object) -> None:
         raise TimeLimitExceeded
 
     monkeypatch.setattr("spectrace.proofs.export.ask_all", time_out)
     monkeypatch.setattr("spectrace.proofs.smt.unbounded.induction.Unbounded._check", time_out)
     monkeypatch.setattr("spectrace.proofs.smt.unbounded.induction.Unbounded._match", time_out)
+
+
+CONSTRUCTS = {path.stem: path for path in sorted(REPO.glob("tests/exports/features/*.spec"))}
+CONSTRUCTS |= {kind.__name__: draw_spec(kind, 0, False) for kind in KINDS}
+CONSTRUCTS |= {f"sized{seed}": write_sized(seed).text for seed in range(5)}
+CONSTRUCTS |= {f"messages{seed}": write_message_spec(seed) for seed in range(3)}
+# The encoding of one instance needs few operators of SMT-LIB, and its files are long.
+BOOLEAN_CONSTRUCTS = ("channels", "empty", "large_numbers", "quorums", "shapes", "draw_table")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("unbounded", [False, True])
+def test_cvc5_parses_every_construct(unbounded, no_answers) -> None:
+    exported = 0
+    for name, spec in CONSTRUCTS.items():
+        if not unbounded and name not in BOOLEAN_CONSTRUCTS:
+            continue
+        try:
+            files = export_smt2(spec, unbounded=unbounded)
+        except UnsupportedError:
+            continue
+        exported += 1
+        for file, text in files.items():
+            unasked = {file: text.replace("(check-sat)", "")}
+            assert confirmation._ask(unasked, "", 1, file) == "", (name, file)
+    assert exported >= (25 if unbounded else 5)
+
+
+@pytest.mark.slow
+def test_a_query_that_cvc5_cannot_parse_is_a_bug(monkeypatch) -> None:
+    monkeypatch.setattr(smt2, "_format_formulas", lambda _: smt2.FormulaText([], "(assert and)"))
+    with pytest.raises(AuditError, match="bug in spectrace, as cvc5 cannot parse"):
+        prove("mutex", cvc5=True)
+
+
+@pytest.mark.parametrize("unbounded", [False, True])
+def test_unanswered_queries_are_written_as_unknown(unbounded: bool, no_answers: None) -> None:
     files = export_smt2("mutex", unbounded=unbounded)
     assert any("preserved" in n for n in files)
     assert {status(t) for t in files.values()} == {"unknown"}

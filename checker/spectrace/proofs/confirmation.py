@@ -23,6 +23,7 @@ ATTEMPTS = {"": 2.0, "purify-triggers": 2.0, "enum-inst": 5.0, "finite-model-fin
 LAST_ATTEMPT = ("", 30.0)
 GRACE = 2.0  # seconds after its time-out until a solver is killed
 MAX_NAMED = 5  # unconfirmed queries in the text of a report
+UNREADABLE = "cannot parse it: "
 BASE_CASE = "the base case of k-induction"
 
 
@@ -54,7 +55,7 @@ def require_cvc5() -> None:
 def confirm_files(files: Mapping[str, str], options: ProveArguments) -> Confirmation:
     """Asks cvc5 the queries of a proof again.
 
-    Raises AuditError if cvc5 has a model of a query that Z3 has found unsatisfiable.
+    Raises AuditError if cvc5 cannot parse a query, or has a model where Z3 has found none.
     """
     answers: dict[str, object] = {}
     for strategy, default in (*ATTEMPTS.items(), LAST_ATTEMPT):
@@ -76,6 +77,11 @@ def confirm_files(files: Mapping[str, str], options: ProveArguments) -> Confirma
         if answers[name] == "sat" and "(set-info :status unsat)" in text:
             raise AuditError(
                 f"cvc5 refutes the query {name}, which Z3 has proved",
+                "please report it, with the spec and the command",
+            )
+        if str(answers[name]).startswith(UNREADABLE):
+            raise AuditError(
+                f"the query {name} shows a bug in spectrace, as cvc5 {answers[name]}",
                 "please report it, with the spec and the command",
             )
         is_confirmed = answers[name] == "unsat"
@@ -101,6 +107,6 @@ def _ask(files: Mapping[str, str], strategy: str, seconds: float, name: str) -> 
     try:
         while not (command := parser.nextCommand()).isNull():
             output += command.invoke(solver, parser.getSymbolManager())
-    except RuntimeError:
-        return "unknown"
+    except RuntimeError as error:  # the parser raises it, while a command prints its errors
+        return f"{UNREADABLE}{error}"
     return output.strip()

@@ -31,6 +31,11 @@ QUESTIONS = {
 
 MAX_NAME = 80  # characters of each part of a file name; a formula may be its own name
 
+# Z3 prints a connective without operands as a bare word, which is not SMT-LIB. The first
+# alternative skips quoted names.
+EMPTY_CONNECTIVE = re.compile(r"\|[^|]*\||(?<=\s)(?:and|or)(?=[\s)])")
+NEUTRAL = {"and": "true", "or": "false"}
+
 Case = tuple[list[Any], str]  # formulas, and Z3's answer: "unsat", "sat" or "unknown"
 
 
@@ -84,6 +89,7 @@ def _format_formulas(formulas: Iterable[Any]) -> FormulaText:
     solver = z3.Solver()
     solver.add(list(formulas))
     body = solver.to_smt2().split("(set-info :status unknown)", 1)[-1].rsplit("(check-sat)", 1)[0]
+    body = EMPTY_CONNECTIVE.sub(lambda x: NEUTRAL.get(x[0], x[0]), body)
     declarations, keyword, rest = body.partition("(assert")
     return FormulaText(declarations.strip().splitlines(), (keyword + rest).strip())
 
