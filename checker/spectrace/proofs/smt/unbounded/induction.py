@@ -36,6 +36,7 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property, partial
+from itertools import product
 from typing import Any, NamedTuple
 
 import z3
@@ -87,6 +88,7 @@ class Case(NamedTuple):
     query: Query
     number: int  # negative in the second encoding
     formulas: list[Formula]
+    tries_sizes: bool = True  # may matching use the sizes of one instance?
 
 
 class Unbounded(Encoding):
@@ -186,11 +188,12 @@ class Unbounded(Encoding):
 
     def _run(self, case: Case, strategy: Strategy, timeout: float | None) -> Any:
         """Returns Z3's sat, unsat or unknown, and remembers a strategy that succeeds."""
-        query, number, formulas = case
+        query, number, formulas, tries_sizes = case
         hypotheses = self.hints.select(query, strategy.hypotheses)
         if strategy.method == MATCH:
             attempt = Attempt(EFFORTS[strategy.variant], hypotheses)
-            answer = z3.unsat if self._match(query, formulas, [attempt], timeout) else z3.unknown
+            is_matched = self._match(query, formulas, [attempt], timeout, tries_sizes)
+            answer = z3.unsat if is_matched else z3.unknown
         elif strategy.method == PARTS:
             attempts = self.hints.all_attempts(query)
             parts = _split_goal(formulas)
@@ -209,8 +212,11 @@ class Unbounded(Encoding):
         return answer
 
     def _try_matching(self, case: Case, attempts: list[Attempt], timeout: float | None) -> bool:
-        strategies = (Strategy(MATCH, names, EFFORTS.index(effort)) for effort, names in attempts)
-        return any(self._run(case, strategy, timeout) == z3.unsat for strategy in strategies)
+        strategies = [Strategy(MATCH, names, EFFORTS.index(effort)) for effort, names in attempts]
+        cases = [case]
+        if any(x.fixes_size for x in self.model.assumes):  # few cases need the sizes
+            cases.insert(0, case._replace(tries_sizes=False))
+        return any(self._run(x, y, timeout) == z3.unsat for x, y in product(cases, strategies))
 
     def _try_quickly(self, case: Case, timeout: float) -> str:
         """Makes the first two attempts at a case. Returns "proved", "refuted" or "unknown"."""
@@ -293,10 +299,11 @@ class Unbounded(Encoding):
         case: list[Formula],
         attempts: list[Attempt],
         seconds: float | None = None,
+        tries_sizes: bool = True,
     ) -> bool:
         """Does one of the attempts prove the case? Only integers call for matching."""
         is_matchable = self.numbers and query.kind != p.START
-        return is_matchable and self._matcher.proves(case, attempts, self.end, seconds)
+        return is_matchable and self._matcher.proves(case, attempts, self.end, seconds, tries_sizes)
 
     def _decide(self, case: Case, needed: Needed, timeout: float | None) -> str:
         """Makes the costly attempts at one case, and returns its status.

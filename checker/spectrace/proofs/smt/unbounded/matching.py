@@ -78,6 +78,7 @@ class CaseMatcher:
         attempts: list[Attempt],
         end: float | None,
         seconds: float | None = None,
+        tries_sizes: bool = True,
     ) -> bool:
         """Does one of the attempts prove the case? Raises TimeLimitExceeded at `end`.
 
@@ -86,7 +87,7 @@ class CaseMatcher:
         if _key(case) in self._proofs:
             return True
         own = self._own_formulas(case)
-        variants = [own, [*own, *self._sizes]] if self._sizes else [own]
+        variants = [own, [*own, *self._sizes]] if self._sizes and tries_sizes else [own]
         for formulas, attempt in product(variants, attempts):
             key = _key(case), attempt, len(formulas)
             if key in self._failures and self._failures[key][1] >= (seconds or inf):
