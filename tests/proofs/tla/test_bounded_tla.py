@@ -193,3 +193,39 @@ def test_a_fold_is_refused_in_the_module_of_the_user():
     module = write("s", "s = {}", "s' = {1, 2}", "ApaFoldSet(LAMBDA t, x : x - t, 0, s) < 9")
     with pytest.raises(spectrace.UnsupportedError, match=r"M.tla:6: .* only `--method bmc`"):
         spectrace.prove(module)
+
+
+@pytest.mark.parametrize(
+    ("keys", "quorum"),
+    [
+        ('{"x", "y", "z"}', r"\E Q \in SUBSET K : Cardinality(Q) > 1 /\ \A k \in Q : f[k] > 0"),
+        ("(1..4)", r"\E Q \in SUBSET K : Cardinality(Q) > 1 /\ \A k \in Q : f[k] > 0"),
+        ("(1..3)", r"\E Q \in {S \in SUBSET K : Cardinality(S) = 2} : \A k \in Q : f[k] > 0"),
+        ("(1..3)", r"\E g \in [1..2 -> K] : g[1] # g[2] /\ \A i \in 1..2 : f[g[i]] > 0"),
+    ],
+)
+@pytest.mark.parametrize("needed", [1, 2])
+def test_a_quantifier_reaches_every_subset_and_function(keys, quorum, needed):
+    init = rf"f = [k \in {keys} |-> 0] /\ won = FALSE"
+    vote = rf"(\E k \in {keys}, d \in Nat : f' = [f EXCEPT ![k] = d + 1] /\ UNCHANGED won)"
+    win = rf"(Cardinality({{k \in {keys} : f[k] > 0}}) >= {needed} /\ won' = TRUE /\ f' = f)"
+    module = write("f, won", init, rf"{vote} \/ {win}", f"won => {quorum.replace('K', keys)}")
+    result = spectrace.prove(module, method="bmc", depth=4)
+    assert ("violated: Safe" if needed == 1 else "up to 4 steps") in str(result)
+
+
+def test_a_changed_function_of_all_numbers_is_refused():
+    init = r"f = [[k \in Int |-> 1] EXCEPT ![0] = 2, ![1] = 2]"
+    module = write("f", init, r"\E k \in Int : f' = [f EXCEPT ![k] = 0]", "f[9] = 1")
+    with pytest.raises(spectrace.UnsupportedError, match="may be infinite"):
+        spectrace.prove(module, method="bmc", depth=1)
+
+
+def test_a_choice_of_any_number_needs_a_proof_for_any_size():
+    step = r"\E d \in Nat : q' = Append(q, d) /\ n' = IF d < 5 THEN n ELSE n + d"
+    claim = "n = ApaFoldSeqLeft(LAMBDA t, d : IF d < 5 THEN t ELSE d + t, 0, q)"
+    module = write("q, n", r"q = <<>> /\ n = 0", step, claim)
+    with pytest.raises(spectrace.UnsupportedError) as error:
+        spectrace.prove(module)
+    assert "--unbounded" in error.value.hint
+    assert spectrace.prove(module, unbounded=True).verdict == "holds"

@@ -875,6 +875,10 @@ def _refuse(request: Request, error: Untranslatable) -> UnsupportedError:
         with suppress(Untranslatable, UnsupportedError):
             translate(replace(request, options=replace(request.options, unbounded=False)))
             hint += ", and `spectrace prove` without --unbounded accepts it"
+    elif request.options.method == "induction":
+        with suppress(Untranslatable, UnsupportedError):
+            translate(replace(request, options=replace(request.options, unbounded=True)))
+            hint = "`spectrace prove --unbounded` accepts it"
     location = error.location or request.opened.model.actions[0].location
     return UnsupportedError(
         f"{location.place}: cannot prove with `{quote(location)}`: {error}", hint

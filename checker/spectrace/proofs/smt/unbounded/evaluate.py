@@ -369,6 +369,8 @@ class Evaluator(UnboundedOperators):
         def holds_for(x: Value) -> Formula:
             return restrict(in_domain(x), body({**env, e.name: x}))
 
+        if self.theory.has_fixed_sizes and (unboxed := self._bind_unboxed(domain, env)):
+            return (every if is_universal else some)(unboxed[0], holds_for(unboxed[1]))
         result = over_type(elem, holds_for)
         if not is_universal and isinstance(domain, ir.Apply) and domain.op in ("indices", "elems"):
             items = self.value(domain.args[0], env)
@@ -376,6 +378,21 @@ class Evaluator(UnboundedOperators):
                 element = Term(i) if domain.op == "indices" else items.at(i)
                 result = either(result, both(self.theory.inside(i, items), holds_for(element)))
         return result
+
+    def _bind_unboxed(self, domain: ir.Expr, env: Env) -> tuple[list[Any], Value] | None:
+        """Returns constants that span all sets or maps of a domain, and the value built from them.
+
+        A quantifier over boxes may miss some, since a model need not have a box for each value.
+        """
+        t = element_type(domain)
+        if not (isinstance(domain, ir.Apply) and isinstance(t, types.Set | types.MapOf)):
+            return None
+        key = types.children(t)[0]
+        keys = (
+            domain.args[0] if domain.op == "subsets" else ir.Apply(types.Set(key), "all", (), key)
+        )
+        is_complete = domain.op in ("subsets", "all")
+        return self.theory.bind_entries(t, self.membership(keys, env)) if is_complete else None
 
     def membership(self, collection: ir.Expr, env: Env) -> Callable[[Value], Formula]:
         """The predicate that a value is an element of a set or sequence."""

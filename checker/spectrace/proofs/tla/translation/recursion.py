@@ -144,8 +144,13 @@ def combine(step: Term, total: Term, base: Term, keys: Term, key: Term) -> Term 
     # `IF p THEN total + x ELSE total` is a fold over the keys that satisfy p.
     if step.kind is Kind.IF and total in step.operands[1:] and total not in step.operands[0].free:
         test, then, otherwise = step.operands
-        kept = make(Kind.FILTER, keys, forms.negation(test) if then is total else test, data=key)
-        return combine(otherwise if then is total else then, total, base, kept, key)
+        test, step = (forms.negation(test), otherwise) if then is total else (test, then)
+        if operator(step) == "+":  # it adds 0, since a filter would hide that the keys are a range
+            sides = (
+                x if x is total else forms.conditional(test, x, number(0)) for x in step.operands
+            )
+            return combine(call("+", *sides), total, base, keys, key)
+        return combine(step, total, base, make(Kind.FILTER, keys, test, data=key), key)
     # The operands of `+` or `\cup`, or the branches of an IF. One must be `total`, and the other,
     # `item`, must not depend on it.
     pair = step.operands[-2:]

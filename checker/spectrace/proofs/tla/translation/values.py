@@ -268,6 +268,8 @@ class ValueWriter(Accessor):
         item = forms.conditional(is_in(key, domain(term)), item_at(key), literal(t.ABSENT.value))
         keys = self.declared.type(case.key)
         text = f"{{{name}: {self.value(item, case.item)} for {name} in {keys}}}"
+        while term.kind is Kind.EXCEPT:  # which keeps the domain
+            term = term.operands[0]
         if self.types.key_numbers.low and term.kind is Kind.FUNCTION:  # no key may get lost
             return self.require(self.fits(term.operands[0], t.set_of(case.key)), text)
         return text

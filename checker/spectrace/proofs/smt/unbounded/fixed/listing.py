@@ -49,15 +49,20 @@ def list_instances(
     xs: Sequence[Any], condition: Any, term: Any, longest: int = MAX_NUMBERS
 ) -> list[Any] | None:
     """Returns `term` for all values of xs that may satisfy a condition; None if they are many."""
+    if (rows := list_rows(xs, condition, longest)) is None:
+        return None
+    body = z3.Lambda(list(xs), term).body() if xs else term
+    return [z3.substitute_vars(body, *reversed(row)) for row in rows]
+
+
+def list_rows(xs: Sequence[Any], condition: Any, longest: int = MAX_NUMBERS) -> list[Any] | None:
+    """Returns the values of xs that may satisfy a condition; None if they are many."""
     choices = []
     for x in xs:
         if (values := _list_values(x, condition, longest)) is None:
             return None
         choices.append(values)
-    if prod(map(len, choices)) > MAX_INSTANCES:
-        return None
-    body = z3.Lambda(list(xs), term).body() if xs else term
-    return [z3.substitute_vars(body, *reversed(chosen)) for chosen in product(*choices)]
+    return list(product(*choices)) if prod(map(len, choices)) <= MAX_INSTANCES else None
 
 
 def _list_values(x: Any, condition: Any, longest: int) -> list[Any] | None:

@@ -15,12 +15,32 @@ import z3
 from spectrace.core.interface.spec import Binder, Instance, InstanceDecl, Model, ir, types
 from spectrace.proofs.smt.terms import check_cases
 from spectrace.proofs.smt.unbounded.encoding import Encoding
-from spectrace.proofs.smt.unbounded.fixed.listing import MAX_INSTANCES, expand, list_instances
+from spectrace.proofs.smt.unbounded.fixed.listing import (
+    MAX_INSTANCES,
+    expand,
+    list_instances,
+    list_rows,
+)
 from spectrace.proofs.smt.unbounded.terms import names
 from spectrace.proofs.smt.unbounded.terms.arithmetic import PRODUCT
-from spectrace.proofs.smt.unbounded.terms.formula import FALSE, TRUE, Formula, any_of, both, lift
+from spectrace.proofs.smt.unbounded.terms.formula import (
+    FALSE,
+    TRUE,
+    Formula,
+    any_of,
+    both,
+    fresh_const,
+    lift,
+)
 from spectrace.proofs.smt.unbounded.terms.sequences import position
-from spectrace.proofs.smt.unbounded.terms.shapes import Members, Multiset, Numeral, Term, Value
+from spectrace.proofs.smt.unbounded.terms.shapes import (
+    Members,
+    Multiset,
+    Numeral,
+    SymbolicMap,
+    Term,
+    Value,
+)
 from spectrace.proofs.smt.unbounded.theories.quorums import Quorums
 from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
@@ -82,6 +102,36 @@ class FixedTheory(Theory):
                 return None
             terms += summands
         return Term(z3.Sum(terms))
+
+    def bind_entries(
+        self, t: types.Type, is_key: Callable[[Value], Formula]
+    ) -> tuple[list[Any], Value] | None:
+        key_type, *item_type = types.children(t)
+        keys = []
+        for alternative in self.alternatives(key_type):
+            xs = [fresh_const(sort) for sort in alternative.sorts]
+            rows = list_rows(xs, self.simplify(is_key(alternative.make(xs)).pos))
+            if rows is None:
+                return None
+            keys += [alternative.make(list(row)) for row in rows]
+        items = [self._bind_item(*item_type or [types.BOOL]) for _ in keys]
+
+        def at(x: Value) -> Value:
+            found = items[0][1] if item_type else FALSE
+            for key, (_, item) in zip(keys, items, strict=True):
+                found = self.merge(self.equal(x, key), item, found)
+            return found
+
+        constants = [x for xs, _ in items for x in xs]
+        return constants, (SymbolicMap if item_type else Members)(key_type, at)
+
+    def _bind_item(self, t: types.Type) -> tuple[list[Any], Value]:
+        """Returns one value for all alternatives of a type, among which Booleans choose."""
+        (constants, value), *others = self.bound_values(t)
+        for xs, other in others:
+            constants = [*constants, *xs, is_chosen := fresh_const(z3.BoolSort())]
+            value = self.merge(lift(is_chosen), other, value)
+        return constants, value
 
     def _add_few(self, xs: list[Any], is_selected: Any, amount: Any) -> list[Any]:
         """Returns the summands for a set whose possible elements cannot be listed.

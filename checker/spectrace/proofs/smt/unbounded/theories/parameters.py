@@ -126,6 +126,12 @@ class Parameters(ValueOperations):
         possible, value = self.narrow(t, x)
         return FALSE if is_false(possible) else both(possible, self.fits(t, value))
 
+    def bind_entries(
+        self, t: types.Type, is_key: Callable[[Value], Formula]
+    ) -> tuple[list[Any], Value] | None:
+        """Returns a set or map with fresh constants for each key, if fixed sizes list the keys."""
+        return None
+
     def add_listed(
         self, t: types.Type, selects: Callable[[Value], Formula], weight: Callable[[Value], Value]
     ) -> Term | None:
