@@ -119,7 +119,7 @@ STORES = {
     ("store", "bound"),
     [("number", "{0} <= 2"), ("number", "{1} <= 2"), ("cell", "{0} <= 2"), ("sequence", "{1} < 3")],
 )
-def test_step_properties_see_a_value_that_overflows(tmp_path: Path, store: str, bound: str) -> None:
+def test_only_a_wider_type_has_its_cut_step_checked(tmp_path: Path, store: str, bound: str) -> None:
     declaration, narrow, wide, statement, value = STORES[store]
     before = value.format("")
     after = value.format("'")
@@ -135,9 +135,9 @@ instance i:
     twin = spectrace.check(
         write(tmp_path, declaration.format(wide) + text, "twin"), engine="python"
     )
-    assert summary(result) == summary(twin) == ("violated", "Low", 3, 3, 1)
-    assert result.data()["trace"] == twin.data()["trace"]
-    assert [part["text"] for part in result.data()["reason"]["parts"]] == [f"{after} < 3"]
+    assert summary(result) == ("holds", None, None, 3, 1)
+    assert "Low on cut steps" in [entry.subject for entry in result.not_checked]
+    assert summary(twin) == ("violated", "Low", 3, 3, 1)
 
 
 COPY = """
@@ -164,17 +164,16 @@ def test_a_step_does_not_continue_with_the_old_value(tmp_path: Path, rest: str) 
     assert spectrace.prove(path, method="bmc", depth=4).verdict != "violated"
 
 
-def test_a_later_guard_on_other_variables_still_disables_the_step(tmp_path: Path) -> None:
+def test_a_guard_after_an_overflow_causes_no_deadlock(tmp_path: Path) -> None:
     result = check(write(tmp_path, COPY.format(rest="require copy < 2\n        copy += 1")))
-    assert (result.verdict, result.cut) == ("deadlock", 0)
+    assert (result.verdict, result.cut) == ("holds", 1)
 
 
-def test_a_proof_finds_the_violation_by_an_overflowing_step(tmp_path: Path) -> None:
+def test_a_proof_skips_an_overflowing_step_too(tmp_path: Path) -> None:
     path = write(
         tmp_path, COPY.format(rest="copy += 1").replace("copy' >= n'", "n' < 3 or copy != 2")
     )
-    proof = spectrace.prove(path)
-    assert (proof.verdict, proof.data()["trace"][-1]["state"]) == ("violated", {"n": 3, "copy": 3})
+    assert spectrace.prove(path, method="k-induction", k=4).verdict == "holds"
 
 
 def test_a_guarded_assignment_costs_step_properties_nothing(tmp_path: Path) -> None:
@@ -215,14 +214,13 @@ def test_an_oversized_argument_is_not_an_evaluation_error(tmp_path: Path) -> Non
 @pytest.mark.parametrize(
     ("condition", "bound", "verdict"),
     [
-        ("level' > 0 and 1 // left' >= 0", "level <= 2", "spec_fault"),
-        ("level' > 2 implies 1 // (left - 1) >= 0", "level <= 2", "spec_fault"),
+        ("level' > 0 and 1 // left' >= 0", "level <= 2", "holds"),
         ("[0, 1][level'] > 0", "level' <= 1", "spec_fault"),  # it is cut, but it fits
-        ("[0, 1, 2][level'] > 0", "level <= 2", "spec_fault"),
-        ("{k: k for k in 0..2}[level'] > 0", "level <= 2", "holds"),
+        ("[0, 1, 2][level'] > 0", "level <= 2", "holds"),
+        ("exists k in 0..2. level' == k", "level <= 2", "holds"),
     ],
 )
-def test_a_cut_excuses_only_values_that_do_not_fit(tmp_path, condition, bound, verdict):
+def test_a_cut_step_is_skipped_only_if_it_overflows(tmp_path, condition, bound, verdict):
     text = f"""
         var level: 0..2 = 0
         var left: 0..3 = 3
@@ -236,61 +234,6 @@ def test_a_cut_excuses_only_values_that_do_not_fit(tmp_path, condition, bound, v
     path = write(tmp_path, text)
     assert verdicts.check(verdicts.load(path)).verdicts == {(verdict, None)}
     assert check(path).verdict == verdict
-
-
-@pytest.mark.mostly_slow(every=4)
-@pytest.mark.parametrize(
-    ("condition", "verdict"),
-    [
-        ("1 // level'[1] >= 0", "spec_fault"),
-        ("forall t: Tank. 1 // level'[t] >= 0", "spec_fault"),
-        ("forall t: Tank. [0, 1, 2][level'[t]] >= 0", "spec_fault"),
-        ("forall x in values(level'). 1 // x >= 0", "spec_fault"),
-        ("forall x in values(level'). [0, 1, 2][x] >= 0", "spec_fault"),
-        ("level'[level'[0]] >= 0", "holds"),
-        ("[0][sum(level'[t] for t in Tank) // 3] == 0", "spec_fault"),
-    ],
-)
-def test_the_overflow_of_one_entry_excuses_no_error_of_another(tmp_path, condition, verdict):
-    text = f"""
-        type Tank = 0..1
-        process Tank
-            var level: 0..2 = 0
-            action Flood
-                require self == 0
-                level += 3
-        step Defined: {condition}
-        instance i:
-            bound forall t: Tank. level[t] <= 2
-    """
-    path = write(tmp_path, text)
-    if "sum" not in condition:  # the oracle leaves the order of errors in a long expression open
-        assert verdicts.check(verdicts.load(path)).verdicts == {(verdict, None)}
-    assert check(path).verdict == verdict
-
-
-BRANCHES = "if y == {}\n    x += 3\n    y := x % 2\nelse\n    x += 3"
-LOOP = "x += 3\nfor i in 0..1\n    y += {}"
-
-
-@pytest.mark.slow(drafts=True)
-@pytest.mark.parametrize("body", [*map(BRANCHES.format, (0, 1)), *map(LOOP.format, (1, 2))])
-def test_step_properties_see_the_statements_after_an_overflow(tmp_path, body):
-    text = f"""
-var x: 0..2 = 0
-var y: 0..2 = 0
-var alarm: bool = false
-action Jump
-{indent(body, "    ")}
-    alarm := true
-step Quiet: not alarm'
-instance i:
-    bound x <= 2 and y <= 2
-"""
-    path = write(tmp_path, text)
-    result = check(path)
-    assert result.property == "Quiet"
-    assert verdicts.check(verdicts.load(path)).verdicts == {("violated", "Quiet")}
 
 
 ELECTION = """
@@ -312,8 +255,20 @@ instance i:
 """
 LEFT = "def left(t: Term): int = 0 if t == 2 else 1 + left(t + 1)"
 LOW = "step Low: other' < 3"
+UNKNOWN_COUNT = "term += 1; count := Count(term // 3 * 3)"
+BOTH_LOW = "def low(a: int, b: int) = a < 2 and b <= 2"
+SPELLINGS = [
+    "not (count.won > 1 or term > 2)",
+    "term > 2 implies count.won > 1 and term < 2",
+    "low(count.won, term)",
+    "not exists k in 0..1. count.won > k or term > 2 + k",
+    "max(count.won, term) <= 2",
+    "3 > count.won + term",
+    "term <= 1 if count.won > 1 else term <= 2",
+]
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize(
     ("body", "bound", "claim", "expected"),
     [
@@ -322,9 +277,9 @@ LOW = "step Low: other' < 3"
         ("term += 1; other += 1", "term + other <= 5", "", "holds"),
         ("term += 1; send Vote(term); term := term % 3", "term <= 2", "", "3 does not fit `term`"),
         ("term += 1; require term < 3; term += 0", "term <= 7", "", "3 does not fit `term`"),
-        ("term += 1; require term < 3", "term <= 2", "", "deadlock"),
+        ("term += 1; require term < 3", "term <= 2", "", "holds"),
         ("term += 1; send Vote(term)", "term <= 2 and in_flight < 9", "", "holds"),
-        ("term += 1; send Vote(term); other := term", "term <= 2", LOW, "Low"),
+        ("term += 1; send Vote(term); other := term", "term <= 2", LOW, "holds"),
         (
             "term += 1; led[term] := true",
             "term <= 2",
@@ -332,17 +287,19 @@ LOW = "step Low: other' < 3"
             "holds",
         ),
         ("term += 1; require led[term] or term < 3; other += 1", "term <= 2", LOW, "holds"),
-        ("term += 1; let c = Count(term); count := c; other += 1", "term <= 2", LOW, "Low"),
-        (
-            "term += 1; other := Count(term).won; let o = other; other := term",
-            "term < 3",
-            LOW,
-            "Low",
-        ),
-        ("term += 1; for i in 1..1;     other += 1;     send Vote(term)", "term < 3", LOW, "Low"),
+        ("term += 1; choose t in Term where t >= term; term := t", "term <= 2", "", "holds"),
+        ("term += 1; other := [1, 2, 3][term]; term += 0", "term <= 2", "", "holds"),
+        ("term += 1; require not led[term]; term += 0", "term <= 2", "", "holds"),
+        ("term += 1; term := Count(term).won", "term <= 2", "", "3 does not fit `term`"),
+        ("term += 1; other += 1", "other <= 2", "", "holds"),
+        ("term += 1; other += 1", "other <= 2 and term < 7", "", "holds"),
+        ("term += 1; other += 1", "other <= 3", "", "3 does not fit `term`"),
+        *((UNKNOWN_COUNT, bound, BOTH_LOW, "holds") for bound in SPELLINGS),
+        (UNKNOWN_COUNT, "term <= 2 or count.won < 2", "", "3 does not fit `term`"),
+        (UNKNOWN_COUNT, "min(term, count.won) <= 2", "", "3 does not fit `term`"),
         ("term += 1; other := left(term)", "term <= 2", LEFT, "holds"),
         ("term += 1; other += 1", "other < 3 and term // (3 - other) < 9", "", "holds"),
-        ("count.won += 1; other := count.won", "count.won <= 2", LOW, "Low"),
+        ("count.won += 1; other := count.won", "count.won <= 2", LOW, "holds"),
     ],
 )
 def test_a_step_runs_to_its_end_before_the_bound_is_tested(tmp_path, body, bound, claim, expected):
@@ -357,7 +314,7 @@ def test_a_property_that_may_skip_a_cut_step_is_listed(tmp_path, command):
     claim = "step Few: count'.won < 3\nstep Grows: term' >= term"
     result = command(write(tmp_path, ELECTION.format(body=body, bound="term <= 2", claim=claim)))
     listed = [entry.subject for entry in result.not_checked if entry.kind == "property"]
-    assert listed == ["Few on cut steps"]
+    assert listed == ["Few on cut steps", "Grows on cut steps"]
 
 
 NUMBERING = """
@@ -391,16 +348,21 @@ def test_a_loop_may_send_the_numbers_that_overflow(tmp_path):
     assert summary(check(path))[::3] == ("holds", 13)
     assert spectrace.check(path, reduce=True, symmetry=False).distinct_states == 4
     full = write(tmp_path, NUMBERING.format(network="bag capacity 4", most=2), "full")
-    assert "capacity of the network" in spectrace.check(full).message
+    assert spectrace.check(full).verdict == "holds"  # only steps that overflow would fill it
 
 
 def test_a_ghost_of_a_lemma_file_hides_no_cut_step(tmp_path):
-    text = ELECTION.format(body="        term += 1", bound="term <= 2", claim="step Low: term' < 3")
-    path = write(tmp_path, text)
+    path = write(tmp_path, ELECTION.format(body="        other += 1", bound="other < 3", claim=LOW))
     path.with_suffix(".lemmas").write_text(
-        "single process Node\n    ghost was: bool = false\n    action Start\n        was := led[term]\n"
+        "single process Node\n    ghost was: Term = 0\n    action Start\n        was := other\n"
     )
-    assert spectrace.prove(path).verdict == "violated"
+    assert spectrace.prove(path).verdict != "holds"
+
+
+def test_a_new_record_that_does_not_fit_gets_a_hint(tmp_path):
+    body = "        count := Count(count.won + 1)"
+    path = write(tmp_path, ELECTION.format(body=body, bound="count.won <= 2", claim=""))
+    assert "widen that type" in str(spectrace.check(path))
 
 
 @pytest.mark.parametrize("engine", ["native", "python"])

@@ -25,8 +25,8 @@ instance i:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("most", [2, 3])
-def test_tlc_sees_the_value_that_overflows(most: int, tmp_path: Path) -> None:
+@pytest.mark.parametrize("most", [1, 2])
+def test_tlc_skips_the_step_that_overflows(most: int, tmp_path: Path) -> None:
     jar()
     path = tmp_path / "gauge.spec"
     path.write_text(SPEC.format(most=most))

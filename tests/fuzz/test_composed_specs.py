@@ -38,8 +38,8 @@ def test_engines_and_prover_agree_with_the_oracle(chunk, tmp_path):
 
 @pytest.mark.slow(drafts=True)
 def test_the_properties_that_skip_a_cut_step_are_listed(tmp_path):
-    """Such specs are rare. If the generator changes, search from 0 for other seeds."""
-    seeds = [207, 275, 1128, 1580]
+    """If the generator changes, search from 0 for other seeds."""
+    seeds = [6, 42, 59, 74, 163, 203]
     for seed in seeds:
         assert ComposedCase(seed, tmp_path / f"drawn{seed}").expected.graph.skipping
     made = compare(seeds, tmp_path, lambda _: ["interpreter", "machine code"])

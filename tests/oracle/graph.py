@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
-from oracle.datatypes import OVERFLOWED, fits
 from oracle.expressions import Environment, State, evaluate_global
 from oracle.model import Spec, Variable
-from oracle.statements import Outcome, find_primed, is_excused, is_unknown
+from oracle.statements import Outcome
 from oracle.syntax import Node, contains
 from oracle.transitions import Event, list_initial_states, list_steps
 from oracle.values import Fault, Invalid, Map
@@ -47,6 +46,7 @@ class Graph:
         self.failures: set[Failure] = set()
         self.witnesses: dict[str, int] = {}
         self.skipping: set[str] = set()  # the step properties that have skipped a cut step
+        self.are_cuts_open = False  # may the number of cut steps be lower?
         self._numbers: dict[object, int] = {}
         try:
             initial = list_initial_states(spec)
@@ -118,37 +118,15 @@ class Graph:
         if outcome.failed:
             raise Fault
         env = Environment(self.spec.top, outcome.before, after=outcome.state)
-        is_cut = outcome.overflowed or not all(map(env.evaluate, self.spec.step_bounds))
+        if outcome.overflowed:
+            self.skipping.update(p.name for p in self.spec.list_properties("step"))
+            self.are_cuts_open |= outcome.chose_late
+            return None
+        is_cut = not all(map(env.evaluate, self.spec.step_bounds))
         for position, p in enumerate(self.spec.list_properties("step")):
-            violates = self._violates(outcome, p.condition, depth)
-            if violates is None:
-                self.skipping.add(p.name)
-            if violates:
+            if self._test(p.condition, depth, outcome.before, outcome.state) is False:
                 self.failures.add(Failure(depth + 1, STEP, position, p.name))
         return None if is_cut else self._visit(outcome.state, depth + 1)
-
-    def _violates(self, outcome: Outcome, condition: Node, depth: int) -> bool | None:
-        """None if the condition has no value."""
-        env = Environment(self.spec.top, outcome.before, after=outcome.state)
-        if outcome.overflowed:
-            primed = [x for x, _ in env.scope.walk_calls(condition) if x[0] == "prime"]
-            if is_unknown(primed, env, outcome):
-                return None
-            if outcome.unknown:
-                is_unknown(condition, env, outcome)  # raises Unspecified if `primed` is in doubt
-        # Only a property that reads a value which does not fit computes with wider types.
-        names = find_primed(self.spec, condition) if outcome.overflowed else ()
-        is_wide = any(
-            key[0] in names and not fits(x, key[0].type, Environment(key[0].scope, actor=key[1]))
-            for key, x in outcome.state.items()
-        )
-        try:
-            start = outcome.before.updated(OVERFLOWED, None) if is_wide else outcome.before
-            return not env.at(start).evaluate(condition)
-        except Fault as fault:
-            if not (is_wide and is_excused(fault, condition, env)):
-                self.failures.add(Failure(depth, FAULT))
-            return None
 
     def select(self, condition: Node, env: Environment | None = None) -> set[int]:
         """The states in which a condition is true. Raises Fault."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from itertools import permutations
 from typing import NamedTuple
 
@@ -10,7 +11,7 @@ from oracle.control import find_next
 from oracle.datatypes import OVERFLOWED, fit, make_record
 from oracle.expressions import NETWORK, Environment, State
 from oracle.model import Actor, Spec, Variable
-from oracle.syntax import Node, walk
+from oracle.syntax import Node, contains, walk
 from oracle.values import (
     ANY,
     Fault,
@@ -23,8 +24,6 @@ from oracle.values import (
     replace_part,
 )
 
-ENABLED = "enabled"  # is unknown if a guard cannot be computed
-MAX_ORDERED_NODES = 16
 MAX_PERMUTED = 4  # a longer loop runs only forwards and backwards
 
 
@@ -36,7 +35,9 @@ class Outcome(NamedTuple):
     choices: tuple[tuple[str, object], ...] = ()
     assigned: frozenset[Variable] = frozenset()
     failed: bool = False
-    unknown: frozenset = frozenset()  # the variables, NETWORK or ENABLED; after an overflow
+    unknown: frozenset = frozenset()  # the variables and NETWORK; after an overflow
+    has_ended: bool = False  # at a false guard after an overflow
+    chose_late: bool = False  # after an overflow, so it is open how many steps are cut
 
     @property
     def overflowed(self) -> bool:
@@ -47,7 +48,7 @@ class Outcome(NamedTuple):
 
 
 def run(block: list[Node], env: Environment, outcome: Outcome) -> list[Outcome]:
-    if not block or outcome.state is None:
+    if not block or outcome.state is None or outcome.has_ended:
         return [outcome]
     statement, *rest = block
     env = env.at(outcome.state)
@@ -61,14 +62,15 @@ def run(block: list[Node], env: Environment, outcome: Outcome) -> list[Outcome]:
                 return run(rest, env.bind({name: env.evaluate(e)}), outcome)
             case ("choose", name, e):
                 outcomes = []
+                outcome = outcome._replace(chose_late=outcome.overflowed)
                 elements = list_elements(env.evaluate(e))
                 for value in dict.fromkeys(elements):
                     chosen = outcome._replace(choices=(*outcome.choices, (name, value)))
                     outcomes += run(rest, env.bind({name: value}), chosen)
                 return outcomes if elements else _block(outcome)
         return run_each(rest, env, _execute(statement, env, outcome))
-    except Fault as fault:
-        if not (outcome.overflowed and is_excused(fault, _get_head(statement), env)):
+    except Fault:
+        if not outcome.overflowed:
             return [outcome.fail()]
     if statement[0] == "let":
         return run(rest, env, outcome._replace(unknown=outcome.unknown | {("name", statement[1])}))
@@ -165,7 +167,7 @@ def _store(variable: Variable, values: dict, outcome: Outcome) -> Outcome:
         try:
             value = fit(value, variable.type, Environment(variable.scope, actor=actor))
         except Misfit:
-            ensure(outcome.overflowed or variable in find_bounded(variable.scope.spec))
+            ensure(outcome.overflowed or find_bounded(variable.scope.spec))
             state.setdefault(OVERFLOWED, variable)
         state[variable, actor] = value
     return outcome._replace(state=state, assigned=outcome.assigned | {variable})
@@ -180,7 +182,7 @@ def _reads_hidden(e: Node, env: Environment) -> bool:
 
 
 def end_step(outcome: Outcome) -> Outcome:
-    """An overflow is an error unless the step has left the bound on that variable."""
+    """An overflow is an error unless the step is known to have left the bound."""
     if not outcome.overflowed:
         return outcome
     variable = outcome.state[OVERFLOWED]
@@ -189,28 +191,46 @@ def end_step(outcome: Outcome) -> Outcome:
     across = Environment(spec.top, outcome.before, after=outcome.state)
     parts = [(e, after, spec.top.find_variables(e)) for e in spec.bounds]
     parts += [(e, across, find_primed(spec, e)) for e in spec.step_bounds]
-    known = outcome._replace(unknown=outcome.unknown - {ENABLED})
-    if any(is_unknown(e, env, known) for e, env, _ in parts):
-        raise Unspecified("only a part of the bound is known")
-    try:
-        false = [(e, reads) for e, env, reads in parts if not env.evaluate(e)]
-    except Fault:
-        raise Unspecified("the parts of the bound have no order") from None
-    if any(variable in reads and not _is_compound(e, after) for e, reads in false):
+    false = [reads for e, env, reads in parts if _decide(e, env, outcome) is False]
+    if not false:
+        return outcome.fail()
+    if any(variable in reads for reads in false):
         return outcome
-    if false:
-        raise Unspecified("another part of the bound may excuse the overflow")
-    return outcome.fail()
+    if variable in find_bounded(spec) or variable.keyword == "ghost":
+        raise Unspecified("only another part of the bound excuses the overflow")
+    if not any(outcome.assigned & reads for reads in false) or contains(spec.bounds, "sent"):
+        raise Unspecified("the action may or may not assign a variable of the bound")
+    return outcome
+
+
+def _decide(e: Node, env: Environment, outcome: Outcome) -> bool | None:
+    """The value of a condition in Kleene's logic."""
+    match e:
+        case ("brackets", inner):
+            return _decide(inner, env, outcome)
+        case ("not", inner):
+            return {True: False, False: True}.get(_decide(inner, env, outcome))
+        case ("implies", left, right):
+            return _decide(("or", ("not", left), right), env, outcome)
+        case ("and" | "or", *operands):
+            truths = {_decide(x, env, outcome) for x in operands}
+        case ("forall" | "exists", generators, body) if not env.scope.find_variables(generators):
+            truths = {_decide(body, inner, outcome) for inner in env.bind_each(generators)}
+        case _:
+            with suppress(Fault):
+                if not is_unknown(e, env, outcome):
+                    return env.evaluate(e)
+            kinds = {node[0] for node, _ in env.scope.walk_calls(e)}
+            if len(env.scope.find_variables(e)) > 1 or kinds & {"call", "conditional", "prime"}:
+                raise Unspecified("the known operands may decide this part of the bound")
+            return None
+    decisive = e[0] in ("or", "exists")
+    return decisive if decisive in truths else None if None in truths else not decisive
 
 
 def _block(outcome: Outcome) -> list[Outcome]:
-    """The outcomes of a step that a guard disables."""
-    return [outcome.fail()] if end_step(outcome).failed else []
-
-
-def _is_compound(e: Node, env: Environment) -> bool:
-    nodes = [node for node, _ in env.scope.walk_calls(e)]
-    return any(node[0] in ("and", "conditional") or _may_have_dead_code(node) for node in nodes)
+    """The outcomes of a step at a false guard."""
+    return [outcome._replace(has_ended=True)] if outcome.overflowed else []
 
 
 def _get_head(statement: Node) -> object:
@@ -223,14 +243,6 @@ def _get_head(statement: Node) -> object:
     return statement
 
 
-def is_excused(fault: Fault, tree: object, env: Environment) -> bool:
-    """Does this error, after an overflow, only make a result unknown?"""
-    nodes = [node for node, _ in env.scope.walk_calls(tree)]
-    if len(nodes) > MAX_ORDERED_NODES:
-        raise Unspecified("there may be errors of both kinds, in any order")
-    return isinstance(fault, Misfit)
-
-
 def is_unknown(tree: object, env: Environment, outcome: Outcome) -> bool:
     nodes = [node for node, _ in env.scope.walk_calls(tree)]
     asks = any(x[0] in ("sent", "enabled") or x == ("name", "in_flight") for x in nodes)
@@ -238,7 +250,7 @@ def is_unknown(tree: object, env: Environment, outcome: Outcome) -> bool:
     reads |= any(node[0] == "name" and node in outcome.unknown for node in walk(tree))
     if (asks and outcome.unknown) or (reads and any(map(_may_have_dead_code, nodes))):
         raise Unspecified("it may or may not read what is unknown")
-    return reads or ENABLED in outcome.unknown
+    return reads
 
 
 def _skip(block: list[Node], env: Environment, outcome: Outcome) -> Outcome:
@@ -251,8 +263,6 @@ def _skip(block: list[Node], env: Environment, outcome: Outcome) -> Outcome:
                 written.add(variable)
             case ("send", *_):
                 written.add(NETWORK)
-            case ("require" | "choose", *_):
-                written.add(ENABLED)
             case ("advance" | "run", *_) | ("if", [_, _, _, *_]):
                 raise Unspecified("how much is skipped depends on the translation")
     return outcome._replace(unknown=outcome.unknown | written)

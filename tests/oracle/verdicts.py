@@ -41,12 +41,10 @@ class Expected:
     @property
     def counts(self) -> dict[str, int]:
         targets = [edge.target for leaving in self.graph.edges for edge in leaving]
-        return {
-            "states": len(self.graph.states),
-            "transitions": len(targets),
-            "cut": targets.count(None),
-            "depth": max(self.graph.depths, default=0),
-        }
+        counts = {"states": len(self.graph.states), "depth": max(self.graph.depths, default=0)}
+        if self.graph.are_cuts_open:
+            return counts
+        return counts | {"transitions": len(targets), "cut": targets.count(None)}
 
 
 def load(path: Path, instance: str | None = None) -> Spec:
@@ -68,8 +66,9 @@ def check(spec: Spec, max_states: int = 1000, deadlock: bool = True) -> Expected
         return Expected(graph, {("unknown", None)})
     if expected.safety:
         expected.verdicts.add(expected.safety)
+    is_cut = graph.are_cuts_open or expected.counts["cut"] or graph.excluded
     try:
-        for verdict in _check_behaviours(graph, bool(expected.counts["cut"] or graph.excluded)):
+        for verdict in _check_behaviours(graph, bool(is_cut)):
             expected.verdicts.add(verdict)
     except Fault:
         expected.verdicts.add(("spec_fault", None))

@@ -89,6 +89,7 @@ SEARCHES |= {
 }
 # saved by 0.9.0, whose states have room for the values that overflow
 SEARCHES |= {"v9_cut_steps": SEARCHES["v8_cut_steps"], "v9_cut_loop": SEARCHES["v8_cut_loop"]}
+SEARCHED_AGAIN = ("v8_cut_loop", "v8_cut_steps", "v9_cut_steps")  # their rows were different
 
 
 def manifest(folder):
@@ -106,7 +107,7 @@ def resume_in_two_steps(name, where):
     request = {**request, "spec": file if file.exists() else request["spec"], "resume": folder}
     result = spectrace.check(**request, max_depth=depth)
     assert any("without checksums" in warning for warning in result.warnings) == (old_format <= 3)
-    assert any("searched again" in x for x in result.warnings) == (name == "v8_cut_loop")
+    assert any("searched again" in x for x in result.warnings) == (name in SEARCHED_AGAIN)
     if result.verdict == "unknown":
         assert manifest(folder)["format"] == WITHOUT_CHECKSUMS.get(old_format, old_format)
         result = spectrace.check(**request)

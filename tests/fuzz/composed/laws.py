@@ -49,8 +49,8 @@ def drop_idle_bound(case) -> bool:
     whole = check(case, case.text.with_text(roomy), engine="python")
     if whole.verdict not in ("holds", "violated") or whole.result.cut or whole.result.excluded:
         return False
-    # A step may also end outside the bound at a guard that disables it, which cuts nothing.
-    if whole.verdict == "holds" and re.search(LATE_GUARD, text):
+    # A step may also end outside the bound at a false guard. Without an overflow, that is no cut.
+    if re.search(LATE_GUARD, text):
         return False
     plain = check(case, case.text.with_text(unbounded), engine="python")
     return compare("an idle bound", plain, check(case, engine="python"), exactly=False)

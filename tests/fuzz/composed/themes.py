@@ -176,6 +176,9 @@ class WholeSteps(Composer):
                 Line(f"require {x} != {self.rng.randint(3, 5)}"),
                 Line("for i_ in Slot", [Line(f"{cell} += 2")]),
                 together(Line(f"choose {name} in {x}..4"), Line(f"{y} := {name}")),
+                together(Line(f"choose {name} in Slot where {name} + 2 >= {x}"), Line(f"{y} += 1")),
+                Line(f"require exists t_: Slot. t_ + 2 >= {x}"),
+                Line(f"if forall t_: Slot. t_ + 2 < {x}", [Line(f"{y} += 1")]),
             ]
             lines += [Line(f"let {name}_ = {y}"), self.rng.choice(forms)]  # no value goes unread
         if variables[1:] and self.chance(30):  # an overflow of `x` leaves the other one unknown
@@ -192,12 +195,14 @@ class WholeSteps(Composer):
             y = self._draw_number(self.rng.choice(state), "s_")
             each = "forall n_: Node. forall s_: Slot."
             forms = [f"{x} <= 3"] * 4 + [f"({x})' <= 3", f"{x} <= 2 + {y}", f"{x} <= 5"]
-            if variable is state[0] or self.chance(50):
+            forms += [f"not ({y} > 3 or {x} > 3)", f"{y} <= 9 implies not {x} > 3"]
+            if self.chance(85 if variable is state[0] else 60):
                 self.spec.bounds.append(Line(f"({each} {self.rng.choice(forms)})"))
             if self.chance(35):
-                claim = self.rng.choice([f"({x})' != 5", f"({x})' <= 3 or ({y})' != {y}"])
+                in_type = f"exists t_: Slot. ({x})' // 2 == t_"
+                claim = self.rng.choice([f"({x})' != 3", f"({x})' < 3 or ({y})' != {y}", in_type])
                 self.spec.properties.append(Line(f"step {self.spec.fresh('Sees')}: {each} {claim}"))
-            elif self.chance(70):  # this is true, but it skips a step that leaves `x` unknown
+            elif self.chance(70):  # this is true, but it skips a step with an overflow
                 self.spec.properties.append(
                     Line(f"step {self.spec.fresh('Is')}: {each} ({x})' >= 0")
                 )

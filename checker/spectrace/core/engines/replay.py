@@ -16,7 +16,7 @@ from itertools import islice
 
 from spectrace.core.base.errors import Disagreement as Disagreement
 from spectrace.core.engines.results import LocatedError, State, Step, Trace
-from spectrace.core.spec.semantics.bounds import is_within_bound, restore_oversized
+from spectrace.core.spec.semantics.bounds import is_within_bound
 from spectrace.core.spec.semantics.initial import initial_states, is_initial_state
 from spectrace.core.spec.semantics.interpreter import (
     ActionOutcome,
@@ -42,7 +42,6 @@ def outcomes(instance: Instance, state: State) -> Iterator[tuple[Transition, Act
 
 def as_step(action: Transition, outcome: ActionOutcome) -> Step:
     assert outcome.state is not None
-    state = restore_oversized(outcome.state)
     return Step(
         action.name,
         action.kind,
@@ -50,7 +49,7 @@ def as_step(action: Transition, outcome: ActionOutcome) -> Step:
         outcome.choices,
         outcome.received,
         outcome.sent,
-        state,
+        outcome.state,
     )
 
 

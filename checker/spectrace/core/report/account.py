@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from spectrace.core.spec.typed.model import Model
 
 ASKED_ELSEWHERE = "left to the instances that ask for it"
-MAY_SKIP = "skipped if it needs a value that does not fit its message, record or key"
+MAY_SKIP = "skipped where the bound cuts a step in which a value does not fit its variable"
 USE_CHECK = "use `spectrace check`"
 NOT_IN_WALKS = "not evaluated by random walks"
 WALK_MORE = "walk more, or use `spectrace check`"
@@ -58,7 +58,8 @@ def list_spec_omissions(instance: Instance, result: Result, walked: bool) -> Ite
 
     walked: the result is that of random walks.
     """
-    yield from list_omitted_properties(instance, result if walked else None)
+    properties = list_omitted_properties(instance, result if walked else None)
+    yield from (x for x in properties if walked or result.cut or x.reason != MAY_SKIP)
     if walked or result.stopped_by is None:
         yield from list_untaken(instance, result, walked)
     if result.cut or result.excluded:
@@ -95,7 +96,7 @@ def list_omitted_properties(instance: Instance, walks: Result | None = None) -> 
     for each in instance.properties:
         if each.may_skip_cuts:
             subject = f"{each.name} on cut steps"
-            account.supply(intend(Unchecked.PROPERTY, subject, MAY_SKIP, "widen that type"))
+            account.supply(intend(Unchecked.PROPERTY, subject, MAY_SKIP, "widen its type"))
     if walks:
         checked = {each.name for each in instance.properties if each.kind != "reachable"}
         checked.update(walks.witnesses)

@@ -13,7 +13,7 @@ LIMITS = (StopCause.STATES, StopCause.DEPTH, StopCause.MEMORY, StopCause.TIME)
 
 
 def suggest_next_step(instance: Instance, result: Result) -> str | None:
-    """A hint for a deadlock, for a full network, or for a search that a limit stopped."""
+    """A hint for a deadlock, a full network, an overflow, or a search that a limit stopped."""
     model = instance.model
     match result.verdict:
         case Verdict.DEADLOCK if model.terminal is None:
@@ -23,6 +23,11 @@ def suggest_next_step(instance: Instance, result: Result) -> str | None:
         case Verdict.SPEC_FAULT if result.error_kind is ErrorKind.NETWORK_FULL:
             line = f" (line {model.network.span.line})" if model.network.span else ""
             return f"raise the capacity{line}, or limit the instance with `bound EXPR`"
+        case Verdict.SPEC_FAULT if instance.bound and " does not fit" in (result.message or ""):
+            return (
+                "widen that type: the bound excuses only a value that is assigned to a variable, "
+                "in a step that is known to end outside the bound"
+            )
         case Verdict.UNKNOWN:
             if result.growing and (hint := unbounded_growth_hint(instance, result.growing)):
                 return hint

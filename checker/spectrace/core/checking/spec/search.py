@@ -139,12 +139,12 @@ def _resume(
     except LayoutChanged:
         if instance.bound is None and not instance.model.limited:
             raise
-    for nesting in (1, 0):
+    for nesting in (2, 1, 0):
         model = replace(instance.model, max_cut_nesting=nesting)
         earlier = widening.rebind(replace(instance, model=model), dict(model.capacities))
         with suppress(LayoutChanged):
             return _search_once(earlier, options, end)
-    # Up to 0.8.0, cut steps needed fewer variables, and those of a network could depend on a guess.
+    # Earlier releases had other variables for cut steps, or guessed those of a network.
     conclusion, folder = _search_once(instance, options, end, starts_over=True)
     conclusion.result.warnings.append(
         f"the levels in {options.resume} were searched again, as states are now stored differently"

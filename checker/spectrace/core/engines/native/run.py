@@ -60,7 +60,6 @@ from spectrace.core.engines.results import Limits, Progress, Result, Trace, Verd
 from spectrace.core.engines.vacuity import NOT_WITH_REDUCTION, UNFINISHED
 from spectrace.core.spec.lower.packing import StateLayout
 from spectrace.core.spec.lower.program import Program
-from spectrace.core.spec.semantics.bounds import undo_restore
 from spectrace.core.spec.semantics.interpreter import State
 from spectrace.core.spec.typed.ir import Expr
 from spectrace.core.system.clocks import perf_counter
@@ -392,7 +391,7 @@ class Exploration(NativeInstance):
         state_id = self.search.find(pack_row(self.compiled.layout, states[0]))
         if state_id is None:
             return None
-        suffix = [self.row(undo_restore(state)) for state in states[1:]]
+        suffix = [self.row(state) for state in states[1:]]
         prefix = [row.tobytes() for row in self.search.path(state_id)]
         return self._replay(prefix + suffix)
 

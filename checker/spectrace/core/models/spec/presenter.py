@@ -37,7 +37,6 @@ from spectrace.core.report.names import TraceNamer
 from spectrace.core.report.trace import JsonEncoder, states_from_itf, to_itf
 from spectrace.core.sizing.exploring import reporting_unsupported
 from spectrace.core.sizing.widening import with_unlimited_capacities
-from spectrace.core.spec.semantics.bounds import restore_oversized
 from spectrace.core.spec.typed import types
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import Expr, Sent
@@ -78,10 +77,10 @@ class SpecPresenter(Presenter):
     # ── traces ──
 
     def export_state(self, state: State) -> State:
-        return restore_oversized(state)
+        return state
 
     def export_step(self, step: Step) -> results.Step:
-        return _convert_step(step, restore_oversized(step.state or {}))
+        return _convert_step(step, step.state or {})
 
     def label(self, before: State, step: Step, level: int = 1) -> str:
         return self._label(

@@ -17,9 +17,9 @@ With `var x: 0..2` and `bound x <= 2`, the statements `x := x + 1` and REST beco
     else:                 REST
     if BEYOND, and the bound is true for the oversized value:   the error of the assignment
 
-Two optimisations keep the hidden variables out of most states. If REST cannot change the bound on
-x, that is tested at once. And REST is left out if it cannot block or fail either, and no step
-property would see it.
+Nothing else is judged on such a step, since its values lie outside their types: it counts as
+enabled, and step properties skip it. If REST cannot change the bound on x, that is tested at once,
+and REST is left out. This keeps the hidden variables out of most states.
 
 Exceeding a size that the spec leaves out never cuts a step: the reachable states must not depend on
 the capacities that the checker has guessed for such sizes (capacities.py).
@@ -33,7 +33,8 @@ from functools import reduce
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.instantiate.binder import Binder
 from spectrace.core.spec.instantiate.oversized import (
-    ENABLED,
+    ENDED,
+    OVERSIZED,
     HiddenVariables,
     Types,
     WideBinder,
@@ -43,11 +44,11 @@ from spectrace.core.spec.instantiate.oversized import (
 )
 from spectrace.core.spec.instantiate.state_before import StateBefore
 from spectrace.core.spec.lower.check_elimination import KnownFacts
-from spectrace.core.spec.semantics.bounds import BEYOND, OVERSIZED, UNKNOWN
+from spectrace.core.spec.semantics.bounds import BEYOND
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.capacities import with_capacities_of
 from spectrace.core.spec.typed.instance import Instance, Transition, Var, hidden_var
-from spectrace.core.spec.typed.model import InstanceDecl, Property
+from spectrace.core.spec.typed.model import ANY_VARIABLE, InstanceDecl, Property
 from spectrace.core.spec.typed.operators.table import (
     FALSE,
     TRUE,
@@ -63,11 +64,14 @@ from spectrace.core.spec.typed.traversal import (
     Block,
     assigned_variables,
     conjuncts,
+    expressions_of,
     rewrite,
+    statements,
 )
 
 IS_CUT = ir.Read(types.BOOL, BEYOND)
 CUT = ir.Assign(BEYOND, (), TRUE)
+OVERFLOWED = f"{BEYOND} overflowed"  # tells the second kind of step from the first
 
 
 def add_cuts(instance: Instance, binder: Binder, decl: InstanceDecl) -> Instance:
@@ -103,22 +107,12 @@ def add_cuts(instance: Instance, binder: Binder, decl: InstanceDecl) -> Instance
 
 
 def _adapt_property(prop: Property, hidden: HiddenVariables) -> Property:
-    """Makes a step property see oversized values, and hold where it cannot be computed."""
-    if prop.kind != "step":
+    """Makes a step property skip the steps with an overflow."""
+    if prop.kind != "step" or OVERFLOWED not in hidden.contents:
         return prop
-    names = {ENABLED, *hidden.find_reads(prop.expr, primed=True)}
-    visible = {prefix + name for name in names for prefix in (OVERSIZED, UNKNOWN)}
-    stored = {name: t for name, t in hidden.contents.items() if name in visible}
-    if not stored:
-        return prop
-    declared = next(p for p in hidden.instance.model.properties if p.name == prop.name)
-    wide = WideBinder(hidden.binder, stored).expr(declared.expr, {})
-    tests = hidden.test_uncomputable(wide, stored, primed=True)
-    wide = reduce(either, [*tests, hidden.redirect(wide, stored, primed=True)])
     # Unlike a test of the new value, this is plainly false for actions that cannot overflow.
-    changes = [apply("ne", hidden.read(name, primed=True), hidden.read(name)) for name in stored]
-    expr = ir.If(types.BOOL, reduce(either, changes), wide, prop.expr)
-    return replace(prop, expr=expr, may_skip_cuts=bool(tests))
+    overflows = apply("ne", hidden.read(OVERFLOWED, primed=True), hidden.read(OVERFLOWED))
+    return replace(prop, expr=either(overflows, prop.expr), may_skip_cuts=True)
 
 
 class _ActionCuts:
@@ -136,19 +130,31 @@ class _ActionCuts:
         self.decl = decl
         self.bounded = bounded & self.instance.model.vars.keys()
         self.action = action
+        self.excused = self._find_excused()
         self.before = StateBefore(self.instance, action)
-        self.wide = WideStatements(hidden, self._test_pending)
+        operands = (e for s in statements(action.body) for e in expressions_of(s))
+        relevant = bounded.union(*map(hidden.find_reads, operands))
+        self.wide = WideStatements(hidden, self._test_pending, relevant)
         self.needs_flag = False
         self.stops_early = False
         # The overflows that wait for the end of the step, by the hidden variable for their value.
-        self.pending: dict[str, tuple[ir.Assign, set[str]]] = {}
+        self.pending: dict[str, ir.Assign] = {}
+
+    def _find_excused(self) -> set[str]:
+        """Returns the variables whose overflow can cut a step of this action."""
+        model = self.instance.model
+        if model.max_cut_nesting < ANY_VARIABLE:
+            return self.bounded
+        if self.bounded.isdisjoint(assigned_variables(self.action.body)):
+            return set()
+        # The overflow of a lemma file's ghost must not hide a step from the spec's properties.
+        return {name for name, var in model.vars.items() if not model.is_in_lemma_file(var)}
 
     def analyse(self) -> None:
         """Rewrites the body once, to find the hidden variables that it needs."""
         needed = set(self.hidden.needed)
         self._rewrite_body()
-        is_observed = any(p.kind == "step" for p in self.instance.properties)
-        self.stops_early = not (self.pending or self.wide.can_block_or_fail or is_observed)
+        self.stops_early = not self.pending
         if self.stops_early:
             self.hidden.needed = needed
 
@@ -181,7 +187,7 @@ class _ActionCuts:
                 wide = () if self.stops_early else self.wide.translate(rest, own, {})
                 rewritten += (ir.IfStmt(IS_CUT, wide, self._block(rest, later, own, known)),)
                 break
-            if not self.bounded & assigned_variables(rest):
+            if not self.excused & assigned_variables(rest):
                 return rewritten + rest
             rewritten += self._statement(s, rest[1:] + later, own, known)
             if isinstance(s, ir.Require):
@@ -210,18 +216,19 @@ class _ActionCuts:
                     body = (ir.IfStmt(IS_CUT, self.wide.translate_iteration(s, stored, {}), body),)
                 return (replace(s, body=body), *self.wide.end_loop(s, stored))
             # The binder has put a `Fit`, a checked conversion, around each value that may not fit.
-            case ir.Assign(value=ir.Fit(t, value)) if s.var in self.bounded:
+            case ir.Assign(value=ir.Fit(t, value)) if s.var in self.excused:
                 fits = ir.Apply(types.BOOL, "fits", (value,), with_capacities_of(t, value.type))
                 if not is_subtype(value.type, fits.attr) and self._may_cut(s, known.implies(fits)):
                     overflow = self._overflow(s, value, later, stored)
-                    return (ir.IfStmt(fits, (s,), (*overflow, CUT), span=s.span),)
+                    mark = self.hidden.store(OVERFLOWED, TRUE, stored)
+                    return (ir.IfStmt(fits, (s,), (*overflow, *mark, CUT), span=s.span),)
         return (s,)
 
     def _may_cut(self, s: ir.Assign, is_safe: bool) -> bool:
         """Also sets `needs_flag`, such that saved searches keep the layout of their states."""
         nesting = _measure_nesting(self.instance.vars[s.var], s.path)
         may_cut = not is_safe and nesting <= self.instance.model.max_cut_nesting
-        self.needs_flag |= may_cut or nesting == 0
+        self.needs_flag |= may_cut or (nesting == 0 and s.var in self.bounded)
         return may_cut
 
     def _overflow(self, s: ir.Assign, value: ir.Expr, later: Block, stored: Types) -> Block:
@@ -230,46 +237,43 @@ class _ActionCuts:
         whole = replace_at(ir.Read(self.instance.vars[s.var].type, s.var), s.path, value)
         keep = self.hidden.store(name, whole, stored)
         written = set(self.hidden.find_writes(later))
-        limits = list(self._find_limits(s.var, written, stored))
-        if any(self.hidden.find_reads(limit) & written for limit in limits):
+        limits = self._list_limits(stored)
+        own = [x for x in limits if s.var in self.hidden.find_reads(x) and not _is_trivial(x)]
+        if any(self.hidden.find_reads(limit) & written for limit in own or limits):
             # Actions share these variables, if the values have one type.
             waiting = f"{BEYOND} overflow {len(self.pending)} of {s.var}{_describe_path(s)}"
-            self.pending[waiting] = s, written
+            self.pending[waiting] = s
             return (*keep, *self.hidden.store(waiting, value, stored))
+        final = [limit for limit in limits if not self.hidden.find_reads(limit) & written]
         new = ir.Local(whole.type, fresh_name(s.var))
         read = ir.Read(whole.type, s.var)
-        holds = rewrite(reduce(both, limits or [TRUE]), lambda e: new if e == read else e)
+        holds = rewrite(self._test_limits(final, {}), lambda e: new if e == read else e)
         return (_fail_if(ir.Let(types.BOOL, new.name, whole, holds), s, value), *keep)
 
     def _test_pending(self, stored: Types) -> Block:
-        """Returns the statements that report an overflow if the step has ended within the bound."""
-        tests = []
-        for name, (s, written) in self.pending.items():
-            if name in stored:
-                waiting = self.hidden.read(name)
-                holds = is_nonempty(waiting)
-                for limit in self._find_limits(s.var, written, stored):
-                    unknown = self.hidden.test_unknown(self.hidden.find_reads(limit), stored)
-                    wide = self.hidden.redirect(limit, stored)
-                    holds = both(holds, reduce(either, [*unknown, wide]))
-                tests.append(_fail_if(holds, s, apply("index", waiting, number(0))))
-        return tuple(tests)
+        """Returns the statements that report an overflow, unless the step has left the bound."""
+        waiting = {name: self.hidden.read(name) for name in self.pending if name in stored}
+        if not waiting:
+            return ()
+        is_open = reduce(either, map(is_nonempty, waiting.values()))
+        if ENDED in stored:
+            is_open = both(is_open, apply("not", is_nonempty(self.hidden.read(ENDED))))
+        errors = tuple(
+            _fail_if(is_nonempty(box), self.pending[name], apply("index", box, number(0)))
+            for name, box in waiting.items()
+        )
+        may_hold = self._test_limits(self._list_limits(stored), stored)
+        return (ir.IfStmt(both(is_open, may_hold), errors, ()),)
 
-    def _find_limits(self, variable: str, written: set[str], stored: Types) -> Iterator[ir.Expr]:
-        """Yields the bound's conjuncts that read the variable, or nothing that is `written`."""
+    def _test_limits(self, limits: list[ir.Expr], stored: Types) -> ir.Expr:
+        return reduce(both, [self.hidden.test_possible(x, True, stored) for x in limits] or [TRUE])
+
+    def _list_limits(self, stored: Types) -> list[ir.Expr]:
+        """Returns the conjuncts of the bound, with the wider types."""
         binder = WideBinder(self.hidden.binder, stored)
         on_state = binder.expr(self.decl.bound or TRUE, {})
         on_step = self.before.resolve(binder.expr(self.decl.steps or TRUE, {}))
-        earlier: list[ir.Expr] = []
-        for limit in (*_split(on_state), *_split(on_step)):
-            names = self.hidden.find_reads(limit)
-            if variable not in names and names & written:
-                earlier.append(limit)
-            elif limit != TRUE:
-                if self.hidden.list_checks(limit):  # an earlier one may guard it
-                    yield from earlier
-                    earlier = []
-                yield limit
+        return [x for x in (*_split(on_state), *_split(on_step)) if x != TRUE]
 
 
 def _fail_if(condition: ir.Expr, s: ir.Assign, value: ir.Expr) -> ir.Stmt:
@@ -287,6 +291,17 @@ def _split(condition: ir.Expr) -> Iterator[ir.Expr]:
                 yield from (replace(part, body=inner) for inner in _split(part.body))
             case _:
                 yield part
+
+
+def _is_trivial(condition: ir.Expr) -> bool:
+    """Do the types alone make it true, as they do `x <= 5` for an x in 0..3?"""
+    match condition:
+        case ir.Let() | ir.Quant(kind="forall"):
+            return _is_trivial(condition.body)
+        case ir.Apply(op="le" | "lt", args=(value, ir.Const(value=int(limit)))):
+            most = getattr(value.type, "hi", None)
+            return isinstance(most, int) and most + (condition.op == "lt") <= limit
+    return False
 
 
 def _describe_path(s: ir.Assign) -> str:

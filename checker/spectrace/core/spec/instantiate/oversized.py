@@ -1,4 +1,4 @@
-"""Translates the rest of a step after an overflow, so that it computes with the oversized value.
+"""Translates the rest of a step after an overflow, to learn if it ends outside the bound.
 
 With `var x: 0..2`, the value 3 cannot be stored in x. It goes to the hidden variable
 `OVERSIZED + "x"`, a sequence of at most one element of a wider type. Later statements are bound
@@ -8,9 +8,9 @@ again (binder.py) with that type, so `y := x + 1` becomes, in effect:
     if wide + 1 fits y:   y := wide + 1
     else:                 oversized_y := [wide + 1]
 
-New records and messages, the keys of maps and the parameters of recursions do not get wider. A
-statement in which such a conversion fails is skipped, and sets `UNKNOWN + "y"` for each variable
-that it may write. So does one that reads an unknown variable. All other errors stay errors.
+Nothing in this part of a step fails or blocks. A statement that has no value, such as one that puts
+the 3 into a record, is skipped, and sets `UNKNOWN + "y"` for each variable that it may write. So
+does one that reads an unknown variable. A false guard ends the step.
 
 The translation runs twice. The first pass finds the types of the hidden variables, and which of
 them are read. Only those become part of the state.
@@ -21,13 +21,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from functools import partial, reduce
+from itertools import permutations
 
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.instantiate.binder import Binder
-from spectrace.core.spec.lower.repetition import FAILED_CALL_TEXT
-from spectrace.core.spec.lower.total import MISFIT_TEXT, TotalExpressions
-from spectrace.core.spec.semantics.bounds import OVERSIZED, UNKNOWN
+from spectrace.core.spec.lower.total import TotalExpressions
+from spectrace.core.spec.semantics.bounds import BEYOND
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import build, elem, fit
 from spectrace.core.spec.typed.capacities import with_capacities_of
@@ -62,8 +62,9 @@ from spectrace.core.spec.typed.traversal import (
 )
 
 Types = dict[str, types.Type]
-# Whether the step is enabled, as a variable that guards write and all statements read.
-ENABLED = "is enabled"
+UNKNOWN = f"{BEYOND} unknown "  # + a variable's name: its new value could not be computed
+OVERSIZED = f"{BEYOND} value "  # + a variable's name: the value that did not fit it
+ENDED = f"{BEYOND} ended"  # has a value once a false guard has ended the step
 BOX = "known_"  # + the name of a local: a sequence with its value, unless that is unknown
 
 
@@ -108,22 +109,20 @@ class HiddenVariables:
         empty = ir.Const(types.Seq(self.contents[name], 1), ())
         return (ir.Assign(name, (), empty),) if name in self.needed else ()
 
-    def read_wide(self, variable: str, t: types.Type, primed: bool = False) -> ir.Expr:
+    def read_wide(self, variable: str, t: types.Type) -> ir.Expr:
         """Returns the value of a variable that may have overflowed, converted to type t."""
-        oversized = self.read(OVERSIZED + variable, primed)
-        plain = ir.Read(self.binder.vars[variable], variable, primed)
+        oversized = self.read(OVERSIZED + variable)
+        plain = ir.Read(self.binder.vars[variable], variable)
         value = fit(apply("index", oversized, number(0)), t)
         return ir.If(t, is_nonempty(oversized), value, fit(plain, t))
 
-    def redirect(self, e: ir.Expr, stored: Types, primed: bool = False) -> ir.Expr:
-        """Makes the reads of the present state, `primed` or not, see the oversized values."""
+    def redirect(self, e: ir.Expr, stored: Types) -> ir.Expr:
+        """Makes an expression read the oversized values."""
 
         def replace_read(read: ir.Expr) -> ir.Expr:
-            if not isinstance(read, ir.Read) or OVERSIZED + read.var not in stored:
-                return read
-            if read.primed == primed:
-                return self.read_wide(read.var, read.type, primed)
-            return fit(replace(read, type=self.binder.vars[read.var]), read.type)
+            if isinstance(read, ir.Read) and OVERSIZED + read.var in stored:
+                return self.read_wide(read.var, read.type)
+            return read
 
         return rewrite(e, replace_read)
 
@@ -141,28 +140,63 @@ class HiddenVariables:
                     yield s.var
                 case ir.Send():
                     yield self.instance.messages[s.message].var
-                case ir.Require() | ir.Choose():
-                    yield ENABLED
 
-    def test_unknown(
-        self, variables: Iterable[str], stored: Types, primed: bool = False
-    ) -> list[ir.Expr]:
+    def test_unknown(self, variables: Iterable[str], stored: Types) -> list[ir.Expr]:
         """Returns a test for each of the variables that may be unknown."""
         flags = sorted({UNKNOWN + name for name in variables} & stored.keys())
-        return [is_nonempty(self.read(flag, primed)) for flag in flags]
+        return [is_nonempty(self.read(flag)) for flag in flags]
 
-    def test_uncomputable(self, e: ir.Expr, stored: Types, primed: bool = False) -> list[ir.Expr]:
-        """Tests if `e` reads an unknown variable, or if its first error is a failed conversion."""
-        tests = self.test_unknown({ENABLED, *self.find_reads(e, primed)}, stored, primed)
+    def test_uncomputable(self, e: ir.Expr, stored: Types) -> list[ir.Expr]:
+        """Tests if `e` reads an unknown variable or fails, unless a larger capacity mends that."""
+        tests = self.test_unknown(self.find_reads(e), stored)
+        checks = TotalExpressions(self.instance, expand=False).uncertain(self.redirect(e, stored))
         fails: ir.Expr = FALSE
-        for check in reversed(self.list_checks(self.redirect(e, stored, primed))):
-            answer = TRUE if _is_conversion(check) else FALSE
+        for check in reversed(checks):
+            answer = FALSE if check.kind is ir.ErrorKind.OVERFLOW else TRUE
             if answer != fails:
                 fails = ir.If(types.BOOL, check.cond, fails, answer)
         return tests if fails == FALSE else [*tests, fails]
 
-    def list_checks(self, e: ir.Expr) -> tuple[ir.Check, ...]:
-        return TotalExpressions(self.instance, expand=False).uncertain(e)
+    def test_possible(self, e: ir.Expr, truth: bool, stored: Types) -> ir.Expr:
+        """Tests if a condition may have a truth value, in Kleene's three-valued logic.
+
+        `not (x > 2 or y > 2)` cannot be true if x is 3, even if y is unknown.
+        """
+        test = partial(self.test_possible, stored=stored)
+        doubts = self.test_uncomputable(e, stored)
+        match e if doubts else None:
+            case ir.Apply(op="not", args=(operand,)):
+                return test(operand, not truth)
+            case ir.If(_, cond, ir.Const(value=value), other):  # `or`
+                combine = either if value == truth else both
+                return combine(test(cond, value == truth), test(other, truth))
+            case ir.If(t, cond, then, ir.Const() as orelse):  # `and`, `implies`
+                return test(ir.If(t, apply("not", cond), orelse, then), truth)
+            case ir.If(_, cond, then, orelse):
+                first = both(test(cond, True), test(then, truth))
+                return either(first, both(test(cond, False), test(orelse, truth)))
+            case ir.Let(_, name, value, body):
+                return test(subst(body, {name: value}), truth)
+            case ir.Quant(t, kind, name, domain, body):
+                kind = "forall" if (kind == "forall") == truth else "exists"
+                each = ir.Quant(t, kind, name, self.redirect(domain, stored), test(body, truth))
+                return reduce(either, [*self.test_uncomputable(domain, stored), each])
+        exact = self.redirect(e if truth else apply("not", e), stored)
+        weaker = [test(x, truth) for x in _weaken_limit(e, truth)] if doubts else []
+        return reduce(both, [*weaker, reduce(either, [*doubts, exact])])
+
+
+def _weaken_limit(e: ir.Expr, truth: bool) -> Iterator[ir.Expr]:
+    """Yields what an upper limit implies: `x <= 2` for `max(x, y) <= 2` and `x + len(q) <= 2`."""
+    if not (isinstance(e, ir.Apply) and e.op in ("lt", "le", "gt", "ge")):
+        return
+    is_left = (e.op in ("lt", "le")) == truth
+    smaller, limit = e.args if is_left else reversed(e.args)
+    if isinstance(smaller, ir.Apply) and smaller.op in ("max2", "add"):
+        for kept, dropped in permutations(smaller.args):
+            least = getattr(dropped.type, "lo", None)
+            if smaller.op == "max2" or (isinstance(least, int) and least >= 0):
+                yield apply(e.op, kept, limit) if is_left else apply(e.op, limit, kept)
 
 
 @dataclass
@@ -176,20 +210,27 @@ class WideStatements:
     hidden: HiddenVariables
     test_bound: Callable[[Types], Block]
     """Returns the statements with which the step ends."""
+    relevant: set[str]
+    """The variables and networks that the bound or the action reads."""
     loops: list[ir.ForAll] = field(default_factory=list)
-    can_block_or_fail: bool = False
 
     def translate(self, body: Block, stored: Types, env: Types) -> Block:
         out: list[ir.Stmt] = []
         for i, narrow in enumerate(body):
+            is_effect = isinstance(narrow, ir.Assign | ir.Send)
+            if is_effect and self.relevant.isdisjoint(self.hidden.find_writes((narrow,))):
+                continue
             s = self._rebind(narrow, stored, env)
             operands = self._gather_operands(s, stored)
-            self.can_block_or_fail |= self._may_block_or_fail(s, operands)
             boxed = [name for name in sorted(free_names(operands)) if BOX + name in env]
             boxes = {name: ir.Local(env[BOX + name], BOX + name) for name in boxed}
             unbox = partial(subst, env={x: apply("index", boxes[x], number(0)) for x in boxed})
             tests: list[ir.Expr] = [apply("not", is_nonempty(box)) for box in boxes.values()]
             tests += map(unbox, self.hidden.test_uncomputable(operands, stored))
+            if ENDED in stored:
+                tests.insert(0, is_nonempty(self.hidden.read(ENDED)))
+            if isinstance(s, ir.Send) and self.hidden.instance.model.limited:
+                tests = [TRUE]  # the network may be full
             s = map_expressions(s, partial(self.hidden.redirect, stored=stored))
             s = map_expressions(s, unbox)
             if isinstance(s, ir.LetStmt):
@@ -204,12 +245,6 @@ class WideStatements:
             if scope:
                 break
         return tuple(out)
-
-    def _may_block_or_fail(self, s: ir.Stmt, operands: ir.Expr) -> bool:
-        if isinstance(s, ir.Send) and self.hidden.instance.model.limited:
-            return True
-        checks = self.hidden.list_checks(operands)
-        return isinstance(s, ir.Require | ir.Choose) or not all(map(_is_conversion, checks))
 
     def _replaces_variable(self, s: ir.Assign) -> bool:
         """Does it assign all of the variable, or all that the acting process has of it?"""
@@ -254,10 +289,13 @@ class WideStatements:
     def _translate_one(self, s: ir.Stmt, scope: Block, stored: Types, env: Types) -> Block:
         match s:
             case ir.Require():
-                return (*self._end_unless(s.cond, stored), s)
+                return (ir.IfStmt(s.cond, (), self._end_step(stored)),)
             case ir.Choose():
-                ending = self._end_unless(_test_choice(s), stored)
-                return (*ending, s, *self.translate(scope, stored, env | {s.name: s.type}))
+                before = dict(stored)
+                rest = self.translate(scope, stored, env | {s.name: s.type})
+                ending = self._end_step(before)
+                merge_types(stored, before)
+                return (ir.IfStmt(_test_choice(s), (s, *rest), ending),)
             case ir.Assign():
                 is_known = self._replaces_variable(s) and UNKNOWN + s.var in stored
                 reset = self.hidden.clear(UNKNOWN + s.var) if is_known else ()
@@ -292,9 +330,8 @@ class WideStatements:
                 marks += self._skip_if(tests, affected, (), stored)
         return marks
 
-    def _end_unless(self, guard: ir.Expr, stored: Types) -> Block:
-        ending = self.test_bound(stored)
-        return (ir.IfStmt(guard, (), ending),) if ending else ()
+    def _end_step(self, stored: Types) -> Block:
+        return (*self.test_bound(stored), *self.hidden.store(ENDED, TRUE, stored))
 
     def _assign(self, s: ir.Assign, stored: Types) -> Block:
         name = OVERSIZED + s.var
@@ -316,12 +353,6 @@ class WideStatements:
                 t = _extrapolate(_select(old, s.path).type, t, max_elements(loop.domain.type))
         whole = replace_at(old, s.path, fit(s.value, t))
         return (ir.IfStmt(fits, (plain,), self.hidden.store(name, whole, stored)),)
-
-
-def _is_conversion(check: ir.Check) -> bool:
-    """The one check of a recursive call counts too, since it includes those of its conversions."""
-    is_full = check.kind is ir.ErrorKind.NETWORK_FULL
-    return check.fault.startswith((MISFIT_TEXT, FAILED_CALL_TEXT)) and not is_full
 
 
 def _box(let: ir.LetStmt, is_unknown: ir.Expr) -> ir.LetStmt:

@@ -23,6 +23,8 @@ from spectrace.core.spec.typed.temporal import TemporalExpr
 from spectrace.core.spec.typed.traversal import statements
 from spectrace.core.spec.typed.types import Enum, Record, Type
 
+ANY_VARIABLE = 3  # see `Model.max_cut_nesting`
+
 # The ghosts that a lemma file may name, each by sender and receiver.
 CHANNEL_LOG = "channel_log"  # all messages that were sent
 CHANNEL_HEAD = "channel_head"  # how many of them were received
@@ -183,7 +185,7 @@ class Property(Node):
     name: str
     expr: Expr
     may_skip_cuts: bool = False
-    """Might it have no value in a step that the bound cuts? See instantiate/oversized.py."""
+    """Can a step overflow and be cut, so that it is skipped? See instantiate/cuts.py."""
 
 
 @dataclass(frozen=True)
@@ -401,10 +403,15 @@ class Model:
     """All other files that were read, including those of modules and abstract specs."""
     has_channel_ghosts: bool = False
     """Are CHANNEL_LOG and CHANNEL_HEAD updated by every `send` and handler?"""
-    max_cut_nesting: int = 2
-    """How deep in a variable a bound excuses an overflow: 0 for a search of 0.7.0, 1 of 0.8.0."""
+    max_cut_nesting: int = ANY_VARIABLE
+    """How deep in its own variables a bound excuses an overflow: 0 for a search of 0.7.0, 1 of
+    0.8.0, and 2 of 0.9.0. ANY_VARIABLE also excuses those that the bound does not read."""
     is_symbolic: bool = False
     """Is it TLA+ that is translated for a bounded check? Then large values are never built."""
+
+    def is_in_lemma_file(self, node: Node) -> bool:
+        lemmas = self.source.lemmas
+        return lemmas is not None and self.place(node).startswith(f"{lemmas.name}:")
 
     @property
     def cuts_local_maps(self) -> bool:
