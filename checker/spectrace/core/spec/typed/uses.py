@@ -22,3 +22,17 @@ def walk_with_definitions(model: Model, *nodes: ir.Node) -> Iterator[ir.Node]:
         for value in vars(node).values():
             inner += value if isinstance(value, tuple) else (value,)
         todo += [x for x in reversed(inner) if isinstance(x, ir.Expr | ir.Stmt)]
+
+
+def walk_model(model: Model) -> Iterator[ir.Node]:
+    """Yields every node of a model, whichever declaration it belongs to."""
+    todo: list[object] = list(vars(model).values())
+    while todo:
+        match part := todo.pop():
+            case ir.Node():
+                yield part
+                todo += vars(part).values()
+            case dict():
+                todo += part.values()
+            case tuple() | list():
+                todo += part

@@ -37,7 +37,9 @@ from spectrace.core.spec.language.composition.channel_ghosts import (
 from spectrace.core.spec.language.composition.imports import Imports
 from spectrace.core.spec.language.names import Report
 from spectrace.core.spec.language.syntax.trees import Copy, declared_names, nodes, with_members
-from spectrace.core.spec.typed.model import CHANNEL_HEAD, CHANNEL_LOG
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.model import CHANNEL_HEAD, CHANNEL_LOG, FaultDecl, Model
+from spectrace.core.spec.typed.uses import walk_model
 
 AFTER_STEP = "after_step"  # the block that runs after every action and handler beside it
 CODE = "E706"
@@ -98,7 +100,6 @@ class _Restrictions:
                 self._check_statement(node)
         self._check_names()
         self._check_sizes()
-        self._check_senders()
         self._check_channel_ghosts()
 
     def _refuse(self, what: str, at: Span, expected: str) -> None:
@@ -172,27 +173,32 @@ class _Restrictions:
                 expected = "a type of the spec, or one without a size, such as `int` or `seq[T]`"
                 self._refuse("declare a size that depends on a parameter", written.span, expected)
 
-    def _check_senders(self) -> None:
-        """Refuses a `from` that would change a number of messages, such as `in_flight`.
 
-        A message stores its sender once something asks for it. Equal messages from two senders then
-        count as two.
-        """
-        # Searching the text errs on the safe side: the word also counts in a comment.
-        calls = (x for x in nodes(self.spec) if isinstance(x, s.Call) and x.name.name == "len")
-        has_count = any(isinstance(x, s.Sent) for call in calls for x in nodes(call))
-        if not has_count and "in_flight" not in self.report.source.whole:
-            return
-        stored = {x.message.name for x in _asking_for_senders(self.spec)}
-        for node in _asking_for_senders(self.lemmas):
-            if node.message.name not in stored and not self.channel_ghost:
-                what = f"ask who sent `{node.message.name}`, as the spec counts messages"
-                self._refuse(what, node.span, "no `from`")
-        # Channel ghosts ask for every sender, which only fifo channels store anyway.
-        kinds = {x.kind.name for x in nodes(self.spec) if isinstance(x, s.NetworkItem)}
-        if self.channel_ghost and "set" in kinds:
-            what = "use channel ghosts, as the spec counts messages on a set network too"
-            self._refuse(what, self.channel_ghost.span, "no channel ghost")
+def check_messages(plain: Model, merged: Model, lemmas: s.File, report: Report) -> None:
+    """Refuses a lemma file that changes what the spec can observe of its messages.
+
+    plain, merged: the typed models without the lemma file and with it.
+
+    A message stores its sender once something asks for it. A set network then keeps equal messages
+    from two senders apart, which changes their number.
+    """
+    if "set" not in {plain.network.kind, *(decl.network for decl in plain.instances.values())}:
+        return
+    observed = list(walk_model(plain))
+    counted = {x.message for x in observed if isinstance(x, ir.SentCount | ir.SentCopies)}
+    counts_all = any(isinstance(x, ir.InFlight) for x in observed)
+    # Forged messages fill a declared capacity, which is a way to count them too.
+    forges = any(isinstance(x, FaultDecl) and x.kind == "byzantine" for x in observed)
+    counts_all |= forges and plain.limited
+    for name, message in plain.messages.items():
+        if (counts_all or name in counted) and merged.messages[name].sender != message.sender:
+            asking = (x for x in _asking_for_senders(lemmas) if x.message.name == name)
+            what, expected = f"ask who sent `{name}`, as the spec counts messages", "no `from`"
+            if merged.has_channel_ghosts:  # they ask for every sender
+                what = "use channel ghosts, as the spec counts messages on a set network too"
+                expected = "no channel ghost"
+            at = next(asking, lemmas.decls[0]).span
+            report.error(CODE, f"a lemma file cannot {what}", at, expected)
 
 
 def _used_names(spec: s.File) -> set[str]:
