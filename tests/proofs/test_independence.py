@@ -102,13 +102,12 @@ def test_reachability_by_no_pairs_is_refused_like_any_other():
         spectrace.prove(text, unbounded=True, jobs=1)
 
 
-def test_a_lemma_may_ask_for_senders_that_the_channel_ghosts_store_anyway(tmp_path):
+def test_a_lemma_may_ask_for_senders_that_channels_store_anyway(tmp_path):
     spec = "protocol ping\nsort Node\nnetwork fifo\nmessage Ping\nprocess Node\n"
     spec += "    action Call\n        send Ping\n    on Ping\n        pass\n"
     (tmp_path / "ping.spec").write_text(spec + "terminal: in_flight == 0\n")
     lemmas = tmp_path / "ping.lemmas"
     lemmas.write_text("lemma L: forall a: Node. sent Ping from a\n")
-    with pytest.raises(spectrace.SpecErrors, match="ask who sent `Ping`"):
-        spectrace.load(lemmas)
+    assert spectrace.load(lemmas).messages["Ping"].sender
     lemmas.write_text("lemma L: forall a: Node. sent Ping from a or channel_head[a][a] >= 0\n")
     assert spectrace.load(lemmas).has_channel_ghosts

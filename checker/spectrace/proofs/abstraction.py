@@ -1,9 +1,9 @@
 """Tells whether a proof for any size fails because of what its encoding leaves out.
 
-The encoding lets fifo channels deliver in any order, and faults happen any number of times. If the
-spec relies on the order or on a budget, every attempt ends in a counterexample to induction, but
-no lemma can help. A short search shows that: it finds a violation in a copy of the instance that
-has a bag network, or larger budgets.
+The encoding ignores the instance's bound, lets fifo channels deliver in any order, and faults
+happen any number of times. If the spec relies on one of these, every attempt fails, and no lemma
+can help. A short search shows that: it finds a violation in a copy of the instance that has no
+bound, a bag network, or larger budgets.
 """
 
 from __future__ import annotations
@@ -26,12 +26,13 @@ from spectrace.proofs.smt.always import keeps_order
 
 SECONDS = 15.0
 SHARE = 1 / 3  # of the remaining time
-MAX_STATES = 100_000
+MAX_STATES = 1_000_000
 MORE_FAULTS = ir.Const(types.INT, 2)
 OF_ORDER = (
     "if messages overtake each other, which this proof allows; the ghosts `channel_log` and "
     "`channel_head` give it the order of reliable channels (`spectrace docs lemma-files`)"
 )
+OF_BOUND = "only outside the bound; make the bound a premise of the property, or omit --unbounded"
 OF_BUDGETS = (
     "with more faults than the instance has, and this proof allows any number; omit --unbounded"
 )
@@ -58,9 +59,16 @@ def find_artefact(instance: Instance, settings: Settings) -> str:
     return ""
 
 
+def drop_bound(instance: Instance) -> Model:
+    decl = replace(instance.model.instances[instance.name], bound=None, steps=None)
+    return replace(instance.model, instances={decl.name: decl})
+
+
 def _list_relaxations(instance: Instance) -> Iterator[tuple[Model, str]]:
     model = instance.model
     decl = model.instances.get(instance.name, InstanceDecl(instance.name))
+    if instance.bound is not None:
+        yield drop_bound(instance), OF_BOUND
     if model.network.kind == "fifo" and model.messages and not keeps_order(model, decl):
         bag = replace(model.network, kind="bag", capacity=None)
         instances = {decl.name: replace(decl, network=None)}

@@ -39,7 +39,7 @@ from spectrace.core.interface.spec import (
     ir,
     lower,
 )
-from spectrace.proofs.abstraction import find_artefact
+from spectrace.proofs.abstraction import OF_BOUND, find_artefact
 from spectrace.proofs.induction import (
     Attempt,
     ask_all,
@@ -193,6 +193,12 @@ class UnboundedAttempt(Attempt):
             self.search.ask_smallest(queries)
             if self.proof.confirmed:
                 raise _Refuted
+        # Those instances keep the bound, so they would leave the solver with a false claim.
+        if queries and self.refutes_early and self.instance.bound is not None:
+            artefact = find_artefact(self.proof.instance, self.proof.settings)
+            if artefact.endswith(OF_BOUND):
+                self.proof.artefact = artefact
+                raise _Refuted
 
     def _refute(self, answer: Answered) -> None:
         """Raises _Refuted if the configured size refutes a query that the solver left undecided.
@@ -245,7 +251,7 @@ class UnboundedAttempt(Attempt):
         shares of the remaining time that each search may take.
         """
         proof = self.proof
-        if not self.search.list_open():
+        if not self.search.list_open() or proof.artefact.endswith(OF_BOUND):
             return
         if not self.search.has_small_cti:
             is_finished = self.search.ask_small(QUERY_SECONDS, 1 / 5)
@@ -264,6 +270,8 @@ class UnboundedAttempt(Attempt):
             proof.counterexample = _search_configured(proof, settings)
         if proof.counterexample is None:
             proof.artefact = find_artefact(proof.instance, settings)
+            if proof.instance.bound is not None and not (proof.cti or proof.artefact):
+                self.search.ask_outside_bound()
 
     def settle(self) -> None:
         self.proof.settle()

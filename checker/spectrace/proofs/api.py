@@ -207,7 +207,10 @@ def prove_and_audit(
         requested = instance_of(options)
         result = _run_method(options, requested, progress)
         if isinstance(result, Inductive):
+            from spectrace.proofs.violation import confirm_violation
+
             result.proof.withdraw_overflow()
+            confirm_violation(result.proof)
         # `cti` is a counterexample to induction. `add_suspects` adds hints for the missing lemma.
         if isinstance(result, Inductive) and result.proof.cti and not result.lemma_search:
             from spectrace.proofs.lemmas.suspects import add_suspects

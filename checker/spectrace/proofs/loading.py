@@ -43,7 +43,7 @@ def load_for_proof(
     name = Path(lemmas.name).name
     if model.has_channel_ghosts and not unbounded:
         return load(spec), (f"{name} is not used: its channel ghosts need --unbounded",)
-    if assumed := [x.text for x in model.assumes if model.place(x).startswith(f"{lemmas.name}:")]:
+    if assumed := [x.text for x in model.assumes if model.is_in_lemma_file(x)]:
         try:
             bind(model, instance, sizes)
         except AssumptionFails:

@@ -29,7 +29,8 @@ from spectrace.core.interface.runtime import (
 )
 from spectrace.core.interface.search import capacities_of
 from spectrace.core.interface.spec import Instance, TypeMismatch, bind, types
-from spectrace.proofs.proof import Proof
+from spectrace.proofs.abstraction import drop_bound
+from spectrace.proofs.proof import Proof, Reachability
 from spectrace.proofs.reachability import describe_counterexample, precompile
 from spectrace.proofs.sizes import Sizes, open_sizes
 from spectrace.proofs.smt.cti import Cti, find_cti
@@ -96,6 +97,16 @@ class CtiSearch:
                 precompile(proof.instance, replace(proof.settings, end=self.end))
                 measured, is_finite = with_trial_capacities(proof.instance)
                 self.ask(_encode(measured if is_finite else proof.instance), self.list_open())
+
+    def ask_outside_bound(self) -> None:
+        """Looks for a CTI that the instance's bound excludes, as the proof does not assume that."""
+        given = self.proof.instance
+        with self.within(SECONDS, 1 / 2):
+            unbounded = bind(drop_bound(given), given.name, given.sizes)
+            self.ask(self._encode_narrow(unbounded), self.list_open())
+        if self.proof.cti:
+            self.proof.counterexample = None
+            self.proof.reachability = Reachability(None, why_not="it was found without the bound")
 
     def ask_smallest(self, queries: list[Query]) -> None:
         """Looks briefly for a CTI with at most two of everything, where most have one."""

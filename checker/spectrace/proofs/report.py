@@ -49,6 +49,7 @@ from spectrace.core.interface.spec import (
     ir,
     messages_in_network,
 )
+from spectrace.proofs.abstraction import OF_BOUND
 from spectrace.proofs.account import describe_recursion
 from spectrace.proofs.proof import Proof, Reachability
 from spectrace.proofs.sizes import format_sizes
@@ -131,6 +132,8 @@ def format_claim(proof: Proof) -> str:
         return "no initial state is within the bound, so nothing is proved"
     if proof.vacuous:
         return f"{proof.vacuous}, so nothing is proved"
+    if proof.artefact.endswith(OF_BOUND):
+        return "the claim depends on the bound, which a proof for any size does not assume"
     total = _count_queries(len(proof.obligations))
     untried = sum(map(proof.is_untried, proof.obligations))
     undecided = len(proof.status("unknown")) - untried
@@ -174,9 +177,12 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
         if proof.switches:
             yield _format_switches(proof, verbose)
         yield from proof.scope
+        if bound := text.format_bound(proof.instance):
+            yield f"not assuming the bound {bound}"
         if proof.artefact:
-            yield f"this failure is due to the encoding: {proof.artefact}"
-        if proof.verdict is Verdict.UNKNOWN and not (proof.vacuous or proof.interrupted):
+            is_of_bound = proof.artefact.endswith(OF_BOUND)
+            yield ("" if is_of_bound else "this failure is due to the encoding: ") + proof.artefact
+        elif proof.verdict is Verdict.UNKNOWN and not (proof.vacuous or proof.interrupted):
             yield "the undecided queries may be an artefact of the encoding"
             yield from list_undecided_facts(proof)
             yield from (

@@ -65,6 +65,7 @@ if TYPE_CHECKING:
         EvaluationError,
         EvaluationScope,
         State,
+        call_action,
         consume_message,
         evaluate,
         execute,

@@ -504,8 +504,9 @@ class Finder(LemmaProver):
             not self.unbounded and instance is not self.instance
         ):
             return None
-        if instance.model.network != self.model.network:  # its small bag would be full at once
-            instance = replace(bind(self.model, instance.name, instance.sizes), bound=None)
+        # The sampled instance has no bound, and its small bag would be full at once.
+        if instance.model.network != self.model.network or self.instance.bound is not None:
+            instance = bind(self.model, instance.name, instance.sizes)
         report = search_counterexample(instance, self.settings)
         if report is None or (
             self.unbounded and report.result.error_kind is ir.ErrorKind.NETWORK_FULL
