@@ -150,3 +150,34 @@ def test_premises_about_what_a_step_sends(tmp_path, engine):
     result = spectrace.check(path, engine=engine)
     assert [x.subject for x in result.not_checked] == ["Other"]
     assert not result.internal_errors
+
+
+ALARM = """protocol alarm
+param is_armed: bool = {armed}
+message Bell
+var ticks: 0..2 = 0
+var rings: bool = false
+action Tick
+    ticks := (ticks + 1) % 3
+action Test
+    require is_armed
+    {effect}
+invariant Quiet: {claim}
+"""
+
+
+@pytest.mark.parametrize(
+    ("armed", "effect", "claim", "reason"),
+    [
+        ("true", "ticks := 0", "not rings", "no step writes its variables"),
+        ("false", "rings := true", "not rings", "switched off by is_armed = false"),
+        ("true", "rings := ticks > 2", "not rings", None),
+        ("true", "send Bell", "not (rings and sent Bell)", None),
+    ],
+)
+def test_an_invariant_that_no_step_can_violate_is_listed(armed, effect, claim, reason):
+    text = ALARM.format(armed=armed, effect=effect, claim=claim)
+    result = spectrace.check(text, strict=True)
+    listed = [entry.reason for entry in result.not_checked if entry.subject == "Quiet"]
+    assert result.exit == 0
+    assert [x.endswith(reason) for x in listed] == [True] * bool(reason)

@@ -61,7 +61,9 @@ def list_spec_omissions(instance: Instance, result: Result, walked: bool) -> Ite
     properties = list_omitted_properties(instance, result if walked else None)
     yield from (x for x in properties if walked or result.cut or x.reason != MAY_SKIP)
     if walked or result.stopped_by is None:
-        yield from list_untaken(instance, result, walked)
+        untaken = list(list_untaken(instance, result, walked))
+        yield from untaken
+        yield from list_unwritten(instance, {x.subject: x.reason for x in untaken if x.intended})
     if result.cut or result.excluded:
         reason = f"the bound cut {text.format_cut(result)} (TLC checks one step further)"
         yield intend(Unchecked.STATES, "states", reason, "raise the bound")
@@ -154,3 +156,22 @@ def list_untaken(instance: Instance, result: Result, walked: bool) -> Iterator[N
             yield describe_switched_off(name, ", ".join(settings))
         else:
             yield describe_untaken(name, instance.model.source.locate(action.span), result, walked)
+
+
+def list_unwritten(instance: Instance, switched_off: dict[str, str]) -> Iterator[NotChecked]:
+    """Yields the invariants that no step can violate. `switched_off` has a reason by action."""
+    from spectrace.core.spec.typed.ir import Sent
+    from spectrace.core.spec.typed.traversal import assigned_variables, reads
+    from spectrace.core.spec.typed.uses import walk_with_definitions
+
+    writes = [(action.name, assigned_variables(action.body)) for action in instance.actions]
+    for prop in instance.properties:
+        names = reads(prop.expr)
+        if prop.kind == "invariant" and names and names <= instance.model.vars.keys():
+            reasons = [switched_off.get(action) for action, written in writes if written & names]
+            nodes = walk_with_definitions(instance.model, prop.expr)
+            if all(reasons) and not any(isinstance(node, Sent) for node in nodes):
+                reason = "no step writes its variables"
+                if reasons:
+                    reason = f"the steps that write its variables are {reasons[0]}"
+                yield intend(Unchecked.PROPERTY, prop.name, reason, "let a step write them")

@@ -53,6 +53,7 @@ def with_faults(model: Model, instance: str | None, faults: str | Sequence[str])
     for text in filter(None, map(str.strip, listed.split(","))):
         parts = re.fullmatch(r"(\w+)\s*(?:\(\s*(\w+)\s*\))?\s*(?:<=\s*(\d{1,18}))?", text)
         kind, target, budget = parts.groups() if parts else ("", None, None)
+        kind = "duplication" if kind == "duplicate" else kind  # as `run` spells it
         if kind not in FAULTS:
             hint = (
                 suggest_name(kind, FAULTS) or "for example `crash(P) <= 1`, `stop(P)`, `loss <= 2`"
