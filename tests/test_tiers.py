@@ -32,3 +32,21 @@ def test_the_markers_select_by_name(tmp_path, marker, expected):
     paths = {"PYTHONPATH": str(Path(tiers.__file__).parent), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     done = subprocess.run(command, cwd=tmp_path, env=os.environ | paths, capture_output=True)
     assert expected in done.stdout.decode()
+
+
+COLLECT = """import os, sys, pytest, spectrace.cli, hypothesis, numpy, z3
+for folder in sys.argv[1:]:  # a fork saves the imports above
+    if os.fork() == 0:
+        os._exit(pytest.main([folder, "--collect-only", "-qq", "-n0", "-mslow or not slow"]))
+    assert os.wait()[1] == 0, folder
+"""
+
+
+@pytest.mark.slow
+def test_each_folder_is_collected_alone():
+    tests = Path(__file__).parent
+    folders = sorted({file.parent for file in tests.glob("*/**/test_*.py")})
+    command = [sys.executable, "-c", COLLECT, *folders]
+    done = subprocess.run(command, cwd=tests.parent, capture_output=True, text=True)
+    assert len(folders) > 20
+    assert done.returncode == 0, done.stdout[-3000:] + done.stderr

@@ -7,7 +7,7 @@ from itertools import pairwise
 
 import pytest
 from endless import is_counterexample, is_false
-from test_liveness import circling_text, passing_text, small
+from liveness_specs import circling_text, passing_text, small
 from tiers import long
 
 import spectrace

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from test_constructs import SPECS
+from construct_specs import SPECS
 from test_tla import agree, compare, run_tlc
 from tlc import jar
 

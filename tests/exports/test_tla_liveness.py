@@ -12,8 +12,8 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from test_liveness import agree, circling_text, passing_text, small
-from test_nested_liveness import load, measure_lassos, nested_text
+from liveness_specs import agree, circling_text, passing_text, small
+from nested_liveness_specs import load, measure_lassos, nested_text
 from test_tla import run_tlc
 from tiers import chunks
 from tlc import jar

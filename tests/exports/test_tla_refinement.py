@@ -9,7 +9,7 @@ import os
 from pathlib import Path
 
 import pytest
-from test_refinement import load, pair
+from refinement_specs import load, pair
 from test_tla import run_tlc
 from tiers import chunks
 from tlc import jar
