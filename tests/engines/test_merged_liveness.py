@@ -5,7 +5,7 @@ from agreement import instance_of
 
 import spectrace
 from spectrace.core.engines.native import carry
-from spectrace.core.engines.reduction import fairness, local, sharing
+from spectrace.core.engines.reduction import build, fairness, local, sharing
 from spectrace.core.spec.typed import instance
 
 HEAD = "single process P\n    var bit: bool = false\n    var done: bool = false"
@@ -64,10 +64,18 @@ DISCARDED = f"""message Noise
         pass
 {ENDS}"""
 
+QUORUMS = f"""type Seat = 1..3
+quorum Most of Seat
+{HEAD}
+    fair action Work(seats: Most)
+        bit := not bit
+        done := done or 1 not in seats
+{ENDS}"""
+
 PREMISE = f"""{HEAD}
     action Set
         bit := true
-liveness Ends: bit leads_to done
+liveness Ends: (always (not bit)) or (eventually done)
 """
 
 # In every state, the condition is false for some n, but it matters for which.
@@ -95,7 +103,7 @@ CONDITIONS = {
     "a resent message": (RESENT, (fairness.FairnessGuard, "_consumes", lambda *_: True), STATES),
     "a discarded message": (
         DISCARDED,
-        (fairness.FairnessGuard, "keep_messages", lambda *_: set()),
+        (fairness.FairnessGuard, "find_needed_kinds", lambda *_: set()),
         "unused Noise messages are kept, because the fairness of an action such as `Work`",
     ),
     "each condition is observed": (PREMISE, ERRORS_ONLY, ""),
@@ -121,8 +129,9 @@ def test_a_violation_is_missed_without_each_condition(name: str, monkeypatch) ->
         JOINT.replace("jointly ", ""),
         JOINT.replace("not bit", "true"),
         JOINT.replace(ENDS, "recoverable Ends: done\n"),
+        QUORUMS,
     ],
-    ids=["weak fairness", "no cycle", "recoverable"],
+    ids=["weak fairness", "no cycle", "recoverable", "quorums"],
 )
 def test_harmless_steps_are_merged(text: str) -> None:
     result = check(text)
@@ -145,6 +154,12 @@ LASSOS = {
         f"{HEAD}\n    var n: 0..2 = 0\n    fair action Flip\n        done := not done\n"
         "        n := (n + 1) % 3\nliveness Ends: eventually always done\n",
         ["Flip"] * 6,
+        0,
+    ),
+    "periods add up": (
+        f"{HEAD}\n    var n: 0..2 = 0\n    fair action Flip\n        bit := not bit\n"
+        f"    fair action Count\n        n := (n + 1) % 3\n{ENDS}",
+        ["Flip"] * 2 + ["Count"] * 3,
         0,
     ),
     "strong fairness goes first": (
@@ -221,3 +236,53 @@ liveness Told: eventually sent News
 """
     result = spectrace.check(instance_of(text).model, reduce=True)
     assert result.verdict == "holds" and result.audit.complete
+
+
+@pytest.mark.slow(drafts=True)
+def test_a_kind_with_too_many_messages_for_machine_code_is_kept(monkeypatch) -> None:
+    monkeypatch.setattr(build, "LIST_MASK_WORDS", 0)
+    text = LASSOS["a useless message is received"][0]
+    text = text.replace("message Late", "message Late(n: 0..9999) capacity 2")
+    result = check(text.replace("send Late", "send Late(7)").replace("on Late", "on Late(_)"))
+    assert result.obstacles == ["there are too many Late messages to drop any"]
+    assert (result.verdict, result.distinct_states) == ("violated", 2)
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("goal", ["done", "sent Note(3)"])
+def test_a_full_network_is_neither_a_lasso_nor_safe(goal: str) -> None:
+    text = f"network set capacity 2\nmessage Note(n: 0..9999)\n{HEAD}\n"
+    text += "    fair action Write(n: 1..3)\n        send Note(n)\n"
+    result = check(f"{text}liveness Ends: eventually {goal}\n")
+    assert (result.verdict, result.safety) == ("spec_fault", None)
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize(("strict", "other"), [(False, "vacuity"), (True, "Idle")])
+def test_vacuous_properties_are_listed(strict: bool, other: str) -> None:
+    claims = "invariant Idle: bit and n == 4 implies n == 0\ninvariant Used: bit implies n == 2\n"
+    result = check(f"{COUNTER}{claims}liveness Ends: n > 5 leads_to n == 0\n", strict=strict)
+    assert {entry.subject for entry in result.not_checked} == {"Ends", other}
+
+
+@pytest.mark.slow(drafts=True)
+def test_merging_commutes_with_renaming_in_a_large_sort() -> None:
+    text = """protocol pairs
+sort Node
+single process P
+    var pair: (Node, Node)? = none
+    var first: Node? = none
+    var rang: bool = false
+    action Pick(a: Node, b: Node)
+        require pair == none and a != b
+        choose c in {a, b}
+        pair := (a, b)
+        first := c
+    action Ring(a: Node, b: Node)
+        require pair == (a, b)
+        rang := not rang
+recoverable Rings: rang
+instance nine: Node = 9
+"""
+    result = spectrace.check(instance_of(text).model, reduce=True)
+    assert (result.obstacles, result.verdict, result.distinct_states) == ([], "holds", 3)

@@ -3,8 +3,12 @@
 from pathlib import Path
 
 import pytest
+from agreement import instance_of
 
 import spectrace
+from spectrace.core.checking import early_liveness
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.spec.model import SpecModel
 
 # Only liveness and refinement read `bits`, so safety needs few of the states.
 DIALS = """protocol dials
@@ -82,3 +86,27 @@ def test_a_refinement_is_refuted_although_safety_meets_a_limit(tmp_path: Path) -
     spec = write(tmp_path, text, GROWING.replace("n: 1..6", "n: 1..5"))
     result = spectrace.check(spec, reduce=True, max_depth=2)
     assert (result.verdict, result.property, result.safety) == ("violated", "growing", None)
+
+
+@pytest.mark.slow(drafts=True)
+def test_a_refinement_that_is_asked_for_keeps_its_precedence(tmp_path: Path) -> None:
+    text = f"{DIALS}invariant Busy: not done\n{REFINEMENT}instance asked: asks growing\n"
+    spec = write(tmp_path, text, GROWING.replace("n: 1..6", "n: 1..5"))
+    assert spectrace.check(spec, reduce=True).property == "growing"
+
+
+@pytest.mark.slow(drafts=True)
+def test_a_pass_has_the_counts_of_the_larger_search(tmp_path: Path) -> None:
+    text = f"{DIALS}step Grows: bits subset bits'\nrecoverable Ends: done\n"
+    assert spectrace.check(write(tmp_path, text), reduce=True).distinct_states == 128
+
+
+def test_early_lassos_wait_for_safety(monkeypatch) -> None:
+    checks = []
+    monkeypatch.setattr(early_liveness.TimeShare, "elapsed", 10.0)
+    monkeypatch.setattr(early_liveness.EarlyLiveness, "_check", lambda *_: checks.append(1))
+    model = SpecModel(instance_of(DIALS + LIVENESS))
+    early = early_liveness.EarlyLiveness(model, SearchOptions(reduce=True), None)
+    for is_safe in (False, True):
+        early.watch(spectrace.Progress(10**6, 0, 0, 0, 10.0, 0, is_safe=is_safe))
+        assert bool(checks) == is_safe

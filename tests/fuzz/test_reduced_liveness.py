@@ -55,6 +55,10 @@ def check_merged(instance, plain, symmetry: bool):
     return {each.property for each in found}, exploration.reduction
 
 
+def list_vacuous(result) -> list[str]:
+    return sorted(entry.subject for entry in result.not_checked if entry.kind == "property")
+
+
 def compare(seed: int) -> Counter | None:
     """Returns what the spec has covered, or None if it is too large."""
     text = FairProtocol(seed).text()
@@ -66,10 +70,13 @@ def compare(seed: int) -> Counter | None:
     violated, reduction = check_merged(instance, plain, symmetry=seed % 5 > 0)
     assert violated == expected, f"seed {seed}:\n{text}"
     if seed % WHOLE_CHECK_EVERY == 0 or instance.model.limited:
+        strict = seed % (2 * WHOLE_CHECK_EVERY) == 0
         with lowered(REUSED_STATES if seed % 3 else {}):
-            result = spectrace.check(instance.model, reduce=True, every=True)
+            result = spectrace.check(instance.model, reduce=True, every=True, strict=strict)
         assert {each.property for each in (result, *result.others)} - {None} == expected, text
         assert str(result) and result.data()["safety"] and not result.internal_errors
+        if strict and result.verdict == "holds":
+            assert list_vacuous(result) == list_vacuous(spectrace.check(instance.model)), text
     merged = {frozenset(reduction.light(state).items()) for state in graph.states}
     holding = len(plain.temporal) - len(expected)
     return Counter(merged=len(merged) < len(graph.states), violated=len(expected), holds=holding)

@@ -114,7 +114,6 @@ GROUPS: list[Values] = [
     },
     {f"{CODE}.predicates.{name}": 0 for name in ("ALWAYS_LINES", "STRAIGHT_LINES", "SPLIT_COST")},
     {f"{CODE}.llvm.iteration_bounds.INTERRUPTIBLE": 1},
-    {"engines.reduction.representatives.MAX_RENAMED": 0},
     {"engines.smt.terms.MASK_DOMAIN": 1},
     {"engines.smt.cells.MAX_CASES": 2},
     {"proving.lemmas.search.MAX_STATES": 1, "proving.lemmas.pool.FIRST_ROWS": 64},

@@ -34,6 +34,7 @@ from spectrace.core.system.signals import SIGINT, default_int_handler, getsignal
 SHARE = 0.15  # of the time of a search, or of walks
 START_SECONDS = 5.0
 NEAR_END_SECONDS = 30.0  # a search that may take less in all is left alone
+SAFETY_SECONDS = 60.0  # a search for safety alone is not disturbed until it may be endless
 FIRST_STATES = 2_000
 GROWTH = 5  # of the states from one check to the next
 OVERRUN = 3  # a check is given up after this many times the time that is available
@@ -86,6 +87,8 @@ class EarlyLiveness(Generic[C]):
         self.found: C | None = None
         self._is_wanted = options.early_liveness and model.has_liveness
         self._share = TimeShare()
+        is_safety_first = options.reduce and model.reduces_safety_first
+        self._start_seconds = SAFETY_SECONDS if is_safety_first else START_SECONDS
         self._checked = 0  # the states of the last check
         self._cost = 0.0  # its seconds
         self._expected = 0.0  # the predicted seconds of the next check
@@ -102,7 +105,10 @@ class EarlyLiveness(Generic[C]):
         """Checks liveness if a check is due. Raises SearchAbandoned if it finds a lasso."""
         if self.options.progress:
             self.options.progress(progress)
-        if progress.is_safe or not self._is_due(progress):
+        if progress.is_safe:
+            self._share = TimeShare()
+            self._start_seconds = START_SECONDS
+        if not self._is_due(progress):
             return
         # The check gets the memory that the search leaves, and is skipped if that is too little.
         memory = self.options.limits.max_memory
@@ -120,7 +126,7 @@ class EarlyLiveness(Generic[C]):
 
     def _is_due(self, progress: Progress) -> bool:
         seconds = self._share.elapsed
-        if seconds < START_SECONDS or progress.distinct < self._next_states:
+        if seconds < self._start_seconds or progress.distinct < self._next_states:
             return False
         if progress.found:  # a violation of safety comes first
             return False
@@ -162,7 +168,8 @@ class EarlyLiveness(Generic[C]):
                 self._check_rest(result.distinct_states, result.engine == "python", cause in LIMITS)
         if not self.found:
             return conclusion
-        remarks = ["found before the search was complete, so other properties may be violated too"]
+        others = "other temporal properties" if result.safety else "other properties"
+        remarks = [f"found before the search was complete, so {others} may be violated too"]
         if result.saved_in:
             remarks.append(result.message)
         conclusion.result = result.with_(

@@ -88,6 +88,8 @@ class CheckedModel(ABC, Generic[C]):
     actions: Collection[str]
     faults: Sequence[str] = ()
     """The faults, such as crashes, that the checker adds to the actions, as text."""
+    reduces_safety_first = False
+    """Does `--reduce` decide safety before it checks liveness?"""
     is_reducible = False
     """Does `--reduce` keep the verdict? It can hide the overflow of a declared capacity."""
     has_view = False

@@ -217,9 +217,12 @@ class SpecReport(SearchReport):
         result = self.result
         if result.safety and (verbose or result.verdict is not Verdict.HOLDS):
             yield verdicts.describe_safety(instance, result.safety, self.deadlock)
+        elif result.safety and result.safety.distinct_states < result.distinct_states:
+            yield f"safety alone took {text.format_count(result.safety.distinct_states, 'state')}"
         if result.safety and result.verdict is Verdict.UNKNOWN:
-            names = verdicts.list_beyond_safety(instance)
-            yield f"undecided: {verdicts.join_properties(names, verbose)}"
+            names = verdicts.list_beyond_safety(instance) + [x.name for x in instance.scenarios]
+            heading = "undecided" if len(names) == 1 else "not all decided"
+            yield f"{heading}: {verdicts.join_properties(names, verbose)}"
         yield from verdicts.list_conditions(instance, result)
         if verbose or result.verdict is Verdict.UNKNOWN:
             yield from verdicts.describe_capacities(instance, result)

@@ -77,6 +77,7 @@ def confirm_with_ghosts(
             verdict=Verdict.UNKNOWN, exhaustive=False, stopped_by=exact.stopped_by, message=message
         )
         return replace(conclusion, result=undecided)
+    exact.safety = result.safety
     return replace(conclusion, result=exact, shown=replace(full, expect=instance.expect))
 
 

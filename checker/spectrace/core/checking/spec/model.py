@@ -44,6 +44,8 @@ if TYPE_CHECKING:
 class SpecModel(CheckedModel[SpecConclusion]):
     """One instance. `sizes` and `faults` are the user's additions, which `flags` repeats."""
 
+    reduces_safety_first = True
+
     def __init__(
         self,
         instance: Instance,

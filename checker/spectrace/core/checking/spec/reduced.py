@@ -8,15 +8,17 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from spectrace.core.base.exits import StopCause
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.spec.conclusion import SpecConclusion
-from spectrace.core.checking.spec.search import run_search
+from spectrace.core.checking.spec.search import SHORTENING_STATES, run_search
 from spectrace.core.engines.reduction.sharing import SharedWork
+from spectrace.core.engines.refinement import refinements_to_check
 from spectrace.core.engines.results import Progress, Result, Verdict
 from spectrace.core.report.text.verdicts import describe_safety, list_beyond_safety
 from spectrace.core.sizing import widening
 from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import ErrorKind
+from spectrace.core.spec.typed.operators.table import FALSE
 
 
 def search_reduced(instance: Instance, options: SearchOptions, end: float | None) -> SpecConclusion:
@@ -29,13 +31,18 @@ def search_reduced(instance: Instance, options: SearchOptions, end: float | None
         return first
     safety = first.result
     if safety.verdict is not Verdict.HOLDS:
-        # The first states are enough to refute a refinement.
-        if instance.refinements and safety.stopped_by in (StopCause.STATES, StopCause.DEPTH):
-            return _check_unreduced(instance, options, end)
+        if refinements_to_check(instance, safety):
+            # The first states may refute one, and that comes before this result.
+            if safety.verdict is not Verdict.UNKNOWN:
+                states = min(SHORTENING_STATES, options.limits.max_states or SHORTENING_STATES)
+                options = replace(options, limits=replace(options.limits, max_states=states))
+            second = _check_unreduced(instance, options, end)
+            if second.result.verdict is not Verdict.UNKNOWN:
+                return second
         return _restore_properties(first, instance)
     if options.progress:
         note = describe_safety(instance, safety, options.deadlock)
-        note += f". Still to check: {', '.join(remaining)}."
+        note += f".\nStill to check: {', '.join(remaining)}."
         counts = safety.distinct_states, safety.transitions, 0, safety.depth
         options.progress(Progress(*counts, 0.0, 0, note=note, is_safe=True))
     if instance.refinements:
@@ -66,11 +73,15 @@ def _check_liveness(
     if safety.distinct_states >= (widening.TRIAL.max_states or 0):  # a trial has measured the sizes
         part = widening.with_capacities_of(instance, first.instance)
     options = replace(options, deadlock=False, witnesses=())
-    second = run_search(replace(part, properties=()), options, end, shared)
+    part = replace(part, terminal=FALSE, model=replace(part.model, terminal=None))
+    if not options.strict:  # which fails for a vacuous property, and only this search finds one
+        part = replace(part, properties=())
+    second = run_search(part, options, end, shared)
     result = second.result
     result.fired = safety.fired | {name: count for name, count in result.fired.items() if count}
     result.witness_traces = safety.witness_traces
-    result.omit(*safety.omissions)
+    if not options.strict:
+        result.omit(*safety.omissions)
     return _restore_properties(replace(second, shown=second.shown or first.shown), instance)
 
 
@@ -95,10 +106,20 @@ def _restore_properties(conclusion: SpecConclusion, whole: Instance) -> SpecConc
 
 
 def _join_results(safety: Result, second: Result) -> Result:
-    """The verdict and the counts of the second search, with the findings and the cost of both."""
+    """The verdict of the second search, with the findings and the cost of both."""
+    if second.error_kind is ErrorKind.NETWORK_FULL:  # of messages that the first one has dropped
+        return second
+    has_passed = second.verdict is Verdict.HOLDS
+    counted = safety if has_passed and safety.distinct_states > second.distinct_states else second
+    is_sampled = second.audit and not (safety.audit and safety.audit.complete)
     phases = safety.seconds | second.seconds
     return second.with_(
         safety=safety,
+        distinct_states=counted.distinct_states,
+        transitions=counted.transitions,
+        depth=counted.depth,
+        audit=safety.audit if is_sampled else second.audit,
+        advice=second.advice or safety.advice,
         witnesses=safety.witnesses | second.witnesses,
         obstacles=list(dict.fromkeys(safety.obstacles + second.obstacles)),
         unreduced=safety.unreduced,

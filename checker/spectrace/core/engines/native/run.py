@@ -292,7 +292,9 @@ class Exploration(NativeInstance):
             result.message = f"{self._graph_property} needs all states in memory"
         if outcome.events:
             return self._report_events(result, outcome.events)
-        if self.forgetting:  # `--reduce`: a premise may be true only in states that were merged
+        # With `--reduce`, a premise may be true only in states that were merged. The search for
+        # liveness keeps those apart.
+        if self.forgetting and not self.instance.temporal:
             if outcome.exhausted and self.antecedents:
                 result.omit(NOT_WITH_REDUCTION)
         elif outcome.exhausted and outcome.distinct:
@@ -352,7 +354,8 @@ class Exploration(NativeInstance):
 
             result.switched_off = find_disabled_actions(self.instance, unused)
         dead = [name for name in unused if name not in result.switched_off]
-        result.omit(*vacuous.describe_dead(result, self.instance, dead, self.true_somewhere))
+        if not self.forgetting:  # `--reduce` does not take an action that is of no use
+            result.omit(*vacuous.describe_dead(result, self.instance, dead, self.true_somewhere))
         if self.antecedents:
             mask = self.true_antecedents()
             if false := [pair for i, pair in enumerate(self.antecedents) if not mask >> i & 1]:

@@ -7,8 +7,8 @@ it. Unless a property reads them, states that differ only in such leftovers need
 only once.
 
 Both are computed before the search, from each process's graph of local states. Merged states are
-bisimilar, so verdicts and the lengths of shortest counterexamples are preserved; only the number of
-states shrinks.
+bisimilar, so verdicts and the lengths of shortest paths are preserved; only the number of states
+shrinks. Liveness needs two more conditions (fairness.py), and its lassos may get longer.
 
 Larger searches also postpone invisible steps and take sends at once. docs/internals/reduction.md
 explains these two reductions, and explore.py combines all three.

@@ -17,9 +17,11 @@ can use. __init__.py explains why that keeps verdicts. This module joins the sta
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Hashable, Iterator
 from dataclasses import dataclass, replace
 
+from spectrace.core.engines.native.searching.plan import LIST_MASK_WORDS
 from spectrace.core.engines.reduction.classes import BisimulationClasses
 from spectrace.core.engines.reduction.fairness import FairnessGuard
 from spectrace.core.engines.reduction.graph import (
@@ -38,6 +40,7 @@ from spectrace.core.engines.reduction.local import (
 )
 from spectrace.core.engines.reduction.renaming import exchange
 from spectrace.core.engines.reduction.representatives import choose_representatives
+from spectrace.core.spec.lower.layout import WORD
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.reduction import Local, ProcessReduction, Reduction
@@ -113,7 +116,10 @@ def analyse(
     persistent = _find_persistent_kinds(instance)
     fairness = FairnessGuard(instance)
     kinds = _find_droppable_kinds(instance, isolated.keys() - given_up.keys(), observed)
-    kinds -= fairness.keep_messages(kinds - persistent)
+    kinds -= fairness.find_needed_kinds(kinds - persistent)
+    if excess := _find_excess_kinds(instance, graphs, kinds):
+        obstacles.append(f"there are too many {', '.join(sorted(excess))} messages to drop any")
+        kinds -= excess
     # Of the kinds that share a variable, machine code can only drop all or none.
     kept = {m.var for kind, m in instance.messages.items() if kind not in kinds}
     kinds = frozenset(kind for kind in kinds if instance.messages[kind].var not in kept)
@@ -174,6 +180,25 @@ def _find_droppable_kinds(
     return frozenset(hidden - observed.queried - handled_elsewhere)
 
 
+def _find_excess_kinds(
+    instance: Instance, graphs: list[LocalGraph], kinds: frozenset[str]
+) -> set[str]:
+    """The kinds that must be kept, since machine code can number only so many listed messages."""
+    # A set with a capacity may be stored as a list.
+    listed = {x for x in kinds if getattr(instance.vars[instance.messages[x].var].type, "cap", 0)}
+    received = set[Rec]()
+    for graph in graphs:
+        own = (step.received for step in graph.steps if step.received is not None)
+        received |= graph.add_copies(frozenset(m for m in own if m.name in listed))
+    counts = Counter(sorted(message.name for message in received))
+    excess = set()
+    for kind, _ in counts.most_common():
+        if counts.total() > LIST_MASK_WORDS * WORD:
+            excess.add(kind)
+            del counts[kind]
+    return excess
+
+
 def _find_foreign_kinds(instance: Instance, isolated: Collection[str]) -> set[str]:
     """The kinds of messages that can be forged, or sent by a step that no local graph contains."""
     forgers = {p for p in instance.model.processes if f"byzantine {p}" in instance.vars}
@@ -208,7 +233,7 @@ def _refine_to_fixpoint(
         if still_dead != dead or any(was_split):
             dead = still_dead
             continue
-        if any(p.split(fairness.separate_states(p.graph, p.of), dead) for p in partitions):
+        if any(p.split(fairness.list_state_keys(p.graph, p.of), dead) for p in partitions):
             continue
         chosen = [
             choose_representatives(p.graph.states, p.of, instance.sorts, p.graph.me)

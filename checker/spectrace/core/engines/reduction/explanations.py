@@ -84,7 +84,7 @@ def _explain_changing(rules: Independence, action: Transition) -> str | None:
         if isinstance(s, ir.Send) and s.message in rules.observed:
             return f"{place(rules.observed[s.message])} reads {s.message}"
         if isinstance(s, ir.Assign):
-            return f"{place(s if s.span else action)} does more than send"
+            return f"{place(s if s.span else action)} changes a variable"
         return None
 
     return _find_on_every_path(action.body, explain)

@@ -92,7 +92,7 @@ class ReducedSearch:
         self.progress = progress
         self.takes_macro_steps = True
         self._postpones = True
-        self._budgets = self.shared.budgets or list(BUDGETS)  # from the current one on
+        self._budgets = list(self.shared.budgets or BUDGETS)  # from the current one on
         self._reductions: dict[object, tuple[Reduction, list[str]]] = {}
         self._witnesses: dict[str, Trace] = {}
         self._has_compared = False

@@ -40,7 +40,7 @@ class FairnessGuard:
         self.actions = [a for a in instance.actions if needs_fairness and has_alternative_steps(a)]
         self.obstacles = set[str]()
 
-    def keep_messages(self, discarded: frozenset[str]) -> set[str]:
+    def find_needed_kinds(self, discarded: frozenset[str]) -> set[str]:
         """Of these kinds of messages, which `discard` removes, returns those that must stay."""
         senders = {
             s.message: action.name
@@ -56,7 +56,7 @@ class FairnessGuard:
             )
         return set(senders)
 
-    def separate_states(self, graph: LocalGraph, classes: list[int]) -> list[Hashable]:
+    def list_state_keys(self, graph: LocalGraph, classes: list[int]) -> list[Hashable]:
         """Returns a key for each local state, which is unique if it must not be merged."""
         process = graph.process.name
         names = {action.name for action in self.actions if action.process == process}

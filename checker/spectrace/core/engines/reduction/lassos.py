@@ -67,9 +67,12 @@ class LassoReplay:
     def _list_steps(self, number: int) -> Walk:
         """The steps that change a state, with the fairness conditions that they meet."""
         if number not in self._steps:
+            steps = list(outcomes(self.instance, self.states[number]))
+            if any(outcome.fault for _, outcome in steps):  # useless messages may overflow
+                raise Disagreement(f"a step fails in {format_state(self.states[number])}")
             self._steps[number] = [
                 (self._number(outcome.state), conditions_met(self.instance, action, outcome))
-                for action, outcome in outcomes(self.instance, self.states[number])
+                for action, outcome in steps
                 if outcome.state is not None and outcome.state != self.states[number]
             ]
         return self._steps[number]
@@ -102,18 +105,28 @@ class LassoReplay:
     def _take_inert_steps(self, met: Conditions) -> Conditions:
         """Takes those that add to the fairness conditions which this lap meets, and returns all."""
         merged = self.merge(self.states[self._last])
-        while due := [(to, more) for to, more in self._list_steps_to(merged) if more - met]:
+        left: set[tuple[int, Conditions]] = set()  # each state, with the step that has left it
+        while True:
+            steps = self._list_steps_to(merged)
+            due = [(to, more) for to, more in steps if more - met]
             # A strong condition goes first: it would stay due if another step disabled it.
             strong = [(to, more) for to, more in due if any(c.strong for c in more)]
-            self.path.append((strong or due)[0])
-            met |= self.path[-1][1]
-        return met
+            # An action goes on until it has closed its own cycle. Otherwise, two counters would
+            # need as many laps as the product of their periods.
+            is_open = bool(left) and self.path[-1] not in left
+            again = [(to, more) for to, more in steps if is_open and more == self.path[-1][1]]
+            if not (due or again):
+                return met
+            to, more = (strong or again or due)[0]
+            left.add((self._last, more))
+            self.path.append((to, more))
+            met |= more
 
     def _make_trace(self, loop: int) -> Trace:
         path = self.path
         # If the stem ends as the cycle does, the cycle can begin earlier.
         while 0 < loop < len(path) - 1 and path[loop - 1][0] == path[-2][0]:
-            path[loop] = path.pop()
+            path[loop] = path.pop()  # with the conditions that the cycle's step meets
             loop -= 1
         cycle = CycleSearch(path[loop][0], lambda _: True, lambda _: True, self._list_steps)
         cycle.path = path[loop + 1 :]

@@ -41,6 +41,7 @@ from spectrace.core.spec.lower.total import TotalExpressions
 from spectrace.core.spec.semantics.bounds import describes_cut
 from spectrace.core.spec.semantics.formulas import written_formula
 from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.antecedents import list_antecedents
 from spectrace.core.spec.typed.build import elem
 from spectrace.core.spec.typed.instance import Instance, MessageType, Transition, Var
 from spectrace.core.spec.typed.model import Temporal
@@ -173,6 +174,8 @@ def find_surroundings(instance: Instance, forged: bool) -> Surroundings:
     # on. Of a temporal property it keeps only the evaluation errors.
     observers = [p.expr for p, _ in replace(instance, temporal=()).asked()]
     observers += [e for prop in instance.temporal for e in list_temporal_observers(prop)]
+    if instance.temporal:  # this search also looks for vacuous properties
+        observers += [antecedent.condition for _, antecedent in list_antecedents(instance)]
     conditions = tuple(map(inline_lets, observers))
     visible = {v for e in steps for v in reads(e)}
     # `in_flight` reads the variables of the network.

@@ -7,7 +7,7 @@ with the permutations that leave that process `fixed`.
 
 from __future__ import annotations
 
-from itertools import chain, combinations, permutations, product
+from itertools import combinations
 
 from spectrace.core.spec.typed.reduction import Local
 from spectrace.core.spec.typed.renaming import rename_identities
@@ -42,16 +42,6 @@ def transpositions(sorts: dict[str, int], fixed: Value) -> list[Renaming]:
     """All transpositions of two identities other than `fixed`."""
     by_sort = _movable_identities(sorts, fixed)
     return [exchange(a, b) for identities in by_sort for a, b in combinations(identities, 2)]
-
-
-def all_renamings(sorts: dict[str, int], fixed: Value) -> list[Renaming]:
-    """All permutations that do not move `fixed`."""
-    by_sort = _movable_identities(sorts, fixed)
-    sources = list(chain.from_iterable(by_sort))
-    return [
-        Renaming(dict(zip(sources, chain.from_iterable(images), strict=True)))
-        for images in product(*map(permutations, by_sort))
-    ]
 
 
 def _movable_identities(sorts: dict[str, int], fixed: Value) -> list[list[Id]]:

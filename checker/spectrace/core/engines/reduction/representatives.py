@@ -12,13 +12,11 @@ state, and cannot be merged.
 
 from __future__ import annotations
 
-from math import factorial, prod
+from collections import Counter
 
-from spectrace.core.engines.reduction.renaming import all_renamings, transpositions
+from spectrace.core.engines.reduction.renaming import transpositions
 from spectrace.core.spec.typed.reduction import Local
 from spectrace.core.spec.typed.values import Value
-
-MAX_RENAMED = 200_000  # above this many renamed states, only transpositions are tried
 
 
 def choose_representatives(
@@ -29,29 +27,27 @@ def choose_representatives(
     `classes`: the class of each state. `me`: the identity of the process.
     """
     class_of = dict(zip(states, classes, strict=True))
-    members: dict[int, list[Local]] = {}
+    sizes = Counter(classes)
+    chosen = {c: state for state, c in class_of.items() if sizes[c] == 1}
+    swaps = transpositions(sorts, me)
+    tried = set[Local]()
+
+    def assign_orbit(first: Local) -> dict[int, Local]:
+        """Each renaming of a state by its class; nothing if two of them share one."""
+        orbit = {class_of[first]: first}
+        worklist = [first]
+        for state in worklist:
+            tried.add(state)
+            for image in (swap.rename_local(state) for swap in swaps):
+                if image not in class_of:
+                    continue
+                if class_of[image] not in orbit:
+                    worklist.append(image)
+                if orbit.setdefault(class_of[image], image) != image:
+                    return {}
+        return orbit
+
     for state, c in class_of.items():
-        members.setdefault(c, []).append(state)
-    if prod(factorial(size) for size in sorts.values()) * len(states) > MAX_RENAMED:
-        renamings = transpositions(sorts, me)
-    else:
-        renamings = all_renamings(sorts, me)
-
-    def can_represent(state: Local) -> bool:
-        images = (renaming.rename_local(state) for renaming in renamings)
-        return all(image == state or class_of.get(image) != class_of[state] for image in images)
-
-    chosen = {c: candidates[0] for c, candidates in members.items() if len(candidates) == 1}
-    for c, candidates in members.items():
-        if c in chosen:
-            continue
-        representative = next(filter(can_represent, candidates), None)
-        if representative is None:
-            continue
-        chosen[c] = representative
-        # A class that is a renaming of this one gets the same renaming of its representative.
-        for renaming in renamings:
-            image = renaming.rename_local(representative)
-            if image in class_of:
-                chosen.setdefault(class_of[image], image)
+        if c not in chosen and state not in tried:
+            chosen |= assign_orbit(state)
     return chosen

@@ -64,7 +64,12 @@ class SafeStates:
 
 
 def is_finer(fine: Reduction, coarse: Reduction) -> bool:
-    """Does `coarse` merge all local states, and drop all kinds of messages, that `fine` does?"""
+    """Does `coarse` merge all local states, and drop all kinds of messages, that `fine` does?
+
+    Then `fine` keeps liveness if `coarse` does. It is a bisimulation, whichever messages it finds
+    useful. Nothing observes what it merges or drops, and the conditions of fairness.py are about
+    just these local states and kinds.
+    """
     tables = {(process.variables, process.me): process.states for process in coarse.processes}
     for process in fine.processes:
         table = tables.get((process.variables, process.me), {})
@@ -76,6 +81,8 @@ def is_finer(fine: Reduction, coarse: Reduction) -> bool:
 
 @dataclass
 class SharedWork:
+    """The search for safety fills this in, and that for liveness reads it."""
+
     is_wanted: bool = False  # will a search for liveness follow the present one?
     graphs: KnownGraphs = field(default_factory=dict)
     budgets: list[tuple[int, int]] | None = None  # those that were left (explore.py)

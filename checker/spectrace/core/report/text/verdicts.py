@@ -199,9 +199,10 @@ def _format_coverage(instance: Instance, result: Result) -> str:
         return f"in {format_states(instance, result)} within the bound"
     if result.viewed:
         return f"in {format_states(instance, result)}, not exhaustive"
-    if result.distinct_states == 1:
+    if result.distinct_states == 1 and not result.reduced:
         return "the one reachable state, exhaustive"
-    return f"all {format_states(instance, result, 'reachable state')}, exhaustive"
+    word = "in" if result.distinct_states == 1 else "all"
+    return f"{word} {format_states(instance, result, 'reachable state')}, exhaustive"
 
 
 def format_cut(result: Result) -> str:
