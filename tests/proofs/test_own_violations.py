@@ -68,6 +68,12 @@ def test_a_network_that_only_the_lemma_file_fills_is_no_spec_fault(tmp_path):
         spectrace.prove(write_beacons(tmp_path, "", "set capacity 1"))
 
 
+def test_senders_are_refused_if_they_leave_less_room_for_forgeries(tmp_path):
+    path = write_beacons(tmp_path, "", "set capacity 1")
+    with pytest.raises(spectrace.UsageError, match="fewer forged messages"):
+        spectrace.prove(path, faults="byzantine(Tower) <= 1")
+
+
 BALLOT = """protocol ballot
 sort Member
 param enough: int = len(Member) // 2 + 1

@@ -360,7 +360,14 @@ def test_the_next_value_of_an_unchanged_expression_is_shown_with_a_prime(cli, wr
 
 
 @pytest.mark.parametrize(
-    "use", ["F(1, G) = 6", "F(0, G) = 6", "<<G>>[1] # <<>>", "[g |-> G].g = G"]
+    "use",
+    [
+        "F(1, G) = 6",
+        "F(0, G) = 6",
+        "(IF G = G THEN <<1>> ELSE <<>>)[1] = 1",
+        "<<G>>[1] # <<>>",
+        "[g |-> G].g = G",
+    ],
 )
 def test_an_undefined_point_fails_wherever_it_is_needed(use: str, write) -> None:
     body = (

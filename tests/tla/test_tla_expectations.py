@@ -34,6 +34,7 @@ Alike == Permutations(Guest)
         ("expect about a million states with nine guests", ""),
         ("expect exactly 4 distinct states", "malformed"),
         ('states 4 by "TLC"', "malformed"),
+        ("expect holds with 5 states", "malformed"),
         ("expect 4 states", "malformed"),
         ("expect violates", "malformed"),
         ("expect violation of the invariant", "malformed"),

@@ -32,7 +32,10 @@ OF_ORDER = (
     "if messages overtake each other, which this proof allows; the ghosts `channel_log` and "
     "`channel_head` give it the order of reliable channels (`spectrace docs lemma-files`)"
 )
-OF_BOUND = "only outside the bound; make the bound a premise of the property, or omit --unbounded"
+OF_BOUND = (
+    "only outside the bound, as far as a search of the instance shows; make the bound a premise "
+    "of it, or omit --unbounded"
+)
 OF_BUDGETS = (
     "with more faults than the instance has, and this proof allows any number; omit --unbounded"
 )

@@ -66,7 +66,7 @@ from spectrace.core.interface.search import (
 )
 from spectrace.core.interface.spec import Instance, Model, SpecReport, types
 from spectrace.proofs.confirmation import require_cvc5
-from spectrace.proofs.loading import load_for_proof
+from spectrace.proofs.loading import load_for_proof, refuse_changed_forgery
 from spectrace.proofs.options import (
     DEFAULT_DEPTH,
     DEFAULT_K,
@@ -158,6 +158,7 @@ def prove(
             warnings += unused_lemmas
         if faults:
             spec = with_faults(model_of(spec), instance, faults)
+            refuse_changed_forgery(spec)
     # Each field that is not listed here is taken from the local variable of its name. So `spec` and
     # `warnings` are passed on as they were changed above.
     options = arguments.gather(

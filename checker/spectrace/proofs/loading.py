@@ -12,7 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from spectrace.core.interface.errors import AssumptionFails, BindError
+from spectrace.core.interface.errors import AssumptionFails, BindError, UsageError
 from spectrace.core.interface.files import Source
 from spectrace.core.interface.loading import bind, load, load_with_lemmas
 from spectrace.core.interface.spec import model_of_source
@@ -27,6 +27,17 @@ def load_without_lemmas(model: Model) -> Model:
     plain = model_of_source(Source(source.name, source.text, source.imported[:-1]))
     defs = model.defs | plain.defs  # an assumption may call those of the lemma file
     return replace(plain, instances=model.instances, assumes=model.assumes, defs=defs)
+
+
+def refuse_changed_forgery(model: Model) -> None:
+    """Repeats a test of the front end (`check_messages`) for the faults of the command line."""
+    kinds = {fault.kind for decl in model.instances.values() for fault in decl.faults}
+    networks = {model.network.kind, *(decl.network for decl in model.instances.values())}
+    if model.source.lemmas and model.limited and "byzantine" in kinds and "set" in networks:
+        for name, message in load_without_lemmas(model).messages.items():
+            if message.sender != model.messages[name].sender:
+                text = f"the lemma file asks who sent `{name}`, so fewer forged messages would fit"
+                raise UsageError(text, "remove the network's capacity")
 
 
 def load_for_proof(

@@ -133,7 +133,8 @@ def format_claim(proof: Proof) -> str:
     if proof.vacuous:
         return f"{proof.vacuous}, so nothing is proved"
     if proof.artefact.endswith(OF_BOUND):
-        return "the claim depends on the bound, which a proof for any size does not assume"
+        claim = proof.artefact.removesuffix(f" fails {OF_BOUND}")
+        return f"{claim} depends on the bound, which a proof for any size does not assume"
     total = _count_queries(len(proof.obligations))
     untried = sum(map(proof.is_untried, proof.obligations))
     undecided = len(proof.status("unknown")) - untried

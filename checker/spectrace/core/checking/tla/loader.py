@@ -193,7 +193,7 @@ def _is_misspelt(words: list[str]) -> bool:
     text = " ".join(words).lower()
     if re.fullmatch(r"(exactly )?[\d,_]+ (distinct )?states|an? (deadlock|fault)", text):
         return True
-    if re.match(r"states \d|violates ", text):  # ignoring these could let a wrong result pass
+    if re.match(r"violates |(holds\b.*)?(states \d|\d[\d,]* states$)", text):  # else it might pass
         return True
     is_short = 0 < len(words) <= MAX_EXPECT_WORDS and not text.startswith("holds ")
     return is_short and bool(get_close_matches(words[0].lower(), EXPECT_WORDS, 1, 0.7))

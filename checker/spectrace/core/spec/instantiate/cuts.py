@@ -212,6 +212,8 @@ class _ActionCuts:
                 return (replace(s, then=then, orelse=orelse),)
             case ir.ForAll():
                 body = self._block(s.body, s.body + later, stored, KnownFacts())
+                if stored and self.stops_early:
+                    return (replace(s, body=(ir.IfStmt(IS_CUT, (), body),)),)
                 if stored:
                     body = (ir.IfStmt(IS_CUT, self.wide.translate_iteration(s, stored, {}), body),)
                 return (replace(s, body=body), *self.wide.end_loop(s, stored))
@@ -298,9 +300,11 @@ def _is_trivial(condition: ir.Expr) -> bool:
     match condition:
         case ir.Let() | ir.Quant(kind="forall"):
             return _is_trivial(condition.body)
-        case ir.Apply(op="le" | "lt", args=(value, ir.Const(value=int(limit)))):
+        case ir.Apply(op="ge" | "gt" as op, args=(limit, value)):
+            return _is_trivial(apply("le" if op == "ge" else "lt", value, limit))
+        case ir.Apply(op="le" | "lt", args=(value, ir.Const(value=int(ceiling)))):
             most = getattr(value.type, "hi", None)
-            return isinstance(most, int) and most + (condition.op == "lt") <= limit
+            return isinstance(most, int) and most + (condition.op == "lt") <= ceiling
     return False
 
 

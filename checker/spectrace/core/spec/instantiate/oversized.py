@@ -26,6 +26,7 @@ from itertools import permutations
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.instantiate.network import count_messages
 from spectrace.core.spec.lower.total import TotalExpressions
 from spectrace.core.spec.semantics.bounds import BEYOND
 from spectrace.core.spec.typed import ir, types
@@ -230,7 +231,7 @@ class WideStatements:
             if ENDED in stored:
                 tests.insert(0, is_nonempty(self.hidden.read(ENDED)))
             if isinstance(s, ir.Send) and self.hidden.instance.model.limited:
-                tests = [TRUE]  # the network may be full
+                tests.append(self._test_crowded(s))
             s = map_expressions(s, partial(self.hidden.redirect, stored=stored))
             s = map_expressions(s, unbox)
             if isinstance(s, ir.LetStmt):
@@ -245,6 +246,16 @@ class WideStatements:
             if scope:
                 break
         return tuple(out)
+
+    def _test_crowded(self, s: ir.Send) -> ir.Expr:
+        """Tests if the message might exceed a declared capacity."""
+        binder = self.hidden.binder
+        declared = binder.model.network.capacity, binder.model.messages[s.message].cap
+        receivers = None if s.to else binder.messages[s.message].to
+        copies = types.card(receivers) if receivers else 1
+        rooms = [number(binder.evaluate_constant(x) - copies) for x in declared if x]
+        tests = [apply("gt", count_messages(binder), room) for room in rooms]
+        return reduce(either, tests or [FALSE])
 
     def _replaces_variable(self, s: ir.Assign) -> bool:
         """Does it assign all of the variable, or all that the acting process has of it?"""

@@ -515,6 +515,7 @@ class Expressions:
     def _lazy(self) -> Expressions:
         lazy = _LazyExpressions(self.context, self._action_test)
         lazy.memos = self.memos
+        lazy.test = self.test  # type: ignore[method-assign]  # a condition is never applied
         return lazy
 
     def _translate_except(self, term: Term) -> Code:
