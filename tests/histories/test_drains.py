@@ -170,3 +170,34 @@ def test_a_final_read_is_a_read(check):
     history = "invoke add 3; ok add 3; invoke final-read nil; ok final-read "
     assert list_gaps(check(history + "#{3}")) == []
     assert check(history + "#{}").verdict == "reject"
+
+
+def write_edn(folder, *calls):
+    """Each call is its name, its argument, its outcome and its result."""
+    rows = [
+        f"{{:process {n}, :value {value}, :type :{kind}, :f :{f}}}\n"
+        for n, (f, given, outcome, result) in enumerate(calls)
+        for kind, value in (("invoke", given), (outcome, result))
+    ]
+    (folder / "queue.edn").write_text("".join(rows))
+    return folder / "queue.edn"
+
+
+FILLING = [("enqueue", n, "ok", n) for n in (8, 5)]
+
+
+def test_a_drained_set_has_no_order(tmp_path):
+    history = write_edn(tmp_path, *FILLING, ("drain", "nil", "ok", "#{5 8}"))
+    assert spectrace.linearizable(history, "total_queue").verdict == "accept"
+    with pytest.raises(spectrace.UsageError, match=r"queue.edn:6: .* is a set"):
+        spectrace.linearizable(history)
+
+
+@pytest.mark.parametrize("queue", ["fifo_queue", "total_queue"])
+def test_a_missing_item_is_lost_unless_a_timeout_excuses_it(queue, tmp_path):
+    calls = [*FILLING, ("drain", "nil", "ok", "[8]")]
+    result = spectrace.linearizable(write_edn(tmp_path, *calls), queue)
+    assert "REJECT: item 5 was enqueued, but the drain did not return it" in str(result)
+    history = write_edn(tmp_path, ("dequeue", "nil", "info", "nil"), *calls)
+    reasons = [x.reason for x in spectrace.linearizable(history, queue).not_checked]
+    assert any("timed out may have taken" in x and "queue.edn:1" in x for x in reasons)

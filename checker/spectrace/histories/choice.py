@@ -173,7 +173,8 @@ def choose_objects(
     if spec in (None, *QUEUES):
         for operation in operations if whole and spec == TOTAL_QUEUE else ():
             operation.key = None  # an item may come out under another key
-        read_drains(history, sum(len(x) for x in initial.values if isinstance(x, list)))
+        initial_items = sum(len(x) for x in initial.values if isinstance(x, list))
+        read_drains(history, initial_items, needs_order=spec != TOTAL_QUEUE)
     if spec == NAMED_LOCKS:
         spec = "mutex"
     if spec is None and (spec := _find_matching_object(operations)) == STACK:

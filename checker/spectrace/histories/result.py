@@ -40,7 +40,8 @@ from spectrace.core.interface.reports import NotChecked, format_count, format_se
 from spectrace.histories.accounted import INTERRUPTED, AccountedResult
 from spectrace.histories.objects import caveats
 from spectrace.histories.objects.decided import DecidedKey
-from spectrace.histories.objects.fields import possible_actions
+from spectrace.histories.objects.drains import NOT_DRAINED
+from spectrace.histories.objects.fields import is_drain, possible_actions
 from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.histories.objects.json_values import (
     VALUE_ROWS,
@@ -236,7 +237,10 @@ class HistoryResult(AccountedResult):
         items = list(map(part.object.value, violation.items))
         witness.lost = items if violation.are_lost else []
         more = f" and {len(items) - MAX_NAMED:,} more" if len(items) > MAX_NAMED else ""
-        witness.because = violation.because.format(", ".join(items[:MAX_NAMED]) + more)
+        because = violation.because
+        if because == NOT_DRAINED and len(items) == 1:
+            because = "item {} was enqueued, but the drain did not return it"
+        witness.because = because.format(", ".join(items[:MAX_NAMED]) + more)
         if not violation.related:
             witness.because += self._format_failed_update(violation.operation, items)
         related = [*violation.related[:CONCURRENT_ROWS], violation.operation]
@@ -525,6 +529,9 @@ class HistoryResult(AccountedResult):
             for read in witness.reads[:1]:
                 operation += f", given `{read['operation']}` of {_line_range(read)}"
             if witness.lost and witness.related[-1] == witness.operation:
+                # The operation would be the last, empty dequeue of the drain, which no line has.
+                if is_drain(witness.operation["operation"].partition("(")[0]):
+                    return f"{witness.because}{format_key(witness.key)}"
                 operation += f": {witness.because}"
             return f"cannot linearize {operation}"
         if self.verdict == "accept" and self.names == TOTAL_QUEUE:

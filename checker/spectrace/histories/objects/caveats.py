@@ -132,6 +132,15 @@ def list_unread_updates(history: History, needs_drain: bool) -> Iterator[NotChec
         calls = truncate(", ".join(f"{x.title}({value_text(x.given)})" for x in unread[:20]), 60)
         reason = f"no final read or drain has shown {format_count(len(unread), 'update')}: {calls}"
         remedy = f"repeat it until it succeeds, or {DECLARE}"
+        timeouts = [x for x in select_named(operations, _shows_contents) if not x.known]
+        drains = {identity_name(x.key): x.call for x in attempts if x.known and is_drain(x.title)}
+        if timeouts and all(x.ret < drains.get(identity_name(x.key), -1) for x in unread):
+            places = ", ".join(x.at.place for x in timeouts[:3]) + (", …" if timeouts[3:] else "")
+            reason = (
+                f"the drain did not return {format_count(len(unread), 'item')} ({calls}), "
+                f"which dequeues that timed out may have taken ({places})"
+            )
+            remedy = f"test with fewer timeouts, or {DECLARE}"
         # Tests of registers have no final read, and most of their writes are never read.
         is_intended = all(kind(op.f) == "w" for op in unread)
         place = unread[0].at.place

@@ -23,6 +23,8 @@ from heapq import heappop, heappush
 from operator import itemgetter
 
 from spectrace.histories.objects.decided import CollectionCall, NotLinearizable
+from spectrace.histories.objects.drains import NOT_DRAINED
+from spectrace.histories.objects.fields import is_drain
 from spectrace.histories.objects.operations import NEVER, ClientOperation
 
 
@@ -155,7 +157,7 @@ def _explain(
     passed = max(blocker.enters_by, *(call.operation.call for call in later))
     unseen = [x for x in items if not (x.dequeue and x.dequeue.operation.known)]
     lost = [x.enqueue for x in unseen if x.enters_by <= passed]
-    because = "the queue has lost {}"
+    because = NOT_DRAINED if is_drain(dequeue.title) else "the queue has lost {}"
     if any(x.dequeue for x in unseen):
         because = "unanswered dequeues cannot have taken all of {} in time"
     operations = [call.operation for call in lost]

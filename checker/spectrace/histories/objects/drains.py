@@ -17,13 +17,22 @@ from spectrace.histories.objects import results
 from spectrace.histories.objects.fields import EXHAUSTED, is_drain, possible_actions
 from spectrace.histories.objects.json_values import identity_name, value_text
 from spectrace.histories.objects.operations import ClientOperation, History, select_named
+from spectrace.logs.files.edn import Members
+
+NOT_DRAINED = "items {} were enqueued, but the drain did not return them"
 
 
-def read_drains(history: History, initial_items: int) -> None:
+def read_drains(history: History, initial_items: int, needs_order: bool) -> None:
     """Replaces each drain by its dequeues. Raises UsageError."""
     drains = select_named(history.operations, is_drain)
     if not drains:
         return
+    for drain in drains if needs_order else ():
+        logged = drain.done and drain.done.data.get("value")
+        if isinstance(logged, Members) and len(logged) > 1:
+            what = f"the result of `{drain.title}` is a set, which does not show the order"
+            hint = "log a list, or check for lost items alone with --object total_queue"
+            raise UsageError(f"{results.place_of(drain)}: {what}", hint)
     dequeues = {id(drain): _split(drain) for drain in drains}
     operations = [x for op in history.operations for x in dequeues.get(id(op), [op])]
     # The first drain without a reply may have taken all that nobody else has got.

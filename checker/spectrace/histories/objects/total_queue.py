@@ -8,7 +8,7 @@ nothing shows no loss, since a broker hides an item while it waits for a consume
 from __future__ import annotations
 
 from spectrace.histories.objects.decided import CollectionCall, NotLinearizable
-from spectrace.histories.objects.drains import list_undelivered
+from spectrace.histories.objects.drains import NOT_DRAINED, list_undelivered
 from spectrace.histories.objects.fields import is_drain
 
 TOTAL_QUEUE = "total_queue"
@@ -39,7 +39,7 @@ def _check_not_lost(calls: list[CollectionCall]) -> None:
     ]
     unanswered = sum(x.action == "Dequeue" and not x.operation.known for x in calls)
     if len(lost) > unanswered:
-        because = "the queue has lost {}"
+        because = NOT_DRAINED
         if unanswered:
             because = "unanswered dequeues cannot have taken all of {}"
         enqueues = [x.operation for x in lost]

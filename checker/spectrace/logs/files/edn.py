@@ -49,6 +49,15 @@ class NotEdn(Exception):
         self.line = line
 
 
+class Members(list[Any]):
+    """A set that a `drain` has returned. It must not pass for the order of a queue."""
+
+
+def _mark_drained(operation: dict[str, Any]) -> None:
+    if operation.get("f") == "drain":
+        operation["value"] = Members(operation["value"])
+
+
 def parse_forms(text: str) -> Iterator[tuple[int, Any]]:
     """The forms of a text with their line numbers; if the text is a single vector, its items.
 
@@ -70,10 +79,15 @@ def parse_columns(text: str) -> Iterator[tuple[int, Any]]:
             except NotEdn as why:
                 raise NotEdn(n, str(why)) from None
             value = rest[0] if rest else None
-            yield (
-                n,
-                {"process": _atom(matched[1]), "type": matched[2], "f": matched[3], "value": value},
-            )
+            row = {
+                "process": _atom(matched[1]),
+                "type": matched[2],
+                "f": matched[3],
+                "value": value,
+            }
+            if value and matched[4].lstrip().startswith("#{"):
+                _mark_drained(row)
+            yield n, row
 
 
 def _parse(text: str) -> tuple[list[Any], list[int], list[int]]:
@@ -85,6 +99,7 @@ def _parse(text: str) -> tuple[list[Any], list[int], list[int]]:
     items: list[Any] = []
     lines: list[int] = []
     inner_lines: list[int] = []
+    last_set = None  # that has followed `:value`
     to_discard = 0  # each `#_` comments out the next form
     # for each open bracket: its token and line, and the `items`, `lines` and `to_discard` around it
     outer: list[tuple[str, int, list[Any], list[int], int]] = []
@@ -114,6 +129,10 @@ def _parse(text: str) -> tuple[list[Any], list[int], list[int]]:
             parts, part_lines = items, lines
             bracket, start, items, lines, to_discard = outer.pop()
             form = _make_collection(bracket, parts, start)
+            if bracket == "#{" and items[-1:] == ["value"]:
+                last_set = form
+            elif last_set and bracket == "{" and form.get("value") is last_set:
+                _mark_drained(form)
             if not (outer or to_discard):
                 inner_lines = part_lines
         # a space, a comment, a tag or `#_`
