@@ -137,10 +137,14 @@ def test_absent_variables_are_counted_without_rules():
     ],
 )
 def test_silent_identities_are_listed_if_a_step_depends_on_all(spec, guard, depends):
+    is_quorum = any(word in guard for word in ("Many", "half", "Cardinality"))
     for names in ("ab", "abcd"):
         lines = [*({"ev": "e", "g": g} for g in names), {"ev": "c"}]
         result = validate(spec, lines, guard=guard, e="Enter", c="Close")
-        assert ("size of Guest" in list_gaps(result)) == (depends and names == "ab")
+        assert ("size of Guest" in list_gaps(result)) == (is_quorum or (depends and names == "ab"))
+    if is_quorum:
+        head = NAMED.replace('"g" }', '"g", also = [] }')
+        assert not list_gaps(validate(spec, lines, head, guard, e="Enter", c="Close"))
 
 
 @pytest.mark.parametrize(

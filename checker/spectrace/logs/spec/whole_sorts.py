@@ -3,6 +3,8 @@
 `Node = { from = "node" }` knows only the nodes that have logged. If two of five have, these two
 are a majority. A step that only picks an identity, or looks one up, is possible with any others.
 Likewise, a number from `max` may grow where it is only a bound, as in `require term < max_term`.
+
+A real cluster may be larger than any declared instance, so a quorum is listed whatever its size.
 """
 
 from __future__ import annotations
@@ -24,7 +26,7 @@ from spectrace.core.interface.spec import (
     walk_with_definitions,
 )
 from spectrace.logs.events.binding import Binding
-from spectrace.logs.validation.sizes import describe_shrunk, list_derived_sizes
+from spectrace.logs.validation.sizes import describe_shrunk, list_derived_sizes, may_lack_names
 
 UPPER_SIDE = {"lt": 1, "le": 1, "gt": 0, "ge": 0, "member": 1}
 
@@ -42,7 +44,10 @@ def list_shrunk_sorts(
     with suppress(BindError):
         sizes = sizes_of(model, declared, {x: n for x, n in sizes.items() if x not in stated})
     for sort in list_derived_sizes(binding):
-        if sort not in used.sizes or used.sizes[sort] >= sizes[sort]:
+        if sort not in used.sizes:
+            continue
+        is_shrunk = used.sizes[sort] < sizes[sort]
+        if not (is_shrunk or may_lack_names(binding, sort)):
             continue
         formulas = {x: p.default for x, p in model.params.items()} | (
             declared.sizes if name else {}
@@ -57,13 +62,24 @@ def list_shrunk_sorts(
         parts: list[tuple[str, tuple[ir.Node, ...]]] = [(a.name, a.body) for a in model.actions]
         parts += [(f"the initial `{x.name}`", (x.init,)) for x in model.vars.values()]
         for title, nodes in parts:
-            if _depends_on_all(model, nodes, derived):
+            if (_depends_on_all if is_shrunk else _counts_all)(model, nodes, derived):
                 instance = f"instance {declared.name}"
                 is_number = "max" in binding.sizes[sort]
                 yield describe_shrunk(
                     sort, used.sizes[sort], sizes[sort], instance, title, is_number
                 )
                 break
+
+
+def _counts_all(model: Model, roots: tuple[ir.Node, ...], sizes: set[str]) -> bool:
+    """Is there a quorum, whether declared or written with the size of the sort?"""
+    for node in walk_with_definitions(model, *roots):
+        match node:
+            case ir.Size(sort=name) | ir.Param(name=name) if name in sizes:
+                return _depends_on_all(model, roots, sizes)
+            case ir.Call(name=name) if name in model.quorums and sizes & used_sizes(node.type, {}):
+                return True
+    return False
 
 
 def _depends_on_all(model: Model, roots: tuple[ir.Node, ...], sizes: set[str]) -> bool:

@@ -352,7 +352,7 @@ class TlaValidation(Validation):
                 entry = replace(entry, reason="its liveness part is not decided step by step")
             yield entry
         yield from self.presenter.list_unapplied()
-        yield from list_shrunk_sets(self.machine.opened, self._found)
+        yield from list_shrunk_sets(self.machine.opened, self._found, self.binding)
         # These are definitions that the binding uses as actions, although `Next` lacks them.
         for name in self.machine.added_actions:
             if name in search.statistics.actions:

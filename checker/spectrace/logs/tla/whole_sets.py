@@ -19,7 +19,8 @@ from spectrace.core.interface.errors import SpecErrors, UsageError
 from spectrace.core.interface.loading import OpenModel
 from spectrace.core.interface.reports import NotChecked
 from spectrace.core.interface.tla import EvaluationError, Kind, Level, Model, Term, walk
-from spectrace.logs.validation.sizes import describe_shrunk
+from spectrace.logs.events.binding import Binding
+from spectrace.logs.validation.sizes import describe_shrunk, may_lack_names
 
 # These give a set that grows with the sets among their operands.
 GROWING = {Kind.CUP, Kind.DIFFERENCE, Kind.FILTER, Kind.MAP, Kind.POWERSET, Kind.PRODUCT}
@@ -29,11 +30,18 @@ GROWS_WITH = {"Naturals!..": 1, "Naturals!+": 0, "Naturals!-": 0}
 UPPER_SIDE = {"Naturals!<": 1, "Naturals!<=": 1, "Naturals!>": 0, "Naturals!>=": 0}
 
 
-def list_shrunk_sets(used: OpenModel, found: dict[str, Any]) -> Iterator[NotChecked]:
+def list_shrunk_sets(
+    used: OpenModel, found: dict[str, Any], binding: Binding
+) -> Iterator[NotChecked]:
     """Compares the names or numbers that were `found` for some constants with the configuration."""
     for name, logged in found.items():
         is_number = isinstance(logged, int)
         shown = logged if is_number else len(logged)
+        # A real cluster may be larger than the configuration, so a quorum is always listed.
+        if may_lack_names(binding, name) and (use := _find_count(used.model, used.parse(name))):
+            step = use.location.place if use.location else "a step"
+            yield describe_shrunk(name, shown, shown, "the configuration", step, is_number=False)
+            continue
         others = {x: text for x, text in used.options.constants.items() if x != name}
         with suppress(SpecErrors, UsageError, EvaluationError):  # it may leave the set to the log
             declared = OpenModel(replace(used.options, constants=others))
@@ -56,6 +64,12 @@ def list_shrunk_sets(used: OpenModel, found: dict[str, Any]) -> Iterator[NotChec
 
 def _list_terms(model: Model) -> list[Term]:
     return list(walk(filter(None, [model.next, model.init])))
+
+
+def _find_count(model: Model, constant: Term) -> Term | None:
+    builtins = (x for x in _list_terms(model) if x.kind is Kind.BUILTIN)
+    counts = (x for x in builtins if x.data == "FiniteSets!Cardinality")
+    return next((x for x in counts if x.operands[0] is constant), None)
 
 
 def _find_whole_use(model: Model, constant: Term) -> Term | None:

@@ -89,6 +89,11 @@ def list_derived_sizes(binding: Binding) -> list[str]:
     return [name for name, x in binding.sizes.items() if isinstance(x, dict)]
 
 
+def may_lack_names(binding: Binding, name: str) -> bool:
+    """Does a size have only the names in the log, with no word on those that have not logged?"""
+    return "from" in binding.sizes[name] and "also" not in binding.sizes[name]
+
+
 def describe_shrunk(
     sort: str, found: int, declared: int, instance: str, step: str, is_number: bool
 ) -> NotChecked:
@@ -96,6 +101,8 @@ def describe_shrunk(
         f"the log names {found} of the {declared} in {instance}, and {step} depends on them all"
     )
     remedy = f"list all names in [sizes], or the silent ones in its `also`, {DECLARE}"
+    if found >= declared:
+        reason = f"{step} depends on how many there are, and only the {found} in the log are known"
     if is_number:
         reason = f"it is {found} by the log but {declared} in {instance}, and {step} depends on it"
         remedy = f"give its real value in [sizes], {DECLARE}"
