@@ -100,14 +100,15 @@ def _find_order(binding: Binding, traces: list[str]) -> OrderSection:
     """Chooses the order of the events for a binding that states none.
 
     Vector clocks order several logs. A single log keeps the order of its lines, which must agree
-    with its clocks if it has any.
+    with its clocks if it has any. If `extract` has merged it, equal times leave the order open.
     """
     order = binding.order
     get_clock = FieldCompiler(binding.fields, binding).read_leniently(order.clock)
     files = [Log(trace) for trace in traces if Path(trace).is_file()]
     clocked = [log for log in files if _has_clocks(log, get_clock)]
     if len(traces) == 1:
-        return replace(order, checks_clocks=bool(clocked))
+        tied_logs = _find_tied_logs(files[0]) if files and not clocked else {}
+        return replace(order, checks_clocks=bool(clocked), tied_logs=tied_logs)
     # A binding without clocks takes the files one after another.
     if binding.file and not clocked:
         return order
@@ -119,6 +120,15 @@ def _find_order(binding: Binding, traces: list[str]) -> OrderSection:
             'give it in a binding: `[order]` with `by = "time"`, or `by = "file"`',
         )
     return replace(order, by="clock")
+
+
+def _find_tied_logs(log: Log) -> dict[str, int]:
+    with suppress(UsageError):  # the validation reports it in its turn
+        if log.start().startswith('{"i":1,"ev":"meta",'):
+            from spectrace.logs.events.extract import find_tied_logs  # slow to import
+
+            return find_tied_logs(log)
+    return {}
 
 
 def _has_clocks(log: Log, get_clock: Getter) -> bool:

@@ -175,6 +175,8 @@ class OrderSection:
     # Not a key of the file. It is set if a binding has no `by`, and a single log has vector clocks,
     # which its lines must then not contradict.
     checks_clocks: bool = False
+    # Nor is this. If `extract` has merged logs with equal times, it numbers them, by file name.
+    tied_logs: dict[str, int] = field(default_factory=dict)
 
 
 @dataclass
@@ -315,7 +317,7 @@ TYPE_NAMES = {str: "a string", dict: "a table", list: "a list", bool: "true or f
 def _fill(binding: Binding, target: Any, data: dict[str, Any], where: str) -> None:
     """Sets the attributes of `target` from a TOML table, and checks their types."""
     fields = {KEYS.get(name, name): f for name, f in target.__dataclass_fields__.items()}
-    keys = sorted(fields.keys() - {"file", "text", "at", "checks_clocks"})
+    keys = sorted(fields.keys() - {"file", "text", "at", "checks_clocks", "tied_logs"})
     for key, value in data.items():
         binding.check_key(key, keys, where)
         name = fields[key].name

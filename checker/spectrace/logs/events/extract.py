@@ -33,6 +33,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from functools import cached_property
 from itertools import chain, pairwise
+from math import inf, nextafter
 from pathlib import Path
 from typing import Any
 
@@ -119,8 +120,18 @@ def extract_events(
         # `validate` repeats these in its report.
         header[NOT_EXTRACTED] = {x.subject: x.reason.replace(rules.name, file) for x in lost}
     yield header
+    if len(logs) > 1 and "ts" not in given:
+        _keep_times_apart([event for event in all_events if event.written_time is not None])
     for i, event in enumerate(_merge(logs), 2):
         yield {"i": i, **event.fields}
+
+
+def _keep_times_apart(events: list[ExtractedEvent]) -> None:
+    """Nanoseconds are lost in a float, but only equal times may leave the order open."""
+    for earlier, later in pairwise(sorted(events, key=lambda event: event.moment)):
+        time = earlier.fields["ts"]
+        least = time if earlier.moment == later.moment else nextafter(time, inf)
+        later.fields["ts"] = max(later.time, least)
 
 
 def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[ExtractedEvent]:
@@ -487,6 +498,20 @@ def _merge(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
         event = next(ready, by_time[0]).popleft()
         event.done = True
         yield event
+
+
+def find_tied_logs(log: Log) -> dict[str, int]:
+    """Numbers the logs that were merged into this one, by the names of their files.
+
+    The result is empty unless two of them have adjacent events with equal times, whose order is
+    only that of the command line.
+    """
+    rows = [(x.data.get("ts"), str(x.data.get("at")).rpartition(":")[0]) for x in log]
+    numbers = {name: n for n, name in enumerate(dict.fromkeys(name for _, name in rows))}
+    for match in filter(None, map(ROTATED.fullmatch, numbers)):
+        numbers[match.string] = numbers.get(match["log"], numbers[match.string])
+    ties = (numbers[a] != numbers[b] for (s, a), (t, b) in pairwise(rows) if s == t is not None)
+    return numbers if any(ties) else {}
 
 
 def encode_events(events: list[dict[str, Any]], name: str) -> bytes:

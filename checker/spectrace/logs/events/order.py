@@ -29,7 +29,7 @@ import re
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property, partial
-from itertools import chain, zip_longest
+from itertools import chain, groupby, zip_longest
 from math import inf, ulp
 from operator import attrgetter
 from typing import Any
@@ -94,6 +94,9 @@ class Ordering:
         # events with equal times in different files.
         self.only_ties = merges
         self.reorders = files > 1 if merges else self.kind != "file"  # other orders may be possible
+        if binding.order.tied_logs:
+            self.only_ties = self.reorders = True
+            self.guesses.append("lines of different logs with equal times may be in either order")
         # By pairs, these are the message ids that several nodes have sent so far. They order
         # nothing, as it is unknown which send was received.
         self.shared_ids: set[Any] = set()
@@ -145,6 +148,8 @@ class Ordering:
         # This is set if the binding has no `by`, and a single log has vector clocks.
         elif self.binding.order.checks_clocks:
             ordered = self._with_clock_errors(ordered)
+        elif self.binding.order.tied_logs:
+            ordered = self._with_ties(ordered)
         statements: Statements = {}
         for n, e in enumerate(ordered):
             e.seq = n
@@ -157,6 +162,16 @@ class Ordering:
             elif timed and not self.time_account.has_order and not self.is_ignored(e):
                 self.time_account.add(e, e.source if self.only_ties else e.node)
             yield e
+
+    def _with_ties(self, events: Iterator[LogEvent]) -> Iterator[LogEvent]:
+        """Gives extracted events their logs, and equal times if they have them and are adjacent."""
+        logs = self.binding.order.tied_logs
+        for moment, (_, tied) in enumerate(groupby(events, lambda e: e.data.get("ts", object()))):
+            for e in tied:
+                e.time = moment
+                e.source = logs.get(e.origin.rpartition(":")[0], -1)
+                e.pair = e.data.get("mid")
+                yield e
 
     def _count_clock(self, event: LogEvent, clock: dict[str, int], may_move: bool) -> None:
         """Adds an event to the account of clocks, which also lists the events that lack a clock.
@@ -498,6 +513,8 @@ class Ordering:
         # `unsent_id` is an id that e receives, although its clock knows no send of it. Such a
         # receipt must not wait for a later send of that id.
         if not self.reorders or f.time > e.deadline or e.unsent_id in f.sent_ids:
+            return False
+        if e.pair is not None and e.pair == f.pair:
             return False
         # An event of no node keeps its place in its file, and by time also among all events.
         if e.node is None or f.node is None:
