@@ -30,6 +30,7 @@ from spectrace.logs.validation import depth_first
 
 from .brute_force import BruteForce, order_of
 from .drawn_logs import Line, Setup, draw_files, draw_setup, draw_spec, identity
+from .searches import solving_first
 
 LOGS_PER_SPEC = 8
 FEATURES = ["silent", "unlogged", "files", "root", "duplication", "invariant", "ids", "shared"]
@@ -264,6 +265,7 @@ def compare(seed: int, folder: Path, seen: Counter[Any]) -> None:
             error.add_note(f"seed {seed}\n{case}")
             raise
         seen[case.answer.verdict, case.answer.result.thorough] += 1
+        seen[case.answer.verdict, "solved"] += case.answer.result.is_solved
         seen.update(map(frozenset, combinations(setup.features(), 2)))
 
 
@@ -295,6 +297,17 @@ def test_the_depth_first_search_agrees_with_brute_force(
         monkeypatch.setattr(depth_first, "MAX_RETREAT", 2 if seed % 2 else 100)
         compare(seed, tmp_path, Counter())
     assert set(accepted) == {False, True}
+
+
+@pytest.mark.slow
+def test_the_solver_agrees_with_brute_force(tmp_path: Path) -> None:
+    seen: Counter[Any] = Counter()
+    with solving_first():
+        for seed in range(*map(int, os.environ.get("SPECTRACE_LOG_SEEDS", "0:3").split(":"))):
+            compare(seed, tmp_path, seen)
+    print({key: n for key, n in seen.items() if isinstance(key, tuple)})
+    for verdict in ("accept", "reject"):  # it takes no `[unlogged]`, and may give up
+        assert seen[verdict, "solved"] > (seen[verdict, False] + seen[verdict, True]) / 3
 
 
 @pytest.mark.slow

@@ -17,6 +17,8 @@ from spectrace.core.base.errors import UsageError
 from spectrace.logs.api.validate import validate
 from spectrace.logs.events.binding import parse_binding
 
+from .searches import without_solver
+
 SPEC = """
 protocol counters
     "Counters that tell each other (nobody, 2025)."
@@ -552,13 +554,14 @@ def test_a_name_is_within_its_range(run: Any) -> None:
     assert line(answer) == 2 and "`k`: 51 is not of type 0..50" in answer.diagnosis.reasons[0]
 
 
-def test_too_many_open_parameters_are_an_error(run: Any) -> None:
+def test_too_many_open_parameters_need_the_solver(run: Any) -> None:
     rule = (
         "[[event]]\nwhen = \"ev == 'leap'\"\ndo = 'Leap'\n"
         "args = { one = 'a', two = 'b', three = 'c' }"
     )
     assert run([{"ev": "leap", "node": "a", "n": 6, "a": 1}], rule).exit == 0
-    with pytest.raises(spectrace.UsageError, match="can be taken in 125,000 ways"):
+    assert run([{"ev": "leap", "node": "a", "n": 6}], rule).result.is_solved
+    with without_solver(), pytest.raises(spectrace.UsageError, match="taken in 125,000 ways"):
         run([{"ev": "leap", "node": "a", "n": 6}], rule)
 
 

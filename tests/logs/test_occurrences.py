@@ -12,6 +12,8 @@ import spectrace
 from spectrace.core.base.errors import UsageError
 from spectrace.logs.api.validation_results import Unfinished
 
+from .searches import without_solver
+
 MODULE = r"""---- MODULE Desk ----
 EXTENDS Naturals
 CONSTANT Clerk
@@ -398,6 +400,7 @@ def test_the_arguments_of_a_step_with_a_negative_count_are_unread(spec):
 @pytest.mark.mostly_slow(every=3)
 @both_languages
 @pytest.mark.parametrize("steps", ["Pay{n}(c = 'x')", "Pay(c = 'x')*"])
+@without_solver()
 def test_the_limit_of_states_holds_within_a_line(spec, steps):
     binding = f'states = 3\nrepeat = 9\nevent = [{{ do = "{steps}" }}]\nafter.cash = "cash"'
     result = validate([{"n": 4, "cash": 390}], binding, spec)

@@ -17,7 +17,7 @@ Each package imports only those listed before it:
     diagnosis   why a log is rejected
     guessing    a first binding for a log
     mutation    small changes of a log: how many are rejected
-    spec        what only `.spec` offers: types, messages, footprints (read and write sets)
+    spec        what only `.spec` offers: types, messages, footprints (read and write sets), Z3
     tla         what TLA+ needs: constants from the log, lines without a binding, footprints
     api         the library functions and their results
 

@@ -15,7 +15,7 @@ log is read while it is written (`--follow`) and these sizes grow, the validatio
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from contextlib import closing
+from contextlib import closing, suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Unpack
@@ -39,8 +39,9 @@ from spectrace.core.interface.runtime import (
 from spectrace.logs.api.languages import ChosenSpec, Model, Sizes, choose_spec, name_of
 from spectrace.logs.api.per_key import run_per_key, whole_binding
 from spectrace.logs.api.validation_results import LogReport, Unfinished, Validated
-from spectrace.logs.diagnosis.diagnose import diagnose
+from spectrace.logs.diagnosis.diagnose import describe_suspect, diagnose
 from spectrace.logs.events.binding import Binding, OrderSection
+from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.regex import limit_search_time
 from spectrace.logs.files import otlp
 from spectrace.logs.files.following import FollowedLog, is_stdin_ndjson
@@ -55,6 +56,22 @@ from spectrace.logs.spec.validation import SpecValidation
 from spectrace.logs.validation.validate import LogResult, Validation
 
 INTERRUPTED = "it was interrupted"
+SUSPECT_SECONDS = 2  # after a limit, to find why the suspect fails
+
+
+class Progress:
+    """Reports on the validation at work, which it keeps for the report after a limit."""
+
+    def __init__(self, show: Callable[[str], object] | None) -> None:
+        self.show = show
+        self.validation: Validation | None = None
+        self._shown: LogEvent | None = None
+
+    def show_suspect(self, validation: Validation) -> None:
+        is_new = validation.furthest.suspect is not self._shown
+        if self.show and is_new and (suspect := describe_suspect(validation)):
+            self._shown = validation.furthest.suspect
+            self.show("\n".join(suspect.lines()))
 
 
 @dataclass(frozen=True)
@@ -66,12 +83,14 @@ class ValidateOptions:
     binding: str | Path | Binding | None  # None: a record, an ITF file, or the default binding
     follow: bool  # wait for more lines
     per: str | None  # the sort of the keys; None: as the binding says
-    progress: Callable[[str], object] | None = None
+    progress: Progress
     budget: Budget | None = None  # of the audit
     explains: bool = False
 
     def configure(self, validation: Validation) -> Validation:
-        validation.progress = self.progress
+        validation.progress = self.progress.show
+        validation.show_suspect = self.progress.show_suspect
+        self.progress.validation = validation
         validation.budget = self.budget
         validation.explains = self.explains
         validation.needs_one_explanation = True
@@ -112,7 +131,7 @@ def validate(
         sizes: sizes or constants that replace those of the binding and the instance.
         follow: wait for more lines, until Ctrl-C, a rejection, or the end of a pipe.
         explain: keep all steps, as the result's `explanation`.
-        progress: gets a line that names the cause whenever the candidate states have multiplied.
+        progress: gets a text when the candidate states multiply, and when a line is a suspect.
 
     The other keywords are like the flags of `spectrace validate --help`, with times in seconds and
     memory in bytes.
@@ -127,12 +146,13 @@ def validate(
     started = perf_counter()
     deadline = None if seconds is None else started + seconds
     Log.latest = None
+    running = Progress(progress)
     try:
         with enforce_limits(deadline, memory_limit(max_memory)), limit_search_time():
             chosen = choose_spec(spec, LoadOptions(instance, sizes, **tla))
             explains = explain or output is not None
             result = _validate(
-                ValidateOptions(chosen, names, binding, follow, per, progress, budget, explains)
+                ValidateOptions(chosen, names, binding, follow, per, running, budget, explains)
             )
             result.shows_steps = explain
             if not_checked:
@@ -149,7 +169,13 @@ def validate(
     except MemoryLimitExceeded:
         why = f"the memory limit of {(max_memory or 0) / 2**20:,.0f} MiB was reached"
     line = f"{Log.latest.name}:{Log.latest.at}" if Log.latest and Log.latest.at else ""
-    return Unfinished(name_of(spec), names, why, line, perf_counter() - started, why == INTERRUPTED)
+    elapsed = perf_counter() - started
+    unfinished = Unfinished(name_of(spec), names, why, line, elapsed, why == INTERRUPTED)
+    if running.validation:
+        end = perf_counter() + SUSPECT_SECONDS
+        with suppress(KeyboardInterrupt, TimeLimitExceeded), enforce_limits(end, None):
+            unfinished.suspect = describe_suspect(running.validation)
+    return unfinished
 
 
 def _validate(options: ValidateOptions) -> Validated:
@@ -238,6 +264,7 @@ def _follow(binding: Binding, options: ValidateOptions) -> LogReport:
     """Reads a growing log until Ctrl-C, until a line is rejected, or until a pipe ends."""
     if binding.per:  # before the wait for a first line
         check_sort(options.spec.require_model("`per`"), binding.per)
+        binding = replace(binding, order=replace(binding.order, tied_logs={}))  # it needs one order
     with closing(FollowedLog(options.traces[0])) as log:
 
         def end(*_: object) -> None:

@@ -35,7 +35,7 @@ from spectrace.core.interface.reports import (
     truncate,
 )
 from spectrace.logs.api.text import COLUMNS, MAX_WIDTH, Report, ReportedResult, all_of, section
-from spectrace.logs.diagnosis.diagnose import Diagnosis
+from spectrace.logs.diagnosis.diagnose import Diagnosis, Suspect, describe_suspect
 from spectrace.logs.files.lines import json_text
 from spectrace.logs.validation.account import count_absent, count_totals, list_not_checked
 from spectrace.logs.validation.audit import LogAudit
@@ -60,12 +60,14 @@ class Validated(ReportedResult):
     instance: the sizes, parameters, network and faults that were used.
     audit: how much of an accepted log the reference interpreter has replayed, or None.
     explanation: with `explain`, the steps up to the end or the rejected line; otherwise None.
+    suspect: without a verdict, the `place` and `reasons` of the furthest line reached, or None.
     """
 
     traces: list[str]
     instance: UsedInstance | None = None
     audit: LogAudit | None = None
     explanation: Explanation | None = None
+    suspect: Suspect | None = None
     shows_steps = False  # in the text and in JSON
 
     @property
@@ -125,6 +127,7 @@ class Validated(ReportedResult):
             "warnings": self.warnings(),
             "coverage": None,
             "diagnosis": None,
+            "suspect": self.suspect and self.suspect._asdict(),
             "instance": self.instance and self.instance._asdict(),
             "audit": self.audit and self.audit._asdict(),
             "explanation": shown and shown.data(),
@@ -175,6 +178,8 @@ class LogReport(Validated):
         if result.verdict == "accept" and result.audit and last.trail and not last.is_wrong_start:
             result.audit.add(last.trail, result.events)
             self.audit = result.audit.summarise(last.state)
+        if result.verdict == "inconclusive":
+            self.suspect = describe_suspect(result.validation)
         if result.validation.explains:
             self.explanation = result.validation.explain(result.search)
 
@@ -315,6 +320,10 @@ class LogReport(Validated):
         result = self.result
         silent = ", ".join(f"{n:,} {name}" for name, n in self._count_silent_steps())
         details = [f"silent steps: {silent}"] if silent else []
+        if self.suspect and self.diagnosis and self.suspect.place != self.diagnosis.place:
+            details[:0] = self.suspect.lines()
+        if result.is_solved and result.stopped:
+            details.append("Z3 has ruled out all values that are not logged; the reason shows one")
         scope = result.validation.list_scope()
         held = result.validation.list_held()
         if held and result.verdict == "accept" and result.events:
@@ -322,10 +331,11 @@ class LogReport(Validated):
         if result.stopped and not verbose:
             scope = [truncate(line, COLUMNS - 2) for line in scope]
         states = format_count(result.explanations, "candidate state")
+        states = "open choices solved by Z3" if result.is_solved else states
         rate = ""
         if verbose:
             details[:0] = [f"binding: {result.binding.file}"] if result.binding.file else []
-            states += f" (at most {result.search.tracker.most:,})"
+            states += "" if result.is_solved else f" (at most {result.search.tracker.most:,})"
             if result.seconds > 0.01:
                 rate = f", {result.lines / result.seconds:,.0f} lines/s"
         lines = format_count(result.lines, "line")
@@ -402,4 +412,5 @@ class Unfinished(Validated):
         where = (
             f"the last line read was {self.line}" if self.line else "before the first line was read"
         )
-        return Report(self.spec, ", ".join(self.traces), self.verdict, self.why, [where])
+        details = [where, *(self.suspect.lines() if self.suspect else ())]
+        return Report(self.spec, ", ".join(self.traces), self.verdict, self.why, details)

@@ -167,7 +167,7 @@ class CompiledMachine(SpecMachine):
 
     def list_unchecked(self) -> list[str]:
         """The properties that `find_violation` leaves out, or could not always evaluate."""
-        return [*self._skip, *self.checker.overflowed]
+        return [*self._skip, *self.checker.overflowed, *self.checker.list_sampled()]
 
     def convert_error(self, error: EvaluationError) -> ModelError:
         converted = super().convert_error(error)

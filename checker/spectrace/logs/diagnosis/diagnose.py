@@ -34,7 +34,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
 from itertools import chain, islice
-from typing import Any
+from typing import Any, NamedTuple
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.logs.events.causality import SHUFFLED
@@ -43,7 +43,7 @@ from spectrace.logs.files.lines import Log
 from spectrace.logs.validation.configs import Config, RejectionNote
 from spectrace.logs.validation.rules import DecodedEvent, EventRule, calls_in, without_names
 from spectrace.logs.validation.search import LogSearch
-from spectrace.logs.validation.validate import LogResult
+from spectrace.logs.validation.validate import LogResult, StopPoint, Validation
 
 MAX_STATES = 4  # configurations in which remedies are tried
 MAX_CANDIDATES = 6  # the most reasons, and the most differing values, that are reported
@@ -71,15 +71,25 @@ class Diagnosis:
     expected: dict[str, Any] = field(default_factory=dict)
 
 
+class Suspect(NamedTuple):
+    """The furthest line that a search has reached, and why it fails in that one explanation."""
+
+    place: str
+    reads_as: str
+    reasons: list[str]
+
+    def lines(self) -> list[str]:
+        claim = f"suspect: {self.place}: no explanation found so far gets past this line"
+        return [claim, *(f"  {x}" for x in (f"reads as {self.reads_as}", *self.reasons))]
+
+
 class Diagnoser:
     """Diagnoses one rejection."""
 
-    def __init__(self, result: LogResult, logs: list[Log]) -> None:
-        assert result.stopped
-        self.result = result
-        self.stopped = result.stopped
-        self.search: LogSearch = result.stopped.search
-        self.reasons = result.validation.make_reasons(self.stopped, logs)
+    def __init__(self, validation: Validation, stopped: StopPoint, logs: list[Log]) -> None:
+        self.stopped = stopped
+        self.search: LogSearch = stopped.search
+        self.reasons = validation.make_reasons(self.stopped, logs)
         # The first decoding of each event, by its `seq`. It is reused, since it has caches.
         self.decoded: dict[int, DecodedEvent] = {}
         self.configs = self.stopped.before[:MAX_STATES]
@@ -94,7 +104,7 @@ class Diagnoser:
         # restarts are still to come: those after `replay_end`, and those in `replay_left`.
         self.search.replay_end = max(e.seq for e, _ in [(s.event, s.kind), *s.later])
         reads_as = self.reasons.reads_as(s.event, s.kind)
-        notes, broken = self._reasons()
+        notes, broken = self.find_reasons()
         remedies = list(self._remedies())
         is_early = self.reasons.is_early(notes)  # the received message is sent only later
         if broken:
@@ -120,7 +130,7 @@ class Diagnoser:
             next((n.what.violation.property.name for n in broken), None),
         )
 
-    def _reasons(self) -> tuple[list[RejectionNote], list[RejectionNote]]:
+    def find_reasons(self) -> tuple[list[RejectionNote], list[RejectionNote]]:
         """Returns two lists of notes: why steps do not explain the event, and which properties are
         violated by steps that would explain it.
 
@@ -314,9 +324,25 @@ def _on_other_nodes(e: LogEvent, others: list[LogEvent]) -> bool:
     return e.node is None or all(other.node != e.node for other in others)
 
 
+def describe_suspect(validation: Validation) -> Suspect | None:
+    """It uses a search of its own, so that those at work are not disturbed."""
+    if (event := validation.furthest.suspect) is None:
+        return None
+    search = validation.search(False)
+    search.keep_few()
+    rule = search.rules.kind(event)
+    assert rule
+    stopped = StopPoint(event, rule, validation.furthest.configs, [], [], [], search)
+    diagnoser = Diagnoser(validation, stopped, [])
+    notes, broken = diagnoser.find_reasons()
+    reasons = diagnoser.reasons.describe(broken or notes, 1)
+    return Suspect(event.place, diagnoser.reasons.reads_as(event, rule), reasons)
+
+
 def diagnose(result: LogResult, logs: list[Log]) -> Diagnosis:
     """Explains why a log is rejected."""
     taken = result.search.statistics.actions.copy()
-    diagnosis = Diagnoser(result, logs).diagnose()
+    assert result.stopped
+    diagnosis = Diagnoser(result.validation, result.stopped, logs).diagnose()
     result.search.statistics.actions = taken  # the steps that were only tried are no coverage
     return diagnosis

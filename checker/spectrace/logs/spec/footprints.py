@@ -36,6 +36,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import Action
 from spectrace.core.interface.spec import (
     BINDERS,
     Instance,
@@ -45,6 +46,7 @@ from spectrace.core.interface.spec import (
     ir,
     parts,
     statements,
+    types,
 )
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.spec.messages import ReceivedLine
@@ -164,7 +166,7 @@ class SpecFootprints(Footprints):
                 return {**CONFLICTS, Mode.RECEIVE_BY_ID: (Mode.SEND,)}
         return CONFLICTS
 
-    def of_event(self, decoded: DecodedEvent) -> Footprint:
+    def of_event(self, decoded: DecodedEvent, with_silent: bool = True) -> Footprint:
         """Returns all that an event may access.
 
         That is what its plans, its node's kept messages and the silent steps before it access, what
@@ -176,7 +178,7 @@ class SpecFootprints(Footprints):
         silent_plans = [
             rule.plan for rule in self.rules.silent_rules if rule.when(decoded.event.data)
         ]
-        accesses.update(self._of_plans(silent_plans, decoded, None))
+        accesses.update(self._of_plans(silent_plans if with_silent else [], decoded, None))
         if self.rules.is_restart(decoded.event):
             accesses |= self.of_last_step(decoded)
         for comparison, _ in (*decoded.before, *decoded.after):
@@ -199,6 +201,22 @@ class SpecFootprints(Footprints):
             if line.id is not MISSING
         )
         return frozenset(accesses)
+
+    def of_step(self, call: ActionCall, arguments: dict[str, Value]) -> Footprint:
+        action = call.action.origin
+        accesses = set(_instantiate(self._action_template(action), arguments))
+        if action.receive:
+            accesses.add(Access(("message", action.receive.message), ANY, Mode.RECEIVE))
+        return frozenset(accesses)
+
+    def list_values(self, action: Action, name: str, limit: int) -> list[Value]:
+        origin = action.origin
+        t = {ir.base_name(x): t for x, t in origin.params}.get(name)
+        is_key = any(x.key == Argument(name) for x in self._action_template(origin))
+        # A value for this name would also fix a choice that has it.
+        choices = (ir.base_name(s.name) for s in statements(origin.body) if type(s) is ir.Choose)
+        is_split = t and is_key and types.card(t) <= limit and name not in choices
+        return list(types.values(t)) if t and is_split else []
 
     def of_last_step(self, restart: DecodedEvent) -> Footprint:
         """Returns the footprint of a killed process's unlogged step before this restart."""
@@ -281,7 +299,10 @@ class SpecFootprints(Footprints):
                 network = self.instance.messages[action.receive.message].var
                 accesses.add(Access(network, ANY, Mode.TRAFFIC))
                 if self.instance.network != "set":  # receivers compete for messages
-                    accesses.add(Access(("inbox", network), keys.get("self", ANY), Mode.WRITE))
+                    # A single process is known by its name, unless another handles the message too.
+                    rivals = {*self.instance.model.handlers[action.receive.message]}
+                    receiver = keys.get("self", action.process if len(rivals) == 1 else ANY)
+                    accesses.add(Access(("inbox", network), receiver, Mode.WRITE))
             self.templates[id(action)] = frozenset(accesses)
         return self.templates[id(action)]
 

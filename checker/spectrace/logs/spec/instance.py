@@ -29,6 +29,7 @@ from spectrace.core.interface.spec import (
     Instance,
     InstanceDecl,
     Model,
+    VarDecl,
     bind,
     find_declaration,
     ir,
@@ -167,7 +168,16 @@ def without_capacity(model: Model, same_variables: bool = False) -> Model:
         name: replace(m, cap=unlimited if same_variables and m.cap is not None else None)
         for name, m in model.messages.items()
     }
+    model = replace(model, vars={name: _without_listing(x) for name, x in model.vars.items()})
     return replace(model, network=network, messages=messages, capacities=UNLIMITED_CAPACITIES)
+
+
+def _without_listing(var: VarDecl) -> VarDecl:
+    """Turns `var x: set[T] in subsets(T)` into a choice from the type, which is never built."""
+    match var.init.value if isinstance(var.init, ir.Fit) else var.init:
+        case ir.Apply(op="subsets", args=(ir.Apply(op="all", attr=t),)) as e if var.choice:
+            return replace(var, init=replace(e, op="all", args=(), attr=types.Set(t)))
+    return var
 
 
 def _fault(model: Model, binding: Binding, text: str) -> FaultDecl:

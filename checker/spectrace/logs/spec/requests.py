@@ -479,8 +479,8 @@ class RequestFootprints(SpecFootprints):
         # condition reads the variable, so that footprints do not leave it out as irrelevant.
         yield from (Flow(name) for name, x in self.instance.vars.items() if not x.ghost)
 
-    def of_event(self, decoded: DecodedEvent) -> Footprint:
-        footprint = super().of_event(decoded)
+    def of_event(self, decoded: DecodedEvent, with_silent: bool = True) -> Footprint:
+        footprint = super().of_event(decoded, with_silent)
         if not decoded.calls:
             return footprint
         names_node = any("self" in section.args for section in self.rules.binding.request)

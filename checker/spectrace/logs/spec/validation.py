@@ -24,6 +24,7 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterator, Sequence
 from functools import cached_property
 from itertools import islice
+from math import inf
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.errors import UsageError
@@ -37,11 +38,14 @@ from spectrace.core.interface.spec import (
     SpecMachine,
     State,
     assigned_variables,
+    elem,
     ir,
+    types,
     with_free_parameters,
 )
 from spectrace.logs.compiled.clauses import reads_at
 from spectrace.logs.compiled.layered import layer_large_maps
+from spectrace.logs.compiled.lemmas import LateViolation, LemmaSampling
 from spectrace.logs.compiled.properties import reads_network
 from spectrace.logs.compiled.start import start_states
 from spectrace.logs.compiled.steps import CompiledMachine
@@ -68,7 +72,8 @@ from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.explanation import Explanation
 from spectrace.logs.validation.rules import EventRule, calls_in
 from spectrace.logs.validation.sizes import UsedInstance
-from spectrace.logs.validation.validate import LogResult, StopPoint, Validation
+from spectrace.logs.validation.validate import LogResult, StopPoint, Validation, choose_config
+from spectrace.proofs.smt.lock import using_z3
 
 if TYPE_CHECKING:
     from spectrace.core.interface.diagrams import TraceEvent
@@ -82,6 +87,7 @@ class SpecValidation(Validation):
     # the position of a reply that makes the history not linearizable, and the reason
     _wrong_reply: tuple[int, str] | None = None
     _replied: set[Hashable] | None = None  # the ids of the requests that the log answers
+    _sampling: LemmaSampling | None = None
 
     def __init__(
         self, model: Model, binding: Binding, logs: list[Log], instance: str | None = None
@@ -120,7 +126,7 @@ class SpecValidation(Validation):
             scan = self.search(False)
             assert isinstance(scan, RequestSearch)
             self._replied = scan.rules.find_replied(scan.order.events(self.logs))
-        result = super().run(follow)
+        result = self._run_sampling_lemmas(follow)
         if result.verdict != "accept" or not isinstance(result.rules, RequestRules):
             return result
         # The search has recorded the clients' calls in the states, beside the spec's variables.
@@ -135,6 +141,23 @@ class SpecValidation(Validation):
             result.why = "the history is not linearizable in one of the orders that the log allows"
         return result
 
+    def _run_sampling_lemmas(self, follow: bool) -> LogResult:
+        is_full = self.budget is not None and self.budget.seconds == inf
+        if self.needs_one_explanation and not (is_full or self.compares_states):
+            self._sampling = sampling = LemmaSampling()
+            try:
+                result = super().run(follow)
+                assert isinstance(result.search, SpecSearch)
+                last = choose_config(result.search.frontier)
+                result.search.machine.checker.check_sampled(last.state)
+                return result
+            except LateViolation:
+                pass
+            finally:
+                sampling.may_start_again = False
+                self._sampling = None
+        return super().run(follow)
+
     def search(self, thorough: bool) -> SpecSearch:
         search = super().search(thorough)
         assert isinstance(search, SpecSearch)
@@ -147,6 +170,8 @@ class SpecValidation(Validation):
         """
         machine = CompiledMachine(self.instance, skip=self.binding.skip)
         machine.phrases = self.phrases
+        if self._sampling:
+            machine.checker.sample_lemmas(self._sampling)
         rules = (RequestRules if self.binding.request else SpecRules)(
             machine, self.binding, self.reader
         )
@@ -171,6 +196,19 @@ class SpecValidation(Validation):
         if infers_duplicates and not network_is_read:
             search.delivery.inferred = Duplicates(machine, [a.origin for a in duplications])
         return search
+
+    def _solve(self) -> Iterator[int | LogResult]:
+        if not (self.compares_states or self.binding.request or self.binding.unlogged.do):
+            with using_z3():  # slow to import, and it makes terms
+                from spectrace.logs.spec.solving.search import solve
+            yield from solve(self)
+
+    def _has_many_initial_states(self) -> bool:
+        count = 1
+        for var in (x for x in self.instance.vars.values() if x.choice):
+            options = getattr(var.init.type, "cap", None) or types.card(elem(var.init))
+            count *= options ** (types.card(types.children(var.type)[0]) if var.keyed else 1)
+        return count > self.binding.states
 
     def _list_initial(self, search: SpecSearch) -> list[Config]:
         """The initial configurations, in which an identity parameter may be any identity."""
@@ -267,6 +305,10 @@ class SpecValidation(Validation):
         written.update(*(assigned_variables(x.action.origin.body) for x in calls_in(rule.plans)))
         return any(x in written for x, _ in reads_at(self.instance, expression.origin, frozenset()))
 
+    def list_guesses(self, search: SpecSearch) -> list[str]:
+        sampled = ", ".join(search.machine.checker.list_sampled())
+        return [f"lemmas checked only in some states: {sampled}"] if sampled else []
+
     def list_notes(self) -> list[str]:
         # A report only counts the intended entries, and this one may be why a log is rejected.
         return [x.reason for x in self._other_instance if x.intended]
@@ -290,6 +332,10 @@ class SpecValidation(Validation):
             yield from list_other_requests(instance.model.source.name, followed, how)
         if isinstance(search, RequestSearch) and search.last:
             yield from search.rules.list_omissions(search.last)
+        for name in search.machine.checker.list_sampled():
+            reason = "a costly lemma, checked only in some states and the last"
+            remedy = "`--audit full` checks it in all"
+            yield NotChecked(Unchecked.PROPERTY, name, reason, remedy, intended=True)
         for name, fault in search.machine.checker.overflowed.items():
             place = instance.model.place(fault.node)
             reason = f"not checked in every state: {fault.text}"

@@ -60,6 +60,7 @@ from spectrace.core.interface.tla import (
     walk,
 )
 from spectrace.logs.tla.accesses import Use, UseFinder, list_variables
+from spectrace.logs.tla.nodes import find_constant_range
 from spectrace.logs.validation.footprints import (
     ANY,
     STATE,
@@ -211,10 +212,11 @@ class TlaFootprints(Footprints):
 
     # ── events ──
 
-    def of_event(self, decoded: DecodedEvent) -> Footprint:
+    def of_event(self, decoded: DecodedEvent, with_silent: bool = True) -> Footprint:
         """Returns the accesses of an event's steps, silent steps, comparisons and `set`."""
         data = decoded.event.data
-        plans = [*decoded.kind.plans, *(x.plan for x in self.rules.silent_rules if x.when(data))]
+        silent = [x.plan for x in self.rules.silent_rules if with_silent and x.when(data)]
+        plans = [*decoded.kind.plans, *silent]
         names = tuple(decoded.env.items())
         parts = [self._of_call(decoded, call) for call in calls_in(plans)]
         for comparison, want in (*decoded.before, *decoded.after):
@@ -260,13 +262,26 @@ class TlaFootprints(Footprints):
         if not call.indexed:
             with suppress(UsageError):  # the search reports it, if it tries this call
                 arguments = self.rules.arguments(decoded, call, 0)
+        return self.of_step(call, arguments, decoded.env)
+
+    def of_step(
+        self, call: ActionCall, arguments: dict[str, Value], env: Mapping[str, Value] = {}
+    ) -> Footprint:
         footprint = self._instantiate(call.action, tuple(arguments.items()))
         if call.where is None:
             return footprint
         # `where` sees the event's names (`env`), but the action's own names hide them.
-        names = {name: x for name, x in decoded.env.items() if name not in call.action.types}
+        names = {name: x for name, x in env.items() if name not in call.action.types}
         names |= {name: x for name, x in arguments.items() if name in call.action.parameters}
         return footprint | self._instantiate(call.where.origin.term, tuple(names.items()))
+
+    def list_values(self, action: Action, name: str, limit: int) -> list[Value]:
+        sets = find_constant_range(self._machine, action, name)
+        is_unique = all(name in named for _, named in self._analysis.of_action(action))
+        if not is_unique or any(type(x) is not frozenset for x in sets):
+            return []
+        values = frozenset().union(*sets)
+        return sorted(values, key=show) if len(values) <= limit else []
 
     def _make_footprint(
         self, source: Action | Term, names: tuple[tuple[str, Value], ...]

@@ -11,7 +11,8 @@
 5. A greedy first pass tries silent steps and other orders only where an event has no match
    otherwise. An event that gives its one step in full takes a shortcut. If this pass accepts, and
    has read no event before its cause, the log is accepted.
-   Where the configurations multiply, a depth-first search for one explanation runs beside it.
+   Where the configurations multiply, a depth-first search for one explanation runs beside it,
+   and for a `.spec` file the solver (../spec/solving/).
 6. Otherwise a complete search with partial-order reduction tries all allowed orders, silent steps
    and `[unlogged]` steps. If it reaches a limit, the verdict is `INCONCLUSIVE`.
 7. If no configuration is left, the last event is executed again with tracing, to produce the

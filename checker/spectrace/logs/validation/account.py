@@ -389,7 +389,8 @@ def _list_steps(result: LogResult) -> Iterator[NotChecked]:
     A call is optional in `A?` or `A | B`, and a rule `may_be_idle` if it can explain an event
     without any of its steps. There are three cases:
 
-    - Such a rule has never taken a step. That is one entry for the whole rule.
+    - Such a rule has never taken a step. That is one entry for the whole rule. It needs no
+      declaration if a step has fitted its line, and only later lines, such as a retry, rule it out.
     - Otherwise, each optional call that was never taken is an entry.
     - If only some events took no step, they are counted in an entry that needs no declaration.
     """
@@ -402,7 +403,8 @@ def _list_steps(result: LogResult) -> Iterator[NotChecked]:
         if rule.may_be_idle and all(use.is_idle for use in uses):
             never = "perhaps never" if taken else "never"  # `--per` keeps no single explanation
             reason = f"{never} taken, in {format_count(rule.seen, 'event')} of its rule"
-            yield NotChecked(Unchecked.ACTION, rule.brief_title, reason, remedy, place)
+            subject = rule.brief_title
+            yield NotChecked(Unchecked.ACTION, subject, reason, remedy, place, rule.has_stepped)
             continue
         untaken = (call.text.partition("(")[0].strip() for call in calls if call.text not in taken)
         for title in dict.fromkeys(untaken):

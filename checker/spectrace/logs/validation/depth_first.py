@@ -24,11 +24,11 @@ from functools import cached_property
 from itertools import pairwise
 from math import inf
 
-from spectrace.core.interface.errors import UsageError
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.rules import DecodedEvent, EventRule
 from spectrace.logs.validation.search import LogSearch
+from spectrace.logs.validation.suspects import Furthest
 
 MIN_CANDIDATES = 16  # fewer are cheap to keep
 MIN_STEPS = 200  # and so are more, until they have taken so many steps
@@ -61,7 +61,9 @@ class DepthFirst:
         initial: list[Config],
         events: Iterator[tuple[LogEvent, EventRule]],
         commit: Callable[[list[Config]], None],
+        furthest: Furthest,
     ) -> None:
+        self._furthest = furthest
         self._search = search
         self._events = events
         self._commit = commit
@@ -79,7 +81,7 @@ class DepthFirst:
     def resume(self, steps: int, allowance: int = 0) -> bool:
         """Takes a turn after some steps of the other search. Returns whether the log is explained.
 
-        The explanation is then the `frontier` of its search.
+        The explanation is then the `frontier` of its search. Raises UsageError.
 
         With an `allowance` of steps, the turn lasts while it reaches new events: each restores a
         share of these.
@@ -87,11 +89,8 @@ class DepthFirst:
         search = self._search
         self._credit = max(self._credit + SHARE * steps, allowance or -inf)
         self._allowance = allowance
-        try:
-            while self._credit > 0 and self._depth >= 0 and not search.frontier:
-                self._visit(self._levels[self._depth])
-        except UsageError:  # the other search reports it, unless it rejects an earlier line
-            self._depth = -1
+        while self._credit > 0 and self._depth >= 0 and not search.frontier:
+            self._visit(self._levels[self._depth])
         if not search.frontier or search.statistics.is_void or search.order.misordered:
             return False
         while len(self._levels) > 1:
@@ -139,6 +138,7 @@ class DepthFirst:
         level.decoded = self._search.decode(level.untried, event, rule)
         if level.decoded is None:
             self._depth = -1
+            self._furthest.note(self._search, event, level.untried[-1:])
         self._search.note_explained(event, rule)
         self._levels.append(Level())
         if self._credit < self._allowance:
@@ -151,6 +151,7 @@ class DepthFirst:
         search.thorough = thorough
         steps = search.enabled_steps
         successors = search.place([config], decoded)
+        self._furthest.note(search, decoded.event, [] if successors else [config])
         if is_new and len(successors) > 1:
             self._credit += len(successors)
         elif is_new and self._free_events:
@@ -212,6 +213,7 @@ class Repairing(DepthFirst):
             assert level.decoded
             search.position = level.decoded.event.seq
             successors = search.place(path[-1][-1:], level.decoded)
+            self._furthest.note(search, level.decoded.event, [] if successors else path[-1][-1:])
             self._credit -= 1 + len(successors)
             if not successors:
                 return False

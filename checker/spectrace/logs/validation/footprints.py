@@ -24,7 +24,8 @@ from enum import Enum
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from spectrace.core.interface.machine import Expression
+from spectrace.core.interface.machine import Action, Expression, Value
+from spectrace.logs.validation.plans import ActionCall
 from spectrace.logs.validation.rules import BindingRules, DecodedEvent
 
 ANY = object()  # the key of an access to a whole variable, or to an unknown cell
@@ -144,8 +145,16 @@ class Footprints:
             yield from (x for setting in kind.sets for x in (setting.path, setting.value) if x)
         yield from (call.where for call in self.rules.calls() if call.where)
 
-    def of_event(self, decoded: DecodedEvent) -> Footprint:
+    def of_event(self, decoded: DecodedEvent, with_silent: bool = True) -> Footprint:
         return self.WHOLE_STATE
+
+    def of_step(self, call: ActionCall, arguments: dict[str, Value]) -> Footprint:
+        """The footprint of a silent step, of whose arguments these are known."""
+        return self.WHOLE_STATE
+
+    def list_values(self, action: Action, name: str, limit: int) -> list[Value]:
+        """All values of a parameter; none if they are too many, or depend on the state."""
+        return []
 
     def of_last_step(self, restart: DecodedEvent) -> Footprint:
         """The footprint of the step that a process may have taken before it was killed."""

@@ -27,7 +27,7 @@ from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from collections.abc import Hashable, Iterator
+from collections.abc import Callable, Hashable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from functools import lru_cache
@@ -92,6 +92,7 @@ class Lookahead:
         self.order = order
         self.checked_from = checked_from
         self.footprints = footprints
+        self.find_footprint: Callable[[DecodedEvent], Footprint] = footprints.of_event
         self.conflicts = CONFLICTS  # for each mode, those of earlier accesses that it depends on
         # (target, mode) → key of the cell → chain → positions of the events with that access
         self.index: dict[tuple[Hashable, Mode], dict[Any, Positions]] = defaultdict(dict)
@@ -168,7 +169,7 @@ class Lookahead:
 
     def footprint(self, decoded: DecodedEvent) -> Footprint:
         """Returns the accesses of an event, with START and VISIBLE where they apply."""
-        footprint = self.footprints.of_event(decoded)
+        footprint = self.find_footprint(decoded)
         if self.has_wrong_start:
             footprint |= {START._replace(mode=Mode.WRITE) if decoded.sets else START}
         if self.checked_from is not None and self.footprints.is_visible(footprint):

@@ -26,8 +26,9 @@ The methods at the end are hooks for `.spec` files, whose messages are matched w
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator
 from itertools import chain, islice
+from math import inf
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
@@ -83,6 +84,11 @@ class PlanRunner:
         # This counts the steps that the spec has offered, even if they did not match the log.
         # `_run_if_enabled` sees from its growth that an action is enabled.
         self.enabled_steps = 0
+        # Within a costly event, other searches take turns. `pause` is called once the steps and
+        # rounds together have reached `next_pause`.
+        self.rounds = 0
+        self.next_pause = inf
+        self.pause: Callable[[], None] = lambda: None
         self.position = -1  # of the event that was read last
         self.checks_properties = True
         self.lookahead: Lookahead | None = None  # the index of all events, in a complete search
@@ -109,6 +115,7 @@ class PlanRunner:
             if not self._agrees(config, decoded, progress.state, "after"):
                 continue
             for in_flight in self._list_in_flight(config, decoded, progress):
+                decoded.kind.has_stepped |= bool(progress.calls)
                 yield Config(
                     progress.state,
                     in_flight,
@@ -310,6 +317,9 @@ class PlanRunner:
     ) -> Iterator[EventProgress]:
         """The runs with one more step, which is any call of an item, in its round i."""
         decoded = attempt.decoded
+        self.rounds += 1
+        if self.rounds + self.enabled_steps >= self.next_pause:
+            self.pause()
         for call in item.calls:
             # The item `receive` has a call for each handler. Only those of the event's message
             # apply.

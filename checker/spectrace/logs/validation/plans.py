@@ -20,7 +20,7 @@ from dataclasses import replace
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError, suggest_name
-from spectrace.core.interface.machine import Action, Expression, StateMachine, Type
+from spectrace.core.interface.machine import Action, Expression, StateMachine, Type, Value
 from spectrace.core.interface.runtime import dataclass
 from spectrace.logs.events.binding import Binding, Texts
 from spectrace.logs.events.compiler import parse_expression
@@ -55,6 +55,7 @@ class ActionCall:
     text: str = ""  # as the binding has it; one text may stand for several actions
     is_indirect: bool = False  # it is `indexed` only through a name of [fields]
     logged: int = 0  # the number of its arguments that come from the line, unlike constants
+    fixed: Mapping[str, Value] | None = None  # in place of all other arguments (postponing.py)
 
 
 @dataclass(frozen=True, eq=False)

@@ -104,6 +104,7 @@ class EventRule:
     is_initial: bool = False  # it describes the initial state
     acts: bool = True  # after it, the initial state of its node can no longer be given
     seen: int = 0  # how many events it has explained
+    has_stepped: bool = False  # in some candidate, one of its lines has matched with a step
     ignored_by: str = ""  # if it has explained none: the `ignore` that has dropped its lines
     has_read_entry: bool = False  # a field has matched the `otherwise` of its comparison
     branches: list[Getter] = field(default_factory=list)  # see `BindingRules._find_branches`
@@ -514,6 +515,8 @@ class BindingRules:
 
         The call is `indexed` if an argument uses the number of the round. Raises ForeignValue.
         """
+        if call.fixed is not None:
+            return dict(call.fixed)
         known = decoded.args.setdefault(call, [])
         if not call.indexed:  # then all rounds have the same arguments
             i = 0

@@ -62,6 +62,7 @@ from spectrace.logs.validation.lookahead import Lookahead
 from spectrace.logs.validation.orders import MAX_WAITING, AllOrders, DeferredOrders, GreedyOrder
 from spectrace.logs.validation.plan_runner import PlanRunner, TooManyInstances
 from spectrace.logs.validation.plans import PlanItem
+from spectrace.logs.validation.postponing import Postponing, SilentPlans
 from spectrace.logs.validation.rules import (
     BindingRules,
     DecodedEvent,
@@ -69,7 +70,7 @@ from spectrace.logs.validation.rules import (
 )
 from spectrace.logs.validation.survey import FieldSurvey
 
-SilentPlans = list[tuple[int, list[PlanItem]]]  # the number of a [[silent]] rule, and its steps
+FEW_CANDIDATES = 32  # enough for a diagnosis, which only tries some explanations
 Counts = tuple[int, ...]  # a number of steps for each [[silent]] rule
 
 
@@ -115,6 +116,7 @@ class LogSearch(PlanRunner):
         self.merges_unread = False  # states that differ only in unread variables are one candidate
         # the cache of `list_read_variables`: what it was computed from, and the result
         self._read_variables: tuple[Hashable, list[str]] = None, []
+        self.postponing: Postponing | None = None  # if set, it selects the silent steps to try
         self.greedy_order = GreedyOrder(self)
         self.all_orders: AllOrders | None = None
         # Times alone tell when an event can wait no longer, so this needs no `Lookahead`.
@@ -151,6 +153,10 @@ class LogSearch(PlanRunner):
         """
         assert self.lookahead
         self.all_orders = DeferredOrders(self, self.lookahead, checked_from)
+
+    def keep_few(self) -> None:
+        """Limits the candidates of a search that need not be complete."""
+        self.tracker.limit = self._hidden_tracker.limit = FEW_CANDIDATES
 
     def make_footprints(self, exact: bool) -> Footprints:
         """Makes the footprints of the events.
@@ -335,9 +341,9 @@ class LogSearch(PlanRunner):
         rules = [(i, rule) for i, rule in enumerate(self.rules.silent_rules) if rule.when(data)]
         # The cheap search tries silent steps of the event's own process before those of any.
         if not self.thorough and any(rule.own_plan is not rule.plan for _, rule in rules):
-            own_plans = [(i, rule.own_plan) for i, rule in rules]
+            own_plans: SilentPlans = [(i, rule.own_plan) for i, rule in rules]
             yield self.after_hidden_steps(configs, decoded, own_plans, restarts=[])
-        plans = [(i, rule.plan) for i, rule in rules]
+        plans: SilentPlans = [(i, rule.plan) for i, rule in rules]
         if not self.thorough and plans:
             yield self.after_hidden_steps(configs, decoded, plans, restarts=[])
         if self.thorough or self.rules.unlogged:
@@ -356,6 +362,8 @@ class LogSearch(PlanRunner):
 
         Each rule has its own `run` limit.
         """
+        if self.postponing:
+            plans = self.postponing.select(plans, decoded, self.reorders)
         if not plans and not restarts:
             return configs
         # The hidden steps run with a list of notes of their own, and perhaps with further checks.
@@ -386,17 +394,22 @@ class LogSearch(PlanRunner):
         if self._cannot_start(config):
             return
         for i, plan in plans:
-            limits = self.rules.silent_rules[i].silent
-            if config.used[i] >= limits.limit or runs[i] >= limits.run:
-                continue
+            if i is not None:
+                limits = self.rules.silent_rules[i].silent
+                if config.used[i] >= limits.limit or runs[i] >= limits.run:
+                    continue
             for progress in self._run_hidden(config, plan, decoded):
                 if progress.state is not config.state:  # otherwise it only uses up its budget
-                    after = self._after_hidden_step(config, progress)
-                    after.used = _plus_one(config.used, i)
+                    after = self._after_silent_step(config, progress, i)
                     yield HiddenRun(after, _plus_one(runs, i))
         for restart in restarts:
             if last_step_before(config, restart) is None:  # a process has at most one
                 yield from (HiddenRun(d, runs) for d in self._last_steps(config, restart))
+
+    def _after_silent_step(self, config: Config, run: EventProgress, rule: int | None) -> Config:
+        after = self._after_hidden_step(config, run)
+        after.used = _plus_one(config.used, rule)
+        return after
 
     def _after_hidden_step(self, config: Config, progress: EventProgress) -> Config:
         covered = config.covered | progress.covered
@@ -483,5 +496,5 @@ def _runs_at_most(a: HiddenRun, b: HiddenRun) -> bool:
     return _uses_at_most(a.config, b.config) and all(map(le, a.runs, b.runs))
 
 
-def _plus_one(counts: Counts, i: int) -> Counts:
-    return (*counts[:i], counts[i] + 1, *counts[i + 1 :])
+def _plus_one(counts: Counts, i: int | None) -> Counts:
+    return counts if i is None else (*counts[:i], counts[i] + 1, *counts[i + 1 :])

@@ -14,7 +14,9 @@ searches of growing cost run until the verdict is certain:
    is repeated with the orders and the variables that the property can tell apart.
 
 Once any of these keeps many configurations, it takes turns with a search for a single explanation
-(depth_first.py).
+(depth_first.py), whose dead end is shown as a suspect (suspects.py). Within costly events, the
+solver takes turns too, if the language has one. Silent steps are first tried only where an event
+can notice them (postponing.py).
 
 A failure is inconclusive if the last search reached a limit, unless the event is *refuted*: wrong
 in every order and state, as with a value outside its type. A *position* (`seq`) is the index of an
@@ -45,15 +47,16 @@ More words that this file uses:
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from copy import copy
 from dataclasses import dataclass, field, replace
+from functools import partial
 from itertools import islice
 from math import inf
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Self
 
 from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.files import TomlFile, read_toml, spec_files
@@ -69,15 +72,18 @@ from spectrace.logs.validation import depth_first
 from spectrace.logs.validation.audit import SHORT_LOG, Audit, Reference
 from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.explanation import Explanation
-from spectrace.logs.validation.footprints import Refusal, RefusedMessage
+from spectrace.logs.validation.footprints import Footprints, Refusal, RefusedMessage
 from spectrace.logs.validation.growth import describe_growth
 from spectrace.logs.validation.line_uses import CountedUses, LineUses
 from spectrace.logs.validation.lookahead import Lookahead
+from spectrace.logs.validation.plan_runner import TooManyInstances
+from spectrace.logs.validation.postponing import Postponing
 from spectrace.logs.validation.reasons import Reasons
 from spectrace.logs.validation.rules import BindingRules, EventRule
-from spectrace.logs.validation.search import LogSearch
+from spectrace.logs.validation.search import FEW_CANDIDATES, LogSearch
 from spectrace.logs.validation.sizes import UsedInstance
 from spectrace.logs.validation.survey import FieldSurvey
+from spectrace.logs.validation.suspects import Furthest
 from spectrace.logs.validation.trail import Checkpoint, Trail
 
 if TYPE_CHECKING:
@@ -93,6 +99,20 @@ MANY_CANDIDATES = 200
 MAX_TRAIL_EVENTS = 256
 MAX_TRAIL_LINKS = 100_000
 MAX_DRAWN_LINKS = 100  # without --explain
+PAUSE_STEPS = 300  # within one event, before other searches get a turn: about 10 ms
+PATIENT_PAUSES = 10  # before the solver starts or a suspect is shown, as most logs need neither
+# The solver gets about as much time at the first pause of an event, twice as much at the second,
+# and so on up to MAX_SOLVER_SHARE. So it hardly delays a search whose candidates stay few.
+SOLVER_WORK = 1_500
+MAX_SOLVER_SHARE = 10
+LAST_SOLVER_WORK = 6_000_000  # about a minute, when no other search is left
+
+
+class _Ended(Exception):
+    """Ends a search from within an event, with the result of another one, if there is one."""
+
+    def __init__(self, result: LogResult | None) -> None:
+        self.result = result
 
 
 @dataclass(slots=True)
@@ -135,6 +155,7 @@ class LogResult:
     stopped: StopPoint | None = None
     thorough: bool = False  # the second, thorough search gave the verdict
     is_depth_first: bool = False  # such a search has accepted, and has checked all properties
+    is_solved: bool = False  # the solver has decided, and only one explanation was replayed
     seconds: float = 0.0
     why: str = ""  # the limit that made it inconclusive
     interrupted: bool = False  # the user interrupted while the log was being followed
@@ -200,6 +221,15 @@ class Validation(ABC):
         self.needs_one_explanation = False  # the caller does not use the other candidates
         self._depth_first: dict[type, tuple[depth_first.DepthFirst, LogResult]] = {}
         self._repairs_from = depth_first.MIN_REPAIRED  # candidates
+        self.furthest = Furthest()
+        self.show_suspect: Callable[[Validation], object] | None = None
+        self._pauses = 0
+        self._max_pauses = inf
+        self._solver: Iterator[int | LogResult] = iter(())
+        self._solver_credit = 0
+        # That of each search so far, or None if all silent steps are tried before every event.
+        self._postponing: list[Postponing] | None = None
+        self._is_lenient = False
 
     @abstractmethod
     def describe_instance(self) -> UsedInstance: ...
@@ -250,6 +280,14 @@ class Validation(ABC):
     @abstractmethod
     def list_omissions(self, search: Any) -> Iterator[NotChecked]:
         """What was not checked of the spec and its configuration."""
+
+    def _solve(self) -> Iterator[int | LogResult]:
+        """Runs the solver. Yields amounts of work, and at last a result, unless it gives up."""
+        return iter(())
+
+    def _has_many_initial_states(self) -> bool:
+        """Should the solver be asked before they are listed?"""
+        return False
 
     def list_doubts(self, search: Any) -> Iterable[NotChecked]:
         """What else limits the meaning of an accepted log."""
@@ -338,21 +376,86 @@ class Validation(ABC):
         """
         self.following = follow
         self._depth_first = {}
+        self.furthest = Furthest()
+        self._solver = self._solve() if self.needs_one_explanation and not follow else iter(())
         started = perf_counter()
-        result = self._confirm(self._search(False))
+        try:
+            result = self._decide()
+        except _Ended as ended:
+            assert ended.result
+            result = ended.result
+        self._postponing = None
+        self._solver = iter(())  # frees its formula
+        result.seconds = perf_counter() - started
+        return result
+
+    def _decide(self) -> LogResult:
+        """Raises _Ended if a search that takes turns has decided."""
+        if self._has_many_initial_states():
+            self._resume_solver(LAST_SOLVER_WORK)
+        try:
+            result = self._search_postponing()
+        except TooManyInstances:
+            self._resume_solver(LAST_SOLVER_WORK)
+            raise
         # A node may have kept a message that it could not handle, and handled it during another
         # event (../spec/refused.py). That is tried in every way only near the failure.
         if result.stopped and any(isinstance(x, RefusedMessage) for x in self.refusals):
             self.kept_from = result.stopped.event.seq - KEPT_EVENTS
-            result = self._confirm(self._search(False))
+            result = self._search_postponing()
             self.kept_from = result.search.kept_from = inf  # it would slow down a diagnosis
-        if result.verdict == "inconclusive" and self.needs_one_explanation and not follow:
+        if result.verdict == "inconclusive" and self.needs_one_explanation and not self.following:
             for kind in (depth_first.DepthFirst, depth_first.Repairing):
                 if accepted := self._resume(kind, 0, depth_first.LAST_ALLOWANCE):
-                    result = accepted
-                    break
-        result.seconds = perf_counter() - started
+                    return accepted
+            self._resume_solver(LAST_SOLVER_WORK)
         return result
+
+    def _search_postponing(self) -> LogResult:
+        """Tries silent steps where they are noticed, and everywhere if that leaves a doubt."""
+        searches = self._postponing = list[Postponing]()
+        first = self._search(False)
+        if _is_decided(first):
+            return first
+        searches.clear()
+        result = self._search_completely(first)
+        self._postponing = None
+        if result.verdict == "accept" or not any(x.postponed for x in searches):
+            return result
+        if result.verdict == "reject" and self._fails_leniently(first, result):
+            return result
+        return self._search_completely(first)
+
+    def _make_postponing(self, rules: BindingRules, footprints: Footprints) -> Postponing | None:
+        if self._postponing is None or rules.unlogged:
+            return None
+        self._postponing.append(Postponing(rules, footprints, self._is_lenient))
+        return self._postponing[-1]
+
+    def fork(self) -> Self:
+        """A copy for searches that take turns with those of this one."""
+        other = copy(self)
+        other.refusals = set(self.refusals)
+        other._postponing = None
+        return other
+
+    def _fails_leniently(self, first: LogResult, rejected: LogResult) -> bool:
+        """Is the same event rejected if postponed steps are free of their budgets?"""
+        lenient = copy(self)
+        lenient._postponing = []
+        lenient._is_lenient = True
+        lenient.needs_one_explanation = lenient.following = False
+        lenient.budget = lenient.progress = None
+        lenient.furthest = Furthest()
+        # Without a budget, a step such as the tick of a clock may go on for ever.
+        lenient._max_pauses = 4 * (self._pauses + PATIENT_PAUSES)
+        with suppress(_Ended, UsageError):
+            while True:
+                refusals = len(self.refusals)
+                result = lenient._search_completely(first)
+                if len(self.refusals) == refusals:  # otherwise fewer steps may be postponed
+                    return _have_same_cause(rejected, result)
+        return False
 
     def run_until(self, line: int | None) -> LogResult:
         """Validates a log up to a line, or to its end. Raises UsageError.
@@ -367,10 +470,7 @@ class Validation(ABC):
 
     def _confirm(self, first: LogResult) -> LogResult:
         """The result of the first search if it is final, otherwise that of a complete search."""
-        is_final = first.verdict == "accept" or _is_final(first.search)
-        if is_final and not first.search.order.misordered:
-            return first
-        return self._search_completely(first)
+        return first if _is_decided(first) else self._search_completely(first)
 
     def _search_completely(self, first: LogResult) -> LogResult:
         """Returns the result of a complete search, after the cheap one, `first`, was not final.
@@ -383,7 +483,7 @@ class Validation(ABC):
         grown beyond what the lookahead has seen.
         """
         while True:
-            lookahead = self._lookahead(None)
+            lookahead = self.look_ahead(None, exact=self._is_lenient)
             # `restarts` has the events at which a killed process restarts, and before which it may
             # have taken an unlogged step.
             has_choices = first.rules.silent_rules or first.search.reorders or lookahead.restarts
@@ -448,32 +548,36 @@ class Validation(ABC):
         These are many, so properties are first checked only from the position of the first
         violation on. That can only accept more.
         """
-        result = self._search(True, self._lookahead(doubt))
+        result = self._search(True, self.look_ahead(doubt))
         if result.verdict == "accept" and not result.is_depth_first and doubt > 0:
-            return self._search(True, self._lookahead(0))
+            return self._search(True, self.look_ahead(0))
         return result
 
     def _is_growing(self) -> bool:
         return self.following and not any(log.interrupted for log in self.logs)
 
-    def _lookahead(self, checked_from: int | None) -> Lookahead:
+    def look_ahead(self, checked_from: int | None, exact: bool = True) -> Lookahead:
         """Reads the logs once more, to index their events.
 
-        If `checked_from` is None, footprints leave out what only properties read. Otherwise orders
-        that a property can tell apart are kept apart, from this position on.
+        Unless `exact`, footprints leave out what only properties read. From the position
+        `checked_from` on, if any, orders that a property can tell apart are kept apart.
         """
         self.follow(False)
         search = self.search(True)
         search.order.max_read_ahead = inf
         search.refusals = self.refusals
-        footprints = search.make_footprints(exact=checked_from is not None)
+        footprints = search.make_footprints(exact)
         lookahead = Lookahead(search.rules, search.order, footprints, checked_from)
         lookahead.has_wrong_start = self.has_wrong_start
+        if search.rules.silent_rules and (
+            postponing := self._make_postponing(search.rules, footprints)
+        ):
+            lookahead.find_footprint = postponing.find_footprint
         lookahead.read(self.logs)
         # Ids that several nodes send were not known as such at their first send, so read again.
         if search.order.shared_ids != self.shared_ids:
             self.shared_ids = search.order.shared_ids
-            return self._lookahead(checked_from)
+            return self.look_ahead(checked_from, exact)
         return lookahead
 
     def search(self, thorough: bool) -> LogSearch:
@@ -505,8 +609,12 @@ class Validation(ABC):
                 search.order.max_read_ahead = inf
         if deferred is not None:
             search.defer_events(deferred)
+        if has_hidden_steps:
+            footprints = lookahead.footprints if lookahead else search.make_footprints(exact=False)
+            search.postponing = self._make_postponing(search.rules, footprints)
         self.follow(self.following)
         result = self._explain_events(search)
+        search.next_pause = inf
         if search.statistics.is_void:
             self.outside = False
             self._depth_first = {}
@@ -515,18 +623,45 @@ class Validation(ABC):
         return result
 
     def _begin(self, search: LogSearch) -> tuple[LogResult, list[Config], TrailKeeper]:
+        result = self.make_result(search)
+        frontier = self.start(search)
+        return result, frontier, self.keep_trails(result, frontier)
+
+    def make_result(self, search: LogSearch) -> LogResult:
         search.survey = FieldSurvey(search.rules, search.list_uses)
         result = LogResult("accept", self, self.binding, search.rules, search, search.survey)
         result.thorough = search.thorough
-        frontier = self.start(search)
-        reference = self.make_reference(search)
+        return result
+
+    def keep_trails(self, result: LogResult, initial: list[Config]) -> TrailKeeper:
+        reference = self.make_reference(result.search)
         result.audit = Audit(reference, self.budget) if self.budget else None
-        result.line_uses = LineUses(search.rules, reference)
-        return (
-            result,
-            frontier,
-            TrailKeeper(frontier, result.audit, result.line_uses, self.explains),
-        )
+        result.line_uses = LineUses(result.rules, reference)
+        return TrailKeeper(initial, result.audit, result.line_uses, self.explains)
+
+    def _pause(self, search: LogSearch, takes_turns: bool, counts: Counter[int]) -> None:
+        """Gives the other searches a turn. `counts` has the pauses by position. Raises _Ended."""
+        search.next_pause = search.rounds + search.enabled_steps + PAUSE_STEPS
+        self._pauses += 1
+        counts[search.position] += 1
+        if self._pauses > self._max_pauses:
+            raise _Ended(None)
+        if self._pauses < PATIENT_PAUSES or not takes_turns:
+            return
+        if not self._depth_first and (accepted := self._resume_depth_first(PAUSE_STEPS, 0)):
+            raise _Ended(accepted)
+        # Suspects of a correct log come and go, so they are shown at growing intervals.
+        if self.show_suspect and (self._pauses - PATIENT_PAUSES + 1).bit_count() == 1:
+            self.show_suspect(self)
+        self._resume_solver(SOLVER_WORK * min(counts[search.position], MAX_SOLVER_SHARE))
+
+    def _resume_solver(self, work: int) -> None:
+        """Raises _Ended if the solver decides."""
+        self._solver_credit += work
+        while self._solver_credit > 0 and (outcome := next(self._solver, None)) is not None:
+            if isinstance(outcome, LogResult):
+                raise _Ended(outcome)
+            self._solver_credit -= outcome
 
     def _resume_depth_first(self, steps: int, candidates: int) -> LogResult | None:
         accepted = self._resume(depth_first.DepthFirst, steps, 0)
@@ -545,7 +680,8 @@ class Validation(ABC):
             search.can_start_again = True
             result, initial, trails = self._begin(search)
             events = self.events(search, result)
-            self._depth_first[kind] = kind(search, initial, events, trails.shorten), result
+            searcher = kind(search, initial, events, trails.shorten, self.furthest)
+            self._depth_first[kind] = searcher, result
         searcher, result = self._depth_first[kind]
         if searcher.resume(steps, allowance):
             return replace(result, explained=result.events, explanations=1, is_depth_first=True)
@@ -561,6 +697,7 @@ class Validation(ABC):
         steps = 0
         # The depth-first search must not wait for more lines while it has an unexplained one.
         takes_turns = self.needs_one_explanation and not (self.following and search.reorders)
+        search.pause = partial(self._pause, search, takes_turns, Counter())
         past = deque[PastEvent]()
         events = self.events(search, result)
         for e, kind in events:
@@ -569,7 +706,10 @@ class Validation(ABC):
                 search.frontier = [c for c in frontier if c.waiting == frontier[0].waiting]
                 return result
             trails.shorten(frontier)
+            search.next_pause = search.rounds + search.enabled_steps + PAUSE_STEPS
             successors = search.advance(frontier, e, kind)
+            if self.furthest.suspect or not successors:
+                self.furthest.note(search, e, [] if successors else frontier)
             if search.statistics.is_void:
                 return result
             past.append(PastEvent(e, kind, frontier))
@@ -582,6 +722,7 @@ class Validation(ABC):
                 past.popleft()
             search.note_explained(e, kind)
             if len(successors) >= depth_first.MIN_CANDIDATES and takes_turns:
+                past[-1].before = frontier[:FEW_CANDIDATES]  # all would fill the memory
                 new_steps = search.enabled_steps - steps
                 if new_steps >= depth_first.MIN_STEPS:
                     steps = search.enabled_steps
@@ -739,6 +880,11 @@ def _needs_no_other_order(first: LogResult, lookahead: Lookahead) -> bool:
 def _have_same_cause(a: LogResult, b: LogResult) -> bool:
     positions = {x.stopped.event.seq for x in (a, b) if x.stopped}
     return a.verdict == b.verdict == "reject" and len(positions) == 1
+
+
+def _is_decided(first: LogResult) -> bool:
+    is_final = first.verdict == "accept" or _is_final(first.search)
+    return is_final and not first.search.order.misordered
 
 
 def _is_final(search: LogSearch) -> bool:

@@ -11,7 +11,7 @@ with the condition under which it is reached.
 
 A `Bit` is a Python bool or a Boolean term of Z3, so `guard is False` means that a path is known to
 be impossible. A `Sym` is a value of the spec with Bits at its leaves (terms.py), and a `Mask` is a
-set with a Bit for each possible element. `merge(c, a, b)` is `a if c else b`. An *identity* is a
+set with a Bit for each possible element. `choose(c, a, b)` is `a if c else b`. An *identity* is a
 member of a symmetric sort, such as the client c1.
 """
 
@@ -32,7 +32,6 @@ from spectrace.proofs.smt.terms import (
     arbitrary,
     constant_value,
     is_flat,
-    merge,
 )
 
 MAX_RULES = 1 << 13
@@ -186,7 +185,7 @@ class RuleBuilder:
             return
         a, b = ends
         written = a.written | b.written
-        merged = {v: merge(condition, a.state[v], b.state[v]) for v in sorted(written)}
+        merged = {v: here.choose(condition, a.state[v], b.state[v]) for v in sorted(written)}
         state = {**path.state, **merged}
         yield ExecutionPath(either(a.guard, b.guard), state, path.env, written, path.chosen)
 
@@ -208,7 +207,7 @@ class RuleBuilder:
                 continue
             (end,) = ends
             state = {
-                v: merge(in_domain, end.state[v], x) if v in end.written else x
+                v: here.choose(in_domain, end.state[v], x) if v in end.written else x
                 for v, x in path.state.items()
             }
             path = ExecutionPath(

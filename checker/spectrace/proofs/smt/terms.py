@@ -24,7 +24,7 @@ from typing import Any
 import z3
 
 from spectrace.core.interface.runtime import dataclass
-from spectrace.core.interface.spec import Bag, Map, Rec, Value, types
+from spectrace.core.interface.spec import UNLIMITED_CAPACITIES, Bag, Map, Rec, Value, types
 from spectrace.proofs.smt.bits import (
     Bit,
     all_of,
@@ -38,6 +38,7 @@ from spectrace.proofs.smt.bits import (
 
 MAX_CASES = 1 << 16  # the most cases of a value, and the most pairs of cases in an operation
 MASK_DOMAIN = 256  # sets over a domain up to this size have a bit for each possible element
+(UNLIMITED,) = UNLIMITED_CAPACITIES.values()  # in the instance for a log, this is no capacity
 
 
 class TooLarge(Exception):
@@ -127,7 +128,11 @@ def is_flat(t: types.Type) -> bool:
     That is so if the set has no capacity (`cap`), or if its elements have few possible values.
     """
     try:
-        return isinstance(t, types.Set) and (t.cap is None or types.card(t.elem) <= MASK_DOMAIN)
+        return isinstance(t, types.Set) and (
+            t.cap is None
+            or (isinstance(t.cap, int) and t.cap >= UNLIMITED)
+            or types.card(t.elem) <= MASK_DOMAIN
+        )
     except types.Infinite:  # an empty set without an element type
         return True
 

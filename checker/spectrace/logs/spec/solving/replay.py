@@ -1,0 +1,131 @@
+"""Holds the ordinary search to the steps that the solver has chosen.
+
+The model only narrows what is tried. Plans, budgets, messages, comparisons and properties are
+checked as for any other log, so no mistake in the encoding can lead to an ACCEPT.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, deque
+from collections.abc import Callable, Hashable, Iterable, Iterator
+from dataclasses import replace
+
+from spectrace.core.interface.spec import (
+    Env,
+    Instance,
+    State,
+    Value,
+    Var,
+    initial_states,
+    ir,
+    types,
+)
+from spectrace.logs.spec.search import SpecSearch
+from spectrace.logs.spec.solving.actions import RECEIVED
+from spectrace.logs.spec.solving.plans import PlanEncoder
+from spectrace.logs.validation.configs import Attempt, Config, EventProgress
+from spectrace.logs.validation.plans import ActionCall, PlanItem
+from spectrace.proofs.smt.bits import Bit
+from spectrace.proofs.smt.terms import plain
+
+Holds = Callable[[Bit], bool]  # in a model
+
+
+class GuidedSearch(SpecSearch):
+    # The calls to take, each with its choices by their unique names. None allows any.
+    _script: list[tuple[ActionCall, Env]] | None = None
+
+    def replay(self, configs: list[Config], plans: PlanEncoder, holds: Holds) -> list[Config]:
+        """The configurations after the steps that an event or a silent rule takes in a model."""
+        decoded = plans.decoded
+        self.position = decoded.event.seq
+        if not decoded.sets and all(map(self._cannot_start, configs)):
+            return []
+        if plans.silent is None and plans.steps and decoded.kind.may_be_idle:
+            self._try_optional_steps(configs[0], plans)
+        self._script = script = [
+            (call, {name: plain(holds, x) for bit, name, x in builder.choices if holds(bit)})
+            for guard, call, builder in plans.steps
+            if holds(guard)
+        ]
+
+        def follow(config: Config) -> Iterator[Config]:
+            if plans.silent is None:
+                afters = self.explain(config, decoded)
+            else:
+                afters = self._take_silently(config, plans, plans.silent)
+            return (x for x in afters if x.trail and len(x.trail.moves) == len(script))
+
+        successors = self.tracker.advance(configs, follow)
+        self._script = None
+        return successors
+
+    def _try_optional_steps(self, config: Config, plans: PlanEncoder) -> None:
+        """The account asks if such a step was ever possible, even if the model has left it out."""
+        if not plans.decoded.kind.has_stepped:
+            deque(self.explain(config, plans.decoded), maxlen=0)
+
+    def _take_silently(self, config: Config, plans: PlanEncoder, n: int) -> Iterator[Config]:
+        for progress in self._run_hidden(config, self.rules.silent_rules[n].plan, plans.decoded):
+            yield self._after_silent_step(config, progress, n)
+
+    def _run_call(
+        self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: Env
+    ) -> Iterator[EventProgress]:
+        if self._script is None:
+            yield from super()._run_call(attempt, progress, call, args)
+            return
+        expected, chosen = [*self._script[len(progress.moves) :], (None, {})][0]
+        if call is expected:
+            counts = Counter(map(ir.base_name, chosen))
+            unique = [x for x in self.rules.planner.list_parameters(call.action) if counts[x] == 1]
+            args = {
+                ir.base_name(x): v for x, v in chosen.items() if ir.base_name(x) in unique
+            } | args
+        elif not call.action.origin.receive:
+            return
+        for run in super()._run_call(attempt, progress, call, args):
+            if run.moves is progress.moves:  # the message is discarded
+                yield run
+            elif call is expected:
+                _, step, _ = run.moves[-1]
+                values = [*step.arguments, (RECEIVED, step.received)]
+                if all(chosen.get(name, value) == value for name, value in values):
+                    yield run
+
+    def _run_if_enabled(
+        self, attempt: Attempt, progress: EventProgress, item: PlanItem
+    ) -> Iterable[EventProgress]:
+        """Only the spec, and not the script, can say that the step is disabled."""
+        script = self._script
+        if script and (runs := self._run_rounds(attempt, progress, item)):
+            return runs
+        self._script = None
+        unguided = super()._run_if_enabled(attempt, progress, item)
+        self._script = script
+        return unguided
+
+    def _identify(self, attempt: Attempt, run: EventProgress) -> Hashable:
+        """A script may pass a state twice."""
+        return super()._identify(attempt, run), len(run.moves) if self._script else 0
+
+
+def find_initial_state(instance: Instance, symbolic: Env, holds: Holds) -> State:
+    """Has the interpreter make the initial state with the choices of a model."""
+    variables = dict(instance.vars)
+    chosen = {name: plain(holds, symbolic[name]) for name, x in variables.items() if x.choice}
+    for name, value in chosen.items():
+        var = variables[name]
+        # A whole type is too large to list.
+        if isinstance(var.init, ir.Apply) and var.init.op == "all":
+            cells = value.values() if var.keyed else [value]
+            members = frozenset(x for x in cells if types.is_member(x, var.init.attr))
+            variables[name] = replace(var, init=ir.Const(var.init.type, members))
+
+    def pick(var: Var, process: Value, options: list[Value]) -> list[Value]:
+        if not var.choice:
+            return options
+        cell = chosen[var.name][process] if var.keyed else chosen[var.name]
+        return [x for x in options if x == cell]
+
+    return next(initial_states(replace(instance, vars=variables), pick))

@@ -1,0 +1,40 @@
+"""Chooses which search decides a log, so that tests can compare them on small ones."""
+
+from contextlib import contextmanager
+from unittest.mock import patch
+
+from spectrace.logs.spec.validation import SpecValidation
+from spectrace.logs.validation.validate import Validation
+
+
+def solving_first():
+    return patch.object(SpecValidation, "_has_many_initial_states", lambda _: True)
+
+
+@contextmanager
+def refuting_suspects():
+    """Where the first search fails, the solver tries only its shortcut."""
+    search_first = SpecValidation._search
+
+    def search_and_solve(self, thorough, *others):
+        result = search_first(self, thorough, *others)
+        if not thorough:
+            self._resume_solver(10**9)
+        return result
+
+    with (
+        patch("spectrace.logs.spec.solving.search._make_attempts", lambda _: iter(())),
+        patch.object(SpecValidation, "_search", search_and_solve),
+    ):
+        yield
+
+
+def without_solver():
+    return patch.object(SpecValidation, "_solve", lambda _: iter(()))
+
+
+@contextmanager
+def listing_all():
+    """The explicit search, with every silent step before every event."""
+    with without_solver(), patch.object(Validation, "_make_postponing", lambda *_: None):
+        yield
