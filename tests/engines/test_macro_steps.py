@@ -387,6 +387,7 @@ def test_no_levels_are_kept_whose_rows_would_merge(
     is_foreseen: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """B can be dropped only once a larger capacity has turned its list into a mask."""
+    monkeypatch.setattr(f"{REDUCTION}.build._find_excess_kinds", lambda *_: set())  # or B is kept
     monkeypatch.setattr("spectrace.core.base.cache.read", lambda _: None)
     limits = spectrace.Limits(max_depth=1000)
     expected = check(MERGING, limits=limits)

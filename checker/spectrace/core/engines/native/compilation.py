@@ -228,6 +228,9 @@ class NativeInstance(SearchRunner):
         if self.symmetry:
             canonisation = {name: addresses[name] for name in ("refine", "permute", "key")}
             canonisation["rank"] = addresses.get("rank", 0)
+        tables = self._reduction_tables
+        # Empty tables would only cost time, but the search for inexact deadlocks calls them.
+        forget = tables.address if tables and (self.inexact_deadlocks or not tables.is_empty) else 0
         return Kernel(
             code.layout.words,
             len(self.program.actions),
@@ -246,7 +249,7 @@ class NativeInstance(SearchRunner):
             suspects=addresses.get("suspects", 0),
             faults=len(code.sites),
             halts=code.halts,
-            forget=self._reduction_tables.address if self._reduction_tables else 0,
+            forget=forget,
             **canonisation,
         )
 

@@ -66,6 +66,7 @@ class ReductionTables:
             # A table that changes nothing would still cost a lookup for each successor.
             if self.kinds or any(local != other for local, (other, _) in process.states.items())
         ]
+        self.is_empty = not (records or self.kinds)
         mask_words = row_layout.words + -(-len(self.numbers) // WORD)
         keeps = [self._message_mask(messages, mask_words) for messages in self._masks]
         # The header, in the order of forget_fields.py.

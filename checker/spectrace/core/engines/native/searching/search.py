@@ -75,7 +75,6 @@ COMPRESSION_SHARE = 0.2  # the largest share of CPU time for compression, while 
 NEWEST_SHARE = 1 / 8  # this end of the queue is not compressed, as many duplicates are found there
 READ_COST = 0.3  # the cost of reading a compressed row, relative to that of compressing it
 PENDING_FACTOR = 6  # a guess of the states still to come, for each that waits to be expanded
-LATE_GROWTH = 1.25  # a search whose levels grow faster than this is far from its end
 TELLING_LEVEL = 256  # the growth of a level with fewer states says little
 
 
@@ -423,9 +422,11 @@ class MemorySearch(MemoryLevels):
 
     def _is_near_end(self) -> bool:
         """Between two levels: will the search probably end within `states_to_finish`?"""
-        *_, previous, last = 0, *self.level_sizes
-        expected = self._distinct + PENDING_FACTOR * last
-        return last <= LATE_GROWTH * previous and expected <= self.states_to_finish
+        *_, earlier, previous, last = 1, 1, *self.level_sizes
+        growth = last / previous
+        next_growth = growth * growth / (previous / earlier)  # if it changes as it has just done
+        has_peaked = min(growth, next_growth) < 1
+        return has_peaked and self._distinct + PENDING_FACTOR * last <= self.states_to_finish
 
     def _collect_events(self, level: int) -> None:
         """Turns the events that the kernels recorded in `level` into events and witnesses."""
