@@ -83,7 +83,7 @@ def list_stalled(spec: Path, arguments: argparse.Namespace) -> list[int]:
     options["nodes"] = 3 if protocol.service else None
     stalled = []
     for seed in range(arguments.seeds):
-        run = spectrace.run(spec, seed=seed, **options)
+        run = spectrace.run(spec, seed=seed, explore=0, **options)
         if any(entry.subject == "stall" and not entry.intended for entry in run.not_checked):
             stalled.append(seed)
     return stalled

@@ -22,6 +22,7 @@ from tools import spectrace_command
 def record_run(protocol: str, min_lines: int, clients: int, record: Path) -> int:
     """Simulates ever longer runs until the record has `min_lines` lines; returns its length."""
     command = [*spectrace_command(), "run", protocol, "--simulate", "--seed", "1", "--no-check"]
+    command += ["--explore", "0"]
     command += ["--record", str(record)]
     if clients:
         command += ["--clients", str(clients)]

@@ -32,6 +32,7 @@ from spectrace.core.spec.typed.instance import (
 )
 from spectrace.core.spec.typed.ir import Choose, Expr, Mapping, Node, Read, Stmt
 from spectrace.core.spec.typed.model import InstanceDecl, Model, VarDecl
+from spectrace.core.spec.typed.operators.table import TRUE
 from spectrace.core.spec.typed.traversal import free_names, parts
 from spectrace.core.spec.typed.types import Int, MapOf, Set, Type, Union, card, is_sparse
 from spectrace.core.spec.typed.values import Value
@@ -94,6 +95,16 @@ def find_discards(instance: Instance) -> list[DiscardRule]:
     builder = LocalInstanceBuilder(LocalBinder(instance.model, instance.sizes), decl, True)
     builder.instance()
     return builder.actions.discards()
+
+
+def bind_bounds(instance: Instance) -> tuple[Expr, Expr] | None:
+    """The declared `bound` on states and that on steps, which a local instance leaves out."""
+    decl = instance.model.instances.get(instance.name)
+    if decl is None or not (decl.bound or decl.steps):
+        return None
+    binder = LocalBinder(instance.model, instance.sizes)
+    LocalInstanceBuilder(binder, _local_declaration(instance.model, decl.name), True).instance()
+    return binder.expr(decl.bound or TRUE, {}), binder.expr(decl.steps or TRUE, {})
 
 
 def _lists_huge_map(e: Expr) -> bool:

@@ -11,7 +11,13 @@ from collections.abc import Collection, Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.interface.errors import Error, SpecErrors, UsageError, suggest_name
+from spectrace.core.interface.errors import (
+    Error,
+    SettingsError,
+    SpecErrors,
+    UsageError,
+    suggest_name,
+)
 from spectrace.core.interface.files import TomlFile, read_toml, spec_files
 from spectrace.core.interface.spec import DomainTooLarge, Instance, Model, NotLocal, types
 from spectrace_impl.expressions import Expression, Fields, compile_text
@@ -31,12 +37,20 @@ KEYS = (
 def read_run_file(model: Model) -> str | None:
     """The text of the run file beside a spec, if there is one. Raises UsageError."""
     file = spec_files.run_file(model.source.name)
-    return read_toml(file) if file else None
+    try:
+        return read_toml(file) if file else None
+    except UsageError as why:
+        raise SettingsError(why.text, why.hint) from None
+
+
+class _SettingsFile(TomlFile):
+    def error(self, what: str, near: Any = None, hint: str | None = None) -> SettingsError:
+        return SettingsError(super().error(what, near).text, hint)
 
 
 def parse_run_file(model: Model, text: str | None, is_strict: bool = True) -> Table:
     """Returns the top-level table of a run file with this text. Raises UsageError."""
-    file = TomlFile(str(Path(model.source.name).with_suffix(spec_files.RUN_FILE)), text or "")
+    file = _SettingsFile(str(Path(model.source.name).with_suffix(spec_files.RUN_FILE)), text or "")
     settings = Table(file, file.data(), is_strict=is_strict)
     settings.check_names(settings.data, KEYS, "key")
     return settings

@@ -101,7 +101,7 @@ def _measure_run(model: Model, run: SweepRun) -> Row:
     started = perf_counter()
     end = None if run.time_limit is None else started + run.time_limit
     with enforce_limits(end, memory_limit(run.max_memory)):
-        result = run_cluster(model, run.instance, run.sizes, **settings)
+        result = run_cluster(model, run.instance, run.sizes, explore=0, **settings)
     sizes = sizes_of(result.plan.nodes.instance)
     counts = result.outcome.counts
     actions = result.plan.nodes.instance.actions
@@ -144,7 +144,7 @@ def _summarize_times(name: str, times: Sequence[float]) -> Row:
 
 
 RUN = RunKind(
-    ("run", "--simulate"),
+    ("run", "--simulate", "--explore", "0"),
     {
         "nodes": SweepSetting("--nodes", integer_reader(1)),
         "seed": SweepSetting("--seed", integer_reader(0)),

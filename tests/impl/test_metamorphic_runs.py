@@ -46,7 +46,8 @@ def test_break_one_thing(seed: int, tmp_path: Path) -> None:
     claim = CLAIMS[seed % len(CLAIMS)].format(rng.randrange(3))
     for result in run_and_validate(claim, seed, tmp_path):
         listed = [entry["subject"] for entry in result.data()["not_checked"]]
-        assert result.exit in (12, 14) or (result.exit, listed) == (20, ["Claim"]), result
+        expected = ["Claim", "stall"] if result.data().get("stalls") else ["Claim"]
+        assert result.exit in (12, 14) or (result.exit, listed) == (20, expected), result
     run, _ = run_and_validate(claim, seed, tmp_path, check=False)
     assert run.exit == 0 and "not checked, as intended: property Claim" in str(run)
 

@@ -467,9 +467,9 @@ def test_an_invariant_that_is_only_sampled_is_named(
 ) -> None:
     file = tmp_path / "run.ndjson"
     recorded(simulate, file, "paxos", 0)
-    monkeypatch.setattr("spectrace_impl.records.follower.STEPS_PER_RATE", 1 << 30)
     assert validate("paxos", file).data()["sampled"] == []
-    monkeypatch.setattr("spectrace_impl.records.follower.STEPS_PER_RATE", 2)
+    monkeypatch.setattr("spectrace_impl.records.follower.FREE_WORK", 0)
+    monkeypatch.setattr("spectrace_impl.records.follower.WORK_PER_STEP", 1)
     answer = validate("paxos", file)
     sampled = answer.data()["sampled"]
     assert sampled and f"not checked: property {sampled[0]}" in str(answer)

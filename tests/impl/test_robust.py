@@ -159,7 +159,7 @@ def test_a_record_goes_to_standard_output(capfdbinary: Any, tmp_path: Path) -> N
     (tmp_path / "x").write_bytes(out)
     assert (
         validate_record(load("paxos"), [Log(str(tmp_path / "x"))]).verdict == "accept"
-        and b"nothing wrong seen" in err
+        and b"no violation in" in err
     )
 
 

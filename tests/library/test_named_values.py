@@ -106,7 +106,7 @@ def test_reports_get_no_named_values(tmp_path, monkeypatch):
     answers = [
         spectrace.check(spec, watch=["seen"], witnesses=["Asked"]),
         spectrace.simulate(spec),
-        spectrace.run(spec),
+        spectrace.run(spec, explore=5),
     ]
     for used in ("__eq__", "__hash__"):
         monkeypatch.setattr(

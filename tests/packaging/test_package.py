@@ -141,7 +141,7 @@ def test_with_the_repository_on_the_path(python: Path, repository: Path) -> None
         repository,
         PYTHONPATH=".",
     )
-    assert process.returncode == 0 and "nothing wrong seen" in process.stdout, process.stderr
+    assert process.returncode == 0 and "no violation in" in process.stdout, process.stderr
 
 
 @pytest.mark.slow

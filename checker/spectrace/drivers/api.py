@@ -126,7 +126,7 @@ def drive(
     _check_threads(threads, schedules, command, replay)
     if code_leads and (threads or replay is not None or write_tour is not None):
         raise UsageError("`code_leads` cannot be combined with `threads`, `replay` or `write_tour`")
-    options = DriveOptions(seed, steps, depth, tour, max_transitions, time_limit, shrink)
+    options = DriveOptions(seed, steps, depth, tour, max_transitions, time_limit, shrink, strict)
     if write_tour is not None:
         has_driver = isinstance(driver, type) or names_python_file(str(driver))
         if has_driver or command or threads or replay is not None:

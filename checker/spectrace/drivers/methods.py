@@ -94,6 +94,7 @@ class DriverMethods:
         refused = {f"{REFUSED} {s.name}" for s in guarded}
         others = {*FAULTS, REFUSED, *refused, TIMERS, *(p.name for p in spec.machine.properties)}
         self.skipped = self.select("skip", spec.actions, also=others)
+        self.skips_duplicates = "duplication" in self._list_names("skip")
         self.unrefused = {s for s in guarded if {REFUSED, f"{REFUSED} {s.name}"} & {*driver.skip}}
         """The handlers and requests that get only what the spec accepts."""
         actions = [s for s in spec.actions if s.kind == "action"]
@@ -205,7 +206,9 @@ class DriverMethods:
         is_list = isinstance(names, Collection) and not isinstance(names, str)
         if not is_list or not all(isinstance(name, str) for name in names):
             raise self._error(f"`{attribute}` must be a list of names, but it is {names!r}")
-        return list(names)
+        # `run --faults` has this other name for the fault, unless a step of the spec has it.
+        has_alias = attribute == "skip" and not find_signatures("duplicate", self.spec.actions)
+        return ["duplication" if has_alias and x == "duplicate" else x for x in names]
 
     def select(
         self, attribute: str, among: Sequence[Signature], also: Collection[str] = ()

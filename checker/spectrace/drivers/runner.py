@@ -75,6 +75,7 @@ class DriveOptions:
     time_limit: float | None
     """For the search, in seconds. Shrinking takes at most as long again."""
     shrink: bool
+    strict: bool = False
 
 
 @contextmanager

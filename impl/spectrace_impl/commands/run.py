@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from spectrace_impl.runtime.plan import ClusterPlan
 
 RECORD_SIZE = "100M"
-ONLY_SIMULATED = ("clients", "bug", "faults", "timers")
+ONLY_SIMULATED = ("clients", "bug", "faults", "timers", "explore")
 FLAGS = [
     reword("spec", "A path, `-`, or the name of a shipped protocol."),
     SHARED["sizes"]._replace(parse=None),  # the folder of a cluster keeps them as they were written
@@ -43,13 +43,18 @@ FLAGS = [
     ),
     Flag(
         "--timers LIST",
-        "Override timers: Timeout=150ms..300ms,Heartbeat=50ms (simulated).",
+        "Override timers: Timeout=150ms..300ms,Beat=50ms,Fail=never (simulated).",
         default="",
     ),
     Flag(
         "--duration TIME",
         "Length of the run: 30s, 2m (simulated: 60s; real: until Ctrl-C).",
         parse=parse_duration,
+    ),
+    Flag(
+        "--explore N",
+        "Short runs to play before the timed one, or 0 (simulated; default: up to 5 CPU seconds).",
+        least=0,
     ),
     Flag(
         "--record FILE",

@@ -44,9 +44,10 @@ def list_unchecked_properties(
         supply(safety, "not every process has started", "run all, and give all their records")
     elif follower:
         supply(follower.unchecked(), "it needs too many or too large values")
-        supply(sorted(follower.sampled), "checked in only some states, as it is costly")
-        evaluated = {each.property.name for each in follower.compiled.predicates}
-        account.use(Unchecked.PROPERTY, *evaluated - follower.sampled - set(follower.unchecked()))
+        for name, step in sorted(follower.sampled.items()):
+            supply([name], f"from step {step:,} on, checked in only some states, as it is costly")
+        evaluated = {prop.name for prop in follower.instance.properties}
+        account.use(Unchecked.PROPERTY, *evaluated - {*follower.sampled, *follower.unchecked()})
     supply(safety, reason, remedy)
     declared = model.instances.get(instance.name, InstanceDecl(instance.name))
     declared = replace(declared, view=())  # a run has no view, so that is no reason to omit them

@@ -12,15 +12,11 @@ A run is long, and has practically unbounded sizes. So three things differ from 
   be used, otherwise those in flight.
 - Sequences share their common prefixes (`SharedSequence`), so that long logs are cheap to extend
   and to compare.
-- Not every property can be evaluated after every step. One that splits into cheap clauses is, by
-  `PropertyChecker`; a clause is a conjunct, and is cheap if it quantifies only over small types.
-  Any other invariant is *sampled*: of the steps that can affect it, it is checked after fewer and
-  fewer as the run grows, and once more at the end. A step property is sampled only if its
-  quantifiers are large (COSTLY_ROUNDS). A property whose quantifiers range over too many values is
-  skipped. The result of the run lists the sampled and the skipped ones.
-
-`compiled.predicates` are the properties as Python functions. Each has `reads`, the variables that
-it depends on, and `asks`, the kinds of messages in its `sent` expressions.
+- A property is evaluated after every step that can change it, and only where it can have changed:
+  by `PropertyChecker` if it quantifies only over small types and indices, and otherwise by
+  incremental.py, which counts its work. Once that outgrows the run, the property is *sampled*:
+  checked only as often as its share of the work allows, and at the end. One that ranges over too
+  many values is skipped. The result of the run lists the sampled and the skipped ones.
 
 A *node* is one running process of the spec, and its `identity` says which of its type it is. A
 *keyed* variable is a map with an entry for each such identity. *Fault* has two senses, as in the
@@ -32,19 +28,19 @@ from __future__ import annotations
 
 from collections import Counter, deque
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from copy import copy
 from functools import lru_cache
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Self
 
 from spectrace.core.interface.machine import Action
 from spectrace.core.interface.machine import Step as MachineStep
-from spectrace.core.interface.runtime import Same, dataclass
+from spectrace.core.interface.runtime import Same, dataclass, replace
 from spectrace.core.interface.search import Step, Trace
 from spectrace.core.interface.spec import (
     Bag,
     CompiledAction,
     CompiledInstance,
-    CompiledProperty,
     Disabled,
     DomainTooLarge,
     EvaluationError,
@@ -55,24 +51,27 @@ from spectrace.core.interface.spec import (
     State,
     Transition,
     Value,
+    reads,
     types,
     unwrap_choice,
 )
-from spectrace.logs.compiled.clauses import is_cheap, split_into_clauses
+from spectrace.logs.compiled.clauses import is_cheap, reads_messages, split_into_clauses
 from spectrace.logs.compiled.properties import PropertyChecker
 from spectrace.logs.compiled.shared import new_root
 from spectrace.logs.compiled.start import start_states
 from spectrace.logs.compiled.valuations import Valuations
-from spectrace_impl.local_instance import IN_FLIGHT
+from spectrace_impl.local_instance import IN_FLIGHT, bind_bounds
+from spectrace_impl.records.conditions import Condition, Evaluator
 from spectrace_impl.records.discarded import DiscardedMessages
 from spectrace_impl.records.faults import make_fault_action
+from spectrace_impl.records.incremental import Change, CountedProperty
 
-# the first 200 relevant steps are all checked, then every 2nd of the next 200, then every 3rd, …
-STEPS_PER_RATE = 200
-# A property's `rounds` estimate the iterations of its quantifiers over whole types. Above
-# COSTLY_ROUNDS, its sampling thins out faster, in proportion. Above MAX_ROUNDS, it is skipped.
-COSTLY_ROUNDS = 10_000
-MAX_ROUNDS = 4_000_000
+# A property may do FREE_WORK, which takes a fraction of a second, and WORK_PER_STEP for each step,
+# which takes about as long as the step itself. So the time of a run is linear in its steps.
+FREE_WORK = 1_000_000
+WORK_PER_STEP = 300
+SAMPLING_FACTOR = 10  # a sampled property gets so much less, since it promises little
+COSTLY_ROUNDS = 10_000  # a step property with shorter loops over types is never sampled
 REPORTED_STEPS = 12  # last steps that are kept for the report of a violation
 
 # This maps the values of some fields of messages to the counts of the values of one further field.
@@ -194,14 +193,22 @@ class Follower:
     """The global state of a spec during a run, and the checks of its properties.
 
     `processes`: the number of nodes. Checks begin once all have started.
+    `watched`: further conditions, for which it has to keep messages.
     """
 
-    def __init__(self, instance: Instance, processes: int) -> None:
+    def __init__(
+        self, instance: Instance, processes: int, watched: Iterable[Condition] = ()
+    ) -> None:
         self.instance = instance
         self.processes = processes
         # `values` compiles expressions for `PropertyChecker`. `costly` names the properties that it
         # must leave out, and `Same` makes the cache compare the instance by identity.
-        self.compiled, values, costly = _compile(Same(instance))
+        self.compiled, values, costly, counted = _compile(Same(instance))
+        self.bounds = _compile_bounds(Same(instance))  # on states and on steps, or none
+        self.left_bound_at: int | None = None  # the first step outside them
+        conditions = [*(prop.whole for prop in counted), *self.bounds, *watched]
+        variables = {name for prop in instance.properties for name in reads(prop.expr)}
+        variables.update(*(condition.reads for condition in conditions))
         # All sequences of the state grow from this one, and so share their prefixes.
         self.empty = new_root()
         # The type of each variable at one node. A keyed variable is a map from nodes to values.
@@ -213,12 +220,8 @@ class Follower:
         self.state: State = self._share_sequences(next(start_states(instance)), self.sequences)
         self.log = MessageLog()
         # The kinds of messages that `log` keeps. First come those that a property asks about.
-        self.logged = {name for prop in self.compiled.predicates for name in prop.asks}
-        read = [
-            message
-            for message in instance.messages.values()
-            if any(prop.depends({message.var}) for prop in self.compiled.predicates)
-        ]
+        self.logged = {name for condition in conditions for name in condition.asks}
+        read = [message for message in instance.messages.values() if message.var in variables]
         # Message → its network variable. These kinds are kept in the state too, since a property
         # that asks whether a handler is `enabled` reads them there.
         self.networks = {message.name: message.var for message in read}
@@ -227,33 +230,31 @@ class Follower:
         # `log` for each step, `previous_log` trails it by one step: `changes` has the difference,
         # as (message, 1 or -1). Both cover only the kinds that step properties ask about.
         self.previous_log = MessageLog()
-        of_steps = [prop for prop in self.compiled.predicates if prop.property.kind == "step"]
+        of_steps = [prop.whole for prop in counted if prop.property.kind == "step"]
+        of_steps += self.bounds[1:]
         self.read_by_step_properties = {name for prop in of_steps for name in prop.asks}
         self.changes: tuple[tuple[Rec, int], ...] = ()
         # If a property reads `in_flight`, the number of messages in the network, all kinds are
         # logged.
-        self.counts_in_flight = IN_FLIGHT in instance.vars
+        self.counts_in_flight = IN_FLIGHT in instance.vars or IN_FLIGHT in variables
         if self.counts_in_flight:
+            self.state = {**self.state, IN_FLIGHT: 0}
             self.logged = set(instance.messages)
         # This finds the messages of a set network that a handler's `discard` has made useless. It
         # is false if there is no such condition to test.
         self.discarded = DiscardedMessages(instance, self.logged)
-        # the kinds of messages that the last step has added to `log`, or removed from it
-        self.changed_kinds = frozenset[str]()
+        # the messages that the last step has added to `log`, or removed from it
+        self.changed_messages: tuple[Rec, ...] = ()
         # the `reachable` properties that have not been true yet
-        self.unreached = [
-            prop for prop in self.compiled.predicates if prop.property.kind == "reachable"
-        ]
-        # `cheap_properties` checks the properties with cheap clauses after every step. `invariants`
-        # and `step_properties` are only the others, which may be sampled.
+        self.unreached = [prop for prop in counted if prop.property.kind == "reachable"]
+        # `invariants` and `step_properties` are only those that `cheap_properties` leaves out.
         self.cheap_properties = PropertyChecker(values, costly)
-        names = {c.property.name for c in self.cheap_properties.clauses}
-        rest = [prop for prop in self.compiled.predicates if prop.property.name not in names]
-        self.invariants = [prop for prop in rest if prop.property.kind in ("invariant", "lemma")]
-        self.step_properties = [prop for prop in rest if prop.property.kind == "step"]
-        # property → the number of steps that could have affected it (see `_is_due`)
-        self.relevant_steps: Counter[str] = Counter()
-        self.sampled: set[str] = set()  # the properties that were not checked after all of these
+        self.invariants = [x for x in counted if x.property.kind in ("invariant", "lemma")]
+        self.step_properties = [prop for prop in counted if prop.property.kind == "step"]
+        self.work: Counter[str] = Counter()  # by property
+        self.sampled: dict[str, int] = {}  # property → the first step after which it was left out
+        self.too_large: set[str] = set()  # the properties of which an evaluation was given up
+        self.checked_state: State | None = None  # the last one in which the properties have held
         self.started: set[Value] = set()  # the names of the nodes that have started
         # a cache for `own`: process → (name, is it keyed?) for each of its variables
         self.owned: dict[str, list[tuple[str, bool]]] = {}
@@ -272,11 +273,11 @@ class Follower:
         self.logged = set(self.instance.messages)
         self.discarded = DiscardedMessages(self.instance, self.logged)
 
-    def copy(self) -> Follower:
+    def copy(self) -> Self:
         other = copy(self)
         other.log = self.log.copy()
-        other.relevant_steps = self.relevant_steps.copy()
-        other.sampled = set(self.sampled)
+        other.work = self.work.copy()
+        other.sampled = dict(self.sampled)
         other.started = set(self.started)
         other.unreached = list(self.unreached)
         other.witnesses = dict(self.witnesses)
@@ -285,6 +286,11 @@ class Follower:
         other.previous_log = self.previous_log.copy()
         other.recent = self.recent.copy()
         return other
+
+    @property
+    def step_number(self) -> int:
+        """That of the last step, as reports count: without the starts of nodes."""
+        return self.taken - len(self.started)
 
     def own(self, process: str, identity: Value) -> State:
         """The variables of one process, by name."""
@@ -391,14 +397,14 @@ class Follower:
             self.state = {**self.state, IN_FLIGHT: self.log.total}
         action = make_fault_action(self.instance, event)
         self.recent.append(TakenStep(before, action, (("message", message),), None, (), self.state))
-        return self.check(before, None, (), message)
+        return self.check(before, None)
 
     def _begin_changes(self) -> None:
         """Brings `previous_log` up to date, before a step changes `log`."""
         for message, n in self.changes:
             self.previous_log.add(message, n)
         self.changes = ()
-        self.changed_kinds = frozenset()
+        self.changed_messages = ()
 
     def make_trace(self) -> Trace | None:
         """Returns the last steps as a trace, without the network; None if there was no step."""
@@ -413,11 +419,11 @@ class Follower:
     def _count(self, message: Rec, n: int, position: int | None = None) -> None:
         """Adds a message to the network (n = 1), or removes it (n = -1).
 
-        It keeps `log`, `changes`, `changed_kinds` and the network variable in step, if the state
-        has one for this kind. `position` is as for `_change_count`.
+        It keeps `log`, `changes`, `changed_messages` and the network variable in step, if the
+        state has one for this kind. `position` is as for `_change_count`.
         """
         self.log.add(message, n)
-        self.changed_kinds |= {message.name}
+        self.changed_messages += (message,)
         if message.name in self.read_by_step_properties:
             self.changes += ((message, n),)
         if var := self.networks.get(message.name):
@@ -456,105 +462,125 @@ class Follower:
         self.started.add(node)
         return self._check(before, None) if len(self.started) == self.processes else None
 
-    def check(
-        self, before: State, step: CompiledAction | None, sent: Iterable[Rec], received: Rec | None
-    ) -> PropertyFinding | None:
+    def check(self, before: State, step: CompiledAction | None) -> PropertyFinding | None:
         """Checks the properties after `take`, and returns the first violation, if there is one.
 
         before: the state before the step.
-        step: None for a lost or duplicated message, which is then given as `received`.
+        step: None for a lost or duplicated message.
         """
         self.taken += 1
-        # The names of what the step may have changed in the network: the kinds of messages that it
-        # has sent, received or discarded, and the variables that mirror the network in the state.
-        messages = {
-            *(message.name for message in sent),
-            *([received.name] if received else []),
-            *self.changed_kinds,
-            *self.networks.values(),
-            IN_FLIGHT,
-        }
+        written = {message.name for message in self.changed_messages}
+        if written:  # these variables mirror the network in the state
+            written.update(self.networks.values(), [IN_FLIGHT])
+        written.update(x for x in (step.writes if step else ()) if self.state[x] is not before[x])
+        return self._check(before, written)
+
+    def is_within_bound(self, before: State | None) -> bool:
+        """Would a search take the last step? `before` is None for an initial state."""
         self.previous_log.after = self.log
-        return self._check(before, messages.union(step.writes if step else ()))
+        on_state, on_step = self.bounds
+        # A record that begins in the middle of a run lacks the ghost variables.
+        with suppress(EvaluationError, DomainTooLarge, KeyError):
+            if not Evaluator(self.state, self.log).evaluate(on_state):
+                return False
+            return not before or Evaluator(before, self.previous_log, self.state).evaluate(on_step)
+        return True
 
     def _check(self, before: State, written: set[str] | None) -> PropertyFinding | None:
         """Evaluates the properties that are due, and returns the first violation.
 
         written: the variables and kinds of messages that the step may have changed. It is None at
-        the start and the end of a run, where there is no step, and any invariant may be due.
+        the start and the end of a run, where there is no step, and every invariant is due.
         """
+        self.previous_log.after = self.log
+        start = None if written is None else before
+        if self.bounds and self.left_bound_at is None and not self.is_within_bound(start):
+            self.left_bound_at = self.step_number
+        is_next = written is not None and before is self.checked_state
+        change = Change(before, self.changed_messages) if is_next else None
+        self.checked_state = None
         for prop in self.invariants:
-            if self._is_due(prop, written) and (
-                finding := self._evaluate(prop, self.state, self.log)
-            ):
+            if self._is_due(prop, written) and (finding := self._evaluate(prop, before, change)):
                 return finding
         for prop in self.step_properties if written is not None else ():
-            # A step property can be violated by a step that changes nothing which it reads, as `x'
-            # > x` is. So None is passed, and every step counts.
-            is_due = prop.rounds < COSTLY_ROUNDS or self._is_due(prop, None)
-            if is_due and (finding := self._evaluate(prop, before, self.previous_log)):
+            # Even a step that changes nothing can violate it, as it does `x' > x`.
+            is_due = prop.whole.rounds < COSTLY_ROUNDS or self._can_afford(prop)
+            if is_due and (finding := self._evaluate(prop, before, None)):
                 return finding
         # Without a state before, `breach` checks the state as it would an initial one.
-        if breach := self.cheap_properties.breach(None if written is None else before, self.state):
+        if breach := self.cheap_properties.breach(start, self.state):
             return _finding(breach.property, breach.fault)
         for prop in self.unreached:
-            if self._is_due(prop, written) and (
-                finding := self._evaluate(prop, self.state, self.log)
-            ):
+            if self._is_due(prop, written) and (finding := self._evaluate(prop, before, None)):
                 return finding
+        self.checked_state = self.state
         return None
 
     def _evaluate(
-        self, prop: CompiledProperty, before: State, log: MessageLog
+        self, prop: CountedProperty, before: State, change: Change | None
     ) -> PropertyFinding | None:
         """Evaluates a property, and returns its violation or evaluation error, if any.
-
-        before, log: what its unprimed expressions read. Primed ones read `self.state` and
-        `log.after`.
 
         A `reachable` property that is true is noted in `witnesses`. An overflow of a capacity is no
         error of the spec: `is_spec_fault` notes the property for `unchecked` instead.
         """
+        name = prop.property.name
+        if name in self.too_large:
+            return None
+        evaluator = Evaluator(self.state, self.log)
+        if prop.property.kind == "step":
+            evaluator = Evaluator(before, self.previous_log, self.state)
+        is_sampled = name in self.sampled
         try:
-            holds = prop.holds(before, self.state, log)
+            holds = prop.holds(evaluator, None if is_sampled else change)
+        except DomainTooLarge:
+            self.too_large.add(name)
+            return None
         except EvaluationError as fault:
             is_spec_fault = self.cheap_properties.is_spec_fault(prop.property, fault)
             return _finding(prop.property, fault) if is_spec_fault else None
+        is_minor = is_sampled or prop.property.kind == "reachable"
+        self.work[name] += evaluator.work * (SAMPLING_FACTOR if is_minor else 1)
         if prop.property.kind != "reachable":
             return None if holds else _finding(prop.property, None)
         if holds:
-            self.witnesses[prop.property.name] = self.taken
+            self.witnesses[name] = self.taken
             self.unreached = [q for q in self.unreached if q is not prop]
         return None
 
     def unchecked(self) -> list[str]:
         """The properties that quantify over too many values, or that overflowed in some state."""
-        return [
-            *(prop.name for prop, _ in self.compiled.skipped),
-            *self.cheap_properties.overflowed,
-        ]
+        skipped = [prop.name for prop, _ in self.compiled.skipped]
+        return [*skipped, *sorted(self.too_large), *self.cheap_properties.overflowed]
 
-    def _is_due(self, prop: CompiledProperty, written: set[str] | None) -> bool:
-        """Is a property to be checked after this step? Updates `relevant_steps` and `sampled`.
+    def _is_due(self, prop: CountedProperty, written: set[str] | None) -> bool:
+        return written is None or (bool(written & prop.whole.sources) and self._can_afford(prop))
 
-        written: the variables and kinds of messages that the step may have changed. The step counts
-        only if the property reads one of them, or if this is None. The first step that counts is
-        always due, and then fewer and fewer are (see STEPS_PER_RATE).
-        """
-        if written is not None and not prop.depends(written) and prop.asks.isdisjoint(written):
-            return False
-        self.relevant_steps[prop.property.name] += 1
-        n = self.relevant_steps[prop.property.name]
-        steps_per_rate = max(1, STEPS_PER_RATE * COSTLY_ROUNDS // max(prop.rounds, COSTLY_ROUNDS))
-        is_due = n == 1 or n % (1 + n // steps_per_rate) == 0
-        if not is_due and prop.property.kind != "reachable":
-            self.sampled.add(prop.property.name)
-        return is_due
+    def _can_afford(self, prop: CountedProperty) -> bool:
+        """Has a property some of its work left? If not, it counts as sampled from now on."""
+        name = prop.property.name
+        has_work = self.work[name] <= FREE_WORK + WORK_PER_STEP * self.taken
+        if not has_work and prop.property.kind != "reachable":
+            self.sampled.setdefault(name, self.step_number)
+        return has_work
+
+    def list_caveats(self, name: str | None) -> list[str]:
+        """What a user must know about a violation of this property, or about a spec fault."""
+        caveats = []
+        if name in self.sampled:
+            caveats.append(
+                f"{name} was checked in only some states from step {self.sampled[name]:,} on, "
+                "so an earlier step may have violated it"
+            )
+        if self.left_bound_at is not None:
+            caveats.append(
+                f"the run has been outside the instance's `bound`, first at step "
+                f"{self.left_bound_at:,}; `spectrace check` does not explore such runs"
+            )
+        return caveats
 
     def end(self) -> PropertyFinding | None:
         """Checks every invariant once more."""
-        # With the counts at zero, `_is_due` is true for every property.
-        self.relevant_steps.clear()
         return self._check(self.state, None) if len(self.started) == self.processes else None
 
 
@@ -588,32 +614,37 @@ def _change_count(network: Value, message: Rec, n: int, position: int | None) ->
 
 
 @lru_cache(maxsize=16)
-def _compile(of: Same[Instance]) -> tuple[CompiledInstance, Valuations, frozenset[str]]:
+def _compile(
+    of: Same[Instance],
+) -> tuple[CompiledInstance, Valuations, frozenset[str], list[CountedProperty]]:
     """Compiles an instance. Cached, as many runs share it.
 
-    Returns the compiled instance, the compiler of expressions for `PropertyChecker`, and the names
-    of the properties that are too costly to check after each step: those that read messages, or
-    have a clause that is not cheap. Costly ones above MAX_ROUNDS move from `predicates` to
-    `skipped`.
+    Returns its actions, the compiler of expressions for `PropertyChecker`, the names of the
+    properties that are not for it, and these properties, except those in the actions' `skipped`.
     """
     instance = of.value
-    compiled = CompiledInstance(instance, log=True, branches=True)
+    compiled = CompiledInstance(replace(instance, properties=()), log=True, branches=True)
     values = Valuations(instance)
-    by_name = {prop.property.name: prop for prop in compiled.predicates}
-    cheap = {
-        prop.name
-        for prop in instance.properties
-        if prop.name in by_name and not by_name[prop.name].asks and _is_cheap(values, prop)
-    }
-    costly = frozenset(prop.name for prop in instance.properties if prop.name not in cheap)
-    for prop in by_name.values():
-        if prop.property.name in costly and prop.rounds > MAX_ROUNDS:
-            compiled.predicates.remove(prop)
-            compiled.skipped.append((prop.property, DomainTooLarge(prop.property, prop.rounds)))
-    return compiled, values, costly
+    costly = [prop for prop in instance.properties if not _is_cheap(values, prop)]
+    counted = []
+    for prop in costly:
+        try:
+            counted.append(CountedProperty(instance, prop))
+        except DomainTooLarge as why:
+            compiled.skipped.append((prop, why))
+    return compiled, values, frozenset(prop.name for prop in costly), counted
+
+
+@lru_cache(maxsize=16)
+def _compile_bounds(of: Same[Instance]) -> list[Condition]:
+    with suppress(DomainTooLarge):
+        return [Condition(of.value, e) for e in bind_bounds(of.value) or ()]
+    return []
 
 
 def _is_cheap(values: Valuations, prop: Property) -> bool:
+    if prop.kind == "reachable" or reads_messages(prop.expr):
+        return False
     try:
         for clause in split_into_clauses(values.instance, prop):
             # The results are not needed: this only tests that no part raises DomainTooLarge.

@@ -460,7 +460,7 @@ class Replay(LineChecks):
             # The other nodes have not begun, so the global state is not known yet.
             follower.taken += 1
         else:
-            self._check_finding(follower.check(before, step, messages, full_message))
+            self._check_finding(follower.check(before, step))
 
     def _follow_requests(
         self,
@@ -567,7 +567,10 @@ class Replay(LineChecks):
             reason = f"{finding.name}: {fault_text(self.instance, finding.fault)}"
         else:
             reason = f"{finding.name} is violated after this step"
-        raise LineRejected("property", reason, property=finding.name, is_fault=bool(finding.fault))
+        reasons = [reason, *self.follower.list_caveats(finding.name)]
+        raise LineRejected(
+            "property", *reasons, property=finding.name, is_fault=bool(finding.fault)
+        )
 
     def finish(self) -> None:
         """Checks the invariants once more, and the history of requests. Raises LineRejected."""

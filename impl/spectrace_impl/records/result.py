@@ -12,7 +12,13 @@ from typing import Any
 
 from spectrace.core.interface.diagrams import Diagram
 from spectrace.core.interface.loading import locating_errors
-from spectrace.core.interface.reports import NotChecked, format_count, format_seconds
+from spectrace.core.interface.reports import (
+    DeclaredIn,
+    NotChecked,
+    format_count,
+    format_seconds,
+    mark_intended,
+)
 from spectrace.core.interface.runtime import Budget, perf_counter
 from spectrace.core.interface.spec import Model, SpecCoverage
 from spectrace.logs.api.text import MAX_WIDTH, Report, all_of, section
@@ -76,6 +82,7 @@ class RecordAnswer(Validated):
     ) -> None:
         self.traces = traces
         self.found = result
+        result.not_checked = mark_intended(result.not_checked, (), DeclaredIn.FLAG)
         self.seconds = seconds
         self.verdict = result.verdict
         self.logs = logs
@@ -157,7 +164,7 @@ class RecordAnswer(Validated):
         steps = format_count(recorded.steps - recorded.starts, "step")
         steps += f" of {format_count(recorded.starts, 'node')}"
         details.append(f"a record of `spectrace run`; {steps}, {format_seconds(self.seconds)}")
-        details += wrap(self.instance.describe(), MAX_WIDTH - 2) if self.instance else []
+        details += wrap(self._describe_instance(), MAX_WIDTH - 2)
         details += [self.audit.describe()] if self.audit else []
         spec = recorded.instance.model.name
         files = ", ".join(self.traces)
@@ -165,6 +172,16 @@ class RecordAnswer(Validated):
         report = Report(spec, files, self.verdict, claim, details, (), body, self.place)
         report.not_checked = self.format_not_checked(verbose)
         return report
+
+    def _describe_instance(self) -> str:
+        assert self.instance
+        faults = list(self.instance.faults or ())
+        if self.instance.network == "set":
+            network = "set, which allows loss and duplication"
+            return self.instance._replace(network=network, faults=faults or None).describe()
+        if self.found.counts["lost"] or self.found.counts["duplicated"]:
+            faults.append("faults of messages as recorded")
+        return self.instance._replace(faults=faults).describe()
 
     def _explain(self) -> list[str]:
         rejection = self.found.rejected

@@ -98,6 +98,15 @@ def list_missing_faults(
         yield NotChecked(Unchecked.ACTION, name, reason, remedy, place, not is_requested)
 
 
+def describe_extra_crashes(plan: ClusterPlan, counts: Mapping[str, int]) -> str | None:
+    """Says so if a kind of node has crashed that the instance does not let crash."""
+    allowed = {x.target for x in read_budgets(plan.nodes.instance) if x.kind == "crash"}
+    for name in plan.nodes.processes:
+        if counts.get(f"restart {name}") and allowed.isdisjoint((name, None)):
+            return f"{name} has crashed, and the instance has no `fault crash({name})`"
+    return None
+
+
 def list_idle(conditions: Iterable[tuple[str, object, str]]) -> list[NotChecked]:
     """Returns an entry for each flag or setting that has had no effect.
 

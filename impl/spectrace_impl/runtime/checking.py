@@ -107,7 +107,7 @@ def _judge(result: RecordResult, plan: ClusterPlan) -> RunCheck:
         return replace(check, taken=taken, answered=result.answered)
     name = rejected.property or (LINEARIZABLE if rejected.about == "client" else None)
     verdict = "spec_fault" if rejected.is_fault else "violated" if name else "diverged"
-    message = "; ".join(rejected.reasons).removesuffix(" after this step")
+    message = "; ".join(rejected.reasons).replace(" is violated after this step", " is violated")
     if rejected.about == "client":
         message = f"{LINEARIZABLE} is violated: {message}"
     elif verdict == "diverged":

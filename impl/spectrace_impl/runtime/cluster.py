@@ -354,9 +354,7 @@ class ClusterSummary:
             location = f" ({self.place})" if self.place else ""
             lines.append(self.message + location)
         elif self.check.steps:
-            lines.append(
-                f"nothing wrong seen in {self.check.steps:,} recorded steps, which proves nothing"
-            )
+            lines.append(f"no violation in {self.check.steps:,} recorded steps (not a proof)")
         steps = format_last_steps(self.check.instance, self.check.trace, self.check.steps)
         return lines + to_lines([*steps])
 

@@ -30,11 +30,11 @@ from __future__ import annotations
 
 import random
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from functools import partial
+from functools import lru_cache, partial
 from itertools import chain, islice
 from typing import Any
 
-from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.runtime import Same, dataclass
 from spectrace.core.interface.spec import (
     Bag,
     EvaluationError,
@@ -52,7 +52,13 @@ from spectrace.core.interface.spec import (
 from spectrace.logs.compiled.start import no_initial_state
 from spectrace_impl.requests.pending import name_values
 from spectrace_impl.runtime.argument_timers import Arguments, ArgumentTimers
-from spectrace_impl.runtime.compiled import BlockedStep, LocalAction, LocalStep, State
+from spectrace_impl.runtime.compiled import (
+    BlockedStep,
+    CompiledProcess,
+    LocalAction,
+    LocalStep,
+    State,
+)
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace_impl.runtime.protocol import Snapshot
 
@@ -128,16 +134,15 @@ class Core:
         # The messages that will never be handled. A driver that has the inbox on disk sets this to
         # a list, to learn of them.
         self.dropped: list[Envelope] | None = None
+        # If a driver sets this, the node takes only the outcomes for which it is true.
+        self.admits: Callable[[LocalStep, tuple[Value, ...], Envelope | None], bool] | None = None
+        self.is_focused = False  # see `LocalAction.assignments`
         self.boots = 0  # starts of this node; a message has the id NODE.BOOTS.SENT
         self.sent = 0  # messages since the last start
         # messages at the start of the inbox that no handler accepts in the current state
         self.refused_count = 0
         # the variables on which it depends whether a handler accepts a message
-        self.guard_variables = {
-            name
-            for handler in chain.from_iterable(self.process.handlers.values())
-            for name in guard_variables(handler.action.body)
-        }
+        self.guard_variables = _find_handler_guards(Same(self.process))
         self.changes = 0  # steps so far that changed the state
         self.next_drop = 0  # value of `changes` at which old messages are dropped again
         # message id → value of `changes` when it was first left in the inbox
@@ -230,7 +235,7 @@ class Core:
         limit = ALWAYS_KEPT if self.changes >= self.next_drop else 2 * MAX_KEPT
         if len(self.inbox) > limit and self.plan.network == "set":
             self._drop_old()
-        self.refused_count = len(self.inbox)
+        self.refused_count = 0 if self.admits else len(self.inbox)  # other nodes may change that
         return None
 
     def _may_unblock(self, step: Ready) -> bool:
@@ -258,7 +263,7 @@ class Core:
         known: fixed values for some of its parameters.
         """
         action = self.process.spontaneous[name]
-        for params in action.assignments(self.rng, known or {}, self._candidates):
+        for params in action.assignments(self.rng, known or {}, self._candidates, self.is_focused):
             if action.chooses and action.is_blocked_at_once(
                 self.state, self.address.identity, params
             ):
@@ -303,12 +308,31 @@ class Core:
             if step.name in timers.timer.resets and timers.timer.resets_if(step.name, self.state):
                 yield from ((name, arguments) for arguments in timers.select(step.name_values()))
 
+    def may_attempt(self, name: str) -> bool:
+        """Could an attempt of this action take a step, or show a spec fault?"""
+        try:
+            return bool(self.process.spontaneous[name].sampled) or self._is_enabled(name, {})
+        except SpecFault:
+            return True
+
+    def would_handle(self, e: Envelope) -> bool:
+        """Would this message lead to a step or a spec fault now, or make way in its channel?"""
+        for handler in self.process.handlers.get(e.message, ()):
+            try:
+                arguments = self.state, self.address.identity, (), e.fields, e.sender
+                step = (handler.first if handler.chooses else handler.only)(*arguments)
+            except EvaluationError:
+                return True
+            if isinstance(step, LocalStep):
+                return True
+        return self.plan.network == "fifo" and self._is_discarded(e)
+
     def _is_enabled(self, name: str, known: dict[str, Value]) -> bool:
         action = self.process.spontaneous[name]
         try:
             return any(
                 isinstance(action.first(self.state, self.address.identity, params), LocalStep)
-                for params in action.assignments(self.rng, known, self._candidates)
+                for params in action.assignments(self.rng, known, self._candidates, self.is_focused)
             )
         except EvaluationError as fault:
             raise SpecFault(self.address.name, name, fault) from None
@@ -390,7 +414,7 @@ class Core:
         """
         fields, sender = (e.fields, e.sender) if e else ((), None)
         try:
-            if not action.chooses:
+            if not (action.chooses or self.admits):
                 outcome = action.only(state, self.address.identity, params, fields, sender)
                 return self._apply(action, outcome, params, e) if outcome else None
             run = partial(action.outcomes, state, self.address.identity, params, fields, sender)
@@ -405,6 +429,8 @@ class Core:
                     outcomes = list(islice(steps, 1)) or outcomes
         except EvaluationError as fault:
             raise SpecFault(self.address.name, action.action.name, fault) from None
+        if self.admits:
+            outcomes = [x for x in outcomes if self.admits(x, params, e)]
         if not outcomes:
             return None
         chosen = outcomes[0] if len(outcomes) == 1 else self.rng.choice(outcomes)
@@ -507,6 +533,12 @@ def identities_in(v: Value, t: types.Type) -> Iterator[Value]:
         parts = sorted(v, key=repr)
     for x in parts:
         yield from identities_in(x, t)
+
+
+@lru_cache(maxsize=64)  # short runs start thousands of nodes
+def _find_handler_guards(process: Same[CompiledProcess]) -> frozenset[str]:
+    handlers = chain.from_iterable(process.value.handlers.values())
+    return frozenset(name for x in handlers for name in guard_variables(x.action.body))
 
 
 def guard_variables(body: tuple[ir.Stmt, ...]) -> frozenset[str]:

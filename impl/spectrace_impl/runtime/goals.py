@@ -7,13 +7,15 @@ cluster then has *goals*, which depend on the clients that its settings declare:
     own requests    each kind is answered again, by each node that has taken it before
     `[operations]`  each one that a node has begun ends
 
+The liveness properties of the spec are goals too (liveness.py).
+
 It is a *stall* if no goal comes nearer for a time that is long compared with the timers.
 simulation/recovery.py applies this to simulated nodes, and observed_goals.py to the user's code.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.spec import Instance, assigned_variables, ir, reads
@@ -21,6 +23,7 @@ from spectrace_impl.runtime.protocol import Protocol
 
 STALL = "stall"  # the subject of its entry in `not_checked`
 PATIENCE = 10  # times the longest timer, time-out or delay, and at least so many seconds
+CLUSTER = "the cluster"  # in place of a node, for a goal of all
 Goal = tuple[str, str]  # a node, and what is wrong with it until the goal is reached
 
 
@@ -37,6 +40,15 @@ def list_lagging(executed: Mapping[str, int], target: int) -> Iterator[Goal]:
 def has_fixed_primary(active: Sequence[str], leads_from_start: Callable[[str], bool]) -> bool:
     """Do the other replicas only keep copies? active: those that have ever executed a command."""
     return len(active) == 1 and leads_from_start(active[0])
+
+
+def needs_failover(leaders: Collection[str], silent: Collection[str]) -> bool:
+    """May a recovery take an action of `replaces_leader`?
+
+    A new leader starts afresh, which would hide that the old one never repeats a message.
+    silent: the nodes that could lead, and have not reacted to any message of late.
+    """
+    return len(leaders) != 1 or any(name not in leaders for name in silent)
 
 
 def waits_for_clients(

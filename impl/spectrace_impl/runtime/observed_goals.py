@@ -13,6 +13,7 @@ from functools import cached_property
 from spectrace.core.interface.spec import Instance, State, Value, ir, statements, used_sizes
 from spectrace_impl.records.clients import DecidedEntries, Entries
 from spectrace_impl.runtime import goals
+from spectrace_impl.runtime.liveness import Obligations
 from spectrace_impl.runtime.run_file import RunFile
 from spectrace_impl.settings import read_run_file
 
@@ -64,6 +65,21 @@ class ObservedGoals:
     def _list_takers(self, action: str) -> list[str]:
         processes = {x.process for x in self.instance.actions if x.name == action}
         return [name for name, (process, _) in self.nodes.items() if process in processes]
+
+    def make_obligations(self, declared: Sequence[str]) -> Obligations:
+        return Obligations(self.instance, declared, has_log=False)
+
+    def needs_failover(self, state: State, reacting: Collection[str]) -> bool:
+        protocol = self.protocol
+        leads = protocol.leads or (protocol.service and protocol.service.ready)
+        leaders = {}
+        for name, (process, me) in self.nodes.items():
+            with suppress(KeyError):  # another kind of process, or a variable that is not shown
+                if leads and leads(self._read_own(name, state), me):
+                    leaders[name] = process
+        takers = [name for action in protocol.replaces_leader for name in self._list_takers(action)]
+        rivals = {name for name in takers if self.nodes[name][0] in leaders.values()}
+        return goals.needs_failover(leaders, rivals.difference(reacting))
 
     # ── the store ──
 

@@ -18,10 +18,21 @@ from typing import Any
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.runtime import Same, dataclass
-from spectrace.core.interface.spec import Id, Instance, Model, Rec, Value, render, types, used_sizes
+from spectrace.core.interface.spec import (
+    Id,
+    Instance,
+    Model,
+    Rec,
+    Value,
+    find_declaration,
+    render,
+    sizes_of,
+    types,
+    used_sizes,
+)
 from spectrace_impl.local_instance import bind_local
 from spectrace_impl.runtime.compiled import CompiledProcess, CompiledProcesses
-from spectrace_impl.runtime.protocol import Protocol
+from spectrace_impl.runtime.protocol import UNBOUNDED, Protocol
 from spectrace_impl.runtime.run_file import protocol_for
 from spectrace_impl.settings import read_run_file
 
@@ -195,6 +206,9 @@ def make_plan(
     """
     protocol = protocol or protocol_for(model, read_run_file(model))
     sizes = {**sizes_for(model, nodes, protocol, clients), **(overrides or {})}
+    if names := protocol.unbounded_unless_zero:
+        declared = sizes_of(model, find_declaration(model, instance), sizes)
+        sizes = dict.fromkeys(filter(declared.get, names), UNBOUNDED) | sizes
     _check_node_counts(model, sizes)
     plan = plan_for(model, protocol, instance, sizes)
     for p in plan.nodes.processes.values():

@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from spectrace_impl.runtime.compiled import CompiledProcess, CompiledProcesses
 
 UNBOUNDED = 1 << 40  # a size that no run reaches
+NEVER = 1e9  # seconds
 COMMAND_BYTES = 16_000  # the longest command of a client
 COMMANDS = PowerOfTwo(1 << (8 * COMMAND_BYTES + 8))  # the size of a sort whose values are commands
 MAX_DATA = 200 << 20  # bytes of a real node's durable variables at which writes are refused
@@ -74,6 +75,8 @@ class Timer:
     resets_if: Callable[[str, dict[str, Any]], bool] = lambda name, state: True
     # The parameters for each value of which the action has its own timer (argument_timers.py).
     per: tuple[str, ...] = ()
+    # Has the user chosen the delay? If not, short runs give the action any pace.
+    is_stated: bool = True
 
 
 EAGER = Timer(eager=True)
@@ -139,10 +142,12 @@ class Protocol:
 
     # By action name; other actions use `default`.
     timers: dict[str, Timer] = field(default_factory=dict)
-    default: Timer = Timer()
+    default: Timer = Timer(is_stated=False)
     # Values of sorts and parameters, which override the instance. A value may be a function of the
     # number of nodes; it is called with None if the instance decides that number.
     sizes: dict[str, Any] = field(default_factory=dict)
+    # The sizes that are unbounded, unless the instance switches something off with 0.
+    unbounded_unless_zero: tuple[str, ...] = ()
     # How clients are served.
     service: Service | None = None
     # If the spec cannot serve clients, a hint that says why and what to run instead.
@@ -190,6 +195,11 @@ class Protocol:
     def timer(self, action: str) -> Timer:
         return self.timers.get(action, self.default)
 
+    def states_times(self, duration: float) -> bool:
+        """Has the user chosen a delay that can expire within this time?"""
+        timers = [self.default, *self.timers.values()]
+        return any(x.is_stated and not x.eager and x.low <= duration for x in timers)
+
     def needs_client(self, action: str) -> bool:
         """Does this action run only when a client sends a command?"""
         if self.interface:
@@ -202,7 +212,9 @@ class Protocol:
 
 
 def parse_interval(text: str) -> tuple[float, float]:
-    """The bounds of `50ms` or `50ms..100ms` in seconds. Raises UsageError."""
+    """The bounds of `50ms`, `50ms..100ms` or `never` in seconds. Raises UsageError."""
+    if text == "never":
+        return NEVER, NEVER
     low, dots, high = text.partition("..")
     is_zero = dots and low in ("0", "0s", "0ms")
     return 0.0 if is_zero else parse_duration(low), parse_duration(high if dots else low)

@@ -28,13 +28,13 @@ allows any key.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Set
 from dataclasses import replace
 from functools import partial
 from typing import Any
 
 from spectrace.core.interface.commands import validate_sizes
-from spectrace.core.interface.errors import Error, UsageError
+from spectrace.core.interface.errors import Error, SettingsError, UsageError
 from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.spec import Def, Instance, Model, Value, types
 from spectrace_impl.expressions import Expression, compile_definition, list_variables
@@ -60,7 +60,7 @@ from spectrace_impl.settings import Table, parse_run_file
 
 TIMER_KEYS = ("after", "resets", "resets_if", "each", "per", "unless", "backoff")
 OPERATIONS = ("acquire", "release", "commit", "read", "write")
-NEVER = 1e9  # seconds
+UNBOUNDED_UNLESS_ZERO = "unbounded unless 0"
 LEADS = "leads"
 Condition = Callable[[dict[str, Any], Any], bool]  # of the variables and the identity of a node
 
@@ -120,10 +120,14 @@ class RunFile:
             )
         if "requests" in settings.data and {"store", "operations"} & settings.data.keys():
             raise settings.error("requests", "a spec with these has no `store` or `operations`")
+        sizes = self._read_sizes()
+        written = settings.table("sizes", None).data
+        conditional = tuple(name for name in written if written[name] == UNBOUNDED_UNLESS_ZERO)
         return replace(
             self.base,
             **{field: value for field, value in given.items() if value},
-            sizes=self.base.sizes | self._read_sizes(),
+            sizes=self.base.sizes | {n: x for n, x in sizes.items() if n not in conditional},
+            unbounded_unless_zero=conditional,
             complete=self._complete,
         )
 
@@ -192,7 +196,8 @@ class RunFile:
         or 4 for None, which it gets if the instance decides that number.
         """
         if not isinstance(sizes.data[name], dict):
-            return UNBOUNDED if sizes.data[name] == "unbounded" else sizes.data[name]
+            is_unbounded = sizes.data[name] in ("unbounded", UNBOUNDED_UNLESS_ZERO)
+            return UNBOUNDED if is_unbounded else sizes.data[name]
         table = sizes.table(name, ("nodes_plus", "default"))
         more, default = table.require("nodes_plus", int), table.require("default", int)
         return lambda nodes: default if nodes is None else nodes + more
@@ -214,7 +219,7 @@ class RunFile:
         )
         invalid = timers.file.error(f"{name}: this is not a timer", name, hint)
         try:
-            low, high = (NEVER, NEVER) if after == "never" else parse_interval(str(after))
+            low, high = parse_interval(str(after))
         except UsageError:
             raise invalid from None
         if low > high or not high:
@@ -274,7 +279,7 @@ class RunFile:
         if len(candidates) != 1:
             why = f"{', '.join(candidates)} could each take the commands"
             place = f"{self.model.place(self.decided)}: `{DECIDED}`" if self.decided else None
-            raise UsageError(
+            raise (UsageError if place else SettingsError)(
                 f"{place or settings.file.file}: "
                 + (why if candidates else "no action has a command as its only parameter"),
                 f'name it in the file NAME{spec_files.RUN_FILE}: accepts = "ACTION"',
@@ -386,7 +391,12 @@ class RunFile:
         if not own:
             return None
         # The caller passes no process, so it is recognised by the names of its variables.
-        return lambda state, me: any(names == state.keys() and f(state, me) for names, f in own)
+        return lambda state, me: any(_is_of(state, names) and f(state, me) for names, f in own)
+
+
+def _is_of(state: Mapping[str, Value], variables: Set[str]) -> bool:
+    """Is this the state of a process with these variables? A driver may show only some."""
+    return state.keys() <= variables if state else not variables
 
 
 def _skips(unless: Expression, now: Snapshot, me: Value, before: Snapshot | None) -> bool:

@@ -11,16 +11,16 @@ from dataclasses import replace
 
 from spectrace.core.interface.errors import UsageError, arguments, suggest_name
 from spectrace_impl.runtime.plan import ClusterPlan
-from spectrace_impl.runtime.protocol import parse_interval
+from spectrace_impl.runtime.protocol import EAGER, NEVER, parse_interval
 
 MIN_INTERVAL = 1e-6  # seconds between events that repeat; below it, simulated time hardly advances
 Bounds = tuple[float, float]  # the least and the greatest delay, in seconds
-EXAMPLE = "for example Timeout=150ms..300ms"
+EXAMPLE = "for example Timeout=150ms..300ms, Timeout=eager or Timeout=never"
 
 
-def parse_timers(text: str) -> dict[str, Bounds]:
+def parse_timers(text: str) -> dict[str, Bounds | str]:
     """Parses the value of `--timers`. Raises UsageError."""
-    timers: dict[str, Bounds] = {}
+    timers: dict[str, Bounds | str] = {}
     for item in filter(None, (part.strip() for part in text.split(","))):
         name, equals, times = (part.strip() for part in item.partition("="))
         if not equals or not name or not times:
@@ -29,32 +29,42 @@ def parse_timers(text: str) -> dict[str, Bounds]:
             )
         if name in timers:
             raise UsageError(f"--timers {item}: `{name}` is given twice")
-        try:
-            timers[name] = parse_interval(times)
-        except UsageError as why:
-            raise UsageError(f"--timers {item}: {why.text}", EXAMPLE) from None
+        timers[name] = times if times in ("eager", "never") else _parse_bounds(name, times)
     return timers
 
 
-def with_timers(plan: ClusterPlan, given: Mapping[str, Bounds | float]) -> ClusterPlan:
+def _parse_bounds(name: str, text: str) -> Bounds:
+    try:
+        return parse_interval(text)
+    except UsageError as why:
+        raise UsageError(f"--timers {name}={text}: {why.text}", EXAMPLE) from None
+
+
+def with_timers(plan: ClusterPlan, given: Mapping[str, Bounds | float | str]) -> ClusterPlan:
     """The plan with these delays for its timers. Raises UsageError."""
     timers = dict(plan.protocol.timers)
     actions = dict.fromkeys(name for p in plan.nodes.processes.values() for name in p.spontaneous)
-    timed = list(filter(plan.protocol.is_timed, actions))
+    timed = [name for name in actions if not plan.protocol.needs_client(name)]
     for name, times in given.items():
         if name not in timed:
             hint = suggest_name(name, timed) or f"there are {', '.join(timed)}"
             raise UsageError(
                 f"--timers {name}: no timer of {plan.nodes.instance.model.name} has this name", hint
             )
+        if times == "eager":
+            timers[name] = EAGER
+            continue
         low, high = _validate_bounds(name, times)
-        timers[name] = replace(plan.protocol.timer(name), low=low, high=high)
+        timer = plan.protocol.timer(name)
+        timers[name] = replace(timer, low=low, high=high, eager=False, is_stated=True)
     return replace(plan, protocol=replace(plan.protocol, timers=timers))
 
 
-def _validate_bounds(name: str, times: Bounds | float) -> Bounds:
+def _validate_bounds(name: str, times: Bounds | float | str) -> Bounds:
+    if isinstance(times, str):
+        times = _parse_bounds(name, times)
     low, high = (times, times) if isinstance(times, int | float) else times
-    if not 0 < low <= high <= arguments.MAX_SECONDS:
+    if not (high and 0 <= low <= high <= max(NEVER, arguments.MAX_SECONDS)):
         raise UsageError(
             f"--timers {name}: {low:g} to {high:g} seconds",
             "delays must be positive, with the lower bound first",

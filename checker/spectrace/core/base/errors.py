@@ -237,6 +237,10 @@ class UnsupportedError(Error):
     kind = "unable"
 
 
+class SettingsError(UsageError):
+    """A mistake in the file NAME.run.toml beside a spec."""
+
+
 class NoReplyError(Error):
     """A request that got no reply in time, so its outcome is unknown."""
 

@@ -10,6 +10,7 @@ from spectrace.core.commands.flags import GROUPS, OTHER_FLAGS
 
 MAX_UNGROUPED_FLAGS = 12
 TITLES = {flag.parameter: title for title, flags in GROUPS.items() for flag in flags}
+OWN_TITLES = {"drive": {"threads": OTHER_FLAGS}}  # where a flag means something else
 
 
 class GroupedCommand(TyperCommand):
@@ -22,8 +23,9 @@ class GroupedCommand(TyperCommand):
             super().format_options(ctx, formatter)
             return
         groups = {"Arguments": [param for param in params if param not in flags]}
+        titles = TITLES | OWN_TITLES.get(str(self.name), {})
         for title in GROUPS:
-            groups[title] = [flag for flag in flags if TITLES.get(flag.name, OTHER_FLAGS) == title]
+            groups[title] = [flag for flag in flags if titles.get(flag.name, OTHER_FLAGS) == title]
         for title, members in groups.items():
             if rows := [row for param in members if (row := param.get_help_record(ctx))]:
                 with formatter.section(title):

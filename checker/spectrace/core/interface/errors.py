@@ -17,6 +17,7 @@ if TYPE_CHECKING:
         BindError,
         Disagreement,
         NoReplyError,
+        SettingsError,
         SpecErrors,
         UnsupportedError,
     )

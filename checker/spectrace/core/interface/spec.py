@@ -126,6 +126,7 @@ if TYPE_CHECKING:
         reads,
         rewrite,
         rewrite_statements,
+        split_conjuncts,
         statements,
         without_assignments,
     )

@@ -10,12 +10,13 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass
-from functools import lru_cache
+from functools import cache, lru_cache
 from typing import Any, NamedTuple
 
 from spectrace.drivers.graph import AbstractInput, Situation
 from spectrace.drivers.models.machine import Label, Signature
 
+make_signature = cache(Signature)  # they are compared by identity
 DELIVERY = Signature("handler", "delivery")
 REDELIVERY = Signature("handler", "redelivery")
 TEXTS = {

@@ -54,7 +54,7 @@ class SimulatedNetwork(Mailbox):
         self.pending: dict[Hashable, Envelope] = {}
         """The messages in transit by their keys, the oldest first."""
         self.redeliveries: dict[Hashable, Envelope] = {}
-        self._repeats = self.spec.network == "set" and "duplication" not in methods.driver.skip
+        self._repeats = self.spec.network == "set" and not methods.skips_duplicates
         self._routes = routes
         self._by_identity: dict[object, Process] = {x.identity: x for x in reversed(self.processes)}
         kinds = self.spec.messages

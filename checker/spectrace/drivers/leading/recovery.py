@@ -1,7 +1,8 @@
 """Ends the faults after a walk, and waits until the code has recovered.
 
 The goals are those of `run --simulate`, from the same settings (spectrace_impl/runtime/goals.py).
-For `raft`, some server has to commit a new entry, and then all have to commit that many.
+For `raft`, some server has to commit a new entry, and then all have to commit that many. Then
+the liveness properties of the spec have to be satisfied.
 
 A network that may lose messages loses those in transit. From then on, messages arrive in order, and
 actions, requests and timers come only when none waits. These *prompts* are random. But needless
@@ -22,7 +23,8 @@ from dataclasses import replace
 from itertools import islice
 from typing import Any
 
-from spectrace.core.interface.errors import Error
+from spectrace.core.interface.errors import Error, SettingsError
+from spectrace.core.interface.machine import State
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.errors import Mismatch
@@ -79,16 +81,22 @@ class RecoveringPlayer(SimulationPlayer):
         self.mistake: str | None = None  # in the file of settings
         self.was_cut_short = False
         self.active: set[str] = set()  # the replicas that have ever executed a command
+        self.obligations: Any = None  # of the liveness properties, if any is a goal
         try:
             goals = self.monitor.base.goals
         except (Error, *GOAL_ERRORS) as why:
             self.doubt = f"the settings cannot be used: {why}"
-            if ".run.toml" in str(why):  # a spec alone need not be meant to declare goals
+            if isinstance(why, SettingsError):  # a spec alone need not be meant to declare goals
                 self.mistake = f"no recovery was judged: {why}"
             return
         if goals:
             protocol = goals.protocol
             self.loses_messages &= not protocol.reliable
+            obligations = goals.make_obligations(
+                [*graph.methods.intended, *graph.spec.machine.intended]
+            )
+            self.obligations = obligations if obligations.goals else None
+            self.patience = PATIENCE if self.obligations else 0
             if protocol.service or protocol.operations or self.requests:
                 self.patience = PATIENCE
                 self.doubt = "no walk has left anything to finish"
@@ -158,29 +166,73 @@ class _RecoveringRun(SimulatedRun):
             raise Doubt("a process has stopped for good")
         self.limits_calls = False
         self._rng = random.Random(self.behaviour.plan.seed)
-        self._weights: dict[Signature | None, float] = {}
-        self._seen: set[object] = set()
-        self._burst = 1  # the steps since the last prompt
-        self._spent: float = 0  # the cost of the prompts of this round
-        self._kinds: dict[Signature | None, None] = {None: None}
-        self._is_restless = False  # did messages still wait at the last prompt?
-        self._avoided: Signature | None = None
         self._missed: list[Goal] = []
+        self._resting: set[str] = set()  # the actions that the spec's liveness does without
+        self._unneeded: set[str] = set()  # those that a bound may stop, without being an excuse
+        self._weights: dict[Signature | None, float] = {}
+        self._has_waited = self._must_stay = False
         # Without timers or such actions, the test gives the code no occasion to repeat a message.
         can_repeat = self.runtime.has_timers or not self._goals.lacks_actions
         loses = self.player.loses_messages and can_repeat
         self.behaviour.lost = len(self.network.pending) if loses else 0
         self.network.drop(lambda _: True, keeps_pending=not loses)
         if self._goals.protocol.service:
-            self._progress = self._follow_store()
+            progress = self._follow_store()
         else:
-            self._progress = self._follow_requests() if self.calls else self._follow_operations()
+            progress = self._follow_requests() if self.calls else self._follow_operations()
+        try:
+            self._pursue(progress)
+            self._excuse()
+        except Doubt as doubt:
+            self.player.doubt = str(doubt)
+            self._missed = []
+            self._has_waited = False
+        if self.player.obligations and not self._missed:
+            self._pursue_liveness(self.player.obligations)
+        self.player.recoveries += self._has_waited and not self._missed
+        return self._missed
+
+    def _pursue(self, progress: Iterator[list[Goal]]) -> None:
+        """Takes steps until the goals are reached, or leaves them in `_missed`."""
+        self._progress = progress
+        self._seen: set[object] = set()
+        self._burst = 1  # the steps since the last prompt
+        self._spent: float = 0  # the cost of the prompts of this round
+        self._kinds: dict[Signature | None, None] = {None: None}
+        self._is_restless = False  # did messages still wait at the last prompt?
+        self._avoided: Signature | None = None
+        self._missed = []
+        self._reacted_at: dict[str, int] = {}  # when a message last had an effect on each node
+        self._prompts = 0  # the clock for that
         self._take_steps(self._choose)
+        self._has_waited |= bool(self._seen)
+
+    def _excuse(self) -> None:
         if self._missed and (doubt := call_spec(self._find_doubt, self._goals)):
             self.player.excuse = self._describe_excuse(doubt)
             raise Doubt(doubt)
-        self.player.recoveries += bool(self._seen) and not self._missed
-        return self._missed
+
+    def _pursue_liveness(self, obligations: Any) -> None:
+        """First without the actions that are not fair. But the code's retries may need one."""
+        progress = self._follow_liveness(obligations)
+        unfair = self._resting = obligations.list_unfair()
+        try:
+            self._pursue(progress)
+            disturbing = obligations.list_disturbing()
+            if self._missed and unfair - disturbing:
+                self._resting = unfair & disturbing
+                self._pursue(progress)
+            self._missed = list(obligations.list_missed())
+            self._unneeded = disturbing
+            if doubt := obligations.find_lifted(self._goals.protocol.sizes):
+                raise Doubt(doubt)
+            if self._missed and self._moved_at > self._prompts - PERIOD > 0:
+                raise Doubt("what it reads was still changing")
+            self._excuse()
+            obligations.conclude(None)
+        except Doubt as doubt:
+            obligations.conclude(str(doubt))
+            self._missed = []
 
     def _describe_excuse(self, doubt: str) -> str:
         return f"{' '.join(self._missed[0])}, but {doubt}"
@@ -192,11 +244,18 @@ class _RecoveringRun(SimulatedRun):
         if not self._seen or self.monitor.changed or self.endings or self._burst == 0:
             self._update_goals()
         if not self._missed:
-            return None
+            # A message in transit may undo what has to stay true.
+            self._burst += 1
+            is_settling = self._must_stay and offer.deliveries and self._burst < MAX_BURST
+            return (
+                offer.find_delivery(next(iter(offer.deliveries.values()))) if is_settling else None
+            )
         if len(self.inputs) - self._walked > MAX_STEPS:
             self.player.was_cut_short = True
             raise Doubt("it takes too many steps")
         self.network.redeliveries.clear()
+        if self._burst and (self.network.sent or self.monitor.changed):
+            self._reacted_at[str(offer.actor)] = self._prompts
         # In a fixed order, two proposers could outbid each other for ever.
         first = list(islice(offer.deliveries.values(), MAX_BURST if self._is_restless else 1))
         waiting = (
@@ -211,9 +270,7 @@ class _RecoveringRun(SimulatedRun):
         self._is_restless = waiting is not None
         if self._is_restless:
             self._spent += self.player.patience / BURSTS
-        prompts = [
-            x for x in offer.actions.values() if not (is_fault(x) or x.name in self._goals.faults)
-        ]
+        prompts = self._list_prompts(offer)
         self._kinds.update((x.signature, None) for x in prompts)
         if self._spent >= self.player.patience:
             self._tried_without.add(self._avoided)
@@ -224,6 +281,21 @@ class _RecoveringRun(SimulatedRun):
             self._avoided = others[0]
             self._spent = 0
         return self._draw_prompt(prompts) if prompts else waiting
+
+    def _list_prompts(self, offer: Offer) -> list[Event]:
+        self._prompts += 1
+        goals = self._goals
+        withheld = goals.faults | self._resting
+        prompts = [x for x in offer.actions.values() if not (is_fault(x) or x.name in withheld)]
+        calm = [x for x in prompts if x.name not in goals.protocol.replaces_leader]
+        if len(calm) == len(prompts):
+            return prompts
+        # Even without a leader, the last failover gets some time to take effect.
+        grace = min(PERIOD, self.player.patience // 2)
+        if calm and self._prompts <= grace:
+            return calm
+        reacting = [x for x, at in self._reacted_at.items() if calm and at > self._prompts - grace]
+        return prompts if goals.needs_failover(self.monitor.state, reacting) else calm
 
     def _draw_prompt(self, prompts: list[Event]) -> Event:
         count = self._tries.total()
@@ -269,7 +341,7 @@ class _RecoveringRun(SimulatedRun):
             is_skipped = step in self.methods.skipped
             if step.kind == "handler" and is_skipped:
                 return f"`{step.name}` is in `skip`"
-            if step.kind != "action" or step.is_switched_off:
+            if step.kind != "action" or step.is_switched_off or step.name in self._resting:
                 continue
             if position not in player.guards.positions and step not in taken:
                 is_enabled = any(
@@ -277,7 +349,7 @@ class _RecoveringRun(SimulatedRun):
                 )
                 if is_enabled and not self.runtime.has_timers:
                     return f"the test never takes `{step.name}`"
-            elif not self._has_tried(step) and (
+            elif not (step.name in self._unneeded or self._has_tried(step)) and (
                 bound := self.monitor.model.find_bound(position, state)
             ):
                 doubt = f"the size of `{bound}` stops `{step.name}`"
@@ -289,9 +361,34 @@ class _RecoveringRun(SimulatedRun):
         """Was an action taken often in vain, also by a node that has missed its goal?"""
         events = (x for x in self.inputs[self._walked :] if isinstance(x, Event))
         takers = {str(find_process(x)) for x in events if x.signature is step}
-        return self._tries[step] >= FAIR_TRIES and any(node in takers for node, _ in self._missed)
+        return self._tries[step] >= FAIR_TRIES and any(
+            node in takers or node not in self._goals.nodes for node, _ in self._missed
+        )
 
     # ── goals: each generator yields those that are left, before each step ──
+
+    def _follow_liveness(self, obligations: Any) -> Iterator[list[Goal]]:
+        obligations.begin()
+        self._must_stay = obligations.must_stay
+        self._moved_at = 0  # the prompt at which a missed goal has last read new values
+        followed = 0
+        before: State = {}
+        while True:
+            obligations.use(self._goals.instance)
+            for state in self.monitor.states[followed:]:
+                changed = [
+                    name
+                    for name in state | before
+                    if state.get(name, ...) is not before.get(name, ...)
+                ]
+                obligations.follow(self.monitor.model.pad(state), changed if followed else None)
+                before = state
+                followed += 1
+            if not obligations.is_recovering:
+                obligations.end_faults(self.monitor.state)
+            if obligations.has_moved(self.monitor.state):
+                self._moved_at = self._prompts
+            yield list(obligations.list_missed())
 
     def _follow_store(self) -> Iterator[list[Goal]]:
         player = self.player

@@ -6,7 +6,13 @@ import random
 from collections.abc import Iterator
 from dataclasses import replace
 
-from spectrace.core.interface.reports import Account, NotChecked, Unchecked, mark_intended
+from spectrace.core.interface.reports import (
+    Account,
+    NotChecked,
+    Unchecked,
+    mark_intended,
+    write_stderr,
+)
 from spectrace.drivers.accounting import DECLARE, enter_members, enter_requests
 from spectrace.drivers.assertions import has_assertions
 from spectrace.drivers.errors import PropertyViolation, WrongHistory
@@ -18,7 +24,13 @@ from spectrace.drivers.leading.result import ObservedTrace, SimulationResult
 from spectrace.drivers.leading.walks import play_walks
 from spectrace.drivers.player import Behaviour
 from spectrace.drivers.result import describe_failure
-from spectrace.drivers.runner import GUIDED_FACTOR, Phase, Runner, stopping_at_interrupt
+from spectrace.drivers.runner import (
+    GUIDED_FACTOR,
+    REPORTS_INTERRUPT,
+    Phase,
+    Runner,
+    stopping_at_interrupt,
+)
 from spectrace.drivers.saved import FailureStore
 from spectrace.drivers.shrinking import Shrinker, repeat
 
@@ -39,7 +51,25 @@ class SimulationRunner(Runner):
         rng = random.Random(options.seed)
         # As in a graph that is too large for a tour, further walks take its place.
         steps = options.steps * (1 + GUIDED_FACTOR if options.tour else 1)
-        yield "walks", play_walks(self.player, rng, steps, options.depth)
+        yield "walks", self._end_at_stall(play_walks(self.player, rng, steps, options.depth))
+
+    def _end_at_stall(self, walks: Iterator[Behaviour]) -> Iterator[Behaviour]:
+        """A stall fails only a strict run. Any other goes on, since a violation would fail it."""
+        for walk in walks:
+            yield walk
+            if self.player.stalled and not self._is_stall_intended():
+                if self.options.strict:
+                    return
+                if REPORTS_INTERRUPT.get():  # in the command
+                    write_stderr(
+                        "the code stalls; still looking for violations, which --strict skips\n"
+                    )
+                yield from walks
+
+    def _is_stall_intended(self) -> bool:
+        declared = [*self.graph.methods.intended, *self.graph.spec.machine.intended]
+        (entry,) = mark_intended(self.player.list_unrecovered(), declared)
+        return entry.intended
 
     def _add_counts(self) -> None:
         super()._add_counts()
@@ -48,6 +78,8 @@ class SimulationRunner(Runner):
         result.properties = [name for name in names if name in self.player.monitor.tested]
         if (requests := self.graph.methods.requests) and requests.service.has_checked_history:
             result.properties.append(LINEARIZABLE)
+        if obligations := self.player.obligations:
+            result.properties += sorted(obligations.judged - obligations.gaps.keys())
         result.recoveries = self.player.recoveries
         for signature, count in self.player.counts.most_common():
             result.events[signature.name] = result.events.get(signature.name, 0) + count
@@ -73,9 +105,7 @@ class SimulationRunner(Runner):
 
     def _report_stall(self, stalled: SimulatedBehaviour) -> None:
         result = self.result
-        declared = [*self.graph.methods.intended, *self.graph.spec.machine.intended]
-        (entry,) = mark_intended(self.player.list_unrecovered(), declared)
-        if not entry.intended:
+        if not self._is_stall_intended():
             result.found_by = stalled.phase
             result.found_with = len(stalled.plan.inputs)
             with stopping_at_interrupt(result):
@@ -135,9 +165,10 @@ class SimulationRunner(Runner):
         account = Account()
         enter_members(account, self.graph.methods)
         enter_requests(account, self.player, is_replay=False)
-        result.add_not_checked(
-            *self.player.monitor.list_unchecked(), *self.graph.spec.list_omissions()
-        )
+        properties = self.player.monitor.list_unchecked()
+        if obligations := self.player.obligations:
+            properties = obligations.revise(properties)
+        result.add_not_checked(*properties, *self.graph.spec.list_omissions())
         result.add_not_checked(
             *self._list_untaken(), *self._list_unjudged(), *account.list_unused()
         )

@@ -20,17 +20,32 @@ Any such aim has blind spots, so some walks are plainly random.
 from __future__ import annotations
 
 import random
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from itertools import filterfalse
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from spectrace.core.interface.machine import BUDGETED_FAULTS
 from spectrace.drivers.graph import AbstractInput, Plan, Situation
-from spectrace.drivers.leading.events import DELIVERY, REDELIVERY, Envelope, Event, Offer, Process
-from spectrace.drivers.leading.network import list_processes
-from spectrace.drivers.models.machine import DrivenModel, Signature
+from spectrace.drivers.leading.events import (
+    DELIVERY,
+    REDELIVERY,
+    Envelope,
+    Event,
+    Offer,
+    Process,
+    make_signature,
+)
+from spectrace.drivers.models.machine import Signature
 from spectrace.drivers.player import Behaviour, Player
 from spectrace.drivers.strategies import MIN_COST, Walker, is_fault
+
+
+class Topology(NamedTuple):
+    """All that a walk knows of a system: its network, its identities by kind, and its faults."""
+
+    network: str
+    identities: Mapping[str, Sequence[Any]]
+    faults: set[Signature]
 
 
 class Style(NamedTuple):
@@ -131,25 +146,54 @@ RARE_WEIGHT = 0.1  # of crashes that are not aimed, and of actions such as heart
 class _RandomWalker(Walker):
     """Draws among all kinds of events, each kind of a message's event for one random message."""
 
+    def list_isolated(self) -> frozenset[Process]:
+        return frozenset()
+
     def pick(self, situation: Situation) -> AbstractInput:
         assert isinstance(situation, Offer)
         kinds = [(DELIVERY, situation.deliveries), (REDELIVERY, situation.redeliveries)]
         kinds += [(x.signature, situation.pending) for x in situation.message_faults]
-        drawn = [situation.find((x, self.rng.choice(list(keys)))) for x, keys in kinds if keys]
-        events = [*situation.actions.values(), *filter(None, drawn)]
-        situation.groups = [list(x) for x in _group_by_kind(events).values()]
+        drawn = [self._draw_events(situation, x, messages) for x, messages in kinds if messages]
+        groups = list(_group_by_kind(list(situation.actions.values())).values())
+        groups += _group_by_kind([x for events in drawn for x in events if x]).values()
+        situation.groups = [list(x) for x in groups]
         return super().pick(situation)
+
+    def _draw_events(
+        self, offer: Offer, kind: Signature, messages: Mapping[Hashable, Envelope]
+    ) -> list[Event | None]:
+        return [offer.find((kind, self.rng.choice(list(messages))))]
+
+
+class PacedWalker(_RandomWalker):
+    """Takes the delivery of each kind of message as a kind of event, so that some are slow."""
+
+    def _draw_events(
+        self, offer: Offer, kind: Signature, messages: Mapping[Hashable, Envelope]
+    ) -> list[Event | None]:
+        if kind.kind != "handler":
+            return super()._draw_events(offer, kind, messages)
+        by_name: dict[str, list[Hashable]] = {}
+        for key, message in messages.items():
+            by_name.setdefault(message.name, []).append(key)
+        return [
+            Event(
+                None, (), name, make_signature(kind.name, name), key=(kind, self.rng.choice(keys))
+            )
+            for name, keys in by_name.items()
+        ]
 
 
 class _Partition:
     """Decides which messages are held."""
 
-    def __init__(self, rng: random.Random, style: Style, spec: DrivenModel) -> None:
+    def __init__(self, rng: random.Random, style: Style, system: Topology) -> None:
         self._rng = rng
         self._style = style
         # In a fifo network, one held message would block its link for the rest of the walk.
-        self._release_chance = 1 if spec.network == "fifo" else style.release_chance
-        self.processes = dict.fromkeys(list_processes(spec))
+        self._release_chance = 1 if system.network == "fifo" else style.release_chance
+        kinds = system.identities.items()
+        self.processes = dict.fromkeys(Process(kind, x) for kind, names in kinds for x in names)
         self.held: set[Envelope] = set()
         self.isolate(None)
 
@@ -192,12 +236,12 @@ class _Partition:
 
 
 class _PartitionWalker(Walker):
-    def __init__(self, rng: random.Random, length: int, style: Style, spec: DrivenModel) -> None:
+    def __init__(self, rng: random.Random, length: int, style: Style, system: Topology) -> None:
         super().__init__(rng, length)
         self._style = style
-        self._spec = spec
-        self._partition = _Partition(rng, style, spec)
-        self._faults = {x for x in spec.actions if x.kind in BUDGETED_FAULTS}
+        self._identities = system.identities
+        self._partition = _Partition(rng, style, system)
+        self._faults = system.faults
         # Aimed faults soon use up their budgets, so they begin at this value of `left`.
         self._faults_from = length * (1 - rng.random() * rng.choice(FAULT_FREE_SHARES))
         self._crash_chance = rng.choice(CRASH_CHANCES)
@@ -237,10 +281,18 @@ class _PartitionWalker(Walker):
         self._last = event or self._choose(situation, ready, size)
         return self._last
 
+    def list_isolated(self) -> frozenset[Process]:
+        return frozenset(self._partition.isolated)
+
+    def expect_end(self, steps: int) -> None:
+        super().expect_end(steps)
+        pause = self.left - self._faults_from
+        self._faults_from = self.left - pause * min(1, steps / self.left)
+
     def _find_ordinary(self, first: Offer) -> None:
         for kind, events in _group_by_kind(list(first.actions.values())).items():
             assert kind
-            count = len(self._spec.sorts[kind.process]) if kind.process else 1
+            count = len(self._identities[kind.process]) if kind.process else 1
             is_common = 2 * len({x.owner for x in events}) > count and kind.kind != "request"
             if is_common and self.rng.random() > PRIVILEGE_CHANCE:
                 self._ordinary.add(kind)
@@ -397,18 +449,32 @@ def draw_action(
     return rng.choices(actions, shares)[0]
 
 
+def draw_walker(
+    rng: random.Random,
+    system: Topology,
+    depth: int,
+    steps: int,
+    is_early: bool = False,
+    is_paced: bool = False,
+) -> _RandomWalker | _PartitionWalker:
+    style = draw_style(rng, is_early)
+    is_random = rng.random() < RANDOM_SHARE
+    divisor = rng.choice(RANDOM_DIVISORS) if is_random else style.depth_divisor
+    length = min(steps, depth, max(MIN_COST, depth // divisor))
+    if is_random:
+        return (PacedWalker if is_paced else _RandomWalker)(rng, length)
+    return _PartitionWalker(rng, length, style, system)
+
+
 def play_walks(player: Player, rng: random.Random, steps: int, depth: int) -> Iterator[Behaviour]:
+    spec = player.graph.spec
+    identities = {x.process: spec.sorts[x.process] for x in spec.actions if x.process}
+    faults = {x for x in spec.actions if x.kind in BUDGETED_FAULTS}
+    system = Topology(spec.network, identities, faults)
     later_steps = steps - EARLY_STEPS
     while steps > 0:
-        style = draw_style(rng, is_early=steps > later_steps)
-        is_random = rng.random() < RANDOM_SHARE
-        divisor = rng.choice(RANDOM_DIVISORS) if is_random else style.depth_divisor
-        length = min(steps, depth, max(MIN_COST, depth // divisor))
-        walker: Walker
-        if is_random:
-            walker = _RandomWalker(rng, length)
-        else:
-            walker = _PartitionWalker(rng, length, style, player.graph.spec)
+        walker = draw_walker(rng, system, depth, steps, is_early=steps > later_steps)
+        length = walker.left
         plan = Plan(rng.randrange(len(player.graph.starts)), rng.getrandbits(32))
         yield player.play(plan, walker)
         steps -= max(MIN_COST, length - walker.left)

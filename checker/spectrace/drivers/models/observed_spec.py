@@ -53,6 +53,7 @@ from spectrace.core.interface.spec import (
     present_instance,
     reads,
     sort_elements,
+    split_conjuncts,
     statements,
     types,
     used_sizes,
@@ -221,7 +222,9 @@ class ObservedSpec(ObservedModel):
             ):
                 name = f"{action.process} {plain}" if type(plain) is int else str(plain)
                 nodes[name] = str(action.process), me
-        return hooks.ObservedGoals(self.instance, nodes) if nodes else None
+        return (
+            hooks.ObservedGoals(self.instance, nodes) if nodes or self.instance.temporal else None
+        )
 
     @cached_property
     def _raised(self) -> dict[str, ObservedSpec]:
@@ -252,7 +255,7 @@ class ObservedSpec(ObservedModel):
 
     def split_part(self, part: ObservedPart) -> list[ObservedPart]:
         whole = part.property.origin
-        return [self._make_part(whole, e) for e in _split(whole.expr)]
+        return [self._make_part(whole, e) for e in split_conjuncts(whole.expr)]
 
     def _make_part(self, whole: Any, e: ir.Expr) -> ObservedPart:
         part = replace(whole, expr=e)
@@ -375,17 +378,6 @@ class ObservedSpec(ObservedModel):
                 yield Enabled(named, unobserved)
                 if not choices:
                     break
-
-
-def _split(e: ir.Expr) -> list[ir.Expr]:
-    match e:
-        case ir.If() if e.orelse == FALSE:
-            return _split(e.cond) + _split(e.then)
-        case ir.If() if e.orelse == TRUE:
-            return [replace(e, then=x) for x in _split(e.then)]
-        case ir.Let() | ir.Quant(kind="forall"):
-            return [replace(e, body=x) for x in _split(e.body)]
-    return [e]
 
 
 def _make_if(like: ir.If, cond: ir.Expr, then: ir.Expr, orelse: ir.Expr) -> ir.Expr:

@@ -1,5 +1,6 @@
 """A whole cluster in one thread: nodes, network, disks, clocks, faults and clients.
 
 A seed determines the run. `simulator` runs it, `shadow` checks it against the spec, `recovery`
-ends its faults, `progress` reports a stall, and `bugs` breaks it on purpose.
+ends its faults, `progress` reports a stall, and `bugs` breaks it on purpose. Before it,
+`exploration` looks for a failure in many a `short_run`.
 """

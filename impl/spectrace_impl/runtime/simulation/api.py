@@ -7,13 +7,13 @@ and a `Recorder` for the log. The result also lists what the run has not exercis
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import replace
 from functools import partial
 from io import BytesIO
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.commands import Size, validate_instance_name, validate_sizes
 from spectrace.core.interface.errors import BindError, UsageError, arguments
@@ -26,6 +26,7 @@ from spectrace_impl.runtime.plan import MAX_NODES
 if TYPE_CHECKING:
     from spectrace_impl.runtime.plan import ClusterPlan
     from spectrace_impl.runtime.simulation.result import Run
+    from spectrace_impl.runtime.simulation.simulator import Simulator
 
 MAX_CLIENTS = 100_000
 OWN_STORE_HINT = (
@@ -67,8 +68,9 @@ def run(
     nodes: int | None = None,
     seed: int | None = 0,
     faults: str | Mapping[str, float | None] | Iterable[str] = (),
-    timers: Mapping[str, float | tuple[float, float]] | None = None,
+    timers: Mapping[str, float | tuple[float, float] | str] | None = None,
     duration: float = 60.0,
+    explore: int | None = None,
     record: str | Path | None = None,
     whole_state: bool = False,
     check: bool = True,
@@ -86,8 +88,8 @@ def run(
 
     faults: a list of some of "crash", "leader", "partition", "loss", "duplicate", "torn", "delay"
         and "drift", or a dict with their rates.
-    timers: after how many seconds nodes try an action, as in {"Timeout": (0.15, 0.3)}. Other
-        actions keep the times of the protocol.
+    timers: after how many seconds nodes try an action, as in {"Timeout": (0.15, 0.3)}, or a text of
+        the settings, such as "never". Other actions keep the times of the protocol.
     duration: simulated seconds.
     check: also check the properties of the spec.
     not_checked: the entries of the result's `not_checked` that are intended.
@@ -98,6 +100,7 @@ def run(
     """
     from spectrace_impl.records.faults import read_budgets
     from spectrace_impl.runtime.account import list_idle, list_missing_faults, list_unused_handlers
+    from spectrace_impl.runtime.liveness import Obligations
     from spectrace_impl.runtime.records.record import Recorder
     from spectrace_impl.runtime.records.states import convert_to_itf
     from spectrace_impl.runtime.simulation.bugs import needs_store, simulator_class
@@ -108,7 +111,7 @@ def run(
     from spectrace_impl.runtime.simulation.shadow import Shadow
     from spectrace_impl.runtime.timers import with_timers
 
-    arguments.check_numbers(0, seed=seed)
+    arguments.check_numbers(0, seed=seed, explore=explore)
     arguments.check_numbers(0, MAX_CLIENTS, clients=clients)
     arguments.check_choices(WORKLOADS, workload=workload)
     seconds = arguments.validate_seconds(duration=duration)
@@ -131,13 +134,12 @@ def run(
         name = plan.nodes.instance.model.name
         text = f"--clients {clients}: {name} does not serve a key-value store"
         raise UsageError(text, plan.protocol.instead or OWN_STORE_HINT)
-    # A bag or fifo network loses or duplicates messages only within the budgets that the instance
-    # declares, and only if `faults` asks for that.
-    rates = {"loss": injected.loss, "duplication": injected.duplicate}
-    declared = {} if plan.network == "set" else read_budgets(plan.nodes.instance)
-    budgets = {fault: n for fault, n in declared.items() if rates.get(fault.kind)}
+    budgets = injected.select_budgets(read_budgets(plan.nodes.instance), plan.network)
     path = None if record is None else Path(record)
-    shadow = Shadow(plan) if check else None
+    declared = [*not_checked, *plan.nodes.instance.intended]
+    shadow = (
+        Shadow(plan, Obligations(plan.nodes.instance, declared, has_log=True)) if check else None
+    )
     lines = BytesIO() if path and path.name.endswith(".json") else None  # to convert to ITF
     if lines and not check:
         raise UsageError(
@@ -145,16 +147,30 @@ def run(
             "which --no-check does not compute"
         )
     seed = arguments.choose_seed(seed)
-    make_cluster = partial(
-        simulator, plan, seed, injected, clients=clients, workload=WORKLOADS[workload]
-    )
+    common: dict[str, Any] = {
+        "faults": injected,
+        "clients": clients,
+        "workload": WORKLOADS[workload],
+    }
+    make_cluster: Callable[..., Simulator] = partial(simulator, plan, seed, **common)
+    explorer = None
+    if explore != 0 and (check or clients):
+        from spectrace_impl.runtime.simulation.exploration import Explorer  # slow to import
+
+        explorer = Explorer(plan, simulator, common, Shadow(plan) if check else None, seconds)
     try:
         with open_replacement(path) if path else nullcontext() as file:
             recorder = Recorder(plan, (lines or file).write, whole_state) if file else None
-            cluster = make_cluster(recorder, shadow)
-            if budgets:
-                cluster.spread_faults(budgets, make_cluster(), seconds)
-            outcome = cluster.run(seconds)
+            cluster: Simulator
+            if explorer and explorer.find_failure(seed, explore):
+                cluster = explorer.repeat_failure(recorder)
+                shadow = cluster.shadow
+                outcome = replace(cluster.outcome, seed=seed)
+            else:
+                cluster = make_cluster(recorder=recorder, shadow=shadow)
+                if budgets:
+                    cluster.spread_faults(budgets, make_cluster(), seconds)
+                outcome = cluster.run(seconds)
             if file and lines:
                 lines.seek(0)
                 file.write(convert_to_itf(plan.nodes.instance, lines, "a simulated run"))
@@ -162,7 +178,9 @@ def run(
         raise
     except OSError as why:
         raise UsageError(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
-    progress = None if outcome.finding or outcome.fault else check_progress(cluster)
+    if explorer:
+        outcome.exploration = explorer.summary
+    progress = None if outcome.has_failed else check_progress(cluster)
     is_led = plan.protocol.leads or plan.protocol.service
     may_duplicate = not plan.reliable or any(fault.kind == "duplication" for fault in budgets)
     # Each entry is a flag, whether it has had no effect, and what it needs to have one.
@@ -173,12 +191,14 @@ def run(
             injected.duplicate and not may_duplicate,
             "a network that may do that",
         ),
+        ("--explore", explore and not explorer, "properties or clients to check"),
         ("--workload", workload != "store" and not clients, "clients of the store"),
         ("--bug", needs_store(bug) and not cluster.clients, "clients of the store"),
         ("--whole-state", whole_state and (lines or not recorder), "--record FILE.ndjson"),
     ]
     outcome.omissions += list_idle(idle)
-    outcome.omissions += list_unused_handlers(plan, outcome.counts)
+    outcome.omissions += list_unused_handlers(plan, outcome.all_counts)
+    rates = {"loss": injected.loss, "duplication": injected.duplicate}
     rates["crash"] = injected.crash or injected.leader
     outcome.omissions += list_missing_faults(plan, outcome.counts, outcome.injected, rates)
     return result_of(plan, outcome, shadow, bug, str(path) if path else None, not_checked, progress)

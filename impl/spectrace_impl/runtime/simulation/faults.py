@@ -12,6 +12,7 @@ from dataclasses import replace
 
 from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.runtime import dataclass
+from spectrace_impl.records.faults import Budgets
 from spectrace_impl.runtime.timers import MIN_INTERVAL
 
 DEFAULTS = {
@@ -46,6 +47,11 @@ class FaultRates:
     drift: float = 0.0
     outage: float = 0.5  # mean seconds until a crashed node restarts or a partition heals
 
+    def select_budgets(self, declared: Budgets, network: str) -> Budgets:
+        """The faults of messages that a bag or fifo network may have: those that are asked for."""
+        rates = {"loss": self.loss, "duplication": self.duplicate} if network != "set" else {}
+        return {fault: count for fault, count in declared.items() if rates.get(fault.kind)}
+
 
 def parse_faults(text: str) -> FaultRates:
     """Reads the value of `--faults`. Raises UsageError."""
@@ -77,6 +83,7 @@ def make_fault_rates(given: Mapping[str, float | None] | Iterable[str]) -> Fault
     rates = given if isinstance(given, Mapping) else dict.fromkeys(given)
     for name, number in rates.items():
         item = name if number is None else f"{name}={number}"
+        name = "duplicate" if name == "duplication" else name  # as a spec calls it
         if name not in DEFAULTS:
             raise UsageError(
                 f"--faults {item}: no such fault",

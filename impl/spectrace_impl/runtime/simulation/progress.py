@@ -16,6 +16,7 @@ from spectrace_impl.runtime.core import SpecFault
 from spectrace_impl.runtime.goals import STALL, describe_stall
 from spectrace_impl.runtime.simulation.guards import describe_guards, find_bounds, has_number
 from spectrace_impl.runtime.simulation.recovery import Recovery, TooLong
+from spectrace_impl.runtime.simulation.shadow import Divergence
 from spectrace_impl.runtime.simulation.simulator import RunOutcome, Simulator
 
 
@@ -46,13 +47,26 @@ def check_progress(cluster: Simulator) -> Progress:
     """Lets a cluster recover after its run, and adds what is amiss to that run's `omissions`."""
     outcome = cluster.outcome
     recovery = Recovery(cluster)
+    progress = Progress()
     try:
-        missed = recovery.run()
-        stopped_at = None if missed else _find_hidden_stop(recovery, outcome)
-    except (SpecFault, EvaluationError, TooLong) as why:
+        progress = _check_clients(recovery, outcome)
+        if not progress.stalls and (missed := recovery.wait_for_liveness(outcome)):
+            progress.stalls = [Stall(name, problem, None, []) for name, problem in missed]
+            cores = [node.core for node in cluster.nodes.values() if node.core]
+            progress.stalls[0].guards.extend(
+                dict.fromkeys(x for core in cores for x in describe_guards(core).values())
+            )
+            outcome.omissions.append(describe_stall(cluster.plan.protocol.may_block))
+    except (SpecFault, EvaluationError, Divergence, TooLong) as why:
         reason = f"the recovery after the run was cut short: {why}"
         outcome.omissions.append(NotChecked(Unchecked.DEADLOCK, STALL, reason, "run for longer"))
-        return Progress()
+    return progress
+
+
+def _check_clients(recovery: Recovery, outcome: RunOutcome) -> Progress:
+    cluster = recovery.cluster
+    missed = recovery.run()
+    stopped_at = None if missed else _find_hidden_stop(recovery, outcome)
     for name in recovery.backups:
         reason = "only one node has ever executed commands, so the others need not catch up"
         remedy = "let them learn what is decided"

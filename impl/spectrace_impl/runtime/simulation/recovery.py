@@ -10,26 +10,32 @@ from collections.abc import Callable, Iterator
 
 from spectrace.core.interface.spec import ir
 from spectrace_impl.requests.interface import Request, Status
+from spectrace_impl.runtime.account import describe_extra_crashes
 from spectrace_impl.runtime.goals import (
+    CLUSTER,
     Goal,
     compute_patience,
     has_fixed_primary,
     list_lagging,
+    needs_failover,
     waits_for_clients,
 )
-from spectrace_impl.runtime.run_file import NEVER
+from spectrace_impl.runtime.liveness import Obligations
+from spectrace_impl.runtime.protocol import NEVER
 from spectrace_impl.runtime.simulation.callers import Caller
 from spectrace_impl.runtime.simulation.guards import find_guard
-from spectrace_impl.runtime.simulation.simulator import LAG_FACTOR, Simulator
+from spectrace_impl.runtime.simulation.shadow import Shadow
+from spectrace_impl.runtime.simulation.simulator import LAG_FACTOR, RunOutcome, Simulator
 
 POLL_INTERVAL = 0.02  # simulated seconds between two looks at the goals
 MAX_EVENTS = 500_000  # beyond as many as the run itself has had
 REST_ROUNDS = 6  # times the longest wait, within which a stopped cluster comes to rest
+BUSY_ROUNDS = 4  # times the patience, for a liveness property while any variable still changes
 SLOW_PAUSE = 0.3  # seconds between the rounds of a client that only keeps the cluster busy
 
 
 class TooLong(Exception):
-    """The recovery has used up its events before its time."""
+    """The recovery cannot go on until its time is up."""
 
 
 class Recovery:
@@ -45,6 +51,8 @@ class Recovery:
         self.longest_wait = max(timeout, LAG_FACTOR * cluster.faults.delay, *waits)
         self.last_event = 2 * cluster.number + MAX_EVENTS
         self.backups: list[str] = []
+        self._unfair: set[str] = set()  # the actions that rest
+        self._callers: dict[str, Caller] = {}  # one for each node
 
     def run(self) -> list[Goal]:
         """Returns the goals that were missed. Raises TooLong, SpecFault and EvaluationError."""
@@ -83,9 +91,88 @@ class Recovery:
                 break
             if cluster.number > self.last_event:
                 raise TooLong(f"it takes more than {MAX_EVENTS:,} events")
+            cluster.withheld = self._unfair | self._list_needless_failovers()
             cluster.end = cluster.queue[0][0] + POLL_INTERVAL
             cluster.advance()
+            if finding := cluster.outcome.finding:  # a ghost variable has no value
+                raise TooLong(f"{finding.name}: {finding.text}")
+        cluster.withheld = set()
         return goals
+
+    def _list_needless_failovers(self) -> set[str]:
+        """A timer with `resets` or a detector knows by itself whether its node hears the leader."""
+        timers = {name: self.protocol.timer(name) for name in self.protocol.replaces_leader}
+        blind = {name for name, x in timers.items() if not (x.resets or x.unless or x.choose)}
+        nodes = self.cluster.nodes if blind else {}
+        leaders = {name: x.address.process for name, x in nodes.items() if self.cluster.leads(x)}
+        since = self.cluster.now - compute_patience(self.longest_wait) / 2
+        silent = [
+            name
+            for name, x in nodes.items()
+            if x.address.process in leaders.values() and max(x.reacted_at, self.start) < since
+            if x.core and blind & x.core.process.spontaneous.keys()
+        ]
+        return set() if needs_failover(leaders, silent) else blind
+
+    # the spec's liveness
+
+    def wait_for_liveness(self, run: RunOutcome) -> list[Goal]:
+        """Like `run`, and after it. Clients rest, and so do the actions that are not fair."""
+        cluster = self.cluster
+        shadow = cluster.shadow
+        if not (shadow and (obligations := shadow.obligations)):
+            return []
+        for client in cluster.clients:
+            client.script.close()
+        for caller in [*cluster.callers, *self._callers.values()]:
+            caller.pause = NEVER
+        obligations.end_faults(shadow.state, shadow.log)
+        self._unfair = obligations.list_unfair()
+        is_moving = self._wait_for_obligations(shadow, obligations)
+        # Fairness lets every message of a set network arrive. A real loss may need a time-out.
+        has_lost = not cluster.plan.reliable and (run.counts["lost"] or run.counts["crash"])
+        if has_lost and self._unfair and obligations.list_open():
+            self._unfair &= obligations.list_disturbing()
+            is_moving = self._wait_for_obligations(shadow, obligations)
+        doubt = "what it reads was still changing" if is_moving else self._find_doubt(shadow, run)
+        doubt = obligations.find_lifted(self.protocol.sizes) or doubt
+        obligations.conclude(doubt)
+        return [] if doubt else list(obligations.list_missed())
+
+    def _wait_for_obligations(self, shadow: Shadow, obligations: Obligations) -> bool:
+        """Returns whether the variables of a missed goal have got new values up to the end."""
+        cluster = self.cluster
+        patience = compute_patience(self.longest_wait)
+        limit = cluster.now + BUSY_ROUNDS * patience
+        open_at = moved_at = cluster.now
+
+        def list_goals() -> Iterator[Goal]:
+            nonlocal open_at, moved_at
+            goals = obligations.list_open()
+            if goals:
+                open_at = cluster.now
+            if obligations.has_moved(shadow.state):
+                moved_at = cluster.now
+            is_unsettled = obligations.must_stay and cluster.now < open_at + 2 * self.longest_wait
+            # It must not end at a moment at which a condition that comes and goes is true.
+            if cluster.now < limit if goals else is_unsettled:
+                yield CLUSTER, "is not live"
+
+        self._wait(list_goals, lambda: cluster.changed_at)
+        return cluster.now >= limit and cluster.now < moved_at + patience
+
+    def _find_doubt(self, shadow: Shadow, run: RunOutcome) -> str | None:
+        """Why the run, rather than the spec, may have missed a liveness property."""
+        if shadow.left_bound_at is not None:
+            return "the run has left the instance's `bound`"
+        assert shadow.obligations
+        unfair = shadow.obligations.list_unfair()
+        for core in (node.core for node in self.cluster.nodes.values() if node.core):
+            for name in sorted(core.process.spontaneous.keys() - unfair):
+                is_off = self.protocol.needs_client(name) or self.protocol.timer(name).low >= NEVER
+                if is_off and core.may_attempt(name):
+                    return f"the recovery never takes `{name}`"
+        return describe_extra_crashes(self.cluster.plan, run.counts + self.cluster.outcome.counts)
 
     def _list_operations(self) -> Iterator[Goal]:
         for (name, operation), begun in self.cluster.open_operations.items():
@@ -140,7 +227,7 @@ class Recovery:
         interface = cluster.callers[0].interface
         taken = [(name, interface.requests[kind]) for name, kind in sorted(cluster.statuses)]
         symmetric = {x.name for x in interface.requests.values() if self._is_symmetric(x)}
-        callers = {
+        callers = self._callers = {
             x: Caller(f"client of {x}", cluster, interface, cluster.rng, x) for x, _ in taken
         }
         for caller in callers.values():

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import builtins
+import json
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict, dataclass, field
 from typing import Any
@@ -21,10 +23,11 @@ from spectrace.core.interface.reports import (
 )
 from spectrace.core.interface.reports import text as report
 from spectrace.core.interface.search import Trace
-from spectrace.core.interface.spec import Instance
+from spectrace.core.interface.spec import Id, Instance
 from spectrace_impl.records.account import list_unchecked_properties
-from spectrace_impl.runtime.account import list_untried_actions
-from spectrace_impl.runtime.goals import STALL
+from spectrace_impl.records.clients import commands_in
+from spectrace_impl.runtime.account import describe_extra_crashes, list_untried_actions
+from spectrace_impl.runtime.goals import CLUSTER, STALL
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.simulation.progress import Progress
 from spectrace_impl.runtime.simulation.shadow import Shadow
@@ -75,6 +78,11 @@ class Run(CommandResult):
     omissions: list[NotChecked] = field(default_factory=list, repr=False)
     # The nodes that have not recovered after the run, or when it went idle.
     progress: Progress = field(default_factory=Progress)
+    # What limits the meaning of a failure, such as a step outside the instance's bound.
+    caveats: list[str] = field(default_factory=list)
+    # The number of the failing step, as `validate` counts the steps of the record.
+    failed_at: int | None = None
+    reason: Any = field(default=None, repr=False)
 
     is_prose = True
 
@@ -90,7 +98,7 @@ class Run(CommandResult):
         outcome = self.outcome
         instance = self.plan.nodes.instance
         starts = sum(outcome.counts[f"start {name}"] for name in self.plan.nodes.processes)
-        taken = outcome.steps - starts  # as `validate` counts the steps of the record
+        taken = self.failed_at or outcome.steps - starts
         counts = [format_count(taken, "step")]
         for event, names in EVENTS.items():
             if outcome.counts[event]:
@@ -101,22 +109,46 @@ class Run(CommandResult):
         lines: list[str | Text] = [
             report.make_title(instance.model.name, instance.name, "")
             + f": {', '.join(self.plan.addresses)}",
-            self._format_verdict(),
+            self._format_verdict(taken),
+            *(f"  {caveat}" for caveat in self.caveats),
             *self._format_progress(verbose),
             f"  {', '.join(counts)}; seed {outcome.seed}{bug}",
+            *self._format_exploration(),
         ]
         if self.verdict == "nothing_found":
             omitted = {entry.subject for entry in self.omissions}
             safety = [each.name for each in instance.properties if each.kind != "reachable"]
             if held := [name for name in safety if name not in omitted]:
                 lines.append(f"  properties checked: {join_properties(held, verbose)}")
-        lines += [f"  {name} was reached by step {n:,}" for name, n in outcome.witnesses.items()]
+            if live := [x.name for x in instance.temporal if x.name not in omitted]:
+                lines.append(
+                    f"  satisfied after the faults ended: {join_properties(live, verbose)}"
+                )
+        for name, step in outcome.witnesses.items():
+            lines.append(f"  {name} was reached by step {max(0, step - starts):,}")
         lines += [f"  {line}" for line in self.format_not_checked(verbose)]
         if self.recorded:
             lines.append(f"  recorded in {self.recorded}")
-        return to_lines(
-            [*lines, *format_last_steps(instance, self.trace, taken), *self._format_footer()]
-        )
+        lines += format_last_steps(instance, self.trace, taken)
+        if self.reason:
+            lines += [Text(), *map(_shorten, report.format_reason(self.reason))]
+        lines += self._format_footer()
+        return to_lines(lines)
+
+    def _format_exploration(self) -> Iterator[str]:
+        short = self.outcome.exploration
+        if short.has_failed:
+            flags = f"--seed {self.outcome.seed} --explore {short.runs}"
+            yield f"  found in short run {short.runs:,}, and shrunk; {flags} repeats it"
+        elif short.runs:
+            runs = format_count(short.runs, "short run")
+            limit = ", up to their limit of CPU time" if short.is_cut_short else ""
+            yield f"  also explored: {runs} with {format_count(short.steps, 'step')}{limit}"
+            may_repeat = self.plan.nodes.instance.messages and not self.plan.reliable
+            if may_repeat and not (
+                self.outcome.has_failed or self.outcome.all_counts["duplicated"]
+            ):
+                yield "  the set network may also repeat messages: try --faults duplicate"
 
     def _is_stalled(self) -> bool:
         """Is there a stall that the user has not declared as intended?"""
@@ -129,31 +161,37 @@ class Run(CommandResult):
         stalls = progress.stalls if verbose or self._is_stalled() else []
         for stall in stalls[: None if verbose else MAX_STALLS]:
             last = "none" if stall.last_progress is None else f"at {stall.last_progress:.3g} s"
-            yield f"  {stall.node} {stall.problem}; last progress: {last}"
+            since = "" if stall.node == CLUSTER else f"; last progress: {last}"
+            yield f"  {stall.node} {stall.problem}{since}"
             yield from (f"    blocked: {guard}" for guard in stall.guards)
         if len(stalls) > MAX_STALLS and not verbose:
             yield f"  and {len(stalls) - MAX_STALLS:,} more (see -v)"
+        if stalls and self.outcome.counts["lost"] and not self.plan.reliable:
+            yield "  if the transport repeats lost messages, write reliable = true in NAME.run.toml"
         if progress.idle_since is not None:
             yield f"  idle after {progress.idle_since:.3g} s"
         for name, value in progress.bounds.items():
             yield f"  stopped by the bound {name} = {value}"
         yield from (f"    blocked: {guard}" for guard in progress.limits)
 
-    def _format_verdict(self) -> Text:
-        seconds = f"{round(self.outcome.seconds, 6):g} simulated seconds"
+    def _format_verdict(self, step: int) -> Text:
+        seconds = f"{round(self.outcome.seconds, 6):g} s of simulated time"
+        when = f"at step {step:,}" if self.trace else f"after {format_count(step, 'step')}"
+        if not self.outcome.exploration.has_failed:
+            when += f", in {seconds}"
         match self.verdict:
             case "nothing_found" if self._is_stalled():
                 verdict = "stalled:"
                 detail = f" the cluster does not recover without faults, after {seconds}"
             case "nothing_found":
-                scope = f" in {seconds}, which proves nothing"
-                return Text.assemble(("nothing wrong seen", report.DOUBT), scope)
+                scope = f" in {seconds} (not a proof)"
+                return Text.assemble(("no violation", report.DOUBT), scope)
             case "violated":
                 verdict = f"{self.property} is violated"
-                detail = f" after {seconds}" + (f": {self.message}" if self.message else "")
+                detail = f" {when}" + (f": {self.message}" if self.message else "")
             case "diverged":
                 verdict = "a node diverges from the spec"
-                detail = f", after {seconds}: {self.message}"
+                detail = f", {when}: {self.message}"
             case _:
                 verdict = "spec fault:"
                 detail = f" {self.message}" + (f" ({self.place})" if self.place else "")
@@ -211,6 +249,13 @@ class Run(CommandResult):
                 if a not in (*EVENTS, "heal", "failure")
             },
             **asdict(self.progress),
+            "exploration": {
+                "runs": outcome.exploration.runs,
+                "steps": outcome.exploration.steps,
+                "failed": outcome.exploration.has_failed,
+            },
+            "failed_at": self.failed_at,
+            "caveats": self.caveats,
             "witnesses": outcome.witnesses,
             "unchecked": self.unchecked,
             "not_checked": self.not_checked_data(),
@@ -249,10 +294,17 @@ def result_of(
             message = f"{finding.name}: {message}"
             node = finding.fault.node
     trace = None
-    if shadow and in_spec:
+    caveats = []
+    if shadow and (in_spec or outcome.exploration.has_failed):
+        caveats = shadow.list_caveats(finding.name if finding else None)
+        caveats += filter(None, [describe_extra_crashes(plan, outcome.counts)])
+        if shadow.may_be_cut(outcome.error):
+            caveats.append("the instance's `bound` reads this variable, and may exclude this step")
         trace = TraceNamer(plan.nodes.instance).trace(shadow.make_trace())
     reason = "it was not evaluated" if shadow else "switched off by --no-check"
     omissions = list_unchecked_properties(plan.nodes.instance, shadow, reason)
+    if shadow and shadow.obligations:
+        omissions = list(shadow.obligations.revise(omissions))
     omissions = mark_intended(
         omissions, intended if shadow else [x.title for x in omissions], DeclaredIn.FLAG
     )
@@ -260,13 +312,13 @@ def result_of(
         outcome.omissions, [*intended, *plan.nodes.instance.intended], DeclaredIn.FLAG
     )
     untried = list_untried_actions(
-        plan, outcome.counts, outcome.answered, outcome.seconds, omissions
+        plan, outcome.all_counts, outcome.answered, outcome.seconds, omissions
     )
     omissions += mark_intended(untried, intended, DeclaredIn.FLAG)
     return Run(
         verdict,
         property=finding.name if finding and verdict == "violated" else None,
-        message=message,
+        message=message and _name_commands(message),
         place=plan.nodes.instance.model.place(node) if node else None,
         trace=trace,
         unchecked=shadow.unchecked() if shadow else [],
@@ -276,6 +328,11 @@ def result_of(
         outcome=outcome,
         omissions=[] if finding or fault else omissions,
         progress=progress or Progress(),
+        caveats=caveats,
+        failed_at=shadow.step_number if shadow and trace else None,
+        reason=shadow.explain(finding.name)
+        if shadow and finding and in_spec and verdict == "violated"
+        else None,
     )
 
 
@@ -289,6 +346,18 @@ def format_last_steps(instance: Instance, trace: Trace | None, taken: int) -> li
     return [Text(), first, *map(_shorten, steps)]
 
 
+def _name_commands(text: str) -> str:
+    """A command of the store is an identity whose number encodes it: shows `client1#2:get("a")`."""
+
+    def name(match: re.Match[str]) -> str:
+        commands = commands_in(Id("", int(match[1]) - 1))
+        shown = [f"{client}#{n}:{op}({json.dumps(args)[1:-1]})" for client, n, op, args in commands]
+        return "+".join(shown) or match[0]
+
+    return re.sub(r"\b[^\W\d]+(\d{20,2500})\b", name, text)
+
+
 def _shorten(line: Text) -> Text:
-    """A long line without its middle."""
+    """A line with readable commands, and without its middle if it is long."""
+    line = Text.assemble(*[(_name_commands(text), style) for text, style in line.parts])
     return line if len(line) <= MAX_LINE else line[: MAX_LINE - 50] + " … " + line[-40:]

@@ -10,12 +10,29 @@ recorded run.
 from __future__ import annotations
 
 from collections import defaultdict, deque
+from contextlib import suppress
+from typing import Any, Self
 
-from spectrace.core.interface.spec import Display, EvaluationError, Rec, Value
+from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
+from spectrace.core.interface.spec import (
+    Display,
+    EvaluationError,
+    Explainer,
+    Rec,
+    State,
+    Value,
+    ir,
+    statements,
+)
+from spectrace.logs.compiled.clauses import reads_messages
 from spectrace_impl.records.faults import change_channel
 from spectrace_impl.records.follower import Follower, NotEnabled, PropertyFinding
+from spectrace_impl.runtime.compiled import LocalStep
 from spectrace_impl.runtime.core import Ready
+from spectrace_impl.runtime.liveness import Obligations
 from spectrace_impl.runtime.plan import ClusterPlan, Envelope
+
+EXPLAINING_WORK = 200_000  # units of the interpreter, which take a fraction of a second
 
 
 class Divergence(Exception):
@@ -25,14 +42,67 @@ class Divergence(Exception):
 class Shadow(Follower):
     """The whole spec, in the same state as the nodes of a run."""
 
-    def __init__(self, plan: ClusterPlan) -> None:
-        super().__init__(plan.nodes.instance, len(plan.addresses))
+    def __init__(self, plan: ClusterPlan, obligations: Obligations | None = None) -> None:
+        watched = [goal.opened for goal in obligations.goals] if obligations else []
+        super().__init__(plan.nodes.instance, len(plan.addresses), watched)
+        self.obligations = obligations if watched else None
+        self.checks_safety = True
+        self.sent_discardable: set[Rec] = set()  # `log` forgets them, but they may still arrive
         self.plan = plan
         self.display = Display(plan.nodes.instance)
         self.steps = {id(s.action): s for s in self.compiled.steps}
         # Messages of all kinds are kept, to check that each received one was sent.
         self.logged = set(self.instance.messages)
         self.channels: dict[tuple[str, str], deque[str]] = defaultdict(deque)
+
+    def copy(self) -> Self:
+        other = super().copy()
+        other.channels = defaultdict(deque, {k: x.copy() for k, x in self.channels.items()})
+        other.sent_discardable = set(self.sent_discardable)
+        return other
+
+    def keep_steps(self) -> None:
+        """Keeps all steps for the trace, and not only the last few."""
+        self.recent = deque()
+
+    def admits(
+        self, me: Value, outcome: LocalStep, params: tuple[Value, ...], envelope: Envelope | None
+    ) -> bool:
+        """Would this step of a node stay within the instance's bound?"""
+        step = self.steps[id(outcome.action)]
+        on_state, on_step = self.bounds
+        reads_network = on_state.asks or self.networks or self.counts_in_flight
+        if not (on_step.sources or reads_network or step.writes & on_state.reads):
+            return True
+        trial = self.copy()
+        choices = iter(outcome.choices)
+        received = self.plan.record_of(envelope) if envelope else None
+        with suppress(EvaluationError, NotEnabled):  # the step itself will report that
+            trial.take(step, me, params, received, lambda site: next(choices)[1])
+            return trial.is_within_bound(self.state)
+        return True
+
+    def may_be_cut(self, fault: EvaluationError | None) -> bool:
+        """Is this the overflow of a variable that the bound reads? A search may cut that step."""
+        bounded = {name for condition in self.bounds for name in condition.reads}
+        return fault is not None and any(
+            isinstance(s, ir.Assign) and s.var in bounded and s.value is fault.node
+            for action in self.instance.actions
+            for s in statements(action.body)
+            if isinstance(fault.node, ir.Fit)
+        )
+
+    def explain(self, name: str) -> Any:
+        """Why a property is false now, if the reference interpreter can tell that quickly."""
+        (prop,) = (x for x in self.instance.properties if x.name == name)
+        trace = self.make_trace()
+        if trace and not reads_messages(prop.expr):
+            with (
+                suppress(WorkLimitExceeded, EvaluationError, KeyError),
+                Meter(EXPLAINING_WORK).running(),
+            ):
+                return Explainer(self.instance).property(name, trace)
+        return None
 
     def step(self, ready: Ready) -> PropertyFinding | None:
         """Takes the step of a node, and returns the property that is violated after it, if any.
@@ -47,7 +117,9 @@ class Shadow(Follower):
         choices = iter(ready.choices)
         before = self.state
         received = self.plan.record_of(ready.received) if ready.received else None
-        if received is not None and received not in self.log.all:
+        if received is not None and not (
+            received in self.log.all or received in self.sent_discardable
+        ):
             what = self.display.message(received, ends=False)
             raise Divergence(
                 f"{ready.node}: {action.name}: nobody has sent {what} to it, "
@@ -62,7 +134,14 @@ class Shadow(Follower):
         if self.instance.network == "fifo":
             self._check_order(ready)
         self._compare(ready, me, sent)
-        return self.check(before, step, sent, received)
+        if self.discarded and self.instance.network == "set":
+            self.sent_discardable.update(sent)
+        return self.check(before, step)
+
+    def _check(self, before: State, written: set[str] | None) -> PropertyFinding | None:
+        if self.obligations and len(self.started) == self.processes:
+            self.obligations.follow(self.state, written, self.log)
+        return super()._check(before, written) if self.checks_safety else None
 
     def follow_fault(self, event: str, envelope: Envelope) -> PropertyFinding | None:
         """Like `step`, for a message that a bag or fifo network has "lost" or "duplicated"."""

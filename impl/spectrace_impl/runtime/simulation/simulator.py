@@ -32,7 +32,8 @@ from __future__ import annotations
 import heapq
 import random
 from collections import Counter, deque
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
@@ -88,8 +89,20 @@ class SimulatedNode:
     # an action, with its arguments if it has a timer for each → the number of its current timer
     timers: dict[str | TimerKey, int] = field(default_factory=dict)
     initial: dict[str, Any] = field(default_factory=dict)  # its variables at the first start
+    reacted_at: float = 0.0  # when a message last made it change or send something
     executed: int = 0  # the most entries of the store's log that it has ever executed
     served_at: float | None = None  # when it last executed a new entry, or completed a request
+
+
+@dataclass
+class Exploration:
+    """The short runs of exploration.py. The timed run follows them, unless one `has_failed`."""
+
+    runs: int = 0
+    steps: int = 0
+    has_failed: bool = False
+    is_cut_short: bool = False  # by the limit on their CPU time
+    counts: Counter[str] = field(default_factory=Counter)
 
 
 @dataclass
@@ -116,6 +129,21 @@ class RunOutcome:
     injected: set[FaultDecl] = field(default_factory=set)
     # How many requests the protocol has taken and then refused.
     refusals: int = 0
+    exploration: Exploration = field(default_factory=Exploration)
+
+    @property
+    def all_counts(self) -> Counter[str]:
+        return self.counts + self.exploration.counts
+
+    @property
+    def error(self) -> EvaluationError | None:
+        """That of a node, a ghost variable or a property."""
+        failure = self.fault or self.finding
+        return failure.fault if failure else None
+
+    @property
+    def has_failed(self) -> bool:
+        return bool(self.finding or self.fault)
 
 
 class Simulator:
@@ -197,6 +225,7 @@ class Simulator:
         self.statuses: dict[tuple[str, str], Status] = {}
         # (node, one of the settings' `operations`) → when the unfinished one began
         self.open_operations: dict[tuple[str, str], float] = {}
+        self.withheld: set[str] = set()  # the actions whose timers a recovery ignores
 
     def spread_faults(self, budgets: Budgets, trial: Simulator, duration: float) -> None:
         """Draws the messages that the instance's faults strike, evenly from the whole run.
@@ -221,7 +250,7 @@ class Simulator:
         if self.recorder:
             version = FORMAT if self.plan.protocol.service else 1
             self.recorder.begin(0.0, LATEST_FORMAT if self.budgets else version)
-        try:
+        with self.noting_failures():
             for node in self.nodes.values():
                 self.start(node)
             self._arm_faults()
@@ -230,6 +259,12 @@ class Simulator:
             for caller in self.callers:
                 self.after(0.0, caller.begin)
             self.advance()
+
+    @contextmanager
+    def noting_failures(self) -> Iterator[None]:
+        """Enters a spec fault or a divergence of the block into the outcome and the record."""
+        try:
+            yield
         except SpecFault as fault:
             self.outcome.fault = fault
         except EvaluationError as fault:  # in `decided` or `leads`
@@ -247,9 +282,11 @@ class Simulator:
     def run(self, duration: float) -> RunOutcome:
         """Runs for some simulated seconds, or until a property is violated."""
         self._play(duration)
+        return self.finish()
+
+    def finish(self) -> RunOutcome:
         self._check_whole_run()
-        ended_early = self.outcome.finding or self.outcome.fault
-        self.outcome.seconds = min(self.end, self.now) if ended_early else self.end
+        self.outcome.seconds = min(self.end, self.now) if self.outcome.has_failed else self.end
         self.outcome.latencies = [
             operation.returned - operation.invoked
             for c in self.clients
@@ -411,6 +448,8 @@ class Simulator:
     def _note_progress(self, node: SimulatedNode, ready: Ready) -> None:
         if ready.changed and ready.action.action.kind != "restart":
             self.changed_at = self.changed_by[ready.name] = self.now
+        if ready.received and (ready.changed or ready.send):
+            node.reacted_at = self.now
         if node.replica and node.replica.applied > node.executed:
             node.executed = node.replica.applied
             node.served_at = self.now
@@ -497,11 +536,14 @@ class Simulator:
         """
         if node.core is None or not node.core.has_timer(name, arguments):
             return
-        timer = self.plan.protocol.timer(name)
         self.number += 1
         node.timers[(name, arguments) if arguments else name] = self.number
-        delay = self.rng.uniform(timer.low, timer.high) * node.clock_rate
+        delay = self._draw_delay(node, name, *arguments)
         self.after(delay, self._expire, node, name, self.number, *arguments)
+
+    def _draw_delay(self, node: SimulatedNode, name: str, *arguments: Any) -> float:
+        timer = self.plan.protocol.timer(name)
+        return self.rng.uniform(timer.low, timer.high) * node.clock_rate
 
     def _expire(self, node: SimulatedNode, name: str, number: int, *arguments: Any) -> None:
         """Handles the expiry of a timer: restarts it, and tries its action.
@@ -518,13 +560,13 @@ class Simulator:
             return
         self._arm(node, name, *arguments)
         attempts = node.core.list_attempts(name, partial(self._pulses, node), arguments)
-        if not node.writing:
+        if not node.writing and name not in self.withheld:
             self._attempt(node, name, attempts)
 
     def _attempt(self, node: SimulatedNode, name: str, attempts: list[dict[str, Any]]) -> None:
         """Tries an action with each of these parameters, waiting for the disk in between."""
         for n, params in enumerate(attempts):
-            if node.core is None:
+            if node.core is None or self.outcome.finding:
                 return
             if node.writing:
                 self.after(RETRY_DELAY, self._attempt, node, name, attempts[n:])
@@ -555,21 +597,22 @@ class Simulator:
         return 2 if self._inject("duplicated", self.faults.duplicate, envelope) else 1
 
     def _inject(self, event: str, probability: float, envelope: Envelope) -> bool:
-        """Draws whether a message is "lost" or "duplicated" (`event`), if a budget still allows it.
-
-        If so, it uses up one of that budget, and tells the record and the shadow.
-        """
+        """Draws whether a message is "lost" or "duplicated" (`event`), if a budget allows it."""
         fault = find_fault(self.budgets, event, envelope.message)
         if fault is None or self.outcome.finding or self.rng.random() >= probability:
             return False
         if not self._is_target(fault.kind, envelope.message):
             return False
+        self.strike(fault, event, envelope)
+        return True
+
+    def strike(self, fault: FaultDecl, event: str, envelope: Envelope) -> None:
+        """Uses up one of a fault's budget, and tells the record and the shadow."""
         self.budgets[fault] -= 1
         self.outcome.injected.add(fault)
         self.note(event, envelope.target, id=envelope.id)
         if self.shadow:
             self.outcome.finding = self.shadow.follow_fault(event, envelope)
-        return True
 
     def _is_target(self, kind: str, message: str) -> bool:
         """Counts a chance for the faults of a kind. Has `spread_faults` drawn it for one?"""
@@ -664,7 +707,11 @@ class Simulator:
         """Heals the network and starts all nodes. Later steps are neither checked nor counted."""
         self.now = self.end
         self.outcome = RunOutcome(self.outcome.seed)
-        self.recorder = self.shadow = self.store = None
+        self.recorder = self.store = None
+        if self.shadow and self.shadow.obligations:
+            self.shadow.checks_safety = False
+        else:
+            self.shadow = None
         self.monitor.report = lambda name, text: None
         self.faults = FaultRates(delay=min(self.faults.delay, FaultRates().delay))
         self.sides = {}
@@ -730,14 +777,19 @@ class Simulator:
         if node.core is None:
             self.start(node)
 
+    def set_sides(self, sides: dict[str, int]) -> None:
+        self.sides = sides
+        if sides:
+            self.note(
+                "partition", None, sides=[[x for x in sides if sides[x] == k] for k in (0, 1)]
+            )
+        else:
+            self.note("heal", None)
+
     def _partition(self) -> None:
-        self.sides = {name: self.rng.randrange(2) for name in self.nodes}
-        self.note(
-            "partition", None, sides=[[n for n, s in self.sides.items() if s == k] for k in (0, 1)]
-        )
+        self.set_sides({name: self.rng.randrange(2) for name in self.nodes})
         self.after(self.rng.expovariate(1 / self.faults.outage), self._heal)
 
     def _heal(self) -> None:
-        self.sides = {}
-        self.note("heal", None)
+        self.set_sides({})
         self.after(self.rng.expovariate(1 / self.faults.partition), self._partition)

@@ -93,6 +93,18 @@ def conjuncts(e: ir.Expr) -> Iterator[ir.Expr]:
     yield e
 
 
+def split_conjuncts(e: ir.Expr) -> list[ir.Expr]:
+    """Like `conjuncts`, but also splits under a `forall`, a `let` or an implication."""
+    match e:
+        case ir.If(orelse=ir.Const(value=False)):
+            return split_conjuncts(e.cond) + split_conjuncts(e.then)
+        case ir.If(orelse=ir.Const(value=True)):
+            return [replace(e, then=x) for x in split_conjuncts(e.then)]
+        case ir.Let() | ir.Quant(kind="forall"):
+            return [replace(e, body=x) for x in split_conjuncts(e.body)]
+    return [e]
+
+
 def parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
     """The direct sub-expressions of an expression. Those of a Call are its arguments."""
     if type(e) is ir.Apply:

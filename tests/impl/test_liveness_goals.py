@@ -1,0 +1,177 @@
+"""A recovery judges the spec's liveness, in `run --simulate` and in `drive --code-leads`."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+import spectrace
+from spectrace.testing import Driver, action, on
+
+FEED = """protocol feed
+param top: int = 2
+param repeats: bool = true
+param counts: bool = true
+network set
+message Post(n: 0..top)
+single process Writer
+    var written: 0..top = 0
+    action Write
+        require written < top
+        written += 1
+        send Post(written)
+    fair action Repeat
+        require repeats
+        send Post(written)
+single process Reader
+    var read: 0..top = 0
+    fair on Post(n)
+        require n > read and counts
+        read := n
+invariant Behind: read <= written
+terminal: true
+"""
+CLAIMS = [
+    "forall n in 1..2. written == n leads_to read >= n",
+    "always eventually read == written",
+    "eventually always read == written",
+]
+
+
+def write_feed(folder: Path, claim: str, settings: str = "") -> Path:
+    (folder / "feed.run.toml").write_text(settings)
+    (folder / "feed.spec").write_text(f"{FEED}liveness Live: {claim}\n")
+    return folder / "feed.spec"
+
+
+def explain(result: Any) -> str | None:
+    return next((x.reason for x in result.not_checked if x.subject == "Live"), None)
+
+
+@pytest.mark.parametrize("claim", [*CLAIMS, "eventually read == 2"])
+def test_a_forgotten_retry_is_a_stall(tmp_path: Path, claim: str) -> None:
+    spec = write_feed(tmp_path, claim)
+    options = {"duration": 1, "faults": "loss=0.99"}
+    run = spectrace.run(spec, **options)
+    assert not run.progress.stalls and explain(run) is None
+    run = spectrace.run(spec, sizes={"repeats": False}, **options)
+    assert "stalled" in str(run) and "does not satisfy `Live`" in str(run)
+
+
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize("counts", [False, True])
+@pytest.mark.parametrize(
+    "claim", [*CLAIMS, "written == 1 leads_to read > 0", "eventually written == 0"]
+)
+def test_without_faults_a_run_agrees_with_check(tmp_path: Path, claim: str, counts: bool) -> None:
+    spec = write_feed(tmp_path, claim)
+    run = spectrace.run(spec, sizes={"counts": counts}, duration=1)
+    holds = spectrace.check(spec, engine="python", sizes={"counts": counts}).verdict == "holds"
+    assert (not run.progress.stalls) == holds == (explain(run) is None)
+
+
+@pytest.mark.parametrize(
+    ("claim", "settings", "reason"),
+    [
+        ("eventually read == top", 'sizes.top = "unbounded"', "which the settings change"),
+        ("read > written leads_to false", "", "no recovery has had to wait"),
+        ("written == 2 leads_to always read == 2", "", "only a search"),
+        (CLAIMS[1], 'timers.Repeat = "never"\nsizes.counts = false', "never takes `Repeat`"),
+    ],
+)
+def test_what_is_not_judged_stays_listed(
+    tmp_path: Path, claim: str, settings: str, reason: str
+) -> None:
+    run = spectrace.run(write_feed(tmp_path, claim, settings), duration=1)
+    assert not run.progress.stalls and reason in explain(run)
+
+
+def test_validate_takes_not_checked(tmp_path: Path) -> None:
+    spec = write_feed(tmp_path, CLAIMS[0])
+    record = tmp_path / "run.ndjson"
+    spectrace.run(spec, duration=1, record=record)
+    assert spectrace.validate(spec, record, strict=True).exit == 20
+    assert spectrace.validate(spec, record, strict=True, not_checked=["Live"]).exit == 0
+
+
+def drive_feed(spec: Path, repeats: bool, shown: str = "written read") -> Any:
+    class Feed(Driver, spec=spec):
+        skip = ("duplicate",)
+
+        def setup(self) -> None:
+            self.written = self.read = 0
+
+        @action
+        def Write(self) -> None:
+            self.written += 1
+            self.network.send("Reader", ("Post", self.written))
+
+        @action
+        def Repeat(self) -> None:
+            if repeats:
+                self.network.send("Reader", ("Post", self.written))
+
+        @on("*")
+        def deliver(self, message: Any) -> None:
+            self.read = max(self.read, message[1])
+
+        def observe(self) -> Any:
+            return {name: getattr(self, name) for name in shown.split()}
+
+    options = {"saved": False, "shrink": False, "strict": True}
+    return spectrace.drive(Feed, code_leads=True, steps=40, depth=4, **options)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("claim", CLAIMS)
+def test_the_code_has_the_same_goals(tmp_path: Path, claim: str) -> None:
+    spec = write_feed(tmp_path, claim)
+    spec.write_text(spec.read_text().replace("written < top", "written < 2"))  # no bound to blame
+    correct = drive_feed(spec, repeats=True)
+    assert not correct.stalls and "Live" in correct.properties and explain(correct) is None
+    assert "redelivery" not in correct.events
+    assert "does not satisfy `Live`" in drive_feed(spec, repeats=False).stalls[0]["problem"]
+    assert "does not show" in explain(drive_feed(spec, repeats=False, shown="written"))
+
+
+CREW = """protocol crew
+network bag
+single process Boss
+    var done: bool = false
+    var asked: bool = false
+    var in_office: bool = {leads}
+    fair action Ask
+        asked := true
+    fair action Replace
+        done := asked
+liveness Live: asked leads_to done
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("leads", [False, True])
+def test_a_recovery_takes_a_failover_only_without_a_leader(tmp_path: Path, leads: bool) -> None:
+    spec = tmp_path / "crew.spec"
+    spec.write_text(CREW.format(leads=str(leads).lower()))
+    settings = 'replaces_leader = "Replace"\nleads.Boss = "in_office"\ntimers.Replace = "2s"'
+    (tmp_path / "crew.run.toml").write_text(settings)
+
+    class Crew(Driver, spec=spec):
+        def setup(self) -> None:
+            self.shown = {"done": False, "asked": False, "in_office": leads}
+
+        @action
+        def Ask(self) -> None:
+            self.shown["asked"] = True
+
+        @action
+        def Replace(self) -> None:
+            self.shown["done"] = self.shown["asked"]
+
+        def observe(self) -> Any:
+            return self.shown
+
+    driven = spectrace.drive(Crew, code_leads=True, steps=40, depth=2, saved=False, shrink=False)
+    assert bool(driven.stalls) == bool(spectrace.run(spec, duration=1).progress.stalls) == leads
