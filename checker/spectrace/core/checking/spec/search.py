@@ -5,6 +5,7 @@ collection. Where the spec gives none, it is guessed. Each run of an engine with
 an *attempt*. If a value overflows, sizing/widening.py enlarges the capacities and makes another
 attempt, which takes over the finished levels where it can. The layers are:
 
+    search_reduced           with `--reduce`, searches for safety and then for the rest (reduced.py)
     run_search               repeats the search with paging if memory is full (../paging.py)
     _search_once             opens the folders for checkpoints, and makes the attempts
     NativeSearch.attempt     one search by machine code; or `PythonSearch`, by the interpreter
