@@ -91,7 +91,7 @@ def test_an_action_that_was_not_tried_in_every_way_is_listed(tmp_path):
 @pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("top, reason", [(100_000, "too many"), (1000, "only some states")])
 def test_a_property_over_many_pairs_does_not_stall_a_run(top, reason, tmp_path):
-    invariant = "forall x, y: 0..top. x < y and y == n implies x < n"
+    invariant = "forall x, y: 0..top. x * y >= -n"
     spec = write(tmp_path, DRAWN, parameter="a: bool", body="n += 1", invariant=invariant)
     (entry,) = spectrace.run(spec, sizes={"top": top}, duration=1).not_checked
     assert entry.subject == "Short" and reason in entry.reason

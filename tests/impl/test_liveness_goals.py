@@ -57,6 +57,9 @@ def test_a_forgotten_retry_is_a_stall(tmp_path: Path, claim: str) -> None:
     run = spectrace.run(spec, **options)
     assert not run.progress.stalls and explain(run) is None
     run = spectrace.run(spec, sizes={"repeats": False}, **options)
+    assert not run.progress.stalls and "until lost messages arrive" in explain(run)
+    spec.write_text(spec.read_text().replace("fair on", "on"))
+    run = spectrace.run(spec, sizes={"repeats": False}, **options)
     assert "stalled" in str(run) and "does not satisfy `Live`" in str(run)
 
 
@@ -86,6 +89,11 @@ def test_what_is_not_judged_stays_listed(
 ) -> None:
     run = spectrace.run(write_feed(tmp_path, claim, settings), duration=1)
     assert not run.progress.stalls and reason in explain(run)
+
+
+def test_an_aim_may_be_met_before_all_nodes_have_started(tmp_path: Path) -> None:
+    spec = write_feed(tmp_path, "eventually written == 1", 'timers.Write = "eager"')
+    assert explain(spectrace.run(spec, duration=1)) is None
 
 
 def test_validate_takes_not_checked(tmp_path: Path) -> None:

@@ -129,6 +129,15 @@ def test_only_the_timed_run_leaves_the_bound_and_says_so(tmp_path: Path) -> None
         assert "outside the instance's `bound`, first at step 3" in str(result)
 
 
+def test_a_node_that_could_not_restart_does_not_crash(tmp_path: Path) -> None:
+    spec = write_till(tmp_path, "boots < 2")
+    spec.write_text(
+        spec.read_text().replace("on restart", "on restart\n        require boots == 0")
+    )
+    run = explore(spec, faults="crash=0.1", duration=9)
+    assert run.verdict == "nothing_found" and run.outcome.counts["restart Till"] == 1
+
+
 def test_short_runs_do_not_change_a_passing_timed_run(tmp_path: Path) -> None:
     spec = write_till(tmp_path, "paid <= 2", items="fault loss <= 1")
     for runs in (0, 9):

@@ -137,7 +137,8 @@ class Evaluator:
             value = values.pop()
             if type(value) is int or isinstance(value, Id):
                 stored.add(value)
-            elif isinstance(value, Collection) and not isinstance(value, str):
+                continue
+            if isinstance(value, Collection) and not isinstance(value, str):
                 values += self.charge(value.items() if isinstance(value, Mapping) else value)
             if isinstance(value, Sparse):
                 values.append(value.rest)

@@ -106,10 +106,16 @@ class Obligations:
         self._seen: set[int] = set()
         self._work = Counter[str]()
 
-    def follow(self, state: State, changed: Collection[str] | None, log: Any = None) -> None:
+    def follow(
+        self,
+        state: State,
+        changed: Collection[str] | None,
+        log: Any = None,
+        kinds: Sequence[str] = KINDS,
+    ) -> None:
         """changed: the variables and kinds of messages; None at either end of a phase."""
         self._steps += 1
-        for goal in self.goals:
+        for goal in (x for x in self.goals if x.kind in kinds):
             if changed is not None and goal.opened.sources.isdisjoint(changed):
                 continue
             evaluator = Evaluator(state, log)

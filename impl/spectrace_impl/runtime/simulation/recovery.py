@@ -32,6 +32,10 @@ MAX_EVENTS = 500_000  # beyond as many as the run itself has had
 REST_ROUNDS = 6  # times the longest wait, within which a stopped cluster comes to rest
 BUSY_ROUNDS = 4  # times the patience, for a liveness property while any variable still changes
 SLOW_PAUSE = 0.3  # seconds between the rounds of a client that only keeps the cluster busy
+NEEDS_LOST_MESSAGES = (
+    "the cluster stalls until lost messages arrive after all, as the fair handlers assume; "
+    "if the transport repeats them, write reliable = true in NAME.run.toml"
+)
 
 
 class TooLong(Exception):
@@ -136,6 +140,13 @@ class Recovery:
             is_moving = self._wait_for_obligations(shadow, obligations)
         doubt = "what it reads was still changing" if is_moving else self._find_doubt(shadow, run)
         doubt = obligations.find_lifted(self.protocol.sizes) or doubt
+        missed = obligations.list_open()
+        if missed and not doubt and (owed := shadow.list_owed()):
+            for envelope in owed:
+                cluster.send(envelope)
+            self._unfair = obligations.list_unfair()
+            self._wait_for_obligations(shadow, obligations)
+            obligations.gaps |= {goal.name: NEEDS_LOST_MESSAGES for goal in missed}
         obligations.conclude(doubt)
         return [] if doubt else list(obligations.list_missed())
 

@@ -166,8 +166,6 @@ class Run(CommandResult):
             yield from (f"    blocked: {guard}" for guard in stall.guards)
         if len(stalls) > MAX_STALLS and not verbose:
             yield f"  and {len(stalls) - MAX_STALLS:,} more (see -v)"
-        if stalls and self.outcome.counts["lost"] and not self.plan.reliable:
-            yield "  if the transport repeats lost messages, write reliable = true in NAME.run.toml"
         if progress.idle_since is not None:
             yield f"  idle after {progress.idle_since:.3g} s"
         for name, value in progress.bounds.items():

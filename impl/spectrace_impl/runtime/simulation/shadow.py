@@ -47,6 +47,9 @@ class Shadow(Follower):
         super().__init__(plan.nodes.instance, len(plan.addresses), watched)
         self.obligations = obligations if watched else None
         self.checks_safety = True
+        # For liveness in a set network, by node: its messages, and those handled since its start.
+        self._addressed = defaultdict[str, dict[Rec, Envelope]](dict)
+        self._handled = defaultdict[str, set[Rec | None]](set)
         self.sent_discardable: set[Rec] = set()  # `log` forgets them, but they may still arrive
         self.plan = plan
         self.display = Display(plan.nodes.instance)
@@ -136,11 +139,30 @@ class Shadow(Follower):
         self._compare(ready, me, sent)
         if self.discarded and self.instance.network == "set":
             self.sent_discardable.update(sent)
+        if self.obligations and self.instance.network == "set":
+            if action.kind == "restart":
+                self._handled[ready.node].clear()
+            self._handled[ready.node].add(received)
+            for envelope in ready.send:
+                self._addressed[envelope.target][self.plan.record_of(envelope)] = envelope
         return self.check(before, step)
+
+    def list_owed(self) -> list[Envelope]:
+        """The messages that a set network still has for fair handlers, though the run has not."""
+        fair = {x.receive.message for x in self.instance.actions if x.receive and x.fair}
+        return [
+            envelope
+            for node, messages in self._addressed.items()
+            for message, envelope in messages.items()
+            if message.name in fair and message not in self._handled[node]
+        ]
 
     def _check(self, before: State, written: set[str] | None) -> PropertyFinding | None:
         if self.obligations and len(self.started) == self.processes:
             self.obligations.follow(self.state, written, self.log)
+        elif self.obligations:  # an eager step may meet an aim before all nodes have their values
+            for state in (before, self.state):
+                self.obligations.follow(state, None, self.log, kinds=["eventually"])
         return super()._check(before, written) if self.checks_safety else None
 
     def follow_fault(self, event: str, envelope: Envelope) -> PropertyFinding | None:

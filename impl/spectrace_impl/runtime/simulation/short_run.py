@@ -228,7 +228,7 @@ class ShortRun(Simulator):
         node = self.nodes[name]
         if node.core is None:
             self._restart(node)
-        elif kind.kind == "crash" and self._may_crash(node):
+        elif kind.kind == "crash" and self._may_crash(node) and self.can_restart(node):
             if fault := self._find_budget(node):
                 self.crashes[fault] -= 1
             self.stop(node)

@@ -46,6 +46,7 @@ from spectrace_impl.records.versions import FORMAT, LATEST_FORMAT
 from spectrace_impl.requests.history import LINEARIZABLE, History
 from spectrace_impl.requests.interface import Status
 from spectrace_impl.requests.pending import Outcome
+from spectrace_impl.runtime.compiled import LocalStep
 from spectrace_impl.runtime.core import Core, Ready, SpecFault, TimerKey
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace_impl.runtime.records.record import Recorder
@@ -750,8 +751,22 @@ class Simulator:
 
     def crash(self, node: SimulatedNode) -> None:
         """Stops a node at once, and restarts it some time later."""
+        if not self.can_restart(node):
+            return
         self.stop(node)
         self.after(self.rng.expovariate(1 / self.faults.outage), self._restart, node)
+
+    def can_restart(self, node: SimulatedNode) -> bool:
+        """A `require` in `on restart` rules out a crash, also in a search."""
+        restart = self.plan.process(node.address).restart
+        stored = self._stored(node) or {}
+        disks = [stored, stored | node.writing.persist] if node.writing else [stored]
+        try:
+            return all(
+                isinstance(restart.first(x, node.address.identity), LocalStep) for x in disks
+            )
+        except EvaluationError:
+            return True  # the restart reports it
 
     def stop(self, node: SimulatedNode) -> None:
         """Stops a node at once."""
