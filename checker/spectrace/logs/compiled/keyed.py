@@ -79,8 +79,8 @@ class KeyedClause:
         for row in self._rows(changed, after):
             if not self._is_true(state, after, row):
                 yield row
-        if self.is_step and self._allows_stuttering:
-            self._check_stuttering(self._rows(changed, after), after)
+            if self.is_step and self._allows_stuttering:
+                self._allows_stuttering = self._is_true(after, after, row)
 
     def _is_true(self, state: State, after: State, row: Row) -> bool:
         try:
@@ -99,6 +99,10 @@ class KeyedClause:
         Rows whose guard is false in `state` are left out. A row with several changed ids may come
         more than once.
         """
+        if changed is not None and len(self._domains) == 1:  # the usual case, which has no filter
+            for name, ids in changed.items():
+                yield from [{name: x} for x in ids if x in self._domains[name]]
+            return
         domains: dict[str, Collection[Value]] = dict(self._domains)
         for name, guard_filter in self._filters.items():
             domains[name] = guard_filter.update(state)

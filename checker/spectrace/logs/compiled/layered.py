@@ -148,7 +148,7 @@ class LayeredMap(Map):
 
 def layer_large_maps(state: State) -> State:
     """The state with large maps replaced by layered ones."""
-    if not any(type(x) is Map and len(x) >= MIN_LAYERED_KEYS for x in state.values()):
+    if not [x for x in state.values() if type(x) is Map and len(x) >= MIN_LAYERED_KEYS]:
         return state
     return {
         v: LayeredMap(dict(x)) if type(x) is Map and len(x) >= MIN_LAYERED_KEYS else x

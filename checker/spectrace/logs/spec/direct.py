@@ -34,7 +34,7 @@ from collections import Counter
 from collections.abc import Callable
 from typing import Any
 
-from spectrace.core.interface.machine import Action, ModelError, Step
+from spectrace.core.interface.machine import ModelError, Step
 from spectrace.core.interface.runtime import dataclass
 from spectrace.core.interface.spec import EvaluationError, Rec, State, Value, ir, types
 from spectrace.logs.compiled.layered import layer_large_maps
@@ -47,7 +47,7 @@ from spectrace.logs.spec.messages import AddressedMessage, SentLine, fits_any
 from spectrace.logs.validation.configs import Config, EventProgress, SearchStatistics
 from spectrace.logs.validation.plans import ActionCall
 from spectrace.logs.validation.rules import DecodedEvent, EventRule, StateComparison
-from spectrace.logs.validation.trail import Move
+from spectrace.logs.validation.trail import Move, Trail
 
 MAX_MATCHED = 8  # more messages of one step are left to the general matching
 
@@ -61,6 +61,7 @@ class DirectCall:
     """The compiled action."""
     params: list[tuple[str, types.Type]]
     """Its parameters, by their names in the spec."""
+    unique_names: list[str]
     receiver_at: int | None
     """For a handler, the position of the receiver in the message, if it has one."""
     bit: int
@@ -116,7 +117,9 @@ class DirectSteps:
                 receiver_at = len(declaration.payload.fields) if declaration.to else None
             params = [(ir.base_name(name), t) for name, t in action.params]
             bit = self.machine.action_bits[id(action)]
-            calls[message] = DirectCall(call, step.run, params, receiver_at, bit)
+            calls[message] = DirectCall(
+                call, step.run, params, [*dict(action.params)], receiver_at, bit
+            )
         return calls
 
     def take(self, config: Config, decoded: DecodedEvent) -> Config | None:
@@ -189,8 +192,12 @@ class DirectSteps:
             comparison.seen += 1
         self.statistics.actions[action.name] = self.statistics.actions.get(action.name, 0) + 1
         covered = config.covered | direct.bit | branches
-        move = _make_move(direct.call.action, before, params, after, message, sent)
-        trail = config.extend_trail(after, (move,), decoded, ((direct.call, 0, move[1]),))
+        arguments = tuple(zip(direct.unique_names, params))
+        step = Step(direct.call.action, arguments, after, None, message, tuple(sent))
+        moves: tuple[Move, ...] = ((before, step, {}),)
+        trail = config.trail and Trail(
+            config.trail, after, moves, decoded, ((direct.call, 0, step),)
+        )
         return Config(after, in_flight, config.used, covered=covered, trail=trail)
 
     def _find_params(
@@ -290,10 +297,3 @@ class DirectSteps:
             if self.rules.messages.with_addresses and not line.has_both_ends():
                 added[line.id] = AddressedMessage.of(message, line.to, decoded.env.get("self"))
         return added
-
-
-def _make_move(
-    action: Action, before: State, params: list[Value], after: State, message: Value, sent: Any
-) -> Move:
-    arguments = tuple(zip(dict(action.origin.params), params))
-    return before, Step(action, arguments, after, None, message, tuple(sent)), {}

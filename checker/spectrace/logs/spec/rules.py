@@ -110,14 +110,15 @@ class SpecRules(BindingRules):
     def list_message_fields(self) -> Iterable[str]:
         return self.messages.list_fields()
 
-    def list_absent(self, decoded: DecodedEvent) -> list[str]:
-        absent = super().list_absent(decoded)
+    def list_absent(self, decoded: DecodedEvent) -> tuple[str, ...]:
+        absent = decoded.absent
         if decoded.sent is None and self.messages.sends and decoded.kind.rule.sends:
-            absent.append(self.binding.send.each)
+            absent += (self.binding.send.each,)
         if self.messages.has_absent_fields:
             lines = filter(None, [decoded.received, *(decoded.sent or ())])
             patterns = [line.patterns[0] for line in lines]
-            absent += sorted({f"{x.message.name}.{name}" for x in patterns for name in x.absent})
+            fields = {f"{x.message.name}.{name}" for x in patterns for name in x.absent}
+            absent += tuple(sorted(fields))
         return absent
 
     def handles(self, call: ActionCall, decoded: DecodedEvent) -> bool:

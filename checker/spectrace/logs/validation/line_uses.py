@@ -93,7 +93,7 @@ class LineUses:
         arguments = self._rules.read_arguments(decoded, call, 0)
         is_alike = (
             tuple(arguments) == use.given[0][1]
-            and tuple(self._rules.list_absent(decoded)) == use.absent
+            and self._rules.list_absent(decoded) == use.absent
             and self._reference.list_unused(call.action, step, arguments) == []
         )
         return use if is_alike else None
@@ -116,7 +116,7 @@ class LineUses:
         if unused or rule.optional_calls:
             unused = list(self._list_unused(decoded, tuple(given), tuple(dict.fromkeys(unused))))
             unused += self._list_unread_items(link, decoded)
-        absent = tuple(self._rules.list_absent(decoded))
+        absent = self._rules.list_absent(decoded)
         outcome = tuple(given), tuple(unused), absent, disagreement, not given
         use = self._known.get((id(rule), outcome))
         if use is None:

@@ -193,6 +193,7 @@ class DecodedEvent:
     received: Any  # `ReceivedLine`, or None
     sent: Any  # a list of `SentLine`, or None if the event does not say
     sets: list[tuple[InitialSetting, Value]]
+    absent: tuple[str, ...] = ()  # the fields that would have been compared
     calls: tuple[Any, ...] = ()  # its request and its replies: see spec/requests.py
     # a cache: call → its arguments in each round
     args: dict[Any, list[dict[str, Value]]] = field(default_factory=dict)
@@ -435,9 +436,10 @@ class BindingRules:
                 t = setting.path.type
                 value = self.read(e, t, setting.want(e.data), setting.field)
                 sets.append((setting, self.decoder.check_range(e, t, value, setting.field)))
-        before = self._wanted_values(e, kind.before, env) if kind.before else []
-        after = self._wanted_values(e, kind.after, env)
-        return DecodedEvent(e, kind, env, before, after, received, sent, sets)
+        absent: list[str] = []
+        before = self._wanted_values(e, kind.before, env, absent) if kind.before else []
+        after = self._wanted_values(e, kind.after, env, absent)
+        return DecodedEvent(e, kind, env, before, after, received, sent, sets, tuple(absent))
 
     def _read_messages(self, e: LogEvent, kind: EventRule) -> tuple[Any, Any]:
         """What the event has received and sent."""
@@ -449,11 +451,16 @@ class BindingRules:
             self.read(e, None, MISSING, self.phrase_reader.names[name].text)
 
     def _wanted_values(
-        self, e: LogEvent, comparisons: list[StateComparison], env: dict[str, Value]
+        self,
+        e: LogEvent,
+        comparisons: list[StateComparison],
+        env: dict[str, Value],
+        absent: list[str],
     ) -> list[tuple[StateComparison, Value]]:
         """Pairs each comparison that applies to an event with the value that the log demands.
 
-        That is true for a condition, and MISSING for a value that must not change.
+        That is true for a condition, and MISSING for a value that must not change. The fields
+        that the event lacks are added to `absent`.
         """
         out: list[tuple[StateComparison, Value]] = []
         for comparison in comparisons:
@@ -469,6 +476,8 @@ class BindingRules:
                 out.append((comparison, comparison.read(e, raw)))
             elif comparison.as_before:
                 out.append((comparison, MISSING))
+            else:
+                absent.append(comparison.field)
         return out
 
     def _note_missing(
@@ -517,9 +526,11 @@ class BindingRules:
         """
         if call.fixed is not None:
             return dict(call.fixed)
-        known = decoded.args.setdefault(call, [])
+        known = decoded.args.get(call)
+        if known is None:
+            known = decoded.args[call] = [self.arguments(decoded, call, 0)]
         if not call.indexed:  # then all rounds have the same arguments
-            i = 0
+            return known[0]
         while len(known) <= i:
             known.append(self.arguments(decoded, call, len(known)))
         return known[i]
@@ -547,14 +558,9 @@ class BindingRules:
     def list_message_fields(self) -> Iterable[str]:
         return ()
 
-    def list_absent(self, decoded: DecodedEvent) -> list[str]:
+    def list_absent(self, decoded: DecodedEvent) -> tuple[str, ...]:
         """Returns the fields that would have been compared, if the event had them."""
-        kind = decoded.kind
-        if len(decoded.before) + len(decoded.after) == len(kind.before) + len(kind.after):
-            return []
-        made = {id(x) for x, _ in decoded.before + decoded.after}
-        others = [x for x in kind.before + kind.after if id(x) not in made]
-        return [x.field for x in others if x.expr.names <= decoded.env.keys()]
+        return decoded.absent
 
     def list_absent_from(self, rule: EventRule) -> list[str]:
         """Returns such fields for all events of a rule that was derived from them."""
