@@ -250,11 +250,11 @@ class Case:
         return "step"
 
 
-def compare(seed: int, folder: Path, seen: Counter[Any]) -> None:
+def compare(seed: int, folder: Path, seen: Counter[Any], **changes: Any) -> None:
     rng = Random(seed)
     spec = draw_spec(rng)
     for _ in range(LOGS_PER_SPEC):
-        setup = draw_setup(rng, spec)
+        setup = replace(draw_setup(rng, spec), **changes)
         case = Case(setup, draw_files(rng, setup), folder)
         try:
             case.check_verdict()
@@ -304,10 +304,10 @@ def test_the_solver_agrees_with_brute_force(tmp_path: Path) -> None:
     seen: Counter[Any] = Counter()
     with solving_first():
         for seed in range(*map(int, os.environ.get("SPECTRACE_LOG_SEEDS", "0:3").split(":"))):
-            compare(seed, tmp_path, seen)
+            compare(seed, tmp_path, seen, unlogged=[])  # that switches the solver off
     print({key: n for key, n in seen.items() if isinstance(key, tuple)})
-    for verdict in ("accept", "reject"):  # it takes no `[unlogged]`, and may give up
-        assert seen[verdict, "solved"] > (seen[verdict, False] + seen[verdict, True]) / 3
+    for verdict in ("accept", "reject"):  # it may give up
+        assert seen[verdict, "solved"] > (seen[verdict, False] + seen[verdict, True]) / 2
 
 
 @pytest.mark.slow

@@ -72,6 +72,7 @@ def events(folder: Path, *logs: str) -> list[dict[str, Any]]:
 def test_events_of_two_logs(folder: Path) -> None:
     first, *rest = events(folder, "b.log.gz", "a.log")
     assert list(first.pop("not_extracted")) == ["without to", "unreadable"]
+    assert first.pop("tied_logs") == [["a.log"], ["b.log.gz"]]
     assert first == {"i": 1, "ev": "meta", "impl": "toy", "nodes": ["a", "b"]}
     summaries = [
         (e["i"], e["node"], e["ev"], e["n"], e.get("to"), e.get("mid"), e["at"]) for e in rest

@@ -132,7 +132,8 @@ def test_a_silent_step_may_be_allowed_only_before_another_line(name, when, verdi
 @BOTH
 def test_a_timeout_before_its_retry_needs_no_declaration(name):
     lines = [{"ev": ev, "g": "a", "r": 1} for ev in ("timeout", "in")]
-    for log, is_intended in ((lines, True), (lines[::-1], False)):
+    lost = [lines[0], {"ev": "timeout", "g": "a", "r": 10, "was": 0}]
+    for log, is_intended in ((lines, True), (lines[::-1], False), (lost, False)):
         entries = [x for x in validate(log, name).not_checked if "never taken" in x.reason]
         assert [x.intended for x in entries] == [is_intended]
 
@@ -143,6 +144,7 @@ def test_a_timeout_before_its_retry_needs_no_declaration(name):
         ("1", "", "", "accept"),
         ("100000001", "", "", "reject"),
         ("1", "", 'order.by = "file"', "reject"),
+        ("1", 'give.ts = "7"', "", "reject"),
         (
             "1",
             """pair = [{send="ev=='out'", receive="ev=='in'", sent="g", received="g"}]""",
@@ -166,8 +168,35 @@ def test_equal_times_in_different_logs_allow_either_order(fraction, more, keys, 
 def test_a_costly_lemma_is_sampled_but_its_first_violation_is_found():
     spec = SPEC + "lemma Low: forall g: Guest, n: 9..999. room[g] != n\n"
     lines = [line | {"r": 1} for line in ARRIVALS[:8]]
-    assert "only in some states: Low" in str(validate(lines, spec=spec))
+    result = validate(lines, spec=spec)
+    assert "not checked: property Low" in str(result) and "properties checked" not in str(result)
     lines[2]["r"] = 9
     assert validate(lines, spec=spec).place == "log:3"
     lines[3] = {"ev": "out", "g": "g2"}
     assert validate(lines, spec=spec, audit="full").place == "log:3"
+    assert validate(lines, spec=spec, strict=True).place == "log:3"
+
+
+def test_a_misspelt_field_is_not_left_to_the_solver():
+    keys = 'fields.r = "nubmer"'
+    with pytest.raises(spectrace.UsageError) as raised:
+        validate([ARRIVALS[0] | {"number": 1}], keys=keys, spec=SPEC.replace("..9", "..9999"))
+    assert "the log has `number`" in raised.value.hint
+
+
+def test_a_wrong_guess_does_not_end_in_an_error_about_a_needless_step():
+    spec = SPEC + "action Ring(n: 0..999999999)\n    require n > 0\n"
+    lines = [*ARRIVALS[:3], LEAVES | {"was": 7}]
+    assert validate(lines, keys='silent = [{ do = "Ring" }]', spec=spec).verdict == "accept"
+
+
+def test_an_ignored_message_orders_lines_with_equal_times():
+    Path("rules.toml").write_text(
+        "line = '(?P<time>.+) (?P<what>.+)'\n"
+        """event = [{ match.what = '.', give = { ev = "what", g = "'a'" } }]\n"""
+        """pair = [{ send = "ev=='call'", receive = "ev=='hear'", sent = "g", received = "g" }]"""
+    )
+    for name, words in {"door.log": ["out", "call"], "desk.log": ["hear", "in"]}.items():
+        Path(name).write_text("".join(f"2030-01-02T03:04:05Z {word}\n" for word in words))
+    spectrace.extract("rules.toml", ["desk.log", "door.log"], output="log")
+    assert validate([], keys='ignore = ["has(mid)"]').verdict == "reject"

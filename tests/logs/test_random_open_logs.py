@@ -39,6 +39,12 @@ action Pour(t: Tank, u: Tank)
 action Shut(t: Tank)
     require t not in shut and level[t] < 2
     shut += {t}
+action Swap(t: Tank)
+    if len(shut) == 2
+        choose u in shut
+        shut -= {u}
+    shut += {t}
+    level[t] := len(shut)
 action Spill(t: Tank)
     require level[t] > 1
     spilt := (spilt + 1) % 3
@@ -47,7 +53,7 @@ invariant Even: forall t, u: Tank. level[t] <= level[u] + 2
 invariant Dry: spilt < 2
 """
 MODULE = r"""---- MODULE Tanks ----
-EXTENDS Naturals
+EXTENDS Naturals, FiniteSets
 CONSTANT Tank
 VARIABLES level, shut, spilt
 Init == level = [t \in Tank |-> 0] /\ shut = {} /\ spilt = 0
@@ -57,7 +63,11 @@ Leak(t) == level[t] > 0 /\ Set(t, level[t] - 1)
 Pour(t, u) == level[t] > level[u] /\ Set(u, level[u] + 1)
 Shut(t) == t \notin shut /\ level[t] < 2 /\ shut' = shut \cup {t} /\ UNCHANGED <<level, spilt>>
 Spill(t) == level[t] > 1 /\ spilt' = (spilt + 1) % 3 /\ UNCHANGED <<level, shut>>
-Next == \E t \in Tank : \/ Leak(t) \/ Shut(t) \/ Spill(t)
+Swap(t) == \E gone \in IF Cardinality(shut) = 2 THEN {{u} : u \in shut} ELSE {{}} :
+    /\ shut' = (shut \ gone) \cup {t}
+    /\ level' = [level EXCEPT ![t] = Cardinality(shut')]
+    /\ UNCHANGED spilt
+Next == \E t \in Tank : \/ Leak(t) \/ Shut(t) \/ Spill(t) \/ Swap(t)
                         \/ \E n \in 1..2 : Fill(t, n)
                         \/ \E u \in Tank : Pour(t, u)
 Low == \A t \in Tank : level[t] < 3
@@ -65,7 +75,7 @@ Even == \A t, u \in Tank : level[t] <= level[u] + 2
 Dry == spilt < 2
 ====
 """
-ACTIONS = ["Fill", "Fill", "Leak", "Pour", "Shut", "Spill"]
+ACTIONS = ["Fill", "Swap", "Leak", "Pour", "Shut", "Spill"]
 FORMS = ["A", "A", "A?", "A*", "A{k}", "A if enabled", "A | B", "A; B?", "(A | B)*"]
 
 
@@ -92,7 +102,7 @@ def draw_tanks(rng):
             "when": rng.choice(["true", "true", "ev != 1"]),
             "args": rng.choice([{}, {"t": "missing"}, {"t": "missing"}]),
         }
-        for action in rng.sample(["Leak", *ACTIONS], rng.choice([0, 1, 1, 2]))
+        for action in rng.sample(["Leak", "Leak", "Fill", *ACTIONS], rng.choice([0, 1, 1, 2]))
     ]
     binding = {
         "sizes": {"Tank": list("abc")},
@@ -101,6 +111,7 @@ def draw_tanks(rng):
         "after": {"level[t]": "level", "spilt": rng.choice(["spilt", {"update": "spilt"}])},
         "skip": rng.sample(["Low", "Even", "Dry"], rng.randint(1, 3)),
         "order": rng.choice([{}, {"by": "time", "uncertainty": rng.randint(1, 2)}]),
+        "repeat": 8,
         "event": events,
         "silent": silent,
     }

@@ -22,6 +22,7 @@ if TYPE_CHECKING:
         interruptible,
         limit_loading,
         memory_limit,
+        raise_deferred_stop,
         seconds_left,
         suspend_limits,
     )

@@ -107,7 +107,7 @@ def _find_order(binding: Binding, traces: list[str]) -> OrderSection:
     files = [Log(trace) for trace in traces if Path(trace).is_file()]
     clocked = [log for log in files if _has_clocks(log, get_clock)]
     if len(traces) == 1:
-        tied_logs = _find_tied_logs(files[0]) if files and not clocked else {}
+        tied_logs = files[0].read_tied_logs() if files and not clocked else {}
         return replace(order, checks_clocks=bool(clocked), tied_logs=tied_logs)
     # A binding without clocks takes the files one after another.
     if binding.file and not clocked:
@@ -120,15 +120,6 @@ def _find_order(binding: Binding, traces: list[str]) -> OrderSection:
             'give it in a binding: `[order]` with `by = "time"`, or `by = "file"`',
         )
     return replace(order, by="clock")
-
-
-def _find_tied_logs(log: Log) -> dict[str, int]:
-    with suppress(UsageError):  # the validation reports it in its turn
-        if log.start().startswith('{"i":1,"ev":"meta",'):
-            from spectrace.logs.events.extract import find_tied_logs  # slow to import
-
-            return find_tied_logs(log)
-    return {}
 
 
 def _has_clocks(log: Log, get_clock: Getter) -> bool:

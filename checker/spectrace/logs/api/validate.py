@@ -17,6 +17,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from contextlib import closing, suppress
 from dataclasses import dataclass, replace
+from math import inf
 from pathlib import Path
 from typing import Unpack
 
@@ -32,6 +33,7 @@ from spectrace.core.interface.runtime import (
     TimeLimitExceeded,
     enforce_limits,
     handle_signal,
+    memory_in_use,
     memory_limit,
     parse_budget,
     perf_counter,
@@ -57,6 +59,7 @@ from spectrace.logs.validation.validate import LogResult, Validation
 
 INTERRUPTED = "it was interrupted"
 SUSPECT_SECONDS = 2  # after a limit, to find why the suspect fails
+SUSPECT_BYTES = 50 << 20
 
 
 class Progress:
@@ -86,6 +89,8 @@ class ValidateOptions:
     progress: Progress
     budget: Budget | None = None  # of the audit
     explains: bool = False
+    is_strict: bool = False
+    max_memory: int | None = None
 
     def configure(self, validation: Validation) -> Validation:
         validation.progress = self.progress.show
@@ -94,6 +99,8 @@ class ValidateOptions:
         validation.budget = self.budget
         validation.explains = self.explains
         validation.needs_one_explanation = True
+        validation.may_sample = not (self.is_strict or (self.budget and self.budget.seconds == inf))
+        validation.max_memory = self.max_memory
         return validation
 
 
@@ -152,7 +159,18 @@ def validate(
             chosen = choose_spec(spec, LoadOptions(instance, sizes, **tla))
             explains = explain or output is not None
             result = _validate(
-                ValidateOptions(chosen, names, binding, follow, per, running, budget, explains)
+                ValidateOptions(
+                    chosen,
+                    names,
+                    binding,
+                    follow,
+                    per,
+                    running,
+                    budget,
+                    explains,
+                    strict,
+                    max_memory,
+                )
             )
             result.shows_steps = explain
             if not_checked:
@@ -173,7 +191,8 @@ def validate(
     unfinished = Unfinished(name_of(spec), names, why, line, elapsed, why == INTERRUPTED)
     if running.validation:
         end = perf_counter() + SUSPECT_SECONDS
-        with suppress(KeyboardInterrupt, TimeLimitExceeded), enforce_limits(end, None):
+        stops = KeyboardInterrupt, TimeLimitExceeded, MemoryLimitExceeded
+        with suppress(*stops), enforce_limits(end, memory_in_use() + SUSPECT_BYTES):
             unfinished.suspect = describe_suspect(running.validation)
     return unfinished
 
@@ -264,7 +283,6 @@ def _follow(binding: Binding, options: ValidateOptions) -> LogReport:
     """Reads a growing log until Ctrl-C, until a line is rejected, or until a pipe ends."""
     if binding.per:  # before the wait for a first line
         check_sort(options.spec.require_model("`per`"), binding.per)
-        binding = replace(binding, order=replace(binding.order, tied_logs={}))  # it needs one order
     with closing(FollowedLog(options.traces[0])) as log:
 
         def end(*_: object) -> None:
@@ -286,6 +304,10 @@ def _validate_logs(binding: Binding, logs: list[Log], options: ValidateOptions) 
     if order is not None:
         binding = replace(binding, order=order)
     followed = logs[0] if isinstance(logs[0], FollowedLog) else None
+    if followed and binding.per:  # that needs one order
+        binding = replace(binding, order=replace(binding.order, tied_logs={}))
+    elif options.traces == ["-"] and not binding.states_order:
+        binding = replace(binding, order=replace(binding.order, tied_logs=logs[0].read_tied_logs()))
     with options.spec.locating_errors():
         if binding.per:
             report = _validate_per_key(binding, logs, options, has_spans=order is not None)

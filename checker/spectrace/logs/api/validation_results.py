@@ -323,9 +323,10 @@ class LogReport(Validated):
         if self.suspect and self.diagnosis and self.suspect.place != self.diagnosis.place:
             details[:0] = self.suspect.lines()
         if result.is_solved and result.stopped:
-            details.append("Z3 has ruled out all values that are not logged; the reason shows one")
+            details.append("no choice of the unlogged values explains it; the reason shows one")
         scope = result.validation.list_scope()
-        held = result.validation.list_held()
+        partly = {x.subject for x in self.not_checked if x.kind is Unchecked.PROPERTY}
+        held = [x for x in result.validation.list_held() if x not in partly]
         if held and result.verdict == "accept" and result.events:
             scope.append(f"properties checked: {join_properties(held, verbose)}")
         if result.stopped and not verbose:

@@ -3,7 +3,7 @@
 A lemma is written for the prover, and may well range over all terms and all triples of nodes. To
 evaluate that after each step would take most of the time. So each step earns some credit, and the
 lemmas are checked whenever there is any. If one then turns out to be false, the validation starts
-again and checks every state, to find the line.
+again and checks every state, to find the line. `--strict` does so from the start.
 """
 
 from __future__ import annotations
@@ -14,9 +14,9 @@ from spectrace.core.spec.typed.types import card
 from spectrace.logs.compiled.clauses import PropertyClause
 
 # The unit is one round of an innermost loop, about half a microsecond.
-FIRST_CREDIT = 1_000_000  # so that a short log is checked in full
+FIRST_CREDIT = 2_000_000  # about a second, for which every state is checked
 STEP_CREDIT = 1_000  # a lemma that costs less is always checked
-UNKNOWN_SIZE = 16  # a guess for a collection in the state
+UNKNOWN_SIZE = 16  # a guess for a collection in the state, and for how soon `exists` ends
 
 
 class LateViolation(Exception):
@@ -50,6 +50,6 @@ def _count_rounds(e: ir.Expr) -> int:
     match getattr(e, "domain", None):
         case None:
             return inner
-        case ir.Apply(op="all", attr=t):
+        case ir.Apply(op="all", attr=t) if getattr(e, "kind", "") != "exists":
             return card(t) * inner
     return UNKNOWN_SIZE * inner

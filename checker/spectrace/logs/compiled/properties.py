@@ -109,6 +109,10 @@ class PropertyChecker:
         self._sampled_cost = sum(map(estimate_cost, sampled))
         self._sampling = sampling if sampled else None
 
+    def _is_sample_due(self, sampling: LemmaSampling, changed: Changed | None) -> bool:
+        reads = (name in x.cells for name, _ in changed or () for x, _, _ in self._sampled)
+        return (changed is None or any(reads)) and sampling.is_due(self._sampled_cost)
+
     def list_sampled(self) -> list[str]:
         """The lemmas that were not checked in every state."""
         names = dict.fromkeys(clause.property.name for clause, _, _ in self._sampled)
@@ -133,7 +137,7 @@ class PropertyChecker:
         if plan is None:
             plan = self._make_plan(changed)
         violation = self._run_plan(plan, before, after) if plan else None
-        if self._sampling and not violation and self._sampling.is_due(self._sampled_cost):
+        if self._sampling and not violation and self._is_sample_due(self._sampling, changed):
             violation = self.check_sampled(after)
         if violation is None:
             self.last = after
@@ -186,11 +190,10 @@ class PropertyChecker:
         for clause, first_value, rows in plan:
             if self.keyed and (keyed := self.keyed.get(id(clause))):
                 value = step_value if keyed.is_step else state_value
-                suspects = (
-                    self._check_without_frame(clause, row, value)
-                    for row in known or keyed.suspects(before, after)
-                )
-                violation = next(filter(None, suspects), None)
+                violation = None
+                for row in known or keyed.suspects(before, after):
+                    if violation := self._check_without_frame(clause, row, value):
+                        break
             elif clause.property.kind != "step":
                 violation = self._find_violation(
                     clause, first_value, rows, after, None, state_value

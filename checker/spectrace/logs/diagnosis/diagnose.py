@@ -334,7 +334,7 @@ def describe_suspect(validation: Validation) -> Suspect | None:
     assert rule
     stopped = StopPoint(event, rule, validation.furthest.configs, [], [], [], search)
     diagnoser = Diagnoser(validation, stopped, [])
-    notes, broken = diagnoser.find_reasons()
+    notes, broken = diagnoser.find_reasons()  # neither it nor `describe` raises UsageError
     reasons = diagnoser.reasons.describe(broken or notes, 1)
     return Suspect(event.place, diagnoser.reasons.reads_as(event, rule), reasons)
 

@@ -46,7 +46,6 @@ class LogEvent:
     sent_ids: tuple[Any, ...] = ()  # with clocks: of the messages that it sends
     # with clocks: it receives this id, but its clock knows no event that sends it
     unsent_id: Any = MISSING
-    pair: Any = None  # the id by which `extract` has paired a send with its receipt
     queue: Any = None  # the queue where it waits for its turn
     finished: bool = False  # it has left its queue
     log_truncated: bool = False  # its clock counts an event that no log has: a log is truncated

@@ -55,7 +55,7 @@ from spectrace.logs.events.line_groups import (
 from spectrace.logs.events.mismatch import NoLineMatches
 from spectrace.logs.events.regex import WATCHDOG, TooCostly, limit_search_time
 from spectrace.logs.files.encodings import DAMAGED, open_text
-from spectrace.logs.files.lines import GIVEN, NOT_EXTRACTED, Log, json_text
+from spectrace.logs.files.lines import GIVEN, NOT_EXTRACTED, TIED_LOGS, Log, json_text
 from spectrace.logs.files.times import tiebreak
 
 CAUSAL = ("vc", "mid")  # vector clock and message id: the fields that order events without times
@@ -95,8 +95,9 @@ def extract_events(
     readers = [
         _LogReader(rules, path, name, report) for path, name in zip(paths, names, strict=True)
     ]
+    by_log = _group_rotated(readers)
     with limit_search_time():
-        logs = [_events_of(pieces, report) for pieces in _group_rotated(readers)]
+        logs = [_events_of(pieces, report) for pieces in by_log]
         if not report.lines:
             raise UsageError(f"there is nothing in {', '.join(names)}")
         if not any(logs):
@@ -119,9 +120,12 @@ def extract_events(
         file = Path(rules.name).name  # the output must not depend on the folder
         # `validate` repeats these in its report.
         header[NOT_EXTRACTED] = {x.subject: x.reason.replace(rules.name, file) for x in lost}
-    yield header
     if len(logs) > 1 and "ts" not in given:
         _keep_times_apart([event for event in all_events if event.written_time is not None])
+        times = [{x.moment for x in log if x.written_time is not None} for log in logs]
+        if len(set(chain(*times))) < sum(map(len, times)):
+            header[TIED_LOGS] = sorted([reader.name for reader in pieces] for pieces in by_log)
+    yield header
     for i, event in enumerate(_merge(logs), 2):
         yield {"i": i, **event.fields}
 
@@ -498,20 +502,6 @@ def _merge(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
         event = next(ready, by_time[0]).popleft()
         event.done = True
         yield event
-
-
-def find_tied_logs(log: Log) -> dict[str, int]:
-    """Numbers the logs that were merged into this one, by the names of their files.
-
-    The result is empty unless two of them have adjacent events with equal times, whose order is
-    only that of the command line.
-    """
-    rows = [(x.data.get("ts"), str(x.data.get("at")).rpartition(":")[0]) for x in log]
-    numbers = {name: n for n, name in enumerate(dict.fromkeys(name for _, name in rows))}
-    for match in filter(None, map(ROTATED.fullmatch, numbers)):
-        numbers[match.string] = numbers.get(match["log"], numbers[match.string])
-    ties = (numbers[a] != numbers[b] for (s, a), (t, b) in pairwise(rows) if s == t is not None)
-    return numbers if any(ties) else {}
 
 
 def encode_events(events: list[dict[str, Any]], name: str) -> bytes:

@@ -164,13 +164,21 @@ class Ordering:
             yield e
 
     def _with_ties(self, events: Iterator[LogEvent]) -> Iterator[LogEvent]:
-        """Gives extracted events their logs, and equal times if they have them and are adjacent."""
+        """Gives extracted events their logs, and equal times if they may be in either order.
+
+        A paired line may receive what an earlier one has sent, so it gets a later time.
+        """
         logs = self.binding.order.tied_logs
-        for moment, (_, tied) in enumerate(groupby(events, lambda e: e.data.get("ts", object()))):
+        moment = 0
+        for _, tied in groupby(events, lambda e: e.data.get("ts", object())):
+            moment += 1
+            senders = set[int]()
             for e in tied:
-                e.time = moment
                 e.source = logs.get(e.origin.rpartition(":")[0], -1)
-                e.pair = e.data.get("mid")
+                if any("mid" in line.data for line in e.lines):
+                    moment += bool(senders - {e.source})
+                    senders.add(e.source)
+                e.time = moment
                 yield e
 
     def _count_clock(self, event: LogEvent, clock: dict[str, int], may_move: bool) -> None:
@@ -513,8 +521,6 @@ class Ordering:
         # `unsent_id` is an id that e receives, although its clock knows no send of it. Such a
         # receipt must not wait for a later send of that id.
         if not self.reorders or f.time > e.deadline or e.unsent_id in f.sent_ids:
-            return False
-        if e.pair is not None and e.pair == f.pair:
             return False
         # An event of no node keeps its place in its file, and by time also among all events.
         if e.node is None or f.node is None:

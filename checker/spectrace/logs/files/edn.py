@@ -54,7 +54,7 @@ class Members(list[Any]):
 
 
 def _mark_drained(operation: dict[str, Any]) -> None:
-    if operation.get("f") == "drain":
+    if "drain" in str(operation.get("f")).lower():
         operation["value"] = Members(operation["value"])
 
 

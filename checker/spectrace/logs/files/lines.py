@@ -66,6 +66,7 @@ PREFIX = "prefix"  # the field for the text before the JSON of a line
 NOT_EXTRACTED = "not_extracted"  # the field in which `extract` says what it has left out
 ADDED_FIELDS = frozenset(["i", "ts", "at"])  # by `extract`
 GIVEN = "given"  # the field of its header that lists those of them which its rules give instead
+TIED_LOGS = "tied_logs"  # and the one with the files of each log, if two logs share a time
 FINAL_COLOURS = re.compile(rb"(?:\x1b\[[\d;]*m){1,8}(?=\s*$)")
 OBJECT_START = re.compile(rb"""\{\s*["']""")
 
@@ -145,6 +146,14 @@ class Log(metaclass=_LogType):
                 f"{name}: {what}",
                 "a trace is an NDJSON file (compressed, too), an ITF file, or `-`",
             ) from not_a_file(name)
+
+    def read_tied_logs(self) -> dict[str, int]:
+        """The number of each file's log, if `extract` has merged logs with equal times."""
+        with suppress(UsageError, TypeError):  # the validation reports an unreadable line
+            first = next(iter(self), None) if '"meta"' in self.start() else None
+            logs = first.data.get(TIED_LOGS, []) if first and first.is_header else []
+            return {name: n for n, files in enumerate(logs) for name in files}
+        return {}
 
     def list_not_extracted(self) -> Iterator[NotChecked]:
         """Yields what `spectrace extract` left out when it made this log, as its header says.

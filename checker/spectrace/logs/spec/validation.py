@@ -24,7 +24,6 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterator, Sequence
 from functools import cached_property
 from itertools import islice
-from math import inf
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.errors import UsageError
@@ -142,8 +141,7 @@ class SpecValidation(Validation):
         return result
 
     def _run_sampling_lemmas(self, follow: bool) -> LogResult:
-        is_full = self.budget is not None and self.budget.seconds == inf
-        if self.needs_one_explanation and not (is_full or self.compares_states):
+        if self.may_sample and not self.compares_states:
             self._sampling = sampling = LemmaSampling()
             try:
                 result = super().run(follow)
@@ -305,10 +303,6 @@ class SpecValidation(Validation):
         written.update(*(assigned_variables(x.action.origin.body) for x in calls_in(rule.plans)))
         return any(x in written for x, _ in reads_at(self.instance, expression.origin, frozenset()))
 
-    def list_guesses(self, search: SpecSearch) -> list[str]:
-        sampled = ", ".join(search.machine.checker.list_sampled())
-        return [f"lemmas checked only in some states: {sampled}"] if sampled else []
-
     def list_notes(self) -> list[str]:
         # A report only counts the intended entries, and this one may be why a log is rejected.
         return [x.reason for x in self._other_instance if x.intended]
@@ -334,8 +328,8 @@ class SpecValidation(Validation):
             yield from search.rules.list_omissions(search.last)
         for name in search.machine.checker.list_sampled():
             reason = "a costly lemma, checked only in some states and the last"
-            remedy = "`--audit full` checks it in all"
-            yield NotChecked(Unchecked.PROPERTY, name, reason, remedy, intended=True)
+            remedy = "--strict or `--audit full` checks it in all"
+            yield NotChecked(Unchecked.PROPERTY, name, reason, remedy)
         for name, fault in search.machine.checker.overflowed.items():
             place = instance.model.place(fault.node)
             reason = f"not checked in every state: {fault.text}"

@@ -390,11 +390,12 @@ def _list_steps(result: LogResult) -> Iterator[NotChecked]:
     without any of its steps. There are three cases:
 
     - Such a rule has never taken a step. That is one entry for the whole rule. It needs no
-      declaration if a step has fitted its line, and only later lines, such as a retry, rule it out.
+      declaration if a step has fitted its line, and another line takes it, as a retry does.
     - Otherwise, each optional call that was never taken is an entry.
     - If only some events took no step, they are counted in an entry that needs no declaration.
     """
     remedy = f"check its arguments and its guard, {DECLARE}"
+    actions = {call.action for use in result.uses for call, _ in use.given}
     for rule in [kind for kind in result.rules.kinds if kind.seen]:
         place = f"{result.binding.file}:{rule.rule.at}" if rule.rule.at else result.binding.file
         uses = {use: count for use, (count, _) in result.uses.items() if use.rule is rule}
@@ -403,8 +404,8 @@ def _list_steps(result: LogResult) -> Iterator[NotChecked]:
         if rule.may_be_idle and all(use.is_idle for use in uses):
             never = "perhaps never" if taken else "never"  # `--per` keeps no single explanation
             reason = f"{never} taken, in {format_count(rule.seen, 'event')} of its rule"
-            subject = rule.brief_title
-            yield NotChecked(Unchecked.ACTION, subject, reason, remedy, place, rule.has_stepped)
+            is_retried = rule.has_stepped and any(call.action in actions for call in calls)
+            yield NotChecked(Unchecked.ACTION, rule.brief_title, reason, remedy, place, is_retried)
             continue
         untaken = (call.text.partition("(")[0].strip() for call in calls if call.text not in taken)
         for title in dict.fromkeys(untaken):

@@ -26,6 +26,7 @@ from math import inf
 
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.validation.configs import Config
+from spectrace.logs.validation.plan_runner import TooManyInstances
 from spectrace.logs.validation.rules import DecodedEvent, EventRule
 from spectrace.logs.validation.search import LogSearch
 from spectrace.logs.validation.suspects import Furthest
@@ -89,8 +90,11 @@ class DepthFirst:
         search = self._search
         self._credit = max(self._credit + SHARE * steps, allowance or -inf)
         self._allowance = allowance
-        while self._credit > 0 and self._depth >= 0 and not search.frontier:
-            self._visit(self._levels[self._depth])
+        try:
+            while self._credit > 0 and self._depth >= 0 and not search.frontier:
+                self._visit(self._levels[self._depth])
+        except TooManyInstances:  # perhaps of a silent step that only a wrong guess has needed
+            self._depth = -1
         if not search.frontier or search.statistics.is_void or search.order.misordered:
             return False
         while len(self._levels) > 1:

@@ -10,8 +10,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from spectrace.logs.events.expression_errors import find_misspelt_fields
 from spectrace.logs.validation.configs import Config
-from spectrace.logs.validation.rules import calls_in
+from spectrace.logs.validation.rules import calls_in, list_keys
 from spectrace.logs.validation.search import LogSearch
 
 MAX_NAMED = 4  # variables
@@ -26,6 +27,14 @@ def describe_growth(search: LogSearch, configs: list[Config]) -> str:
     return f"{len(configs):,} candidate states{difference}: {causes}"
 
 
+def list_misspelt(search: LogSearch) -> Iterator[str]:
+    """A misspelt field leaves its argument open, which looks like a log that says little."""
+    samples = search.survey.samples if search.survey else []
+    fields = list_keys([decoded.event.data for decoded, _, _ in samples])
+    for logged, written in find_misspelt_fields(search.rules.reader.logs[0], fields).items():
+        yield f"the binding reads `{written}`, but the log has `{logged}`"
+
+
 def _list_causes(search: LogSearch, configs: list[Config]) -> Iterator[str]:
     rules = search.rules
     if (orders := len({c.waiting for c in configs})) > 1:
@@ -36,12 +45,14 @@ def _list_causes(search: LogSearch, configs: list[Config]) -> Iterator[str]:
     items = [item for kind in rules.kinds for plan in kind.plans for item in plan]
     optional = calls_in([[item for item in items if item.kind in ("?", "*")]])
     if names := sorted({call.action.name for call in optional}):
-        yield f"{', '.join(names)} may be left out (`A if enabled` leaves no choice)"
+        yield f"{', '.join(names)} may be left out (`A if enabled` demands it where possible)"
     open_arguments = {
         f"`{name}` of {call.action.name}"
+        + (f" (from `{call.args[name][2]}`)" if name in call.args else "")
         for call, *given in rules.given
         for name in rules.planner.list_parameters(call.action)
         if name not in given
     }
+    yield from list_misspelt(search)
     if open_arguments:
         yield f"the lines do not give {', '.join(sorted(open_arguments)[:MAX_NAMED])}"

@@ -73,7 +73,7 @@ from spectrace.logs.validation.audit import SHORT_LOG, Audit, Reference
 from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.explanation import Explanation
 from spectrace.logs.validation.footprints import Footprints, Refusal, RefusedMessage
-from spectrace.logs.validation.growth import describe_growth
+from spectrace.logs.validation.growth import describe_growth, list_misspelt
 from spectrace.logs.validation.line_uses import CountedUses, LineUses
 from spectrace.logs.validation.lookahead import Lookahead
 from spectrace.logs.validation.plan_runner import TooManyInstances
@@ -105,7 +105,7 @@ PATIENT_PAUSES = 10  # before the solver starts or a suspect is shown, as most l
 # and so on up to MAX_SOLVER_SHARE. So it hardly delays a search whose candidates stay few.
 SOLVER_WORK = 1_500
 MAX_SOLVER_SHARE = 10
-LAST_SOLVER_WORK = 6_000_000  # about a minute, when no other search is left
+LAST_SOLVER_WORK = 2_000_000  # about 40 s, when no other search is left
 
 
 class _Ended(Exception):
@@ -221,6 +221,8 @@ class Validation(ABC):
         self.needs_one_explanation = False  # the caller does not use the other candidates
         self._depth_first: dict[type, tuple[depth_first.DepthFirst, LogResult]] = {}
         self._repairs_from = depth_first.MIN_REPAIRED  # candidates
+        self.may_sample = False  # costly lemmas need not be checked in every state
+        self.max_memory: int | None = None
         self.furthest = Furthest()
         self.show_suspect: Callable[[Validation], object] | None = None
         self._pauses = 0
@@ -377,6 +379,7 @@ class Validation(ABC):
         self.following = follow
         self._depth_first = {}
         self.furthest = Furthest()
+        self._pauses = self._solver_credit = 0
         self._solver = self._solve() if self.needs_one_explanation and not follow else iter(())
         started = perf_counter()
         try:
@@ -393,11 +396,7 @@ class Validation(ABC):
         """Raises _Ended if a search that takes turns has decided."""
         if self._has_many_initial_states():
             self._resume_solver(LAST_SOLVER_WORK)
-        try:
-            result = self._search_postponing()
-        except TooManyInstances:
-            self._resume_solver(LAST_SOLVER_WORK)
-            raise
+        result = self._search_postponing()
         # A node may have kept a message that it could not handle, and handled it during another
         # event (../spec/refused.py). That is tried in every way only near the failure.
         if result.stopped and any(isinstance(x, RefusedMessage) for x in self.refusals):
@@ -408,6 +407,8 @@ class Validation(ABC):
             for kind in (depth_first.DepthFirst, depth_first.Repairing):
                 if accepted := self._resume(kind, 0, depth_first.LAST_ALLOWANCE):
                     return accepted
+            if self.show_suspect:
+                self.show_suspect(self)
             self._resume_solver(LAST_SOLVER_WORK)
         return result
 
@@ -424,6 +425,7 @@ class Validation(ABC):
             return result
         if result.verdict == "reject" and self._fails_leniently(first, result):
             return result
+        self._depth_first = {}  # these have postponed steps too
         return self._search_completely(first)
 
     def _make_postponing(self, rules: BindingRules, footprints: Footprints) -> Postponing | None:
@@ -433,7 +435,7 @@ class Validation(ABC):
         return self._postponing[-1]
 
     def fork(self) -> Self:
-        """A copy for searches that take turns with those of this one."""
+        """A copy for searches that take turns with those of this one. It shares `furthest`."""
         other = copy(self)
         other.refusals = set(self.refusals)
         other._postponing = None
@@ -441,11 +443,12 @@ class Validation(ABC):
 
     def _fails_leniently(self, first: LogResult, rejected: LogResult) -> bool:
         """Is the same event rejected if postponed steps are free of their budgets?"""
-        lenient = copy(self)
+        lenient = copy(self)  # it shares the refusals
         lenient._postponing = []
         lenient._is_lenient = True
         lenient.needs_one_explanation = lenient.following = False
         lenient.budget = lenient.progress = None
+        lenient._solver = iter(())
         lenient.furthest = Furthest()
         # Without a budget, a step such as the tick of a clock may go on for ever.
         lenient._max_pauses = 4 * (self._pauses + PATIENT_PAUSES)
@@ -613,7 +616,13 @@ class Validation(ABC):
             footprints = lookahead.footprints if lookahead else search.make_footprints(exact=False)
             search.postponing = self._make_postponing(search.rules, footprints)
         self.follow(self.following)
-        result = self._explain_events(search)
+        try:
+            result = self._explain_events(search)
+        except TooManyInstances as error:
+            if misspelt := next(list_misspelt(search), None):
+                raise UsageError(error.text, misspelt) from None
+            self._resume_solver(LAST_SOLVER_WORK)
+            raise
         search.next_pause = inf
         if search.statistics.is_void:
             self.outside = False
@@ -678,6 +687,9 @@ class Validation(ABC):
         if kind not in self._depth_first:
             search = self.search(False)
             search.can_start_again = True
+            if search.rules.silent_rules:
+                footprints = search.make_footprints(exact=False)
+                search.postponing = self._make_postponing(search.rules, footprints)
             result, initial, trails = self._begin(search)
             events = self.events(search, result)
             searcher = kind(search, initial, events, trails.shorten, self.furthest)

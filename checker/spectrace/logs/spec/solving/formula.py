@@ -46,7 +46,9 @@ class Facts:
 
     def note_size(self, members: Mask, size: OneHot) -> None:
         self._alive.append(members)
-        self._sizes[id(members.bits)] = size
+        self._sizes[id(members.bits)] = OneHot(
+            {n: bit for n, bit in size.cases.items() if 0 <= n <= len(members.bits)}
+        )
 
     def assuming(self, bit: Bit) -> Facts:
         other = copy(self)

@@ -75,8 +75,8 @@ class SymbolicSpec:
         self.lowering = LogLowering(instance, unread, not search.machine.network_outside)
         self.variables = {name: x.type for name, x in instance.vars.items()}
         self.kept: dict[Value, list[Kept]] = defaultdict(list)  # by node
-        skipped = [x.name for x in instance.properties]
-        self.reads_consumed = instance.network != "set" and reads_network(instance, skipped)
+        properties = [x.name for x in instance.properties]
+        self.reads_consumed = instance.network != "set" and reads_network(instance, skip=properties)
         self.bodies: dict[tuple[Transition, bool], tuple[ir.Stmt, ...]] = {}
         self._properties = [x for x in instance.properties if x.name in search.refusals]
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import Counter, deque
 from collections.abc import Callable, Hashable, Iterable, Iterator
+from contextlib import suppress
 from dataclasses import replace
 
 from spectrace.core.interface.spec import (
@@ -24,6 +25,7 @@ from spectrace.logs.spec.search import SpecSearch
 from spectrace.logs.spec.solving.actions import RECEIVED
 from spectrace.logs.spec.solving.plans import PlanEncoder
 from spectrace.logs.validation.configs import Attempt, Config, EventProgress
+from spectrace.logs.validation.plan_runner import TooManyInstances
 from spectrace.logs.validation.plans import ActionCall, PlanItem
 from spectrace.proofs.smt.bits import Bit
 from spectrace.proofs.smt.terms import plain
@@ -63,7 +65,8 @@ class GuidedSearch(SpecSearch):
     def _try_optional_steps(self, config: Config, plans: PlanEncoder) -> None:
         """The account asks if such a step was ever possible, even if the model has left it out."""
         if not plans.decoded.kind.has_stepped:
-            deque(self.explain(config, plans.decoded), maxlen=0)
+            with suppress(TooManyInstances):
+                deque(self.explain(config, plans.decoded), maxlen=0)
 
     def _take_silently(self, config: Config, plans: PlanEncoder, n: int) -> Iterator[Config]:
         for progress in self._run_hidden(config, self.rules.silent_rules[n].plan, plans.decoded):
@@ -75,7 +78,8 @@ class GuidedSearch(SpecSearch):
         if self._script is None:
             yield from super()._run_call(attempt, progress, call, args)
             return
-        expected, chosen = [*self._script[len(progress.moves) :], (None, {})][0]
+        remaining = self._script[len(progress.moves) :]
+        expected, chosen = remaining[0] if remaining else (None, {})
         if call is expected:
             counts = Counter(map(ir.base_name, chosen))
             unique = [x for x in self.rules.planner.list_parameters(call.action) if counts[x] == 1]

@@ -13,18 +13,26 @@ wrong one (suspects.py), and the last few contradict each other in whatever stat
 
 from __future__ import annotations
 
-from collections import Counter, deque
+from collections import Counter, defaultdict, deque
 from collections.abc import Generator, Iterator
 from contextlib import suppress
 from copy import copy
-from itertools import chain, repeat
+from functools import partial
+from itertools import chain, repeat, takewhile
 from math import inf
+from operator import gt
 from typing import Any, TypeVar
 
 import z3
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.runtime import Meter, WorkLimitExceeded, interruptible, report_bug
+from spectrace.core.interface.runtime import (
+    Meter,
+    WorkLimitExceeded,
+    interruptible,
+    raise_deferred_stop,
+    report_bug,
+)
 from spectrace.core.interface.spec import EvaluationError, types, with_free_parameters
 from spectrace.logs.compiled.layered import layer_large_maps
 from spectrace.logs.events.event import LogEvent
@@ -46,9 +54,10 @@ from spectrace.proofs.smt.lock import using_z3
 from spectrace.proofs.smt.terms import TooLarge
 
 # A unit of work is a term or an evaluation, about twenty microseconds.
-MAX_WORK = 4_000_000  # for one formula, which then takes about a gigabyte
+MAX_WORK = 4_000_000  # for one formula
+MAX_BYTES = 1 << 30  # or half of the limit on memory, so that the other searches can go on
 MAX_EVENT_WORK = 200_000  # the other searches have to wait for so long
-# One call of the solver cannot be interrupted, so it gets only so many of Z3's own units of work.
+# Limits and other searches wait for a call of the solver, so it gets only so many of Z3's units.
 SLICE = 3_000_000  # about a second
 UNITS_PER_WORK = 50
 FIRST_ROUNDS = 4  # each further attempt unrolls so many times more
@@ -81,7 +90,7 @@ def solve(validation: Validation) -> Iterator[int | LogResult]:
 
 def _refute_suspect(validation: Validation) -> Iterator[int | LogResult]:
     for length in WINDOWS if validation.furthest.suspect else ():
-        attempt = _Attempt(validation, MAX_ROUNDS, keeps_order=True)
+        attempt = _Attempt(validation, MAX_ROUNDS, keeps_order=True)  # it makes its own block
         if attempt.search.instance.messages:
             return
         if (yield from attempt.refute_suspect(length)):
@@ -142,6 +151,7 @@ class _Attempt:
         self._instance = with_free_parameters(search.instance)
         self._meter = Meter(MAX_EVENT_WORK)
         self._encoder = LogEncoder(self.spec)
+        self._first_bytes = z3.Z3_get_estimated_alloc_size()
         self._lines: list[Line] = []
         self._model: Any = None  # the last one that was found
 
@@ -253,6 +263,7 @@ class _Attempt:
                 meter.limit = min(MAX_WORK, spent + MAX_EVENT_WORK)
                 with meter.running():
                     has_ended = bool(next(events, True))
+                self._check_memory()
                 yield meter.spent - spent
             if self._formula.so_far is False or self.search.statistics.is_void:
                 return
@@ -270,9 +281,16 @@ class _Attempt:
     def _check(self, literal: Bit) -> z3.CheckSatResult:
         solver = self._formula.solver
         answer = z3.unsat if literal is False else solver.check(term(literal))
+        raise_deferred_stop()
+        self._check_memory()
         if answer == z3.sat:
             self._model = solver.model()
         return answer
+
+    def _check_memory(self) -> None:
+        limit = min(MAX_BYTES, (self._validation.max_memory or inf) / 2)
+        if z3.Z3_get_estimated_alloc_size() - self._first_bytes > limit:
+            raise TooLarge("the formula takes too much memory")
 
     def _find_longest_prefix(self) -> Working[int]:
         """A bisection, which first tries the likely lengths. It leaves a model of that prefix."""
@@ -299,7 +317,11 @@ class _Attempt:
         following = [x.decoded for x in self._lines[explained : explained + 1]]
         runs = (x for _, x in self._encoder.runs if x.silent is None and x.decoded in following)
         passed = [bit for x in runs for bit in x.passed][:MAX_PREFERENCES]
-        for preference in [negation(refusals), *passed]:
+        optional = defaultdict[int, list[Bit]](list)  # a step that is never taken is listed
+        for _, plans in [] if following else self._encoder.runs:
+            if plans.silent is None and plans.decoded.kind.may_be_idle:
+                optional[id(plans.decoded.kind)] += [guard for guard, _, _ in plans.steps]
+        for preference in [negation(refusals), *passed, *map(any_of, optional.values())]:
             if not isinstance(preference, bool):
                 better = formula.make_literal(both(wanted, preference))
                 wanted = better if self._check(better) == z3.sat else wanted
@@ -324,15 +346,14 @@ class _Attempt:
         past = {x.event.seq: PastEvent(x.event, x.rule, []) for x in self._lines[:explained]}
         silent = Counter[int]()  # steps since the last event
         for plans in runs:
-            if past.keys().isdisjoint(left):
+            if (oldest := next(iter(left), None)) not in past:
                 break
             event = plans.decoded.event
             if not silent:
                 trails.shorten(configs)
-                if (
-                    event.seq in past
-                    and self._lines[-len(left)].event.seq == min(left) == event.seq
-                ):
+                # A diagnosis may start here if just the earlier lines have happened.
+                is_in_order = self._lines[-len(left)].event.seq == oldest == event.seq
+                if is_in_order and event.seq in past:
                     past[event.seq].before = configs
             if not (configs := search.replay(configs, plans, holds)):
                 return False
@@ -343,7 +364,7 @@ class _Attempt:
             else:
                 silent.clear()
                 search.note_explained(event, left.pop(event.seq).rule)
-                overtaken = (x.event for seq, x in left.items() if seq < event.seq)
+                overtaken = (left[seq].event for seq in takewhile(partial(gt, event.seq), left))
                 is_allowed = all(search.order.may_wait(x, event) for x in overtaken)
             self._confirm(is_allowed, f"the binding does not allow its step at {event.place}")
         self._confirm(past.keys().isdisjoint(left), "its explanation leaves out an event")
