@@ -136,10 +136,7 @@ def run(
         raise UsageError(text, plan.protocol.instead or OWN_STORE_HINT)
     budgets = injected.select_budgets(read_budgets(plan.nodes.instance), plan.network)
     path = None if record is None else Path(record)
-    declared = [*not_checked, *plan.nodes.instance.intended]
-    shadow = (
-        Shadow(plan, Obligations(plan.nodes.instance, declared, has_log=True)) if check else None
-    )
+    shadow = Shadow(plan, Obligations(plan.nodes.instance, (), has_log=True)) if check else None
     lines = BytesIO() if path and path.name.endswith(".json") else None  # to convert to ITF
     if lines and not check:
         raise UsageError(

@@ -306,6 +306,12 @@ def result_of(
     omissions = mark_intended(
         omissions, intended if shadow else [x.title for x in omissions], DeclaredIn.FLAG
     )
+    if shadow and shadow.obligations and progress and progress.stalls:
+        # A stall that only misses properties which the user has declared is declared too.
+        missed = {goal.name for goal in shadow.obligations.list_open()}
+        is_declared = all(x.intended for x in omissions if x.subject in missed)
+        if is_declared and progress.stalls[0].node == CLUSTER:
+            intended = [*intended, STALL]
     omissions += mark_intended(
         outcome.omissions, [*intended, *plan.nodes.instance.intended], DeclaredIn.FLAG
     )
