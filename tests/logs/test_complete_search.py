@@ -21,6 +21,8 @@ from spectrace.logs.events.binding import parse_binding
 from spectrace.logs.files import lines as log_lines
 from spectrace.logs.spec.validation import SpecValidation
 
+from .searches import without_solver
+
 SPEC = """protocol desks
 sort Desk
 param first: Desk
@@ -136,6 +138,7 @@ def test_a_violation_after_a_long_prefix_is_rejected(run: Any) -> None:
 
 
 @pytest.mark.slow
+@without_solver()
 def test_too_many_orders_are_inconclusive(run: Any) -> None:
     lines = [event(node, "Restock") for _ in range(3) for node in "pqr"]
     lines = concurrent(lines + [event("s", "Sell") for _ in range(10)])
