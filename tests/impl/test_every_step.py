@@ -136,6 +136,18 @@ def test_one_bad_state_late_in_a_run_is_named(tmp_path: Path, claim: str) -> Non
     assert rejection.data()["diagnosis"]["line"]["state"]["ticks"] == 701
 
 
+def test_an_eager_step_does_not_hide_the_initial_state(tmp_path: Path) -> None:
+    spec = tmp_path / "wake.spec"
+    action = "    action Wake\n        require not up\n        up := true\n"
+    spec.write_text(
+        f"protocol wake\ntype Node = 0..1\nprocess Node\n    var up: bool = false\n{action}"
+        "invariant Awake: up[0] or up[1]\n"
+    )
+    record = tmp_path / "run.ndjson"
+    assert spectrace.run(spec, timers={"Wake": "eager"}, record=record).property == "Awake"
+    assert spectrace.validate(spec, record).verdict == "reject"
+
+
 def test_countless_values_are_not_counted_as_a_few(tmp_path: Path) -> None:
     assert run_blink(tmp_path, "len({i for i in Item if uses[i] == 0}) < 9").unchecked == ["Claim"]
 

@@ -96,6 +96,35 @@ def test_an_aim_may_be_met_before_all_nodes_have_started(tmp_path: Path) -> None
     assert explain(spectrace.run(spec, duration=1)) is None
 
 
+DIAL = """protocol dial
+single process Dial
+    var at: int = 0
+    var rung: bool = false
+    fair action Turn
+        at := {turn}
+        rung := at == 5000
+{claim}
+"""
+
+
+@pytest.mark.mostly_slow(every=3)
+@pytest.mark.parametrize(
+    ("turn", "claim", "stalls"),
+    [
+        ("(at + 1) % 20", "eventually always at != 0", True),
+        ("at + 1", "eventually rung", False),
+        ("min(at + 1, 30)", "forall n in 0..30. at == n leads_to at > n", True),
+    ],
+)
+def test_one_look_decides_nothing(tmp_path: Path, turn: str, claim: str, stalls: bool) -> None:
+    claims = (
+        f"liveness Live: {claim}\nliveness Far: eventually at >= 30 or at == 19 and {turn} == 0"
+    )
+    (tmp_path / "dial.spec").write_text(DIAL.format(turn=turn, claim=claims))
+    run = spectrace.run(tmp_path / "dial.spec", duration=1)
+    assert explain(run) and bool(run.progress.stalls) == stalls
+
+
 def test_validate_takes_not_checked(tmp_path: Path) -> None:
     spec = write_feed(tmp_path, CLAIMS[0])
     record = tmp_path / "run.ndjson"

@@ -468,12 +468,25 @@ class Follower:
         before: the state before the step.
         step: None for a lost or duplicated message.
         """
+        is_early = self.step_number == 0 and len(self.started) < self.processes
+        if is_early and (finding := self._check_initial(before)):
+            return finding
         self.taken += 1
         written = {message.name for message in self.changed_messages}
         if written:  # these variables mirror the network in the state
             written.update(self.networks.values(), [IN_FLIGHT])
         written.update(x for x in (step.writes if step else ()) if self.state[x] is not before[x])
         return self._check(before, written)
+
+    def _check_initial(self, state: State) -> PropertyFinding | None:
+        """Checks the state that an eager step has left before all nodes have started."""
+        initial = self.copy()
+        initial.state = state
+        initial.log = MessageLog()
+        finding = Follower._check(initial, state, None)
+        if finding:
+            self.recent.clear()
+        return finding
 
     def is_within_bound(self, before: State | None) -> bool:
         """Would a search take the last step? `before` is None for an initial state."""

@@ -160,9 +160,10 @@ class Obligations:
     def list_open(self) -> list[LivenessGoal]:
         return [goal for goal in self.goals if self.open.get(goal.name)]
 
-    def has_moved(self, state: State) -> bool:
-        """Do the open goals read values that they have not had before in this recovery?"""
-        values = hash(tuple(state[x] for goal in self.list_open() for x in goal.is_met.reads))
+    def has_moved(self, state: State, names: Iterable[str] = ()) -> bool:
+        """Have these variables, or else those of the open goals, new values for this recovery?"""
+        names = names or [name for goal in self.list_open() for name in goal.is_met.reads]
+        values = hash(tuple(state[name] for name in names))
         is_new = values not in self._seen
         self._seen.add(values)
         return is_new

@@ -57,6 +57,8 @@ def check_progress(cluster: Simulator) -> Progress:
                 dict.fromkeys(x for core in cores for x in describe_guards(core).values())
             )
             outcome.omissions.append(describe_stall(cluster.plan.protocol.may_block))
+        for name in sorted(recovery.list_needless_failovers()) if progress.stalls else ():
+            progress.stalls[0].guards.append(f"{name}: not taken, since there is a leader")
     except (SpecFault, EvaluationError, Divergence, TooLong) as why:
         reason = f"the recovery after the run was cut short: {why}"
         outcome.omissions.append(NotChecked(Unchecked.DEADLOCK, STALL, reason, "run for longer"))

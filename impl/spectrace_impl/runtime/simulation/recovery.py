@@ -32,6 +32,7 @@ MAX_EVENTS = 500_000  # beyond as many as the run itself has had
 REST_ROUNDS = 6  # times the longest wait, within which a stopped cluster comes to rest
 BUSY_ROUNDS = 4  # times the patience, for a liveness property while any variable still changes
 SLOW_PAUSE = 0.3  # seconds between the rounds of a client that only keeps the cluster busy
+STILL_MOVING = "the cluster was still reaching new states"
 NEEDS_LOST_MESSAGES = (
     "the cluster stalls until lost messages arrive after all, as the fair handlers assume; "
     "if the transport repeats them, write reliable = true in NAME.run.toml"
@@ -95,7 +96,7 @@ class Recovery:
                 break
             if cluster.number > self.last_event:
                 raise TooLong(f"it takes more than {MAX_EVENTS:,} events")
-            cluster.withheld = self._unfair | self._list_needless_failovers()
+            cluster.withheld = self._unfair | self.list_needless_failovers()
             cluster.end = cluster.queue[0][0] + POLL_INTERVAL
             cluster.advance()
             if finding := cluster.outcome.finding:  # a ghost variable has no value
@@ -103,7 +104,7 @@ class Recovery:
         cluster.withheld = set()
         return goals
 
-    def _list_needless_failovers(self) -> set[str]:
+    def list_needless_failovers(self) -> set[str]:
         """A timer with `resets` or a detector knows by itself whether its node hears the leader."""
         timers = {name: self.protocol.timer(name) for name in self.protocol.replaces_leader}
         blind = {name for name, x in timers.items() if not (x.resets or x.unless or x.choose)}
@@ -133,25 +134,29 @@ class Recovery:
         obligations.end_faults(shadow.state, shadow.log)
         self._unfair = obligations.list_unfair()
         is_moving = self._wait_for_obligations(shadow, obligations)
+        if not obligations.list_open():  # the wait itself may have made a premise true
+            obligations.end_faults(shadow.state, shadow.log)
+            if obligations.list_open():
+                is_moving = self._wait_for_obligations(shadow, obligations)
         # Fairness lets every message of a set network arrive. A real loss may need a time-out.
         has_lost = not cluster.plan.reliable and (run.counts["lost"] or run.counts["crash"])
         if has_lost and self._unfair and obligations.list_open():
             self._unfair &= obligations.list_disturbing()
             is_moving = self._wait_for_obligations(shadow, obligations)
-        doubt = "what it reads was still changing" if is_moving else self._find_doubt(shadow, run)
+        doubt = STILL_MOVING if is_moving else self._find_doubt(shadow, run)
         doubt = obligations.find_lifted(self.protocol.sizes) or doubt
         missed = obligations.list_open()
         if missed and not doubt and (owed := shadow.list_owed()):
             for envelope in owed:
                 cluster.send(envelope)
             self._unfair = obligations.list_unfair()
-            self._wait_for_obligations(shadow, obligations)
+            doubt = STILL_MOVING if self._wait_for_obligations(shadow, obligations) else None
             obligations.gaps |= {goal.name: NEEDS_LOST_MESSAGES for goal in missed}
         obligations.conclude(doubt)
         return [] if doubt else list(obligations.list_missed())
 
     def _wait_for_obligations(self, shadow: Shadow, obligations: Obligations) -> bool:
-        """Returns whether the variables of a missed goal have got new values up to the end."""
+        """Returns whether a goal was missed while the cluster still reached new states."""
         cluster = self.cluster
         patience = compute_patience(self.longest_wait)
         limit = cluster.now + BUSY_ROUNDS * patience
@@ -162,9 +167,9 @@ class Recovery:
             goals = obligations.list_open()
             if goals:
                 open_at = cluster.now
-            if obligations.has_moved(shadow.state):
+            if goals and obligations.has_moved(shadow.state, shadow.state.keys()):
                 moved_at = cluster.now
-            is_unsettled = obligations.must_stay and cluster.now < open_at + 2 * self.longest_wait
+            is_unsettled = obligations.must_stay and cluster.now < open_at + patience
             # It must not end at a moment at which a condition that comes and goes is true.
             if cluster.now < limit if goals else is_unsettled:
                 yield CLUSTER, "is not live"
@@ -176,6 +181,10 @@ class Recovery:
         """Why the run, rather than the spec, may have missed a liveness property."""
         if shadow.left_bound_at is not None:
             return "the run has left the instance's `bound`"
+        is_busy = self.cluster.now < self.cluster.changed_at + self.longest_wait
+        for action in shadow.instance.actions if is_busy else ():
+            if any(x.strong for x in action.fair) and not self.cluster.outcome.counts[action.name]:
+                return f"timers cannot ensure the strong fairness of `{action.name}`"
         assert shadow.obligations
         unfair = shadow.obligations.list_unfair()
         for core in (node.core for node in self.cluster.nodes.values() if node.core):
