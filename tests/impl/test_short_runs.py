@@ -138,6 +138,20 @@ def test_a_node_that_could_not_restart_does_not_crash(tmp_path: Path) -> None:
     assert run.verdict == "nothing_found" and run.outcome.counts["restart Till"] == 1
 
 
+@pytest.mark.parametrize("network", ["bag", "fifo"])
+def test_a_dead_end_of_a_short_run_fails_a_strict_run(tmp_path: Path, network: str) -> None:
+    spec = write_till(tmp_path, "true\nliveness Sorted: eventually got == [1, 2]", network)
+    reasons = [x.reason for x in explore(spec).not_checked if x.subject == "Sorted"]
+    assert ["gets stuck" in x for x in reasons] == [True] * (network == "bag")
+
+
+def test_a_fault_of_a_short_run_counts_as_tried(tmp_path: Path) -> None:
+    spec = write_till(tmp_path, "true", items="fault loss <= 1")
+    for runs in (0, 40):
+        entries = explore(spec, faults="loss=0.0001", explore=runs).not_checked
+        assert any(x.subject == "loss" for x in entries) == (runs == 0)
+
+
 def test_short_runs_do_not_change_a_passing_timed_run(tmp_path: Path) -> None:
     spec = write_till(tmp_path, "paid <= 2", items="fault loss <= 1")
     for runs in (0, 9):

@@ -136,7 +136,11 @@ def run(
         raise UsageError(text, plan.protocol.instead or OWN_STORE_HINT)
     budgets = injected.select_budgets(read_budgets(plan.nodes.instance), plan.network)
     path = None if record is None else Path(record)
-    shadow = Shadow(plan, Obligations(plan.nodes.instance, (), has_log=True)) if check else None
+
+    def make_shadow() -> Shadow | None:
+        return Shadow(plan, Obligations(plan.nodes.instance, (), has_log=True)) if check else None
+
+    shadow = make_shadow()
     lines = BytesIO() if path and path.name.endswith(".json") else None  # to convert to ITF
     if lines and not check:
         raise UsageError(
@@ -154,7 +158,7 @@ def run(
     if explore != 0 and (check or clients):
         from spectrace_impl.runtime.simulation.exploration import Explorer  # slow to import
 
-        explorer = Explorer(plan, simulator, common, Shadow(plan) if check else None, seconds)
+        explorer = Explorer(plan, simulator, common, make_shadow(), seconds)
     try:
         with open_replacement(path) if path else nullcontext() as file:
             recorder = Recorder(plan, (lines or file).write, whole_state) if file else None
@@ -197,5 +201,6 @@ def run(
     outcome.omissions += list_unused_handlers(plan, outcome.all_counts)
     rates = {"loss": injected.loss, "duplication": injected.duplicate}
     rates["crash"] = injected.crash or injected.leader
-    outcome.omissions += list_missing_faults(plan, outcome.counts, outcome.injected, rates)
+    happened = outcome.injected | outcome.exploration.injected
+    outcome.omissions += list_missing_faults(plan, outcome.all_counts, happened, rates)
     return result_of(plan, outcome, shadow, bug, str(path) if path else None, not_checked, progress)

@@ -25,6 +25,7 @@ from spectrace.drivers.leading.events import Event, make_signature
 from spectrace.drivers.leading.walks import PacedWalker, Topology, draw_walker
 from spectrace.drivers.strategies import RARITY_POWER
 from spectrace_impl.records.faults import read_budgets
+from spectrace_impl.runtime.account import describe_extra_crashes
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.simulation.shadow import Shadow
@@ -60,6 +61,7 @@ class Explorer:
         self._make_run = partial(type("ShortRun", (ShortRun, simulator), {}), plan, **keywords)
         self._shadow = shadow
         if shadow:
+            shadow.is_short = True
             shadow.unreached = []  # the timed run looks for these
         self._duration = duration
         self._budgets = read_budgets(plan.nodes.instance)
@@ -90,14 +92,32 @@ class Explorer:
             summary.runs += 1
             summary.steps += run.outcome.steps - len(run.nodes)
             summary.counts += run.outcome.counts
+            summary.injected |= run.outcome.injected
+            self._note_dead_end(run)
             if failure:
                 summary.has_failed = True
                 self._shrink(failure)
                 break
         return summary.has_failed
 
+    def _note_dead_end(self, run: ShortRun) -> None:
+        """No recovery follows a short run. But where nothing can happen, it needs none."""
+        shadow = run.shadow
+        if not (shadow and (obligations := shadow.obligations) and run.is_dead()):
+            return
+        obligations.end_faults(shadow.state, shadow.log)
+        has_extra_crashes = describe_extra_crashes(run.plan, run.outcome.counts)
+        if not (has_extra_crashes or obligations.find_lifted(run.plan.protocol.sizes)):
+            for goal in obligations.list_open():
+                reason = (
+                    f"short run {self.summary.runs:,} gets stuck for good without satisfying it"
+                )
+                self.summary.unsatisfied.setdefault(goal.name, reason)
+
     def _begin(self, recorder: Recorder | None = None) -> ShortRun:
         shadow = self._shadow and self._shadow.copy()
+        if shadow and shadow.obligations:
+            shadow.obligations.begin()
         run: ShortRun = self._make_run(seed=self._seed, recorder=recorder, shadow=shadow)
         run.begin(self._budgets, self._duration)
         return run

@@ -302,6 +302,7 @@ def result_of(
     reason = "it was not evaluated" if shadow else "switched off by --no-check"
     omissions = list_unchecked_properties(plan.nodes.instance, shadow, reason)
     if shadow and shadow.obligations:
+        shadow.obligations.gaps |= outcome.exploration.unsatisfied
         omissions = list(shadow.obligations.revise(omissions))
     omissions = mark_intended(
         omissions, intended if shadow else [x.title for x in omissions], DeclaredIn.FLAG

@@ -29,7 +29,7 @@ from spectrace_impl.records.faults import change_channel
 from spectrace_impl.records.follower import Follower, NotEnabled, PropertyFinding
 from spectrace_impl.runtime.compiled import LocalStep
 from spectrace_impl.runtime.core import Ready
-from spectrace_impl.runtime.liveness import Obligations
+from spectrace_impl.runtime.liveness import KINDS, Obligations
 from spectrace_impl.runtime.plan import ClusterPlan, Envelope
 
 EXPLAINING_WORK = 200_000  # units of the interpreter, which take a fraction of a second
@@ -47,6 +47,9 @@ class Shadow(Follower):
         super().__init__(plan.nodes.instance, len(plan.addresses), watched)
         self.obligations = obligations if watched else None
         self.checks_safety = True
+        self.is_short = (
+            False  # then only `eventually` is followed, which the last state cannot tell
+        )
         # For liveness in a set network, by node: its messages, and those handled since its start.
         self._addressed = defaultdict[str, dict[Rec, Envelope]](dict)
         self._handled = defaultdict[str, set[Rec | None]](set)
@@ -139,7 +142,7 @@ class Shadow(Follower):
         self._compare(ready, me, sent)
         if self.discarded and self.instance.network == "set":
             self.sent_discardable.update(sent)
-        if self.obligations and self.instance.network == "set":
+        if self.obligations and self.instance.network == "set" and not self.is_short:
             if action.kind == "restart":
                 self._handled[ready.node].clear()
             self._handled[ready.node].add(received)
@@ -159,7 +162,8 @@ class Shadow(Follower):
 
     def _check(self, before: State, written: set[str] | None) -> PropertyFinding | None:
         if self.obligations and len(self.started) == self.processes:
-            self.obligations.follow(self.state, written, self.log)
+            kinds = ["eventually"] if self.is_short else KINDS
+            self.obligations.follow(self.state, written, self.log, kinds)
         elif self.obligations:  # an eager step may meet an aim before all nodes have their values
             for state in (before, self.state):
                 self.obligations.follow(state, None, self.log, kinds=["eventually"])

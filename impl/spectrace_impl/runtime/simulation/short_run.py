@@ -153,6 +153,20 @@ class ShortRun(Simulator):
         self._actions = {event.key: event for event in actions}
         return self._actions
 
+    def is_dead(self) -> bool:
+        """Could no node take a step any more, whatever its timers, clients and messages did?"""
+        cores = [node.core for node in self.nodes.values() if node.core]
+        if self.is_over or len(cores) < len(self.nodes) or any(core.inbox for core in cores):
+            return False
+        # A set network keeps every message, but the run forgets those that it loses or delays.
+        is_set = self.plan.network == "set"
+        if is_set and (self.has_times or any(map(self._is_welcome, self._sent.values()))):
+            return False
+        for core in cores:
+            core.is_focused = False
+        can_act = any(core.may_attempt(x) for core in cores for x in core.process.spontaneous)
+        return not (can_act or self.update_offer().deliveries)
+
     def find_crash(self) -> Event | None:
         """That of the node which has taken the last step, if it may crash."""
         crashes = filter(is_fault, self.update_offer().actions.values())

@@ -103,6 +103,8 @@ class Exploration:
     steps: int = 0
     has_failed: bool = False
     is_cut_short: bool = False  # by the limit on their CPU time
+    injected: set[FaultDecl] = field(default_factory=set)
+    unsatisfied: dict[str, str] = field(default_factory=dict)  # liveness property → where
     counts: Counter[str] = field(default_factory=Counter)
 
 
