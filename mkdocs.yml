@@ -46,6 +46,7 @@ nav:
           - how-to/lemma-files.md
           - how-to/weaken.md
           - how-to/long-runs.md
+          - how-to/symbolic.md
           - how-to/deep-bugs.md
       - I have TLA+:
           - how-to/tla.md

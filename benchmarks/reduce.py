@@ -41,7 +41,12 @@ OPTIONS = ["--threads", "1", "--no-swarm", "--json"]
 
 def prepare_command(cache: Path, *flags: str) -> list[str]:
     """Fills a cache with the kernels, and returns the `check` that uses it."""
-    program = ["env", f"SPECTRACE_CACHE_DIR={cache}", *spectrace_command()]
+    program = [
+        "env",
+        f"SPECTRACE_CACHE_DIR={cache}",
+        "SPECTRACE_DIAGRAMS=off",
+        *spectrace_command(),
+    ]
     command = [*program, "check", *OPTIONS, *flags]
     measure([*command, "paxos", "-i", "three_ballots"])
     return command

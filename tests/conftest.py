@@ -33,6 +33,7 @@ gc.set_threshold(1_000_000, 20, 100)  # garbage is collected before each test
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 os.environ.setdefault("RAY_worker_niceness", "0")  # else other tests starve the workers of Ray
 os.environ.setdefault("SPECTRACE_SWARM", "off")  # no result may depend on the speed of the machine
+os.environ.setdefault("SPECTRACE_DIAGRAMS", "off")
 
 # Hypothesis would parse every loaded module for constants to try: slow, and the examples would
 # depend on the other tests.

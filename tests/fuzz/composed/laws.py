@@ -14,6 +14,7 @@ import spectrace
 from fuzz import thresholds
 from fuzz.comparing import FAILURES
 from fuzz.composed.specs import LEMMAS
+from fuzz.diagrams import compare_diagrams
 from fuzz.product import Finding, Outcome
 
 PROOF = {"time_limit": 5.0, "jobs": 1, "max_memory": 1 << 30}
@@ -111,10 +112,15 @@ def reduce(case) -> bool:
     return True
 
 
+def use_diagrams(case) -> bool:
+    return compare_diagrams(case.path, case.seed, case.expected) is not None
+
+
 LAWS = {
     "idle bound": drop_idle_bound,
     "lemma file": add_lemma_file,
     "capacities": shrink_capacities,
     "short trial": stop_trial_search,
     "reduce": reduce,
+    "diagrams": use_diagrams,
 }

@@ -66,3 +66,5 @@ class Progress:
     """In place of counts, something that the user should know before a long wait."""
     is_safe: bool = False
     """With a note: safety holds, and only liveness or refinement remains to be checked."""
+    nodes: int | None = None
+    """In place of counts, the nodes that a search on decision diagrams has made."""

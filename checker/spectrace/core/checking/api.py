@@ -40,7 +40,7 @@ def check(
     reduce: bool = False,
     deadlock: bool = True,
     threads: int | None = 1,
-    engine: Literal["native", "compiled", "python", "auto"] = "native",
+    engine: Literal["native", "compiled", "python", "auto", "symbolic"] = "native",
     max_states: int | None = None,
     max_depth: int | None = None,
     max_memory: int | None = None,
@@ -79,6 +79,7 @@ def check(
     - engine: "python" is the slow reference interpreter. "native" is machine code, except for TLA+
       models that take less time to explore than to compile; "compiled" makes no such exception.
       "auto" also makes it for a small `.spec`, and for liveness, where the outcome is the same.
+      "symbolic" checks the safety of a `.spec` on decision diagrams.
     - max_states: A limit. At any limit the verdict is "unknown", unless a violation was found.
     - witnesses: The `reachable` properties whose traces go into `result.witness_traces`.
     - every: Continue after the first violation; the others are in `result.others`.
@@ -106,6 +107,8 @@ def check(
     if depth_first:
         _validate_depth_first(spec, bool(save or resume))
         threads, swarm = 1, False
+    if engine == "symbolic" and is_tla(spec):
+        raise UsageError("--engine symbolic is only for .spec files")
     if profile and engine == "python":
         raise UsageError("--profile cannot be combined with --engine python")
     options = arguments.gather(

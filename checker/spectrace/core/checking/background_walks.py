@@ -200,6 +200,8 @@ class BackgroundWalks:
         """Would the search take too long to reach the depth of the discovery?"""
         if self.discovery is None:
             return False
+        if progress.nodes is not None:  # diagrams find no violation before they have all states
+            return True
         steps = self.discovery.steps
         max_depth = self.options.limits.max_depth
         depth = steps if max_depth is None else min(steps, max_depth)

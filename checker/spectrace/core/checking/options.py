@@ -34,7 +34,7 @@ class SearchOptions:
     all_cores: bool = False
     """The number of threads was not given, but taken from the machine."""
 
-    engine: Literal["native", "compiled", "python"] = "native"
+    engine: Literal["native", "compiled", "python", "symbolic"] = "native"
     """Only TLA+ has "compiled": machine code even if the reference evaluator would end sooner."""
 
     tries_interpreter: bool = False
@@ -115,6 +115,7 @@ class SearchOptions:
             "--depth-first": self.depth_first,
         }
         values = {
+            "--engine": self.engine if self.engine == "symbolic" else None,
             "--threads": self.threads if self.threads > 1 else None,
             "--max-memory": self.limits.max_memory,
             "--resume": self.resume,

@@ -34,8 +34,9 @@ FLAGS = [
     reword("max_memory", "Use this much memory, then continue on disk: 500M, 4G."),
     Flag(
         "--engine ENGINE",
-        "native, python (the slow reference), compiled (small models too), or auto (python for "
-        "more of the small ones; the command's default without --json, --verbose and --html).",
+        "python always interprets, and compiled always compiles; native and auto interpret small "
+        "models (default: auto, or native with --json, --verbose or --html). symbolic checks the "
+        "safety of a .spec on decision diagrams, which often reach larger sizes.",
         default=None,
     ),
     SHARED["witness"]._replace(keyword="witnesses", parse=lambda name: [name]),

@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from spectrace.core.spec.typed.ir import ErrorKind
 
 State = dict[str, Value]
+UNMEASURED = -1  # the distance of a witness in a decision diagram
 
 
 class Verdict(enum.StrEnum):
@@ -271,7 +272,9 @@ class Result(LazilyReported):
     bytes_per_state: int = 0
     """The average size of a stored state."""
     engine: str = "native"
-    """"native", "python" or "smt"."""
+    """"native", "python", "smt" or "symbolic". The last counts only states: `transitions` and
+    `depth` are 0, `cut` and `fired` are 0 or 1, and the distance of a witness is -1.
+    """
     reduced: bool = False
     """Were states with equal futures merged (`--reduce`)?"""
     obstacles: list[str] = field(default_factory=list)

@@ -74,6 +74,6 @@ def get_count(name: str, result: Result) -> int | None:
             return result.distinct_states
         case "states" if not result.symmetry:
             return result.distinct_states
-        case "transitions" if not result.symmetry:
+        case "transitions" if not result.symmetry and result.engine != "symbolic":
             return result.transitions
     return None

@@ -283,7 +283,10 @@ class SearchReport(CommandResult, ABC):
         result = self.result
         if result.verdict is Verdict.HOLDS:
             yield f"checked: {self.format_checked(verbose)}"
-        if result.verdict is Verdict.UNKNOWN and result.stopped_by:
+        if result.verdict is Verdict.UNKNOWN and result.engine == "symbolic":
+            if result.stopped_by and not result.distinct_states:
+                yield "the decision diagram is unfinished, so no property was checked"
+        elif result.verdict is Verdict.UNKNOWN and result.stopped_by:
             depth = "" if result.depth_first else f" to depth {result.depth}"
             yield f"no violation in {self.format_states()}{depth}"
             if result.message:
@@ -353,7 +356,9 @@ class SearchReport(CommandResult, ABC):
             "threads": self.threads,
             "seconds": {"compile": compiling, "explore": exploring, "total": self.total},
             "cpu_seconds": result.cpu_seconds,
-            "states_per_second": result.distinct_states / exploring if exploring else None,
+            "states_per_second": min(result.distinct_states, 1e300) / exploring
+            if exploring
+            else None,
             "peak_memory_bytes": result.peak_memory_bytes,
             "bytes_per_state": result.bytes_per_state,
             "fired": result.fired,

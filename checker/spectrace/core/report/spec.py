@@ -256,6 +256,8 @@ class SpecReport(SearchReport):
     def list_counts(self) -> list[str]:
         result = self.result
         counts = [text.format_count(result.transitions, "transition"), f"depth {result.depth}"]
+        if result.engine == "symbolic":
+            counts = ["searched on decision diagrams"]
         if result.trace is not None:  # otherwise the verdict has the number of states
             counts.insert(
                 0, f"{text.format_count(result.distinct_states, 'distinct state')} so far"

@@ -27,7 +27,7 @@ from spectrace.core.base.stops import STOPS, name_stop
 from spectrace.core.checking.interface import CheckedModel, Discovery, SwarmFailure
 from spectrace.core.checking.options import SearchOptions, shorten_limits
 from spectrace.core.checking.spec.conclusion import SpecConclusion, SpecReporter, copy_failure
-from spectrace.core.engines.results import Limits, Result, Trace, Verdict
+from spectrace.core.engines.results import Limits, Progress, Result, Trace, Verdict
 from spectrace.core.report.names import TraceNamer
 from spectrace.core.report.text import format_faults
 from spectrace.core.report.text.verdicts import claim_failure
@@ -39,6 +39,8 @@ if TYPE_CHECKING:
     from spectrace.core.checking.walk_options import WalkOptions
     from spectrace.core.engines.native.swarm.crew import Pace
     from spectrace.core.report.watch import WatchedExpressions
+
+LONG_SECONDS = 10.0  # after which a user would rather try another flag than wait
 
 
 class SpecModel(CheckedModel[SpecConclusion]):
@@ -80,6 +82,10 @@ class SpecModel(CheckedModel[SpecConclusion]):
 
             if conclusion := search_small(self.instance, options, end):
                 return conclusion
+        if options.engine == "symbolic":
+            from spectrace.core.checking.spec.symbolic import search_symbolic
+
+            return search_symbolic(self.instance, options, end)
         if options.reduce and options.engine != "python":
             from spectrace.core.checking.spec.reduced import search_reduced
 
@@ -87,6 +93,9 @@ class SpecModel(CheckedModel[SpecConclusion]):
             return search_reduced(self.instance, options, end)
         from spectrace.core.checking.spec.search import run_search
 
+        is_stored = options.save or options.resume or options.ray
+        if options.progress and options.suggests_flags and not (self.has_view or is_stored):
+            options = replace(options, progress=_suggest_reduce(options.progress))
         return run_search(self.instance, options, end)
 
     def complete(
@@ -150,7 +159,7 @@ class SpecModel(CheckedModel[SpecConclusion]):
 
         The reference interpreter has no check for a part of the graph.
         """
-        if options.engine == "python":
+        if options.engine in ("python", "symbolic"):
             return None
         from spectrace.core.checking.spec.search import search_for_lasso
 
@@ -218,6 +227,18 @@ class SpecModel(CheckedModel[SpecConclusion]):
         widened, failure = discovery.failure
         result = copy_failure(result, failure).with_(growing={})
         return replace(conclusion, result=result, shown=widened)
+
+
+def _suggest_reduce(report: Callable[[Progress], None]) -> Callable[[Progress], None]:
+    """Adds a hint to the progress of a long search, once."""
+    hints = ["hint: --reduce may end this check sooner"]
+
+    def watch(progress: Progress) -> None:
+        if hints and progress.seconds >= LONG_SECONDS:
+            report(replace(progress, note=hints.pop()))
+        report(progress)
+
+    return watch
 
 
 def _unpack(data: bytes) -> SpecModel:

@@ -10,6 +10,7 @@ from dataclasses import replace
 
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.spec.conclusion import SpecConclusion
+from spectrace.core.checking.spec.rival import compete
 from spectrace.core.checking.spec.search import SHORTENING_STATES, run_search
 from spectrace.core.engines.reduction.sharing import SharedWork
 from spectrace.core.engines.refinement import refinements_to_check
@@ -56,7 +57,7 @@ def decide_safety(
     instance: Instance, options: SearchOptions, end: float | None, shared: SharedWork
 ) -> SpecConclusion:
     """Checks an instance that has neither a temporal property nor a refinement."""
-    return run_search(instance, options, end, shared)
+    return compete(instance, options, end, lambda own: run_search(instance, own, end, shared))
 
 
 def _check_liveness(
@@ -110,7 +111,8 @@ def _join_results(safety: Result, second: Result) -> Result:
     if second.error_kind is ErrorKind.NETWORK_FULL:  # of messages that the first one has dropped
         return second
     has_passed = second.verdict is Verdict.HOLDS
-    counted = safety if has_passed and safety.distinct_states > second.distinct_states else second
+    is_larger = safety.engine != "symbolic" and safety.distinct_states > second.distinct_states
+    counted = safety if has_passed and is_larger else second
     is_sampled = second.audit and not (safety.audit and safety.audit.complete)
     phases = safety.seconds | second.seconds
     return second.with_(

@@ -47,7 +47,6 @@ if TYPE_CHECKING:
     from spectrace.core.engines.native.carry import PreviousSearch
     from spectrace.core.engines.native.run import Exploration
     from spectrace.core.engines.native.searching.checkpoint import SearchFolder
-    from spectrace.core.engines.python.explore import ReferenceSearch
     from spectrace.core.engines.reduction.explore import ReducedSearch
     from spectrace.core.engines.reduction.sharing import SharedWork
     from spectrace.core.spec.typed.instance import Instance
@@ -316,7 +315,7 @@ class PythonSearch:
         if result.verdict is Verdict.HOLDS:
             try:
                 with recording_bugs(result.internal_errors, "warnings"), enforce_deadline(self.end):
-                    _add_vacuous(result, instance, explorer)
+                    add_vacuous(result, instance, explorer.may_be_true)
             except TimeLimitExceeded:
                 result.omit(UNFINISHED)
             except KeyboardInterrupt:
@@ -326,14 +325,14 @@ class PythonSearch:
         return result
 
 
-def _add_vacuous(result: Result, instance: Instance, explorer: ReferenceSearch) -> None:
-    """Records in `result` the properties that hold vacuously in the reference interpreter's states.
+def add_vacuous(result: Result, instance: Instance, may_be_true: Callable[[Expr], bool]) -> None:
+    """Records in `result` the properties that hold vacuously, for a search without machine code.
 
     That is so if an *antecedent*, such as the left side of an `implies` or the condition that the
     set of a `forall` has an element, is true in no state.
     """
     antecedents = list_antecedents(instance)
-    false = [(name, each) for name, each in antecedents if not explorer.may_be_true(each.condition)]
+    false = [(name, each) for name, each in antecedents if not may_be_true(each.condition)]
     if not false:
         return
     from spectrace.core.engines.native.vacuous import list_vacuous
@@ -341,7 +340,7 @@ def _add_vacuous(result: Result, instance: Instance, explorer: ReferenceSearch) 
     from spectrace.core.spec.lower.lowering import Lowering
 
     def sweep(conditions: list[Expr]) -> set[Expr]:
-        return set(filter(explorer.may_be_true, conditions))
+        return set(filter(may_be_true, conditions))
 
     # Machine code skips the antecedents whose evaluation may fail, which are those that have
     # `checks`. They are skipped here too, since one declaration must suit both engines.

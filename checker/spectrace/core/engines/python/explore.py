@@ -150,6 +150,15 @@ class ReferenceSearch:
         self.exhausted = not frontier
         return None
 
+    def examine(self, starts: list[tuple[State, int]]) -> Result:
+        """Checks some states, given with their depths, and their steps. A trace begins in one."""
+        for state, depth in starts:
+            self._visit(state, None, None, depth)
+        for state, depth in sorted(starts, key=lambda start: start[1]):
+            self.depth = depth
+            self._expand(state)
+        return self._build_result(None, False, 0.0)
+
     def _has_max_states(self) -> bool:
         return self.limits.max_states is not None and len(self.states) >= self.limits.max_states
 

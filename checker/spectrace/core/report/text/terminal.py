@@ -162,6 +162,8 @@ def _format_progress(progress: Progress, width: int, states_per_second: float = 
         memory,
         format_seconds(progress.seconds),
     ]
+    if progress.nodes is not None:
+        return " · ".join([format_count(progress.nodes, "diagram node"), *parts[-2:]])[:width]
     # `forecast` estimates from the sizes of the finished levels how large the search will be.
     bytes_per_state = (progress.disk or progress.memory) / max(1, progress.distinct)
     if estimate := forecast(progress.levels, bytes_per_state, states_per_second):

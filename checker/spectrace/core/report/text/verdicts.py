@@ -211,7 +211,8 @@ def format_cut(result: Result) -> str:
     if result.excluded:
         parts.append(format_count(result.excluded, "initial state"))
     if result.cut:
-        parts.append(format_count(result.cut, "transition"))
+        is_counted = result.engine != "symbolic"
+        parts.append(format_count(result.cut, "transition") if is_counted else "some transitions")
     return " and ".join(parts)
 
 
@@ -259,7 +260,7 @@ def format_cost(result: Result, total: float) -> str:
     exploring = result.seconds.get("explore", 0.0)
     text = f"{format_seconds(total)}: compiled in {format_seconds(compiling)}"
     text += f", explored in {format_seconds(exploring)}"
-    if exploring > 0.05 and result.distinct_states > 10_000:  # else the rate would be noise
+    if exploring > 0.05 and result.transitions and result.distinct_states > 10_000:  # else noise
         text += f" ({format_large_number(result.distinct_states / exploring)} states/s)"
     if result.peak_memory_bytes:
         text += f", {format_bytes(result.peak_memory_bytes)}"
@@ -284,6 +285,7 @@ def format_witnesses(result: Result) -> Lines:
     return [
         Text(f"  {name} {reached} after {format_count(depth, 'step')}")
         for name, depth in result.witnesses.items()
+        if depth >= 0
     ]
 
 

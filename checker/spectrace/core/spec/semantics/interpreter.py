@@ -598,6 +598,16 @@ def _send(
 ) -> tuple[EvaluationScope, ActionOutcome]:
     assert scope.instance is not None
     m = scope.instance.messages[s.message]
+    for message in make_messages(s, m, env, scope):
+        scope = EvaluationScope(scope.instance, _add_message(s, scope, m, message))
+        sent = (*so_far.sent, message)
+        so_far = ActionOutcome(so_far.state, so_far.choices, so_far.received, sent)
+    return scope, so_far
+
+
+def make_messages(
+    s: ir.Send, m: MessageType, env: Env, scope: EvaluationScope = EMPTY_SCOPE
+) -> list[Rec]:
     fields = [evaluate(a, env, scope) for a in s.args]
     addresses: list[tuple[Value, ...]] = [()]  # the field `to` of each copy, if there is one
     # Without `to`, a message type that stores its receiver gets a copy for each one.
@@ -606,12 +616,7 @@ def _send(
     elif m.to:
         addresses = [(receiver,) for receiver in types.values(m.to)]
     sender = [evaluate(s.sender, env, scope)] if m.sender and s.sender else []
-    for address in addresses:
-        message = Rec(m.name, (*fields, *address, *sender))
-        scope = EvaluationScope(scope.instance, _add_message(s, scope, m, message))
-        sent = (*so_far.sent, message)
-        so_far = ActionOutcome(so_far.state, so_far.choices, so_far.received, sent)
-    return scope, so_far
+    return [Rec(m.name, (*fields, *address, *sender)) for address in addresses]
 
 
 def _for_all(

@@ -1,0 +1,1 @@
+"""The kernels of decision diagrams, for engines/symbolic/."""

@@ -1,0 +1,321 @@
+"""Runs the actions of an instance on unknown states, and asks for each cell when it is needed.
+
+For `require role == leader; term += 1; send Ping(term)`, the runs form a decision tree:
+
+    role?  follower: disabled
+           leader:   term?  0: the step "term := 1, add Ping(1)"
+                            1: the step "term := 2, add Ping(2)"
+
+The search answers a question only with values that reachable states have. Each finished run stands
+for all states with its answers, however many these are. Since a run can read nothing without
+asking, no analysis has to predict what an action depends on.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from spectrace.core.base.fast_dataclass import dataclass, field, replace
+from spectrace.core.engines.symbolic import cells as c
+from spectrace.core.engines.symbolic.cells import Cell, Edits, SplitCollection, SplitMap
+from spectrace.core.engines.symbolic.reads import (
+    Frame,
+    Reader,
+    UnknownCell,
+    as_lookup,
+    find_split,
+    order_elements,
+)
+from spectrace.core.spec.semantics import interpreter
+from spectrace.core.spec.semantics.interpreter import Env, EvaluationError, evaluate
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.capacities import Capacity
+from spectrace.core.spec.typed.instance import Transition
+from spectrace.core.spec.typed.operators.table import TRUE, apply
+from spectrace.core.spec.typed.traversal import Block, map_expressions, reads
+from spectrace.core.spec.typed.values import Rec, Value
+
+STEP, CUT, ERROR = "step", "cut", "error"  # how a run can end
+ELEMENT_EDITS = {"union": c.ADD, "diff": c.REMOVE, "bag_add": c.ADD, "bag_remove": c.REMOVE}
+
+
+@dataclass(eq=False)
+class Run:
+    """An action as far as it gets with the `known` values."""
+
+    action: Transition
+    known: dict[Cell, Value]
+    edits: dict[Cell, Edits]
+    env: Env
+    rest: Block
+    wanted: Cell | None = None
+    """The cell that it asks for."""
+    end: str = ""
+    answers: dict[int, list[Run]] = field(default_factory=dict)
+    """How it goes on for each label of the wanted cell."""
+
+
+@dataclass(frozen=True)
+class EditElements(ir.Stmt):
+    """`var[path] += elements`, or `-=`, which need not read the other elements."""
+
+    var: str
+    path: tuple[ir.Expr, ...]
+    kind: str
+    elements: ir.Expr
+
+
+@dataclass(frozen=True)
+class Discard(ir.Stmt):
+    """Keeps the messages `name` in `var` that satisfy `where`, which reads these `variables`."""
+
+    var: str
+    name: str
+    where: ir.Expr
+    variables: frozenset[str]
+
+
+class Steps:
+    """The decision trees of an instance. `roots` are those of all actions but the handlers."""
+
+    def __init__(self, reader: Reader, poll: Callable[[], None]) -> None:
+        self.reader = reader
+        self.instance = instance = reader.instance
+        self.cells = reader.cells
+        self.poll = poll
+        for network in sorted(reader.networks):
+            if instance.network == "bag" and _get_capacity(instance.vars[network].type) is not None:
+                reader.add_total(network)
+        self._bound = reader.rewrite(instance.bound or TRUE, is_in_step=True)
+        limits = reader.split_conjuncts(self._bound, {})
+        self._limits = [(e, env, reader.find_cells(e, env)) for e, env in limits]
+        self._bodies = [(action, tuple(self._rewrite(action.body))) for action in instance.actions]
+        self._received: dict[Rec, list[Run]] = {}
+        self.roots = [x for a, body in self._bodies if not a.receive for x in self._start(a, body)]
+
+    def _rewrite(self, body: Block) -> Iterator[ir.Stmt]:
+        for written in body:
+            s = map_expressions(written, lambda e: self.reader.rewrite(e, is_in_step=True))
+            match s:
+                case ir.IfStmt():
+                    then, orelse = (tuple(self._rewrite(x)) for x in (s.then, s.orelse))
+                    yield replace(s, then=then, orelse=orelse)
+                case ir.ForAll():
+                    yield replace(s, body=tuple(self._rewrite(s.body)))
+                case ir.Choose() if loop := self.reader.split_domain(s.domain):
+                    name, cells, part = loop
+                    yield ir.Choose(name, cells.type, cells, TRUE)
+                    yield replace(s, domain=part)
+                case ir.Assign(value=ir.SetOf() as kept) if s.var in self.reader.networks:
+                    assert isinstance(written, ir.Assign)
+                    yield Discard(s.var, kept.name, kept.where, reads(written.value) - {s.var})
+                case ir.Assign():
+                    yield self._find_element_edit(s) or s
+                case _:
+                    yield s
+
+    def _find_element_edit(self, s: ir.Assign) -> EditElements | None:
+        value = s.value.value if isinstance(s.value, ir.Fit) else s.value
+        if not isinstance(value, ir.Apply) or value.op not in ELEMENT_EDITS:
+            return None
+        old, elements = value.args
+        found = as_lookup(old)
+        if not found or (found[0].variable, found[1]) != (s.var, s.path):
+            return None
+        kind = ELEMENT_EDITS[value.op]
+        if s.var in self.reader.networks:  # a loss or duplication, which has tested that it can
+            return EditElements(s.var, (), kind, apply("set", elements))
+        if not isinstance(old.type, types.Set) or _get_capacity(old.type) is not None:
+            return None
+        elements = ir.Fit(old.type, elements) if kind == c.ADD else elements
+        is_split = isinstance(find_split(old), SplitCollection)
+        return EditElements(s.var, found[1], kind, elements) if is_split else None
+
+    def is_channel(self, cell: Cell) -> bool:
+        is_total = cell is self.cells.totals.get(cell.variable)
+        return cell.variable in self.reader.networks and not is_total
+
+    # The trees
+
+    def _start(self, action: Transition, body: Block) -> Iterator[Run]:
+        for _, env in interpreter.list_parameters(self.instance, action, {}):
+            yield from self._advance(Run(action, {}, {}, env, body))
+
+    def receive(self, channel: Cell, message: Rec) -> list[Run]:
+        """The trees of all handlers for a message."""
+        if message not in self._received:
+            self._received[message] = list(self._start_handlers(channel, message))
+        return self._received[message]
+
+    def _start_handlers(self, channel: Cell, message: Rec) -> Iterator[Run]:
+        m = self.instance.messages[message.name]
+        fields = dict(zip(types.positions(m.full), message.values, strict=True))
+        to = fields.get(m.field("to"))
+        for action, body in self._bodies:
+            if action.receive and action.receive.message == message.name:
+                bound = {name: fields[x] for name, x in m.bound_fields(action.receive).items()}
+                for _, env in interpreter.list_parameters(self.instance, action, {}):
+                    if to is None or env.get("self", to) == to:
+                        edits: dict[Cell, Edits] = {channel: ((c.TAKE, message),)}
+                        self._count(edits, m.var, -1)
+                        yield from self._advance(Run(action, {}, edits, env | bound, body))
+
+    def answer(self, run: Run, label: int) -> list[Run]:
+        if label not in run.answers:
+            cell, value = self.cells.meanings[label]
+            is_enabled = c.apply_edits(run.edits.get(cell, ()), value) is not c.DISABLED
+            longer = Run(run.action, run.known | {cell: value}, run.edits, run.env, run.rest)
+            run.answers[label] = list(self._advance(longer)) if is_enabled else []
+        return run.answers[label]
+
+    def _advance(self, run: Run) -> Iterator[Run]:
+        """Runs on to a question or to the end, once for each choice on the way."""
+        self.poll()
+        try:
+            while True:
+                # A statement that asks a question is run again, so it edits a copy.
+                frame = self.reader.frame = Frame(self.cells.constants, run.known, run.edits.copy())
+                if not run.rest:
+                    break
+                s, rest = run.rest[0], run.rest[1:]
+                match s:
+                    case ir.Require() if not evaluate(s.cond, run.env):
+                        return
+                    case ir.LetStmt():
+                        run.env = run.env | {s.name: evaluate(s.value, run.env)}
+                    case ir.IfStmt():
+                        rest = (s.then if evaluate(s.cond, run.env) else s.orelse) + rest
+                    case ir.ForAll():
+                        for x in reversed(list(order_elements(evaluate(s.domain, run.env)))):
+                            rest = (
+                                ir.LetStmt(s.name, ir.Const(types.Unknown(), x)),
+                                *s.body,
+                                *rest,
+                            )
+                    case ir.Choose():
+                        rest = (ir.Require(s.where), *rest)
+                        for x in order_elements(evaluate(s.domain, run.env)):
+                            env = run.env | {s.name: x}
+                            yield from self._advance(
+                                Run(run.action, run.known, run.edits, env, rest)
+                            )
+                        return
+                    case ir.Assign():
+                        self._assign(s, run.env, frame)
+                    case EditElements():
+                        self._edit_elements(s, run.env, frame)
+                    case ir.Send():
+                        self._send(s, run.env, frame)
+                    case Discard():
+                        self._discard(s, frame)
+                run.rest, run.edits = rest, frame.edits
+            run.end = STEP if self._is_within_bound(frame) else CUT
+        except UnknownCell as unknown:
+            (run.wanted,) = unknown.args
+        except EvaluationError:
+            run.end = ERROR
+        yield run
+
+    # Statements
+
+    def _find_tree(self, var: str, path: tuple[Any, ...], env: Env) -> tuple[Any, tuple[Any, ...]]:
+        """Follows a path as far as the variable is split. Also returns the rest of the path."""
+        tree = self.cells.trees[var]
+        while path and isinstance(tree, SplitMap):
+            tree, path = tree[evaluate(path[0], env)], path[1:]
+        return tree, path
+
+    def _assign(self, s: ir.Assign, env: Env, frame: Frame) -> None:
+        value = evaluate(s.value, env)
+        tree, path = self._find_tree(s.var, s.path, env)
+        if path:
+            scope = interpreter.EvaluationScope(
+                self.instance, {s.var: c.join_value(tree, frame.read_new)}
+            )
+            inner = ir.Assign(s.var, path, ir.Const(s.value.type, value))
+            value = interpreter.execute(inner, env, scope).state[s.var]
+        for cell, part in c.split_value(tree, value):
+            if s.var in self.cells.totals:
+                self._count(frame.edits, s.var, len(part) - len(frame.read_new(cell)))
+            frame.edits[cell] = ((c.SET, part),)
+
+    def _edit_elements(self, s: EditElements, env: Env, frame: Frame) -> None:
+        tree, _ = self._find_tree(s.var, s.path, env)
+        for element in order_elements(evaluate(s.elements, env)):
+            if cell := tree.find(element):
+                self._edit(frame, cell, s.kind, element)
+
+    def _edit(self, frame: Frame, cell: Cell, kind: str, element: Value) -> None:
+        frame.edits[cell] = (*frame.edits.get(cell, ()), (kind, element))
+        self._count(frame.edits, cell.variable, 1 if kind == c.ADD else -1)
+
+    def _count(self, edits: dict[Cell, Edits], network: str, change: int) -> None:
+        if total := self.cells.totals.get(network):
+            change += sum(earlier for _, earlier in edits.pop(total, ()))
+            edits |= {total: ((c.ADD, change),)} if change else {}
+
+    def _send(self, s: ir.Send, env: Env, frame: Frame) -> None:
+        m = self.instance.messages[s.message]
+        tree: Any = self.cells.trees[m.var]
+        t = self.instance.vars[m.var].type
+        while isinstance(t, types.MapOf):
+            t = t.val
+        capacity = _get_capacity(t)
+        for message in interpreter.make_messages(s, m, env):
+            interpreter.fit(s, message, m.full)
+            is_fifo = isinstance(tree, SplitMap)
+            cell = tree[message.values[-1]][message.values[-2]] if is_fifo else tree.find(message)
+            self._edit(frame, cell, c.ADD, message)
+            if capacity is not None:
+                counted = cell if is_fifo else self.cells.totals.get(m.var, tree)
+                content = c.join_value(counted, frame.read_new)
+                if (content if type(content) is int else len(content)) > capacity:
+                    raise EvaluationError(s, ir.NETWORK_CAPACITY)
+
+    def _discard(self, s: Discard, frame: Frame) -> None:
+        """Tests the new messages, and those whose receiver has changed. No other can be useless.
+
+        That is because a `discard` cannot read the network or another process (E401, E403). An
+        owner of None stands for a global variable, and a `to` of None for any receiver.
+        """
+        changed = [
+            cell
+            for cell in frame.edits
+            if cell.variable in s.variables and _may_change(frame, cell)
+        ]
+        owners = {x.keys[0][1] if self.instance.vars[x.variable].keyed else None for x in changed}
+        tree: Any = self.cells.trees[s.var]
+        for (variant, *values), cell in tree.items():
+            m = self.instance.messages[variant]
+            to = (
+                dict(zip(tree.fields[variant], values)).get(len(m.payload.fields)) if m.to else None
+            )
+            messages = [x for kind, x in frame.edits.get(cell, ()) if kind == c.ADD]
+            if owners and (to is None or owners & {to, None}):
+                messages = order_elements(frame.read_new(cell))
+            for message in messages:
+                if not evaluate(s.where, {s.name: message}):
+                    self._edit(frame, cell, c.REMOVE, message)
+
+    def _is_within_bound(self, frame: Frame) -> bool:
+        """Tests the conjuncts that the step may have changed. An undefined bound counts as true."""
+        changed = [cell for cell in frame.edits if _may_change(frame, cell)]
+        limits = [(e, env) for e, env, cells in self._limits if not cells.isdisjoint(changed)]
+        for conditions in (limits, [(self._bound, {})]):  # the whole decides if an error counts
+            try:
+                return False not in [evaluate(e, env) for e, env in conditions]
+            except EvaluationError:
+                continue
+        return True
+
+
+def _may_change(frame: Frame, cell: Cell) -> bool:
+    return cell not in frame.known or bool(frame.read_new(cell) != frame.known[cell])
+
+
+def _get_capacity(t: Any) -> int | None:
+    """The declared size of a collection, if it can be exceeded."""
+    is_declared = t.cap is not None and not isinstance(t.cap, Capacity)
+    is_ample = is_declared and isinstance(t, types.Set) and t.cap >= types.card(t.elem)
+    return t.cap if is_declared and not is_ample else None
