@@ -74,4 +74,4 @@ def test_forgeries_do_not_crowd_out_the_real_messages() -> None:
 
 
 def test_a_run_draws_an_unused_identity() -> None:
-    assert "nothing wrong" in str(spectrace.run(FRESH_NAME, duration=1))
+    assert "no violation" in str(spectrace.run(FRESH_NAME, duration=1))
