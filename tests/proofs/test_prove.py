@@ -119,7 +119,7 @@ def test_the_text_has_the_verdict_then_its_scope_and_details_only_on_request(pro
     title, verdict, proved, cost, *omitted = prove("two_phase_commit").out.splitlines()
     assert title == "two_phase_commit · three (RM = 3)"
     assert verdict == "holds: in all reachable states of this instance, by induction with 5 lemmas"
-    assert proved == "  proved: Consistent, Stable; no spec fault; no deadlock"
+    assert proved == "  proved: Consistent, Stable; no evaluation errors; no deadlock"
     assert re.fullmatch(r"  55 queries, \d+ states audited, (\d+ min )?[\d.]+ s", cost)
     assert omitted[0].startswith("  not checked: property Committed")
     verbose = prove("two_phase_commit", "-v").out

@@ -40,7 +40,7 @@ NOT_PROVABLE = "a proof covers only invariants and steps"
 NOT_FOR_ANY_SIZE = "not part of a proof for any size"
 NOT_AUDITED = "the audit reached no step of it"
 RAISE_AUDIT = "raise --audit, or list it as `not_checked`"
-USE_CHECK = "use `spectrace check`, and list it as `not_checked`"
+USE_CHECK = "use `spectrace check`"
 TOO_LARGE = "the solver does not decide this for so large an instance"
 FULL_NETWORK = NotChecked(
     Unchecked.CONFIGURATION, "network", "its capacity is not proved to suffice", USE_CHECK

@@ -219,8 +219,7 @@ def _fits(detail: str) -> bool:
 def _format_proved(proof: Proof, verbose: bool) -> str:
     properties = [*proof.plan.invariants, *proof.plan.steps]
     parts = [join_properties(properties, verbose)] if properties else []
-    ignores_overflow = proof.is_general and proof.instance.model.limited
-    parts.append("no spec fault except network overflow" if ignores_overflow else "no spec fault")
+    parts.append("no evaluation errors")
     if proof.plan.deadlock:
         parts.append("no deadlock")
     return f"proved: {'; '.join(parts)}"

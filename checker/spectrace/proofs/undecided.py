@@ -26,7 +26,7 @@ ADVICE = {
     "recursion": "state the claim about a ghost variable that each step updates",
     "product or quotient of unknowns": "state the linear fact that the step needs as a lemma",
     "remainder": "say it with comparisons, as in `0 if i == n - 1 else i + 1`",
-    "sum": "add lemmas about single summands: that none is negative, or at most one of another sum",
+    "sum": "add lemmas about single summands, such as `a[n] >= 0` or `a[n] <= b[n]`",
     "filtered or sorted sequence": "state the claim about the positions of the original sequence",
     "`exists` over sets": "name the set, as in `{x for x in S if …}`, or keep it in a ghost",
     "size of a set": "compare it only with parameters, or say with `subset` what the set contains",

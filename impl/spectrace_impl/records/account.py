@@ -16,7 +16,7 @@ from spectrace.core.interface.reports import Account, NotChecked, Unchecked, mar
 from spectrace.core.interface.spec import Instance, InstanceDecl
 from spectrace_impl.records.follower import Follower
 
-USE_CHECK = "leave it to `spectrace check`, and declare it as `not_checked` in the instance"
+USE_CHECK = "use `spectrace check`"
 
 
 def list_unchecked_properties(

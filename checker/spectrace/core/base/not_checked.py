@@ -29,6 +29,7 @@ MAX_NAMES_WIDTH = 300  # likewise, their characters; a log can have keys of any 
 LINE_WIDTH = 78  # of an indented line of a report
 INTENDED = "not checked, as intended"
 PLURALS = {"property": "properties", "states": "states", "switch": "switches"}
+ADVICE_TO_DECLARE = r"[,;] (or )?list it (in|as) `not_checked`$"  # the end of some remedies
 # This matches one declaration of a list: the text up to a comma outside quotes and brackets.
 DECLARATION = r"""(?:"[^"]*"|'[^']*'|\([^)]*\)|\[[^]]*]|\{[^}]*}|[^,])+"""
 
@@ -208,6 +209,8 @@ def format_not_checked(
         lines = format_groups(entries, limit=None) + _count_covered(intended)
     else:
         lines = format_groups(entry for entry in entries if not entry.intended)
+        if not strict:  # without it, a declaration changes nothing
+            lines = [re.sub(ADVICE_TO_DECLARE, "", line) for line in lines]
         lines += [_summarise_intended(intended)] if intended else []
     return lines + format_strict_failure(entries) if strict else lines
 

@@ -17,7 +17,7 @@ def format_audit(audit: AuditSummary, has_liveness: bool) -> str:
         return f"not audited: no state fits into the budget, which --audit raises{limit}"
     coverage = _format_coverage(audit) + _format_liveness(audit, has_liveness)
     if audit.rechecked:
-        coverage += f"; {format_count(audit.rechecked, 'state')} rechecked without memos"
+        coverage += f"; {format_count(audit.rechecked, 'state')} rechecked with caching off"
     return f"audited: the reference interpreter agrees on {coverage}{limit}"
 
 
@@ -30,7 +30,7 @@ def _format_coverage(audit: AuditSummary) -> str:
     if audit.sampled:
         sources.append(f"from {format_count(audit.sampled, 'stored state')}")
     # Spliced states are made of parts of stored ones; only the properties are compared in them.
-    spliced = f" and {audit.spliced:,} spliced" if audit.spliced else ""
+    spliced = f" and {audit.spliced:,} synthetic ones" if audit.spliced else ""
     return f"{format_count(audit.states, 'state')} ({', '.join(sources)}){spliced}"
 
 

@@ -301,7 +301,7 @@ def describe_expectation(
     # With symmetry, a search counts orbits, so these two expected counts were not compared.
     unchecked = [name for name in ("states", "transitions") if name in expect.counts]
     if unchecked and result.symmetry and result.exhaustive and not result.reduced:
-        text += f"; --no-symmetry counts its {' and '.join(unchecked)}, too"
+        text += f"; pass --no-symmetry to verify the number of {' and '.join(unchecked)}"
     yield text
 
 

@@ -26,7 +26,7 @@ from spectrace.proofs.lemmas.messages.variables import (
 from spectrace.proofs.lemmas.patterns import declared_names, fresh_name, slot_text
 from spectrace.proofs.lemmas.phrases import NAME
 
-FEW_CLAUSES = 6  # so many are not joined
+FEW_CLAUSES = 8  # so many are not joined
 MAX_CONJUNCTS = 4
 MAX_JOINED = 80  # characters of a clause that may share a lemma with others
 IN_QUORUM = re.compile(r"(\w+) in \{0\}")  # in the test of a declared quorum (phrases.py)
