@@ -151,7 +151,8 @@ def describe_growth(large: Rows) -> str:
     ratio, extent = summarise_ratios(large, "wall")
     minutes = sorted(round(row["tlc"]["wall"] / 60) for row in large.values())
     return (
-        f"On {len(large)} of them at sizes that take TLC {minutes[0]} to {minutes[-1]} minutes, "
+        f"On {len(large)} of the five best, "
+        f"at sizes that take TLC {minutes[0]} to {minutes[-1]} minutes, "
         f"with two workers each, the median is {ratio} times ({extent})."
     )
 
