@@ -51,7 +51,6 @@ reachable Served: exists g: Guest. mood[g] == served
 instance few: Guest = 3
     {item}
 """
-COSTLY = ("epaxos_instances", "zookeeper")  # they import a `discard`, which reads many cells
 ENDLESS = "protocol endless\nvar n: int = 0\naction Up\n    n += 1\ninvariant Low: n != -1\n"
 
 
@@ -133,8 +132,8 @@ instance small: k = 1
 def test_shipped_instances_have_their_declared_counts():
     compared = 0
     for path in sorted(SHIPPED.rglob("*.spec")):
-        if re.search(r"^ +discard ", path.read_text("utf-8"), re.M) or path.stem in COSTLY:
-            continue
+        if re.search(r"^ +discard ", path.read_text("utf-8"), re.M) or path.stem == "zookeeper":
+            continue  # the engine is slow on these
         for name, items in read_spec(path).instances.items():
             declared = {x[1]: x[2] for x in items if x[0] == "expectation"}
             states = int(declared.get("states", [0])[0])

@@ -135,7 +135,7 @@ class Cells:
         return [*(cell for cell in cells if cell not in self.constants), *self.totals.values()]
 
     def split_state(self, state: State) -> dict[Cell, Value]:
-        values = {}
+        values: dict[Cell, Value] = {}
         for name, tree in self.trees.items():
             values.update(split_value(tree, state[name]))
         for name, total in self.totals.items():

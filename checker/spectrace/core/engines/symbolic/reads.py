@@ -11,7 +11,6 @@ from collections.abc import Iterator
 from contextlib import suppress
 from functools import reduce
 from itertools import permutations
-from operator import getitem
 from typing import Any, cast
 
 from spectrace.core.base.fast_dataclass import dataclass, replace
@@ -136,7 +135,9 @@ class EqualityLookup(Lookup):
     """Compares a set with the last key, and reads its cells only up to the first difference."""
 
     def __getitem__(self, keys: tuple[Value, ...]) -> bool:
-        tree: Any = reduce(getitem, keys[:-1], self.tree)
+        tree: Any = self.tree
+        for key in keys[:-1]:
+            tree = tree[key]
         if not all(map(tree.find, keys[-1])):
             return False
         return all(self.reader.frame.read_new(x) == part for x, part in split_value(tree, keys[-1]))

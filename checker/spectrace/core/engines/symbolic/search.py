@@ -19,7 +19,7 @@ from spectrace.core.base.errors import Disagreement
 from spectrace.core.engines.native.kernels.diagrams import diagram_fields as d
 from spectrace.core.engines.symbolic import cells as c
 from spectrace.core.engines.symbolic.cells import Cell
-from spectrace.core.engines.symbolic.forest import Forest
+from spectrace.core.engines.symbolic.forest import Forest, Handler
 from spectrace.core.engines.symbolic.reads import order_elements
 from spectrace.core.engines.symbolic.steps import ERROR, STEP, Run, Steps
 from spectrace.core.spec.semantics.interpreter import State
@@ -46,7 +46,11 @@ class Search:
         for level, cell in enumerate(order):
             cell.level = level
         self._apply = cache(self._apply_operation)
-        handlers = {d.POLL: lambda *_: poll(), d.LEARN: self._learn, d.APPLY: self._apply}
+        handlers: dict[int, Handler] = {
+            d.POLL: lambda *_: poll(),
+            d.LEARN: self._learn,
+            d.APPLY: self._apply,
+        }
         self.forest = Forest(len(order) + 1, memory, handlers)
         self.finished: list[Run] = []
         self._waiting: dict[Question, list[Run]] = defaultdict(list)
@@ -74,7 +78,9 @@ class Search:
 
     def make_patterns(self, paths: Iterable[Iterable[int]]) -> int:
         meanings = self.cells.meanings
-        each = ({meanings[label][0]: (label,) for label in path} for path in paths)
+        each: Iterator[Labels] = (
+            {meanings[label][0]: (label,) for label in path} for path in paths
+        )
         return self.forest.unite_all(map(self.make_path, each))
 
     def make_mask(self, cells: Iterable[Cell]) -> int:
@@ -145,8 +151,8 @@ class Search:
                     runs += self.steps.answer(run, label)
                 continue
             self.finished.append(run)
-            if run.end == STEP and (labels := self._describe_step(run)):
-                relations.append(labels)
+            if run.end == STEP and (step := self._describe_step(run)):
+                relations.append(step)
             elif run.end == ERROR and run.known and self._stops_at_error:
                 raise FailingStep  # only an answer shows that a reachable state takes this run
         for paths, diagrams in (

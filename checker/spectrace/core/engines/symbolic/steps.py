@@ -302,7 +302,8 @@ class Steps:
         """Tests the conjuncts that the step may have changed. An undefined bound counts as true."""
         changed = [cell for cell in frame.edits if _may_change(frame, cell)]
         limits = [(e, env) for e, env, cells in self._limits if not cells.isdisjoint(changed)]
-        for conditions in (limits, [(self._bound, {})]):  # the whole decides if an error counts
+        whole: list[tuple[ir.Expr, Env]] = [(self._bound, {})]
+        for conditions in (limits, whole):  # the whole decides if an error counts
             try:
                 return False not in [evaluate(e, env) for e, env in conditions]
             except EvaluationError:
@@ -316,6 +317,8 @@ def _may_change(frame: Frame, cell: Cell) -> bool:
 
 def _get_capacity(t: Any) -> int | None:
     """The declared size of a collection, if it can be exceeded."""
-    is_declared = t.cap is not None and not isinstance(t.cap, Capacity)
-    is_ample = is_declared and isinstance(t, types.Set) and t.cap >= types.card(t.elem)
-    return t.cap if is_declared and not is_ample else None
+    capacity: int | None = t.cap
+    if capacity is None or isinstance(capacity, Capacity):
+        return None
+    is_ample = isinstance(t, types.Set) and capacity >= types.card(t.elem)
+    return None if is_ample else capacity
