@@ -14,7 +14,6 @@ if TYPE_CHECKING:
     from spectrace.core.engines.python.compiled import (
         CompiledAction,
         CompiledInstance,
-        CompiledProperty,
     )
     from spectrace.core.engines.python.module import DomainTooLarge, NotLocal
 
