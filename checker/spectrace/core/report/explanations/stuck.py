@@ -236,7 +236,9 @@ class StuckStateExplainer:
             identity = arguments.get("self")
             if end.kind == "nothing to receive":
                 assert action.receive
-                yield identity, f"no {action.receive.message} to receive", ""
+                is_ordered = self.instance.network == "fifo"
+                where = "at the head of a channel" if is_ordered else "to receive"
+                yield identity, f"no {action.receive.message} {where}", ""
             elif end.kind == "blocked" and end.statement and end.statement.span:
                 yield identity, *_describe_guard(self.explainer, end)
             elif end.kind == "blocked":
