@@ -4,7 +4,8 @@ Each page starts in an empty folder, and its code blocks are executed in order:
 
 - A whole spec is saved under its name, and a block with `title="FILE"` as FILE.
 - A `diff` block edits the file in its title.
-- The commands in a `console` block must print the lines below them. `…` matches any text.
+- The commands in a `console` block must print the lines below them. A line `…` matches any
+  whole lines, except those that say what was not checked.
 """
 
 from __future__ import annotations
@@ -26,6 +27,9 @@ PAGES = [
     for page in [REPO / "README.md", *sorted(DOCS.rglob("*.md"))]
     if read_blocks(page, "console")
 ]
+HIDDEN_LINES = r"(?:(?!.*not checked).*\n)*"
+# The numbers after these words depend on random choices.
+RANDOM = r"(agrees with the spec in|violated after|delivered|sent \(|Store\(|expected: |actual: ).*"
 
 
 def run_command(command: str, cli: Command) -> str:
@@ -60,13 +64,21 @@ def normalise(output: str) -> str:
     """Removes empty lines and what varies between runs: timings, and the path of the checkout."""
     output = re.sub(r".*\d s: (encoded|compiled) in.*", "", output)
     output = re.sub(r" +(\d+ min \d+|\d+\.\d+) s\b", " TIME", output)
-    output = re.sub(r"\(\S*/specs/", "(specs/", output)
+    output = re.sub(r"[^\s(]*/(specs|traces)/", r"\1/", output)
+    output = re.sub(RANDOM, lambda found: re.sub(r"\d[\d,]*", "N", found[0]), output)
     return "\n".join(line for line in output.splitlines() if line.strip())
 
 
 def matches(shown: str, printed: str) -> bool:
-    parts = [re.escape(part.strip()) for part in normalise(shown).split("…")]
-    return re.fullmatch(".*".join(parts), normalise(printed).strip(), flags=re.S) is not None
+    lines = [line.strip() for line in normalise(shown).splitlines()]
+    parts = [HIDDEN_LINES if line == "…" else f" *{re.escape(line)} *\n" for line in lines]
+    return re.fullmatch("".join(parts) + "\n?", normalise(printed) + "\n") is not None
+
+
+def test_an_ellipsis_hides_only_whole_lines_and_no_omission():
+    assert matches("holds\n…", "holds\n  checked: Safe")
+    assert not matches("holds …", "holds: all 3 states")
+    assert not matches("holds\n…", "holds\n  not checked: deadlock")
 
 
 @pytest.mark.mostly_slow(every=100)

@@ -29,7 +29,8 @@ MAX_NAMES_WIDTH = 300  # likewise, their characters; a log can have keys of any 
 LINE_WIDTH = 78  # of an indented line of a report
 INTENDED = "not checked, as intended"
 PLURALS = {"property": "properties", "states": "states", "switch": "switches"}
-ADVICE_TO_DECLARE = r"[,;] (or )?list it (in|as) `not_checked`$"  # the end of some remedies
+# Some remedies end like this.
+ADVICE_TO_DECLARE = r"[,;] (or |and )?list it (in|as) (the driver's )?`not_checked`$"
 # This matches one declaration of a list: the text up to a comma outside quotes and brackets.
 DECLARATION = r"""(?:"[^"]*"|'[^']*'|\([^)]*\)|\[[^]]*]|\{[^}]*}|[^,])+"""
 
@@ -209,8 +210,6 @@ def format_not_checked(
         lines = format_groups(entries, limit=None) + _count_covered(intended)
     else:
         lines = format_groups(entry for entry in entries if not entry.intended)
-        if not strict:  # without it, a declaration changes nothing
-            lines = [re.sub(ADVICE_TO_DECLARE, "", line) for line in lines]
         lines += [_summarise_intended(intended)] if intended else []
     return lines + format_strict_failure(entries) if strict else lines
 
@@ -231,7 +230,9 @@ def _format_group(group: list[NotChecked], limit: int | None) -> str:
     if first.intended:
         return f"{INTENDED}: {what}: {first.reason}"
     place = f" ({first.place})" if first.place else ""
-    return f"not checked: {what}{place}: {first.reason}; {first.remedy}"
+    # Only `--strict` needs a declaration, and it prints one to paste.
+    remedy = re.sub(ADVICE_TO_DECLARE, "", first.remedy) if limit else first.remedy
+    return f"not checked: {what}{place}: {first.reason}; {remedy}"
 
 
 def _format_names(group: list[NotChecked], limit: int | None = None) -> str:
