@@ -75,7 +75,10 @@ def test_the_proofs_have_the_switches_of_the_clusters():
                 find_switches(spectrace.bind(proof.spec, proof.instance)) | proof.switches
                 == running
             )
-            assert sizes.keys() <= {*running, *proof.any}, proof.spec
+            params = spectrace.load(proof.spec).params
+            zero = [x for x in sizes if sizes[x] == "unbounded unless 0"]
+            assert all(params[name].default.value == 0 for name in zero)
+            assert sizes.keys() <= {*running, *proof.any, *zero}, proof.spec
             compared.add(proof.spec)
     assert {"raft", "multi_paxos", "zab"} <= compared
 
