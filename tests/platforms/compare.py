@@ -76,6 +76,7 @@ def press_ctrl_c():
 def spec():
     expect(0, f"{COMMIT} {MEMORY}", **COMMIT_COUNTS)
     expect(0, f"check two_phase_commit -i five {MEMORY}", distinct_states=314)
+    expect(0, f"check two_phase_commit --engine symbolic {MEMORY}", distinct_states=288)
     expect(13, f"check two_phase_commit -i coordinator_stops {MEMORY}", property="Decided")
 
 
