@@ -400,7 +400,7 @@ class FollowedService:
         it was running or had a reply. needs_replies: also list the requests that were never
         answered.
         """
-        remedy = "let the code answer it, or list it in `not_checked`"
+        remedy = "let the code answer it"
         for name in self.requests:
             if needs_replies and name not in self._answered:
                 yield NotChecked(Unchecked.RESULT, f"request {name}", "never answered", remedy)
@@ -409,7 +409,7 @@ class FollowedService:
                 yield NotChecked(Unchecked.RESULT, f"request {name}", reason, remedy)
             if (name, False) in given_up:
                 reason = "the code has given up a running call, where the settings go on waiting"
-                how = "add that case to `unknown` in the settings, or list it in `not_checked`"
+                how = "add that case to `unknown` in the settings"
                 yield NotChecked(Unchecked.RESULT, f"abandoned {name}", reason, how)
         if self.interface.object and self._missing:
             yield omit(f"the history lacks {', '.join(self._missing)}", "report these requests too")

@@ -47,7 +47,6 @@ from spectrace.drivers.result import DriveResult
 
 PROPERTY_UNITS = 200_000  # the work of evaluating all properties: a fraction of a second
 UNITS_PER_STEP = 20  # of that work, for listing a transition that the code has taken
-DECLARE = "list it in the driver's `not_checked`"
 
 
 def list_unused(result: DriveResult, player: Player, has_threads: bool) -> list[NotChecked]:
@@ -91,7 +90,7 @@ def _enter_steps(account: Account, result: DriveResult, graph: InputGraph, budge
             continue
         is_skipped = signature in graph.methods.skipped
         reason = "in `skip`" if is_skipped else "never taken"
-        remedy = f"choose an instance or more `{budget}` that reach it, or {DECLARE}"
+        remedy = f"choose an instance or more `{budget}` that reach it"
         account.supply(NotChecked(Unchecked.ACTION, name, reason, remedy, place, is_skipped))
 
 
@@ -109,11 +108,11 @@ def _enter_refusals(
     if player.refusals and "refused" not in result.phases:
         how = "drive it without `threads`, too" if has_threads else "allow more time"
         reason = "the code got no input that the spec refuses"
-        account.supply(NotChecked(Unchecked.ACTION, REFUSED, reason, f"{how}, or {DECLARE}"))
+        account.supply(NotChecked(Unchecked.ACTION, REFUSED, reason, how))
     methods = player.graph.methods
     unfired = methods.late_timers - methods.skipped - player.evidence.late_timers
     for name in sorted(signature.name for signature in unfired):
-        remedy = f"choose an instance in which another step disables it, or {DECLARE}"
+        remedy = "choose an instance in which another step disables it"
         account.supply(NotChecked(Unchecked.ACTION, f"late {name}", "never fired late", remedy))
 
 
@@ -130,7 +129,7 @@ def enter_requests(account: Account, player: Player, is_replay: bool) -> None:
         entries += service.list_omissions(player.evidence.given_up, needs_replies=not is_replay)
     for name in sorted(player.evidence.left_waiting):
         reason = "the code leaves a call untaken that the spec does not hold back"
-        remedy = f"let it take the call, or {DECLARE}"
+        remedy = "let it take the call"
         entries.append(NotChecked(Unchecked.RESULT, f"unanswered {name}", reason, remedy))
     for name in sorted(s.name for s in methods.requested if methods.has_method(s)):
         reason = "its method is never called, since a request takes this action"
@@ -163,7 +162,7 @@ def enter_members(account: Account, methods: DriverMethods) -> None:
     for name in sorted(spare.keys() - used):
         kind = Unchecked.ACTION if callable(spare[name]) else Unchecked.CONFIGURATION
         reason = "a member of the driver that no step and no method uses"
-        remedy = f"correct its name, add its decorator or its fault, or {DECLARE}"
+        remedy = "correct its name, or add its decorator or its fault"
         account.supply(NotChecked(kind, name, reason, remedy))
 
 
@@ -174,8 +173,7 @@ def _enter_comparisons(account: Account, result: DriveResult, player: Player) ->
 
     def supply(kind: Unchecked, name: str, how: str, is_ignored: bool = False) -> None:
         intended = is_ignored or bool(methods.driver.checks_itself)
-        remedy = f"{how}, or {DECLARE}"
-        account.supply(NotChecked(kind, name, "never compared", remedy, intended=intended))
+        account.supply(NotChecked(kind, name, "never compared", how, intended=intended))
 
     for name, variable in graph.spec.variables.items():
         if not (variable.is_hidden or variable.is_ghost):
@@ -204,7 +202,7 @@ def _enter_properties(account: Account, graph: InputGraph) -> None:
     The work is limited by a `Meter`, and liveness properties are never evaluated.
     """
     machine = graph.spec.machine
-    remedy = f"leave it to `spectrace check`, and {DECLARE}"
+    remedy = "use `spectrace check`"
     safety = [p for p in (*machine.properties, *machine.refinements) if p.kind != "reachable"]
     meter = Meter(PROPERTY_UNITS)
     evaluated = 0

@@ -46,7 +46,6 @@ from spectrace.histories.objects.linearize import (
     Subhistory,
 )
 from spectrace.histories.objects.operations import (
-    DECLARE,
     ClientOperation,
     History,
     select_named,
@@ -237,7 +236,7 @@ def choose_objects(
 def _omit_properties(history: History, places: dict[str, str], intended: Sequence[str]) -> None:
     """Reports the properties of the user's object, by name and place, as not checked."""
     reason = "only the actions of the object are used"
-    remedy = f"leave it to `spectrace check`, and {DECLARE}"
+    remedy = "use `spectrace check`"
     entries = (NotChecked(Unchecked.PROPERTY, x, reason, remedy, places[x]) for x in places)
     history.omissions += mark_intended(entries, intended)
 

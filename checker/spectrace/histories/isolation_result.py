@@ -43,7 +43,7 @@ from spectrace.histories.isolation.transactions import (
     read_transactions,
 )
 from spectrace.histories.objects.initial_values import InitialValues
-from spectrace.histories.objects.operations import DECLARE, History, doubt
+from spectrace.histories.objects.operations import History, doubt
 from spectrace.logs.api.text import Report, section
 
 if TYPE_CHECKING:
@@ -356,7 +356,7 @@ def check_isolation(
     # reads only initial values is therefore accepted even if the store loses every write.
     if result.verdict == "accept" and not has_observed_write(transactions):
         reason = "no transaction reads a value that another one wrote"
-        remedy = f"let the clients read what they write, or {DECLARE}"
+        remedy = "let the clients read what they write"
         doubts.append(NotChecked(Unchecked.EVENT, "unobserved", reason, remedy))
     result._settle(keys, initial, doubts)
     result.seconds = perf_counter() - started

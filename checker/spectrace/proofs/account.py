@@ -39,7 +39,7 @@ if TYPE_CHECKING:
 NOT_PROVABLE = "a proof covers only invariants and steps"
 NOT_FOR_ANY_SIZE = "not part of a proof for any size"
 NOT_AUDITED = "the audit reached no step of it"
-RAISE_AUDIT = "raise --audit, or list it as `not_checked`"
+RAISE_AUDIT = "raise --audit"
 USE_CHECK = "use `spectrace check`"
 TOO_LARGE = "the solver does not decide this for so large an instance"
 FULL_NETWORK = NotChecked(
@@ -129,5 +129,5 @@ def list_audit_gaps(audit: ProofAudit | None) -> Iterator[NotChecked]:
 def describe_ignored(warning: str) -> NotChecked:
     """The entry for a warning that begins with the flag or the file which the proof has ignored."""
     subject, _, reason = warning.partition(" is ")
-    remedy = "change the flags, or list it as `not_checked`"
+    remedy = "change the flags"
     return NotChecked(Unchecked.CONFIGURATION, subject, reason, remedy, warning=warning)

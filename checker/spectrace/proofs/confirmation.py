@@ -43,7 +43,7 @@ class Confirmation:
     def list_gaps(self) -> Iterator[NotChecked]:
         if names := self.unconfirmed:
             listed = ", ".join(names[:MAX_NAMED]) + ", …" * (len(names) > MAX_NAMED)
-            remedy = "raise --timeout, or list it as `not_checked`"
+            remedy = "raise --timeout"
             yield NotChecked(Unchecked.AUDIT, "cvc5", f"only Z3 has proved {listed}", remedy)
 
 

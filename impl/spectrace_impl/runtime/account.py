@@ -88,7 +88,7 @@ def list_missing_faults(
         elif fault.kind in FLAG_OF_FAULT:
             remedy = f"use --simulate --faults {FLAG_OF_FAULT[fault.kind]}"
         else:
-            remedy = "leave it to `spectrace check`"
+            remedy = "use `spectrace check`"
         name = f"{fault.kind} {fault.target}" if fault.target else fault.kind
         missing = "the run has not had it"
         if fault.kind == "crash" and "crash" in taken:

@@ -29,8 +29,6 @@ MAX_NAMES_WIDTH = 300  # likewise, their characters; a log can have keys of any 
 LINE_WIDTH = 78  # of an indented line of a report
 INTENDED = "not checked, as intended"
 PLURALS = {"property": "properties", "states": "states", "switch": "switches"}
-# Some remedies end like this.
-ADVICE_TO_DECLARE = r"[,;] (or |and )?list it (in|as) (the driver's )?`not_checked`$"
 # This matches one declaration of a list: the text up to a comma outside quotes and brackets.
 DECLARATION = r"""(?:"[^"]*"|'[^']*'|\([^)]*\)|\[[^]]*]|\{[^}]*}|[^,])+"""
 
@@ -83,7 +81,7 @@ class NotChecked:
     reason: str
     """Why it was not checked, such as "read by no rule". It fits one subject as well as many."""
     remedy: str
-    """How to have it checked."""
+    """How to have it checked. Only `--strict` says how to declare it instead."""
     place: str | None = None
     """Where it is, as `file:line` or `file`."""
     intended: bool = False
@@ -230,9 +228,7 @@ def _format_group(group: list[NotChecked], limit: int | None) -> str:
     if first.intended:
         return f"{INTENDED}: {what}: {first.reason}"
     place = f" ({first.place})" if first.place else ""
-    # Only `--strict` needs a declaration, and it prints one to paste.
-    remedy = re.sub(ADVICE_TO_DECLARE, "", first.remedy) if limit else first.remedy
-    return f"not checked: {what}{place}: {first.reason}; {remedy}"
+    return f"not checked: {what}{place}: {first.reason}; {first.remedy}"
 
 
 def _format_names(group: list[NotChecked], limit: int | None = None) -> str:

@@ -35,7 +35,7 @@ State = dict[str, Value]  # it is never changed in place
 
 EMPTY: Mapping[str, Any] = MappingProxyType({})
 
-NEEDS_CHECK = "only a search decides it"
+NEEDS_CHECK = "needs an exhaustive search"
 
 
 class ModelError(UsageError):

@@ -181,8 +181,7 @@ def list_other_requests(spec: str, followed: Collection[str], how: str) -> Itera
         yield NotChecked(Unchecked.CONFIGURATION, "requests", why.text, "correct that file")
         return
     reason = "the settings declare it, but its replies are not compared"
-    remedy = f"{how}, or list it in `not_checked`"
     for name in declared:
         if name not in followed:
             place = str(spec_files.run_file(spec))
-            yield NotChecked(Unchecked.RESULT, f"request {name}", reason, remedy, place)
+            yield NotChecked(Unchecked.RESULT, f"request {name}", reason, how, place)

@@ -25,7 +25,6 @@ from spectrace.core.interface.machine import (
 )
 from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
 from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
-from spectrace.drivers.accounting import DECLARE
 from spectrace.drivers.errors import DriverError, Mismatch, PropertyViolation
 from spectrace.drivers.leading.events import Process
 from spectrace.drivers.models.observed import ObservedModel, ObservedPart
@@ -248,14 +247,14 @@ class Monitor:
         machine = self.spec.machine
         for prop in (*machine.properties, *machine.refinements):
             if reason := self._explain_gap(prop):
-                remedy = f"observe more, take more steps, or {DECLARE}"
+                remedy = "observe more, or take more steps"
                 # A lemma serves the proof about the spec's own steps.
                 is_intended = prop.name in self._skip or prop.kind == "lemma"
                 yield NotChecked(
                     Unchecked.PROPERTY, prop.name, reason, remedy, prop.place, is_intended
                 )
         for name, place in machine.liveness.items():
-            yield NotChecked(Unchecked.PROPERTY, name, NEEDS_CHECK, DECLARE, place)
+            yield NotChecked(Unchecked.PROPERTY, name, NEEDS_CHECK, "use `spectrace check`", place)
         for name, shown in self._oversized.items():
             reason = f"`{name}` leaves its type with {shown}, which a property may overlook"
             remedy = 'correct the code, or make the size larger or "unbounded" in the `.run.toml`'

@@ -13,7 +13,7 @@ from spectrace.core.interface.reports import (
     mark_intended,
     write_stderr,
 )
-from spectrace.drivers.accounting import DECLARE, enter_members, enter_requests
+from spectrace.drivers.accounting import enter_members, enter_requests
 from spectrace.drivers.assertions import has_assertions
 from spectrace.drivers.errors import PropertyViolation, WrongHistory
 from spectrace.drivers.judging import FEW_TRANSITIONS, Judge
@@ -179,7 +179,7 @@ class SimulationRunner(Runner):
     def _list_untaken(self) -> Iterator[NotChecked]:
         methods = self.graph.methods
         player = self.player
-        remedy = f"let the driver and the instance allow it, or {DECLARE}"
+        remedy = "let the driver and the instance allow it"
         covered = player.counts.keys() | methods.outputs | methods.requested
         for step in self.graph.spec.actions:
             if step in methods.skipped:
@@ -191,9 +191,11 @@ class SimulationRunner(Runner):
                 yield NotChecked(Unchecked.ACTION, step.name, reason, remedy)
         for name in sorted(s.name for s in methods.unrefused if s.kind == "handler"):
             reason = "it is in `skip`, but the simulated network holds no message back"
-            yield NotChecked(Unchecked.CONFIGURATION, f"refused {name}", reason, DECLARE)
+            yield NotChecked(Unchecked.CONFIGURATION, f"refused {name}", reason, "do not skip it")
         if any(action.kind == "byzantine" for action in self.graph.spec.machine.actions):
-            yield NotChecked(Unchecked.ACTION, "byzantine", "no message is forged", DECLARE)
+            yield NotChecked(
+                Unchecked.ACTION, "byzantine", "no message is forged", "leave out --code-leads"
+            )
         unused = player.handlers - set(player.used_handlers.values())
         for name in sorted(
             unused if player.counts[DELIVERY] else unused or self.graph.spec.messages
@@ -222,9 +224,7 @@ class SimulationRunner(Runner):
         for name in requests.service.requests if requests else ():
             if requests and not requests.service.is_in_history(name):
                 reason = "no `object` of the settings judges its replies"
-                yield NotChecked(
-                    Unchecked.RESULT, f"request {name}", reason, f"name one, or {DECLARE}"
-                )
+                yield NotChecked(Unchecked.RESULT, f"request {name}", reason, "name one")
         for name in sorted(self.player.runtime.steps_with_values):
             reason = "what its method returns is not compared"
-            yield NotChecked(Unchecked.RESULT, name, reason, f"assert it, or {DECLARE}")
+            yield NotChecked(Unchecked.RESULT, name, reason, "assert it")

@@ -36,7 +36,7 @@ from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.histories.objects import fields, results
 from spectrace.histories.objects.conventions import EXISTED
 from spectrace.histories.objects.envelopes import CONTENTS, PRESENCE
-from spectrace.histories.objects.operations import DECLARE, ClientOperation, History, select_named
+from spectrace.histories.objects.operations import ClientOperation, History, select_named
 from spectrace.histories.objects.transactions import is_delete, kind
 from spectrace.histories.objects.unread import has_unread_argument, only_acknowledges
 from spectrace.logs.events.expressions import MISSING
@@ -45,7 +45,7 @@ from spectrace.logs.look_alikes import is_same
 STATUS_FIELDS = ("ok", *fields.ERRORS, *fields.CHANGED)
 VALUE_FIELDS = {*fields.KEYS, *fields.ARGUMENTS, *fields.ANSWERS, *fields.OLD, *fields.NEW}
 UNREAD = "no operation reads it"
-REMEDY = f"make it a part of `key`, the argument or the result, or {DECLARE}"
+REMEDY = "make it a part of `key`, the argument or the result"
 
 
 def list_unused(history: History) -> Iterator[NotChecked]:
@@ -67,11 +67,11 @@ def list_assumed(history: History) -> Iterator[NotChecked]:
     for (title, name), op in sorted(first.items()):
         if name == "result":
             reason = "not logged, so it was taken for true"
-            remedy = f"log it as `result`, or {DECLARE}"
+            remedy = "log it as `result`"
             yield NotChecked(Unchecked.RESULT, title, reason, remedy, results.place_of(op))
         else:
             reason = "not given, so null or a whole object was taken for its value"
-            remedy = f"give it in a field `{name}`, or {DECLARE}"
+            remedy = f"give it in a field `{name}`"
             yield NotChecked(Unchecked.ARGUMENT, f"{title}.{name}", reason, remedy, op.at.place)
 
 
@@ -198,7 +198,7 @@ def _list_unused_values(operations: list[ClientOperation]) -> Iterator[NotChecke
         given, answer = op.given, op.answer
         if op.is_echo_dropped:
             reason = "it repeats the argument, so it was taken for no result"
-            remedy = f"if it is one, call its field `result`, or else {DECLARE}"
+            remedy = "if it is one, call its field `result`"
             yield NotChecked(Unchecked.RESULT, op.title, reason, remedy, results.place_of(op))
         if given == answer:
             continue
@@ -213,5 +213,5 @@ def _list_unused_values(operations: list[ClientOperation]) -> Iterator[NotChecke
             continue
         if answer not in results.DONE and op.known and not only_acknowledges(answer, given):
             place = results.place_of(op)
-            remedy = f"use an object whose action has a `result`, or {DECLARE}"
+            remedy = "use an object whose action has a `result`"
             yield NotChecked(Unchecked.RESULT, op.title, "not compared", remedy, place)

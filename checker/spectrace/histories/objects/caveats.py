@@ -35,7 +35,6 @@ from spectrace.histories.objects.json_values import (
     value_text,
 )
 from spectrace.histories.objects.operations import (
-    DECLARE,
     ClientOperation,
     History,
     doubt,
@@ -93,7 +92,7 @@ def list_unobserved(parts: list[list[ClientOperation]]) -> Iterator[NotChecked]:
     if unobserved:
         count = format_count(sum(map(len, unobserved)), "operation")
         reason = f"nothing reads the keys of {count} after an update"
-        remedy = f"let the clients read what they write, or {DECLARE}"
+        remedy = "let the clients read what they write"
         place = unobserved[0][0].at.place
         is_intended = len(unobserved) < len(updated)
         yield NotChecked(Unchecked.EVENT, "unobserved", reason, remedy, place, is_intended)
@@ -131,7 +130,7 @@ def list_unread_updates(history: History, needs_drain: bool) -> Iterator[NotChec
     if unread:
         calls = truncate(", ".join(f"{x.title}({value_text(x.given)})" for x in unread[:20]), 60)
         reason = f"no final read or drain has shown {format_count(len(unread), 'update')}: {calls}"
-        remedy = f"repeat it until it succeeds, or {DECLARE}"
+        remedy = "repeat it until it succeeds"
         timeouts = [x for x in select_named(operations, _shows_contents) if not x.known]
         drains = {identity_name(x.key): x.call for x in attempts if x.known and is_drain(x.title)}
         if timeouts and all(x.ret < drains.get(identity_name(x.key), -1) for x in unread):
@@ -140,7 +139,7 @@ def list_unread_updates(history: History, needs_drain: bool) -> Iterator[NotChec
                 f"the drain did not return {format_count(len(unread), 'item')} ({calls}), "
                 f"which dequeues that timed out may have taken ({places})"
             )
-            remedy = f"test with fewer timeouts, or {DECLARE}"
+            remedy = "test with fewer timeouts"
         # Tests of registers have no final read, and most of their writes are never read.
         is_intended = all(kind(op.f) == "w" for op in unread)
         place = unread[0].at.place
@@ -165,7 +164,7 @@ def list_changed_types(history: History) -> Iterator[NotChecked]:
     for op in answered if changed else ():
         if found := changed & collect_scalars([op.answer]):
             reason = f'the number {min(found)} comes back as "{min(found)}", and counts as equal'
-            remedy = f"log both with one type, or {DECLARE}"
+            remedy = "log both with one type"
             yield NotChecked(Unchecked.RESULT, "types", reason, remedy, results.place_of(op))
             return
 
@@ -203,7 +202,7 @@ def list_doubts(history: History) -> Iterator[NotChecked]:
     is_empty = all(_finds_nothing(op) for op in operations if op.known)
     if is_empty and not all(is_query(x) or only_reads(x) for x in (*operations, *history.aborted)):
         reason = "no update is known to have succeeded, and every read is empty or zero"
-        yield NotChecked(Unchecked.EVENT, "updates", reason, f"let some succeed, or {DECLARE}")
+        yield NotChecked(Unchecked.EVENT, "updates", reason, "let some succeed")
     if _all_overlap(operations):
         reason = "all operations overlap in time, so their order was not checked"
         yield doubt(Unchecked.ORDER, "order", reason)

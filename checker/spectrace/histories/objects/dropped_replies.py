@@ -36,7 +36,7 @@ from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
 from spectrace.histories.objects import fields, results
 from spectrace.histories.objects.fields import possible_actions
 from spectrace.histories.objects.json_values import value_text
-from spectrace.histories.objects.operations import DECLARE, ClientOperation, History, TimedOperation
+from spectrace.histories.objects.operations import ClientOperation, History, TimedOperation
 from spectrace.logs.events.expressions import MISSING
 
 QUERIES = {"read", "contains", "peek", "dequeue"}  # their replies say what the object held
@@ -180,11 +180,11 @@ def list_dropped_replies(history: History) -> Iterator[NotChecked]:
             first.setdefault(_name_reply(operation, reply), (operation, reply))
     reason = "this reply was read as an unknown or failed outcome, and not as a result"
     for subject, (operation, reply) in first.items():
-        remedy = f"if it is one, log `status` ok and its `result`; or {DECLARE}"
+        remedy = "if it is one, log `status` ok and its `result`"
         if _may_return_null(operation) and not _has_value(operation):
-            remedy = f"if it means null, pass --null-reply {shlex.quote(reply)}; or {DECLARE}"
+            remedy = f"if it means null, pass --null-reply {shlex.quote(reply)}"
         elif not (operation.failed or is_query(operation)):
-            remedy = f"log `status` fail if it had no effect, or ok and its `result`; or {DECLARE}"
+            remedy = "log `status` fail if it had no effect, or ok and its `result`"
         yield NotChecked(Unchecked.RESULT, subject, reason, remedy, results.place_of(operation))
 
 

@@ -78,7 +78,6 @@ from spectrace.histories.objects.history_files import HINT, read_lines
 from spectrace.histories.objects.history_values import read_values, split_keys
 from spectrace.histories.objects.json_values import value_text
 from spectrace.histories.objects.operations import (
-    DECLARE,
     ClientOperation,
     History,
     TimedOperation,
@@ -245,7 +244,7 @@ def _ignore(history: History, lines: list[LogLine]) -> None:
     history.ignored += len(lines)
     others = (x for x in lines if first(x.data, CLIENTS) != "nemesis" and not _is_header(x.data))
     if not _is_record(history) and (line := next(others, None)):
-        remedy = f"give it a kind or its times, or {DECLARE}"
+        remedy = "give it a kind or its times"
         reason = "lines that belong to no operation"
         history.omissions.append(NotChecked(Unchecked.EVENT, "other", reason, remedy, line.place))
 
@@ -292,7 +291,7 @@ def _real_time_positions(history: History, columns: Columns, clock: HistoryClock
         for name, values in ((stamp, times), ("index", [x for x in indexes if x is not None])):
             if is_numbered and not (have_types(values, int) and values == sorted(values)):
                 reason = "it disagrees with the order of the lines, which was used"
-                remedy = f"sort the lines, remove `index` to go by the time, or {DECLARE}"
+                remedy = "sort the lines, or remove `index` to go by the time"
                 history.omissions.append(NotChecked(Unchecked.CLOCK, name, reason, remedy))
         return list(range(len(events)))
     return times

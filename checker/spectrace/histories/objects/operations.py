@@ -29,7 +29,6 @@ from spectrace.logs.files.lines import LogLine
 from spectrace.logs.look_alikes import is_same
 
 NEVER = 1 << 62  # the time of a response that does not come
-DECLARE = "name it in --not-checked"  # ends the remedy of an entry of `not_checked`
 
 
 def doubt(
@@ -38,7 +37,7 @@ def doubt(
     """An entry of `not_checked` that is also among the result's `warnings`."""
     warning = (f"{place}: " if place else "") + reason + (f"; {remedy}" if remedy else "")
     return NotChecked(
-        kind, subject, reason, remedy or f"if that is right, {DECLARE}", place, warning=warning
+        kind, subject, reason, remedy or "make sure that this is right", place, warning=warning
     )
 
 

@@ -44,7 +44,7 @@ class ExtractionReport:
 
     def list_not_checked(self) -> list[NotChecked]:
         """Lists what may have kept events, or parts of them, out of the result."""
-        remedy = "correct the rules, or list it in their `not_checked`"
+        remedy = "correct the rules"
         warnings = [(name, f"{name} has no events") for name in self.empty_logs]
         warnings += [(x, f"{problem}: {tally}") for (x, problem), tally in self.problems.items()]
         entries = [

@@ -20,8 +20,6 @@ from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.tally import Tally
 
-DECLARE = "or list it in `not_checked`"
-
 
 class ClockAccount:
     """Subtracts the events that the logs have from those that their vector clocks name."""
@@ -68,9 +66,9 @@ class ClockAccount:
         """
         if is_only_order and len(self._counts) > 1 and not self._has_order:
             reason = "no clock names an event of another node, so the nodes may act in any order"
-            remedy = f"merge the clock of each received message, {DECLARE}"
+            remedy = "merge the clock of each received message"
             yield NotChecked(Unchecked.ORDER, "clocks", reason, remedy)
-        remedy = f"give the whole log of each node, {DECLARE}"
+        remedy = "give the whole log of each node"
         for node, gaps in self._gaps.items():
             more = f" (and {gaps.count - 1:,} more such places)" if gaps.count > 1 else ""
             reason = gaps.first + more
@@ -82,7 +80,7 @@ class ClockAccount:
                 yield NotChecked(Unchecked.CLOCK, f"end of {node}", reason, remedy, event.place)
         if self._counts and (lines := self._without_clock).count:
             reason = f"no clock confirms the order of {format_count(lines.count, 'event')}"
-            remedy = f"give each line its node and its clock, {DECLARE}"
+            remedy = "give each line its node and its clock"
             yield NotChecked(Unchecked.CLOCK, f"lines without {name}", reason, remedy, lines.first)
 
 
@@ -111,5 +109,5 @@ class TimeAccount:
         """Yields an entry if the times in the field `name` order no events of different nodes."""
         if len(self._deadlines) > 1 and not self.has_order:
             reason = "by their times, the events of different nodes may be in any order"
-            remedy = f"give `uncertainty` in the unit of `{name}`, log finer times, {DECLARE}"
+            remedy = f"give `uncertainty` in the unit of `{name}`, or log finer times"
             yield NotChecked(Unchecked.ORDER, "uncertainty", reason, remedy)

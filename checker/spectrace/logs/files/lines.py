@@ -160,7 +160,7 @@ class Log(metaclass=_LogType):
 
         A binding that declares the kind `rule` as not checked does not cover these entries.
         """
-        remedy = "correct its rules, or list it in their `not_checked`"
+        remedy = "correct its rules"
         for subject, reason in self.not_extracted.items():
             yield NotChecked(Unchecked.EVENT, subject, f"in `extract`, {reason}", remedy, self.name)
 

@@ -41,7 +41,6 @@ from spectrace.core.interface.spec import (
 from spectrace.logs.compiled.properties import reads_network
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.expressions import FieldCompiler
-from spectrace.logs.events.order_account import DECLARE
 from spectrace.logs.files.lines import Log
 from spectrace.logs.recent import RecentCache
 from spectrace.logs.validation.sizes import UsedInstance, find_sizes
@@ -113,7 +112,7 @@ def compare_with_first(model: Model, used: Instance, binding: Binding) -> Iterat
     first = find_declaration(model, None)
     if differences := dict(_list_differences(model, first, used, binding)):
         reason = f"`-i {first.name}` would use {'; '.join(differences)}"
-        remedy = f"choose an instance, give parameters with -D, {DECLARE}"
+        remedy = "choose an instance, or give parameters with -D"
         subject = f"instance {first.name}"
         is_harmless = not any(differences.values())
         yield NotChecked(Unchecked.CONFIGURATION, subject, reason, remedy, intended=is_harmless)

@@ -300,7 +300,7 @@ class RequestRules(SpecRules):
             if not calls:
                 continue
             reason = f"the log ends without a reply to {format_count(len(calls), 'call')}"
-            remedy = "log every reply, or list it in `not_checked`"
+            remedy = "log every reply"
             entry = NotChecked(Unchecked.RESULT, f"unanswered {name}", reason, remedy)
             # Any log can end while a call is under way, so that gap is marked as `intended`. But a
             # call that the node could have answered or taken, or has passed over, may be lost.
@@ -309,7 +309,7 @@ class RequestRules(SpecRules):
             yield replace(entry, intended=not is_lost)
         for section in self._unused_sections.values():
             place = f"{self.binding.file}:{section.at}"
-            remedy = "correct it, or list it in `not_checked`"
+            remedy = "correct it"
             yield NotChecked(Unchecked.RULE, section.title, "no line matches it", remedy, place)
         if self.has_unread_value:
             reason = "the settings give it a value, which is not compared"

@@ -416,7 +416,6 @@ class DefaultRules(TlaRules):
                     remedy,
                 )
         reason = f"it differs from `{argument}`, which gives the argument of {kind.title}"
-        remedy += ", or list it in `not_checked`"
         entry = NotChecked(Unchecked.FIELD, NODE, reason, remedy, e.place)
         self.reader.skipped.setdefault(NODE, entry)
 

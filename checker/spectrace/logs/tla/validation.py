@@ -334,7 +334,7 @@ class TlaValidation(Validation):
         error."""
         if search.error:
             reason = f"a candidate was dropped, as {search.error}"
-            remedy = "correct the module, or list it in `not_checked`"
+            remedy = "correct the module"
             yield NotChecked(Unchecked.STATES, "errors", reason, remedy, warning=reason)
 
     def list_omissions(self, search: TlaSearch) -> Iterator[NotChecked]:
@@ -359,7 +359,7 @@ class TlaValidation(Validation):
                 reason = (
                     "it is no step of the next-state relation, so the spec does not vouch for it"
                 )
-                remedy = "add it to the module, or list it in `not_checked`"
+                remedy = "add it to the module"
                 yield NotChecked(Unchecked.ACTION, name, reason, remedy, self.binding.file)
 
     def _list_bounds(self) -> list[str]:

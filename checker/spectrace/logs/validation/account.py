@@ -25,7 +25,6 @@ The entries are derived from what the validation has recorded in a `LogResult`:
     result.survey.judged    the log's values in groups, with their `path` and whether they are read
 
 An `Account` collects entries with `supply`, and lists those that `use` has not struck out.
-`DECLARE` is the remedy of listing an entry in `not_checked`.
 """
 
 from __future__ import annotations
@@ -52,7 +51,6 @@ from spectrace.logs.events.compiler import parse_expression
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expression_errors import find_misspelt_fields
 from spectrace.logs.events.expressions import MISSING
-from spectrace.logs.events.order_account import DECLARE
 from spectrace.logs.files import otlp
 from spectrace.logs.files.following import FollowedLog
 from spectrace.logs.validation.rules import BindingRules, EventRule, StateComparison, list_keys
@@ -176,12 +174,12 @@ def _list_unused_keys(result: LogResult) -> Iterator[NotChecked]:
     for key in KEYS_OF_TIME if binding.order.by != "time" else ():
         if getattr(binding.order, key) != getattr(OrderSection, key):
             reason = f"it has no effect, as the order is by {binding.order.by}"
-            remedy = f'write `by = "time"` in [order], {DECLARE}'
+            remedy = 'write `by = "time"` in [order]'
             yield NotChecked(Unchecked.CONFIGURATION, key, reason, remedy, binding.file)
     name = result.validation.name
     if binding.spec and Path(binding.spec).stem.lower() != name.lower():
         reason = f"the binding is for `{binding.spec}`, not for `{name}`"
-        remedy = f"correct it or give another --binding, {DECLARE}"
+        remedy = "correct it or give another --binding"
         yield NotChecked(Unchecked.CONFIGURATION, "spec", reason, remedy, binding.file)
 
 
@@ -197,17 +195,17 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
         # that neither an ignored line (`rules.absent`) nor any other (`present`) has.
         if absent := rules.absent[condition] - present:
             reason += f", but no line has `{min(absent)}`"
-        remedy = f"correct `ignore`, {DECLARE}"
+        remedy = "correct `ignore`"
         yield NotChecked(Unchecked.EVENT, condition, reason, remedy, intended=not absent)
     for message in rules.unknown_messages:
         reason = "a message that is not in the spec"
-        yield NotChecked(Unchecked.EVENT, message, reason, f"map it in [message], {DECLARE}")
+        yield NotChecked(Unchecked.EVENT, message, reason, "map it in [message]")
     for log in logs:
         is_ignored = rules.ignored and log.name not in rules.used_files
         # `log.at` is the number of the last line that was read.
         if result.verdict == "accept" and len(logs) > 1 and (is_ignored or not log.at):
             reason = "all lines of this log are ignored" if log.at else "this log has no lines"
-            remedy = f"give the whole log of each node, {DECLARE}"
+            remedy = "give the whole log of each node"
             yield NotChecked(Unchecked.EVENT, log.name, reason, remedy)
         if log.truncated_line:
             place = f"{log.name}:{log.truncated_line}"
@@ -225,14 +223,14 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
             losses["rotation"] = "; ".join(log.source.warnings)
         for cause, warning in losses.items():
             subject = re.split("[,;]", cause)[0]
-            remedy = f"correct how the log is written, {DECLARE}"
+            remedy = "correct how the log is written"
             yield NotChecked(Unchecked.EVENT, subject, warning, remedy, warning=warning)
     for warning in (*result.look_alikes, *result.validation.list_name_warnings()):
-        remedy = f"write each name in one way, {DECLARE}"
+        remedy = "write each name in one way"
         yield NotChecked(Unchecked.FIELD, "spelling", warning, remedy, warning=warning)
     if repeated := rules.decoder.find_repeated_set():
         reason = f"{truncate(repr(repeated), 60)} has an element twice, and was taken for a set"
-        yield NotChecked(Unchecked.FIELD, "duplicates", reason, f"log each element once, {DECLARE}")
+        yield NotChecked(Unchecked.FIELD, "duplicates", reason, "log each element once")
     yield from rules.reader.skipped.values()
     if len(logs) > 1 and not result.binding.states_order:
         reason = "the files are taken to follow one another"
@@ -258,9 +256,7 @@ def _list_fields(result: LogResult) -> Iterator[NotChecked]:
         titles = "/".join(dict.fromkeys(x.first.kind.short_title for x in values))
         result.unread.append(f"{path} of {titles}" if path in read else path)
         place = values[0].first.event.place
-        entry = NotChecked(
-            Unchecked.FIELD, path, "nothing reads it", f"compare it, {DECLARE}", place
-        )
+        entry = NotChecked(Unchecked.FIELD, path, "nothing reads it", "compare it", place)
         if path in read:
             entry = _describe_partly_read(entry, values, result.binding.not_checked)
         elif path in _list_size_fields(result):
@@ -269,7 +265,7 @@ def _list_fields(result: LogResult) -> Iterator[NotChecked]:
             entry = replace(entry, intended=True)
         name = path.rpartition(".")[2]
         if path == clock:
-            remedy = f'give each line its node and write `by = "clock"` in [order], {DECLARE}'
+            remedy = 'give each line its node and write `by = "clock"` in [order]'
             entry = replace(entry, kind=Unchecked.CLOCK, reason="it orders nothing", remedy=remedy)
         elif name in misspelt and result.verdict == "accept":
             remedy = f"the binding has `{misspelt[name]}`"
@@ -304,8 +300,7 @@ def _describe_partly_read(
     titles = list(dict.fromkeys(x.kind.brief_title for x in events))
     where = "items" if "[]" in path else "lines"
     reason = f"not read in some {where} of {truncate(', '.join(titles), 100)}"
-    remedy = f"{entry.remedy}, for one rule as `FIELD of {titles[0]}`"
-    entry = replace(entry, reason=reason, remedy=remedy, place=events[0].event.place)
+    entry = replace(entry, reason=reason, place=events[0].event.place)
     for_each_rule = tuple(f"{entry.title} of {title}" for title in titles)
     return replace(entry, intended=not undeclared, declare_as=for_each_rule)
 
@@ -325,7 +320,7 @@ def _list_clock(result: LogResult) -> Iterator[NotChecked]:
     lines = [decoded.event.lines[-1].data for decoded, _, _ in result.survey.samples]
     if order.kind == "clock" and lines and all(order.clock(data) is MISSING for data in lines):
         reason = "no line has it, so the lines of different nodes may be in any order"
-        remedy = f"name the field of the vector clock with `clock` in [order], {DECLARE}"
+        remedy = "name the field of the vector clock with `clock` in [order]"
         yield NotChecked(Unchecked.CLOCK, name, reason, remedy, warning=f"`{name}`: {reason}")
 
 
@@ -342,7 +337,7 @@ def _list_arguments(result: LogResult) -> list[NotChecked]:
             if name in selected:
                 continue
             reason = "the line does not give it, so any value that fits is accepted"
-            remedy = f"log it and give it in `args`, {DECLARE}"
+            remedy = "log it and give it in `args`"
             entry = NotChecked(Unchecked.ARGUMENT, f"{step}.{name}", reason, remedy, event.place)
             # `self` is the process that takes the step. `call.named` has the parameters that take
             # their values from the binding's [names].
@@ -370,7 +365,7 @@ def _list_unused_arguments(result: LogResult) -> Iterator[NotChecked]:
             places.setdefault(key, first.place)
     for (subject, is_optional), count in counts.items():
         reason = f"no step has used the logged value, in {format_count(count, 'event')}"
-        remedy = f"give it only to steps that use it, {DECLARE}"
+        remedy = "give it only to steps that use it"
         place = places[subject, is_optional]
         yield NotChecked(Unchecked.ARGUMENT, subject, reason, remedy, place, is_optional)
 
@@ -394,7 +389,7 @@ def _list_steps(result: LogResult) -> Iterator[NotChecked]:
     - Otherwise, each optional call that was never taken is an entry.
     - If only some events took no step, they are counted in an entry that needs no declaration.
     """
-    remedy = f"check its arguments and its guard, {DECLARE}"
+    remedy = "check its arguments and its guard"
     actions = {call.action for use in result.uses for call, _ in use.given}
     for rule in [kind for kind in result.rules.kinds if kind.seen]:
         place = f"{result.binding.file}:{rule.rule.at}" if rule.rule.at else result.binding.file
@@ -437,7 +432,7 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
         intended: bool = False,
     ) -> None:
         place = f"{binding.file}:{line}" if line else binding.file or None
-        remedy = f"correct it, {DECLARE}"
+        remedy = "correct it"
         account.supply(NotChecked(kind, subject, reason, remedy, place, intended, warning))
 
     for kind in result.rules.kinds:

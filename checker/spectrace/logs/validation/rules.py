@@ -572,7 +572,7 @@ class BindingRules:
             target = setting.text, *map(decoded.env.get, sorted(setting.path.names))
             if self._initial_values.setdefault(target, value) != value:
                 reason = "two lines give it different values, and only the last counts"
-                remedy = "narrow the rule with `set`, or list it in `not_checked`"
+                remedy = "narrow the rule with `set`"
                 subject = f"initial {setting.text}"
                 entry = NotChecked(Unchecked.FIELD, subject, reason, remedy, decoded.event.place)
                 self.reader.skipped.setdefault(subject, entry)
@@ -580,7 +580,7 @@ class BindingRules:
     def note_foreign(self, e: LogEvent, subject: str) -> None:
         """Records that an optional step was left out for an argument that it can never have."""
         reason = "a line gives a value that the spec does not have, so the step was left out"
-        remedy = "correct [sizes] or [values], or list it in `not_checked`"
+        remedy = "correct [sizes] or [values]"
         entry = NotChecked(Unchecked.ARGUMENT, subject, reason, remedy, e.place)
         self.reader.skipped.setdefault(subject, entry)
 

@@ -19,7 +19,6 @@ from spectrace.core.interface.machine import name_of, read_whole_number
 from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, key_of
-from spectrace.logs.events.order_account import DECLARE
 from spectrace.logs.files.lines import Log
 
 
@@ -100,12 +99,12 @@ def describe_shrunk(
     reason = (
         f"the log names {found} of the {declared} in {instance}, and {step} depends on them all"
     )
-    remedy = f"list all names in [sizes], or the silent ones in its `also`, {DECLARE}"
+    remedy = "list all names in [sizes], or the silent ones in its `also`"
     if found >= declared:
         reason = f"{step} depends on how many there are, and only the {found} in the log are known"
     if is_number:
         reason = f"it is {found} by the log but {declared} in {instance}, and {step} depends on it"
-        remedy = f"give its real value in [sizes], {DECLARE}"
+        remedy = "give its real value in [sizes]"
     return NotChecked(Unchecked.CONFIGURATION, f"size of {sort}", reason, remedy)
 
 

@@ -346,7 +346,7 @@ class Validation(ABC):
         for name in names:
             is_skipped = name in self.binding.skip
             reason = "it is in `skip`" if is_skipped else "it is not decided step by step"
-            remedy = "`spectrace check` checks it for the spec; list it in `not_checked`"
+            remedy = "`spectrace check` checks it for the spec"
             is_intended = is_skipped or name in liveness
             account.supply(NotChecked(Unchecked.PROPERTY, name, reason, remedy, None, is_intended))
         account.use(Unchecked.PROPERTY, *checked)

@@ -29,7 +29,6 @@ from spectrace.logs.watching.rejection import Rejection
 
 MAX_REJECTIONS = 100  # that are kept
 MAX_REASONS = 100  # for unchecked steps; they can contain values
-DECLARE = "list it in `not_checked`"
 OTHERS = "other reasons"
 
 
@@ -91,23 +90,23 @@ class Seen(CommandResult):
         if not self.steps:
             entries.append(NotChecked(Unchecked.STATES, "steps", "none was reported", "call `did`"))
         for name in self.ignored.copy():
-            remedy = f"name its step in `events`, or {DECLARE}"
+            remedy = "name its step in `events`"
             entries.append(NotChecked(Unchecked.EVENT, name, "it is no step", remedy))
         for name in self.unread.copy():
-            remedy = f"name its argument or variable in `fields`, or {DECLARE}"
+            remedy = "name its argument or variable in `fields`"
             entries.append(NotChecked(Unchecked.FIELD, name, "its step does not read it", remedy))
         for name in sorted(self.open.copy()):
             reason = "a report does not give it, so any value is accepted"
-            remedy = f"report it, pass `...` for it, or {DECLARE}"
+            remedy = "report it, or pass `...` for it"
             entries.append(NotChecked(Unchecked.ARGUMENT, name, reason, remedy))
         for name, count in self.unused.copy().items():
             reason = f"the spec has not used the reported value, in {format_count(count, 'step')}"
-            remedy = f"report it only where the step chooses it, or {DECLARE}"
+            remedy = "report it only where the step chooses it"
             entries.append(NotChecked(Unchecked.ARGUMENT, name, reason, remedy))
         entries += self._model.unapplied
         for name, place in self._model.omitted.items():
             if name not in skipped:
-                remedy = f"leave it to `spectrace check`, and {DECLARE}"
+                remedy = "use `spectrace check`"
                 is_live = name in self._model.liveness
                 entries.append(
                     NotChecked(Unchecked.PROPERTY, name, NEEDS_CHECK, remedy, place, is_live)

@@ -71,7 +71,7 @@ def list_narrowed_properties(model: Model, result: Result) -> Iterator[NotChecke
         entry = partial(NotChecked, Unchecked.PROPERTY, formula.name, place=formula.location.place)
         if result.cut or result.excluded:
             reason = "checked only on fair behaviours that never leave the constraints, if any"
-            remedy = "bound the actions with guards, or list it as `not_checked`"
+            remedy = "bound the actions with guards"
             warning = f"Temporal properties were {reason}."
             yield entry(reason, remedy, intended=not model.fairness, warning=warning)
         if result.viewed:
