@@ -28,8 +28,6 @@ PAGES = [
     if read_blocks(page, "console")
 ]
 HIDDEN_LINES = r"(?:(?!.*not checked).*\n)*"
-# The numbers after these words depend on random choices.
-RANDOM = r"(agrees with the spec in|violated after|delivered|sent \(|Store\(|expected: |actual: ).*"
 
 
 def run_command(command: str, cli: Command) -> str:
@@ -65,7 +63,6 @@ def normalise(output: str) -> str:
     output = re.sub(r".*\d s: (encoded|compiled) in.*", "", output)
     output = re.sub(r" +(\d+ min \d+|\d+\.\d+) s\b", " TIME", output)
     output = re.sub(r"[^\s(]*/(specs|traces)/", r"\1/", output)
-    output = re.sub(RANDOM, lambda found: re.sub(r"\d[\d,]*", "N", found[0]), output)
     return "\n".join(line for line in output.splitlines() if line.strip())
 
 
