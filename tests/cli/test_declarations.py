@@ -19,6 +19,7 @@ from spectrace.core.base.not_checked import (
     mark_intended,
     split_declarations,
 )
+from spectrace.proofs import account
 
 ACTIONS = [NotChecked(Unchecked.ACTION, f"Retry{n}", "never happens", "fix it") for n in range(12)]
 READERS = {
@@ -76,3 +77,15 @@ def test_a_shipped_spec_explains_each_bare_kind_and_wildcard() -> None:
         for name in split_declarations(",".join(re.findall(r'not_checked "(.*?)"', text))):
             if name in kinds or name.endswith("*"):
                 assert f'`not_checked "{name}"`' in text, f"{file} needs a comment on {name}"
+
+
+def test_what_a_proof_never_covers_takes_one_line() -> None:
+    entries = [
+        account.describe_unprovable(Unchecked.PROPERTY, "Held", "lock.spec:4"),
+        account.describe_deadlock(account.NOT_FOR_ANY_SIZE),
+        account.FULL_NETWORK,
+    ]
+    names = "property Held, deadlock, network capacity"
+    assert format_not_checked(entries) == [f"not checked: {names}; use `spectrace check`"]
+    assert len(format_not_checked(entries, verbose=True)) == 3
+    assert all(entry.intended for entry in mark_intended(entries, [names]))

@@ -228,7 +228,7 @@ DIAL = """
             "action Lost\n        x := 0\n    step Rises: x' > x\n    terminal: true",
             "Rises is false of the last step",
         ),
-        ("action Lost\n        x := x + 3\n    terminal: true", "Lost has a spec fault"),
+        ("action Lost\n        x := x + 3\n    terminal: true", "Lost has an evaluation error"),
         (
             "action Lost\n        require x == 0\n        x := 4\n    terminal: x == 2",
             "there is a deadlock",

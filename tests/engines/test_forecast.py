@@ -89,4 +89,4 @@ def test_an_unfinished_level_of_tla_is_left_out(engine, tmp_path) -> None:
     )
     result = spectrace.check(tmp_path / "Tree.tla", engine=engine, max_states=17_500, swarm=False)
     assert result.levels == [2**depth for depth in range(14)]
-    assert "each level has 2.0 times the states of the last" in str(result)
+    assert "each further depth has 2.0 times as many states" in str(result)

@@ -309,10 +309,13 @@ def test_obstacles_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
         "ServiceTick changes variables of Service",
         "ClientTick changes variables of Client",
     ]
-    assert "  not reduced further: ServiceTick changes variables of Service" in result.lines()
+    assert "  --reduce saves less here: ServiceTick changes variables of Service" in result.lines()
     monkeypatch.setattr("spectrace.core.engines.reduction.explore.BUDGETS", ((100, 0),))
     result = spectrace.check(load("paxos"), "small", reduce=True)
-    assert result.verdict == "holds" and "Proposer has more than 50 steps" in result.obstacles
+    assert (
+        result.verdict == "holds"
+        and "Proposer is too large to analyse (over 50 transitions)" in result.obstacles
+    )
 
 
 def test_numbered_processes_share_a_large_budget(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -324,10 +327,14 @@ process Node
         require self == 0 and n < 100
         n += 1
 """)
-    assert build_reduction(uneven, budget=3000)[1] == ["Node has more than 750 steps"]
+    assert build_reduction(uneven, budget=3000)[1] == [
+        "Node is too large to analyse (over 750 transitions)"
+    ]
     monkeypatch.setattr("spectrace.core.engines.reduction.graph.MAX_STEPS", 100)
     assert build_reduction(uneven, budget=3000)[1] == []
-    assert build_reduction(uneven, budget=1000)[1] == ["Node has more than 1,000 steps"]
+    assert build_reduction(uneven, budget=1000)[1] == [
+        "Node is too large to analyse (over 1,000 transitions)"
+    ]
 
 
 GROWING = """

@@ -53,7 +53,7 @@ def test_a_fault_in_a_property_that_was_compiled_as_total(
 ) -> None:
     evaluate = audit.evaluate_property
     monkeypatch.setattr(audit, "evaluate_property", lambda *given: evaluate(*given[:2], {"x": 0}))
-    with pytest.raises(spectrace.AuditError, match="Divides has a spec fault"):
+    with pytest.raises(spectrace.AuditError, match="Divides has an evaluation error"):
         spectrace.check(spec, audit=0.01)
 
 

@@ -181,3 +181,4 @@ def test_an_invariant_that_no_step_can_violate_is_listed(armed, effect, claim, r
     listed = [entry.reason for entry in result.not_checked if entry.subject == "Quiet"]
     assert result.exit == 0
     assert [x.endswith(reason) for x in listed] == [True] * bool(reason)
+    assert ("  checked: Quiet" in str(result)) == (reason is None)

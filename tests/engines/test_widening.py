@@ -143,8 +143,7 @@ def test_unbounded_sizes_are_named() -> None:
     assert result.verdict == "unknown" and result.stopped_by == "states"
     hint = result.data()["hint"]
     assert (
-        hint.startswith("clock grows from level to level")
-        and "`bound forall p: Node. clock[p] <= " in hint
+        hint.startswith("clock was still growing") and "`bound forall p: Node. clock[p] <= " in hint
     )
     doubled = UNBOUNDED.replace("clock += 1", "clock := 2 * clock + 1")
     result = spectrace.explore(instance_of(doubled))

@@ -46,7 +46,7 @@ def test_a_violation_exits_12(capsys: Any, tmp_path: Path) -> None:
 def test_a_spec_fault_exits_75_with_its_location(capsys: Any) -> None:
     code, out, _ = spectrace(capsys, "run", "ricart_agrawala", "-D", "max_clock=4", "--simulate")
     assert code == 75 and "does not fit `number` (" in out and "ricart_agrawala.spec:42)" in out
-    assert out.endswith("ricart_agrawala.spec:42: spec fault\n")
+    assert out.endswith("ricart_agrawala.spec:42: evaluation error\n")
 
 
 def test_a_violation_ends_with_the_line_of_its_property(capsys: Any) -> None:

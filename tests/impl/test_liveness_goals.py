@@ -80,7 +80,7 @@ def test_without_faults_a_run_agrees_with_check(tmp_path: Path, claim: str, coun
     [
         ("eventually read == top", 'sizes.top = "unbounded"', "which the settings change"),
         ("read > written leads_to false", "", "no recovery has had to wait"),
-        ("written == 2 leads_to always read == 2", "", "only a search"),
+        ("written == 2 leads_to always read == 2", "", "needs an exhaustive search"),
         (CLAIMS[1], 'timers.Repeat = "never"\nsizes.counts = false', "never takes `Repeat`"),
     ],
 )

@@ -279,3 +279,19 @@ def test_values_that_show_only_later_are_found(spec, states):
     head = NAMED + f'states = {states}\nafter."paid[g]" = "paid"'
     result = validate(spec, lines, head, t="Tip", c="Close")
     assert result.verdict == "accept" and result.audit.complete
+
+
+@pytest.mark.parametrize(
+    "guard",
+    [
+        "all_paid(1)\ndef all_paid(fee: int) = forall x: Guest. paid[x] >= fee",
+        "true\n    choose x in inside\n    require paid[x] > 0",
+    ],
+    ids=["quantified in a definition", "chosen"],
+)
+def test_a_rejection_names_bound_variables(guard):
+    lines = [{"ev": "e", "g": "a"}, {"ev": "c"}]
+    result = validate("club.spec", lines, guard=guard, e="Enter", c="Close")
+    (reason,) = result.diagnosis.reasons
+    assert "paid[x] = 0" in reason and reason.count("x = a") == 1
+    assert "reads as Close, binding.toml:" in str(result)

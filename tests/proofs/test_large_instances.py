@@ -64,7 +64,7 @@ def test_a_bounded_check_finds_large_numbers():
 @pytest.mark.parametrize(
     ("bound", "extra", "expected"),
     [
-        (", bound forall t: Truck. [true][load[t]] and load[t] == 0", "", "spec fault"),
+        (", bound forall t: Truck. [true][load[t]] and load[t] == 0", "", "evaluation error"),
         (", bound forall t: Truck. load[t] > 0", "", "no initial state is within the bound"),
         ("", "var x: bool in {false} where x", "there is no initial state"),
         ("", "reachable Used: exists t: Truck. load[t] > 0", "not checked: property Used"),

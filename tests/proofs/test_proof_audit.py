@@ -159,16 +159,19 @@ BUGS = {
     "reset": Bug(
         replacing(steps, "has_initial_value", lambda *_: TRUE),
         RESET,
-        "crash Disk has a spec fault",
+        "crash Disk has an evaluation error",
         {"unbounded": True, "faults": "crash(Disk)"},
     ),
     "receiver": Bug(
-        replacing(Writer, "_sendable", check_only_fields), LIFT, "Down has a spec fault", UNBOUNDED
+        replacing(Writer, "_sendable", check_only_fields),
+        LIFT,
+        "Down has an evaluation error",
+        UNBOUNDED,
     ),
     "bound with primes": Bug(
         replacing(encoding.Encoding, "_step_bound_faults", lambda *_: []),
         SHRINKS,
-        "spec fault",
+        "evaluation error",
         UNBOUNDED,
     ),
 }

@@ -194,7 +194,10 @@ def test_a_proof_does_not_claim_that_a_reachable_property_is_reached(prove, tmp_
     )
     for flags in ((), ("--unbounded",)):
         output = prove(path, *flags, "-v").out
-        assert re.search(r"no spec fault in R .* proved", output) and "reachable R" not in output
+        assert (
+            re.search(r"absence of evaluation errors in R .* proved", output)
+            and "reachable R" not in output
+        )
 
 
 BEYOND = """protocol beyond

@@ -315,7 +315,7 @@ def test_full_networks_are_not_claimed() -> None:
     result = Inductive(
         ProveArguments("x", unbounded=True), prove_any(bind_text(text), Settings(timeout=60))
     )
-    assert "its capacity is not proved to suffice" in str(result)
+    assert "network capacity" in str(result)
 
 
 @pytest.mark.slow

@@ -43,7 +43,7 @@ def answer(path: Path) -> CommandResult | RecordAnswer:
         return validate(path.parents[1].name, [shown], None, None)
     file = Path(find_binding(path.parents[1].name, [shown]))
     # relative, as long lines of a report are cut
-    binding = load_binding(file.relative_to(TRACES.parent))
+    binding = load_binding(file.resolve().relative_to(TRACES.parent))
     return validate(
         spectrace.load(binding.spec or path.parents[1].name),
         [shown],

@@ -92,7 +92,7 @@ def run_command(command: str) -> dict[str, Any]:
             if k in STABLE_KEYS and not (isinstance(v, list) and v and isinstance(v[0], dict))
         }
         return {"exit": code, "keys": sorted(set(_keys(data))), "same": same}
-    text = text.replace("no violation in", "nothing wrong seen in")  # as `run` worded it up to 0.9
+    text = text.replace("no violation in", "nothing wrong seen in")  # the wording up to 0.9
     matches = [re.match(VERDICTS, line) for line in (text + err.getvalue()).splitlines()]
     return {"exit": code, "says": [match[1] for match in matches if match]}
 

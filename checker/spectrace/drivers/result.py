@@ -47,11 +47,11 @@ OWN_FOLDERS = tuple(
 STANDARD_FOLDER = os.path.dirname(traceback.__file__) + os.sep
 ASYNCIO_FOLDER = os.path.join(STANDARD_FOLDER, "asyncio", "")
 PHASES = {
-    "saved": "a saved failure",
+    "saved": "replaying a saved failure",
     "walks": "a random walk",
     "tour": "the tour",
     "guided": "a guided walk",
-    "refused": "the inputs that the spec refuses",
+    "refused": "trying inputs that the spec refuses",
     "schedules": "a random schedule",
 }
 CODE_LEADS_HINT = (
@@ -315,7 +315,7 @@ class DriveResult(CommandResult):
             text += f" and shrunk from {self.found_with} steps"
         yield text
         if self.saved_in:
-            yield f"the next run tries it first: {shorten_path(self.saved_in)}"
+            yield f"saved, to be replayed first in the next run: {shorten_path(self.saved_in)}"
 
     def _list_compared(self) -> list[str]:
         compared = [f"{x} (never changes)" if x in self.unchanged else x for x in self.compared]
@@ -389,7 +389,11 @@ class DriveResult(CommandResult):
         if self.report and self.inputs not in ([], self.report.labels):
             lines += ["", "the steps of the test:", *(f"    {step}" for step in self.inputs)]
         if self.scenario:
-            lines += ["", *self.scenario.splitlines()]
+            lines += [
+                "",
+                "as a scenario, to paste into the spec:",
+                *self.scenario.splitlines(),
+            ]
         return lines
 
     def data(self) -> dict[str, Any]:

@@ -36,14 +36,15 @@ if TYPE_CHECKING:
     from spectrace.proofs.audit import ProofAudit
     from spectrace.proofs.proof import Proof
 
-NOT_PROVABLE = "a proof covers only invariants and steps"
+NOT_PROVABLE = "a proof covers only invariants and step properties"
 NOT_FOR_ANY_SIZE = "not part of a proof for any size"
 NOT_AUDITED = "the audit reached no step of it"
 RAISE_AUDIT = "raise --audit"
 USE_CHECK = "use `spectrace check`"
 TOO_LARGE = "the solver does not decide this for so large an instance"
+MAY_FILL = "the proof does not show that it suffices"
 FULL_NETWORK = NotChecked(
-    Unchecked.CONFIGURATION, "network", "its capacity is not proved to suffice", USE_CHECK
+    Unchecked.CONFIGURATION, "network", MAY_FILL, USE_CHECK, _out_of_scope=True
 )
 IMPOSSIBLE = "cannot happen where the lemmas and invariants hold"
 
@@ -58,7 +59,7 @@ def list_unproved(instance: Instance, proved: Collection[str], deadlock: bool) -
     groups = [model.properties, model.temporal, model.refinements, instance.scenarios]
     for each in (each for group in groups for each in group):
         place = model.source.locate(each.span)
-        account.supply(NotChecked(Unchecked.PROPERTY, each.name, NOT_PROVABLE, USE_CHECK, place))
+        account.supply(describe_unprovable(Unchecked.PROPERTY, each.name, place))
     account.use(Unchecked.PROPERTY, *proved)
     return [*account.list_unused(), *([] if deadlock else [NO_DEADLOCK])]
 
@@ -93,9 +94,14 @@ def describe_recursion(model: Model) -> list[str]:
     ]
 
 
+def describe_unprovable(kind: Unchecked, name: str, place: str | None) -> NotChecked:
+    return NotChecked(kind, name, NOT_PROVABLE, USE_CHECK, place, _out_of_scope=True)
+
+
 def describe_deadlock(reason: str) -> NotChecked:
     """Returns the entry for a proof that cannot exclude deadlocks, although the user wants that."""
-    return replace(NO_DEADLOCK, reason=reason, remedy=USE_CHECK, intended=False)
+    entry = replace(NO_DEADLOCK, reason=reason, remedy=USE_CHECK, intended=False)
+    return replace(entry, _out_of_scope=reason == NOT_FOR_ANY_SIZE)
 
 
 def note_failure(entries: Iterable[NotChecked], failure: SpecReport | None) -> Iterator[NotChecked]:
@@ -106,7 +112,7 @@ def note_failure(entries: Iterable[NotChecked], failure: SpecReport | None) -> I
             if entry.title == subject.title:
                 steps = format_count(len(failure.result.trace), "step")
                 found = f"the instance {failure.instance.name} fails in this way after {steps}"
-                entry = replace(entry, reason=f"{entry.reason}, and {found}")
+                entry = replace(entry, reason=f"{entry.reason}, and {found}", _out_of_scope=False)
         yield entry
 
 

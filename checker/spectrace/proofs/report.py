@@ -19,7 +19,7 @@ The fields of a `Proof` (proof.py) that decide what is reported are:
     relevant         the variables and messages on which the CTI depends
     suspects         some of these, whose values in the CTI no sampled state has together
 
-A *spec fault* is an evaluation error, and the *bound* is the instance's state constraint.
+The *bound* is the instance's state constraint.
 """
 
 from __future__ import annotations
@@ -66,8 +66,9 @@ MISSING_LEMMA = "a lemma that excludes it is missing"
 SEARCH_HINT = " (`--find-lemmas` searches for it)"
 STATUS_COLOURS = {"refuted": text.BAD, "unknown": text.DOUBT, "not tried": text.DOUBT}
 MAX_UNDECIDED = 3  # so many undecided queries are explained without --verbose, at so many sizes
+NO_ERRORS = "absence of evaluation errors"
 # What a query without a target property establishes.
-GOALS = {p.START: "no spec fault", p.FAULT: "no spec fault", p.DEADLOCK: "no deadlock"}
+GOALS = {p.START: NO_ERRORS, p.FAULT: NO_ERRORS, p.DEADLOCK: "deadlock freedom"}
 
 
 def format_report(
@@ -269,7 +270,7 @@ def _reachability_properties(proof: Proof) -> list[str]:
 def name_goal(query: Query) -> str:
     """What the query helps to establish, which is the name of its row."""
     if query.kind == p.DEFINED:
-        return f"no spec fault in {query.target}"
+        return f"{NO_ERRORS} in {query.target}"
     return query.target or GOALS.get(query.kind, query.kind)
 
 

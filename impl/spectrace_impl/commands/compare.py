@@ -37,7 +37,7 @@ FLAGS = [
         parse=split_commas,
         default="",
     ),
-    Flag("--detector FILE", "Allow the settings to run this Python file.", kind=list[Path]),
+    Flag("--detector FILE", "Allow SPEC.run.toml to use this failure detector.", kind=list[Path]),
     TABLES,
     Flag("--store FILE", "Keep the runs in this file, and run only new ones.", kind=Path),
     reword("verbose", "Also print all that was not checked."),

@@ -53,7 +53,7 @@ FLAGS = [
     ),
     Flag(
         "--explore N",
-        "Short runs to play before the timed one, or 0 (simulated; default: up to 5 CPU seconds).",
+        "First search N short random runs for bugs (simulated; default: up to 5 CPU seconds).",
         least=0,
     ),
     Flag(
@@ -73,7 +73,7 @@ FLAGS = [
         "Write the folder for several machines, and start nothing: NAME=HOST:PORT,…",
     ),
     Flag("--node NAMES", "Start only these nodes of the cluster in --data."),
-    Flag("--max-data SIZE", "Refuse writes once a real node has this much data (at first: 200M)."),
+    Flag("--max-data SIZE", "Refuse writes beyond this much data per node (new clusters: 200M)."),
     Flag(
         "--replace NAMES",
         "Replace these damaged nodes by empty ones, if the others have their data.",
@@ -81,7 +81,7 @@ FLAGS = [
     Flag("--force", "With --replace: do so even if acknowledged writes may be lost."),
     Flag("--clients N", "N clients make requests (simulated).", least=0),
     Flag("--workload NAME", "Workload of the store: store or lock."),
-    Flag("--detector FILE", "Allow the settings to run this Python file.", kind=list[Path]),
+    Flag("--detector FILE", "Allow SPEC.run.toml to use this failure detector.", kind=list[Path]),
     Flag("--bug NAME", "Inject a known bug into the runtime, to test its detection (simulated)."),
 ]
 
@@ -105,7 +105,7 @@ def command(
     """Run a spec as a cluster, over TCP or simulated.
 
     Exit codes: 0 no violation was found (which is not a proof), 12 violated, 14 the run diverged
-    from the spec, 75 spec fault. A real cluster is checked from its records, when it ends.
+    from the spec, 75 evaluation error. A real cluster is checked from its records, when it ends.
     """
     from spectrace_impl.runtime.account import list_idle
     from spectrace_impl.runtime.simulation.faults import parse_rates

@@ -29,6 +29,11 @@ MAX_NAMES_WIDTH = 300  # likewise, their characters; a log can have keys of any 
 LINE_WIDTH = 78  # of an indented line of a report
 INTENDED = "not checked, as intended"
 PLURALS = {"property": "properties", "states": "states", "switch": "switches"}
+# These subjects are no names of the user's, so their titles would be misread.
+PLAIN_TITLES = {
+    "property vacuity": "whether a property holds vacuously",
+    "configuration network": "network capacity",
+}
 # This matches one declaration of a list: the text up to a comma outside quotes and brackets.
 DECLARATION = r"""(?:"[^"]*"|'[^']*'|\([^)]*\)|\[[^]]*]|\{[^}]*}|[^,])+"""
 
@@ -99,10 +104,12 @@ class NotChecked:
     """Where the user can declare it; None if no declaration applies to it."""
     _declared: tuple[str, ...] = field(default=(), repr=False, compare=False)
     """The declarations that are already in that place."""
+    _out_of_scope: bool = field(default=False, repr=False, compare=False)
+    """Does the command always leave it to `spectrace check`? Such entries share one line."""
 
     @property
     def title(self) -> str:
-        """The entry's kind and subject, as a report prints them."""
+        """The entry's kind and subject, as a declaration names them."""
         return self.subject if self.subject == self.kind else f"{self.kind} {self.subject}"
 
     def matches(self, declaration: str) -> bool:
@@ -116,7 +123,7 @@ class NotChecked:
         # A declaration of the field `a` also covers its parts, such as `a.b` and `a[0]`.
         if self.kind is Unchecked.FIELD and declaration not in names:
             return any(self.matches(f"{declaration}{sign}*") for sign in ".[")
-        return declaration in names
+        return declaration in (*names, PLAIN_TITLES.get(self.title))
 
     def data(self) -> dict[str, Any]:
         """The entry as JSON."""
@@ -207,7 +214,10 @@ def format_not_checked(
     if verbose:
         lines = format_groups(entries, limit=None) + _count_covered(intended)
     else:
-        lines = format_groups(entry for entry in entries if not entry.intended)
+        lines = format_groups(x for x in entries if not (x.intended or x._out_of_scope))
+        if left := [x for x in entries if x._out_of_scope and not x.intended]:
+            names = ", ".join(_format_names(group, MAX_SUBJECTS) for group in _group_by_kind(left))
+            lines.append(one_line(f"not checked: {names}; {left[0].remedy}"))
         lines += [_summarise_intended(intended)] if intended else []
     return lines + format_strict_failure(entries) if strict else lines
 
@@ -239,13 +249,24 @@ def _format_names(group: list[NotChecked], limit: int | None = None) -> str:
         names = f"{names[:MAX_NAMES_WIDTH]} …"
     if limit and len(subjects) > limit:
         names += f" and {len(subjects) - limit:,} more"
-    return names if names == group[0].kind else f"{group[0].kind} {names}"
+    title = names if names == group[0].kind else f"{group[0].kind} {names}"
+    return PLAIN_TITLES.get(title, title)
+
+
+def _group_by_kind(entries: list[NotChecked]) -> list[list[NotChecked]]:
+    """Groups entries by their kind. One with a plain title stands alone."""
+    groups: dict[str, list[NotChecked]] = {}
+    for entry in entries:
+        groups.setdefault(PLAIN_TITLES.get(entry.title, entry.kind), []).append(entry)
+    return list(groups.values())
 
 
 def _format_number(group: list[NotChecked]) -> str:
     """Counts entries of one kind, as in `2 actions`."""
     kind = group[0].kind
     count = len({entry.subject for entry in group})
+    if group[0].title in PLAIN_TITLES:
+        return _format_names(group)
     if kind in (Unchecked.DEADLOCK, Unchecked.IO):
         return kind
     plural = PLURALS.get(kind, f"{kind}s")
@@ -256,8 +277,8 @@ def _format_number(group: list[NotChecked]) -> str:
 
 def _summarise_intended(entries: list[NotChecked]) -> str:
     """Sums the intended entries up in one line: by reasons if they fit, else names, else counts."""
-    kinds = dict.fromkeys(entry.kind for entry in entries)
-    groups = [[entry for entry in entries if entry.kind == kind] for kind in kinds]
+    kinds = {entry.kind for entry in entries}
+    groups = _group_by_kind(entries)
     covered = "".join(f"; {count}" for count in _count_covered(entries))
     with_reasons = "; ".join(format_groups(entries))
     with_names = f"{INTENDED}: {'; '.join(map(_format_names, groups))}"

@@ -227,8 +227,7 @@ def _suggest_spec(spec: str, path: Path, shipped: dict[str, Path]) -> str | None
         if os.path.isfile(f"{spec}{ending}"):
             return f"did you mean `{spec}{ending}`?"
     names = [*shipped, *(n.rsplit("/", 1)[1] for n in shipped if "/" in n), *beside]
-    shown = ", ".join(shipped)
-    return suggest_name(spec, names) or (f"the shipped protocols are {shown}" if shown else None)
+    return suggest_name(spec, names) or "`spectrace list` shows the shipped protocols"
 
 
 @dataclass
@@ -338,7 +337,7 @@ def read(spec: str) -> Source:
     path = find(spec)
     if is_tla(path):
         raise UsageError(f"this command does not work for TLA+, such as {spec}", TLA_COMMANDS)
-    return Source(_display_path(path), _decode_spec(load_bytes(path), str(path)))
+    return Source(display_path(path), _decode_spec(load_bytes(path), str(path)))
 
 
 @lru_cache(maxsize=1)
@@ -402,7 +401,7 @@ def as_argument(source: Source) -> str:
     return join_words([(source.lemmas or source).name])
 
 
-def _display_path(path: Path) -> str:
+def display_path(path: Path) -> str:
     """The path, relative if the file is below the current folder."""
     try:
         return str(path.relative_to(Path.cwd()))

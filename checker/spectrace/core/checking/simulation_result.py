@@ -151,9 +151,9 @@ class Simulation(CommandResult):
             headline = report.format_walk_failure(result)
             details = [summary, *coverage]
         else:
-            headline = Text.assemble(("nothing wrong seen", report.DOUBT), f" on {summary}")
+            headline = Text.assemble(("no violation", report.DOUBT), f" in {summary}")
             details = [
-                "other behaviours may fail",
+                "not a proof: other behaviours may fail",
                 *coverage,
                 *self.report.describe_walks(),
             ]

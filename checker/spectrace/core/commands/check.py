@@ -43,7 +43,7 @@ FLAGS = [
     Flag("--crosscheck", "Cross-check a sample of the states with the SMT solver."),
     Flag("--profile", "Show which action or property takes the time, and what makes the states."),
     Flag("--no-swarm", "Run no random walks beside a long search."),
-    reword("seed", "Random seed of the walks beside it."),
+    reword("seed", "Random seed of the walks that run beside a long search."),
     Flag("--no-early-liveness", "Check liveness only after a complete search."),
     Flag("--all", "Continue after a violation, and report every violated property.", "every"),
     Flag(
@@ -57,12 +57,15 @@ FLAGS = [
 def command(printer: Printer, follow: bool, **keywords: Any) -> int:
     """Explore every reachable state of an instance.
 
+    An instance gives the spec its sizes and faults. A pass is audited: a second, independent
+    interpreter rechecks some or all of its states.
+
     Random walks get a share of a long search's time, to find bugs that are too deep for it.
     TLA+ takes all flags but --faults, --witness and --crosscheck.
 
     Exit codes: 0 holds, 1 usage, 2 error in the spec, 10 assumption fails, 11 deadlock, 12
     violated, 13 liveness violated, 20 unknown or a limit was hit, 71 the audit or --crosscheck
-    contradicts the search, 75 spec fault, 130 interrupted.
+    contradicts the search, 75 evaluation error, 130 interrupted.
     """
     keeps_files = any(map(keywords.get, ("save", "resume", "disk", "ray")))
     # Unlike the library, the command uses all cores and the disk unless it is told otherwise.

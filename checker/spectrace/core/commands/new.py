@@ -25,7 +25,8 @@ FLAGS = [
 def command(json: bool, **keywords: Any) -> int:
     """Write a starter spec, or a starter binding for a log.
 
-    For a TLA+ module, draft a configuration. With --driver, write the outline of a pytest file in
+    A binding maps the lines of a log to the steps of a spec, for `validate`. For a TLA+ module,
+    draft a configuration. With --driver, write the outline of a pytest file in
     which the spec drives your code.
     """
     result = new(**keywords, write=not (keywords.get("binding") or keywords.get("driver")))

@@ -29,7 +29,7 @@ UNFINISHED = NotChecked(
 NOT_WITH_REDUCTION = NotChecked(
     Unchecked.PROPERTY,
     "vacuity",
-    "the reduced search does not look for vacuous properties",
+    "--reduce skips this",
     "leave out --reduce",
     intended=True,
 )

@@ -52,7 +52,7 @@ class ModelError(UsageError):
     def __init__(
         self, message: str, where: str | None, cause: Any = None, is_limit: bool = False
     ) -> None:
-        text = f"{where}: a spec fault: {message}" if where else f"a spec fault: {message}"
+        text = f"{where}: evaluation error: {message}" if where else f"evaluation error: {message}"
         super().__init__(text, "`spectrace check` shows a trace that leads to it")
         self.message = message
         self.where = where

@@ -27,6 +27,7 @@ ASKED_ELSEWHERE = "left to the instances that ask for it"
 MAY_SKIP = "skipped where the bound cuts a step in which a value does not fit its variable"
 USE_CHECK = "use `spectrace check`"
 NOT_IN_WALKS = "not evaluated by random walks"
+WRITE_THEM = "let a step write them"
 WALK_MORE = "walk more, or use `spectrace check`"
 
 
@@ -174,4 +175,4 @@ def list_unwritten(instance: Instance, switched_off: dict[str, str]) -> Iterator
                 reason = "no step writes its variables"
                 if reasons:
                     reason = f"the steps that write its variables are {reasons[0]}"
-                yield intend(Unchecked.PROPERTY, prop.name, reason, "let a step write them")
+                yield intend(Unchecked.PROPERTY, prop.name, reason, WRITE_THEM)

@@ -34,7 +34,7 @@ class Forecast:
 
     def __str__(self) -> str:
         if self.left is None:
-            return f"each level has {self.growth:.1f} times the states of the last; no estimate yet"
+            return f"each further depth has {self.growth:.1f} times as many states; no end in sight"
         if self.growth >= 1:
             text = f"growth is slowing: about {self.left:,} states remain, or a few times as many"
         else:

@@ -67,10 +67,10 @@ def unbounded_growth_hint(instance: Instance, growing: Sizes) -> str | None:
         for capacity, size in growing.items()
         if capacity in owners and owners[capacity].bound and not capacity.startswith(LOWER_PREFIX)
     )
-    verb = "grows" if len(names) == 1 else "grow"
+    verb = "was" if len(names) == 1 else "were"
     return (
-        f"{', '.join(names)} {verb} from level to level; if that never ends, "
-        f"the instance needs a limit, such as `bound {next(examples, 'EXPR')}`"
+        f"{', '.join(names)} {verb} still growing when the search stopped; only if that never ends "
+        f"does the instance need a limit, such as `bound {next(examples, 'EXPR')}`"
     )
 
 

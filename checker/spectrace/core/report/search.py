@@ -287,7 +287,7 @@ class SearchReport(CommandResult, ABC):
             if result.stopped_by and not result.distinct_states:
                 yield "the decision diagram is unfinished, so no property was checked"
         elif result.verdict is Verdict.UNKNOWN and result.stopped_by:
-            depth = "" if result.depth_first else f" to depth {result.depth}"
+            depth = "" if result.depth_first else f", to depth {result.depth}"
             yield f"no violation in {self.format_states()}{depth}"
             if result.message:
                 yield result.message

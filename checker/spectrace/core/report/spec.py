@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.exits import VERDICTS, Exit, StopCause
-from spectrace.core.base.fast_dataclass import dataclass, field
+from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.base.not_checked import DeclaredIn, NotChecked, Unchecked
 from spectrace.core.base.source import LINES_PER_MODULE
 from spectrace.core.base.stops import recording_bugs
@@ -27,7 +27,7 @@ from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
 from spectrace.core.engines.vacuity import NO_PROPERTY
 from spectrace.core.report import text
-from spectrace.core.report.account import list_spec_omissions
+from spectrace.core.report.account import WRITE_THEM, list_spec_omissions
 from spectrace.core.report.advice import suggest_next_step
 from spectrace.core.report.crosscheck import CrossCheck
 from spectrace.core.report.display import Display
@@ -207,7 +207,13 @@ class SpecReport(SearchReport):
         return text.format_claim(self.instance, self.result)
 
     def format_checked(self, verbose: bool) -> str:
-        return text.format_properties(self.instance, self.deadlock, verbose)
+        return text.format_properties(self._drop_unwritten(), self.deadlock, verbose)
+
+    def _drop_unwritten(self) -> Instance:
+        """Returns the instance without the invariants whose variables no step writes."""
+        unwritten = {x.subject for x in self.not_checked if x.remedy == WRITE_THEM}
+        properties = tuple(x for x in self.instance.properties if x.name not in unwritten)
+        return replace(self.instance, properties=properties)
 
     def format_states(self) -> str:
         return verdicts.format_states(self.instance, self.result)
@@ -300,7 +306,7 @@ class SpecReport(SearchReport):
         return None
 
     def describe_walks(self) -> list[str]:
-        return text.describe_walks(self.instance, self.result)
+        return text.describe_walks(self._drop_unwritten(), self.result)
 
     def itf(self, trace: Trace, description: str, why: Sequence[str] = ()) -> dict[str, Any]:
         from spectrace.core.report.trace import to_itf  # slow to import

@@ -29,7 +29,7 @@ FLAGS = [
         least=0,
     ),
     Flag("--depth D", "Maximum length of a walk.", least=1),
-    Flag("--no-tour", "Do not take every transition after the walks."),
+    Flag("--no-tour", "Skip the tour, which takes every transition after the random walks."),
     Flag("--max-transitions N", "With more transitions, guided walks replace the tour.", least=0),
     Flag("--replay FILE", "Take only the steps of this trace, or record of `run`.", kind=Path),
     Flag(

@@ -297,7 +297,7 @@ class LogReport(Validated):
         )
         # The scope takes room. `shorten` makes up for it, first by removing these two sections.
         if not verbose and self.result.validation.list_scope():
-            report.shorten(MAX_LINES - 1, ["possible instead:", "before it:"])
+            report.shorten(MAX_LINES - 1, ["possible instead, for example:", "before it:"])
         return report
 
     def _list_coverage(self) -> list[str]:
@@ -331,7 +331,7 @@ class LogReport(Validated):
             scope.append(f"properties checked: {join_properties(held, verbose)}")
         if result.stopped and not verbose:
             scope = [truncate(line, COLUMNS - 2) for line in scope]
-        states = format_count(result.explanations, "candidate state")
+        states = format_count(result.explanations, "possible end state")
         states = "open choices solved by Z3" if result.is_solved else states
         rate = ""
         if verbose:
@@ -341,7 +341,9 @@ class LogReport(Validated):
                 rate = f", {result.lines / result.seconds:,.0f} lines/s"
         lines = format_count(result.lines, "line")
         details += self._list_guesses()
-        details.append(f"{lines}, {states}, {format_seconds(result.seconds)}{rate}")
+        is_determined = result.explanations == 1 and not result.is_solved
+        counts = lines if is_determined and not verbose else f"{lines}, {states}"
+        details.append(f"{counts}, {format_seconds(result.seconds)}{rate}")
         if totals := self._totals:
             values = f"{totals['compared']:,} of {format_count(totals['values'], 'value')}"
             details.append(f"{values} compared; {totals['dropped']:,} of {lines} dropped")
@@ -377,7 +379,7 @@ def _explain(diagnosis: Diagnosis) -> list[str]:
     """Formats the sections of a diagnosis that follow the rejected event."""
     return [
         *section(f"why ({diagnosis.about}):", diagnosis.reasons or ["no step is possible"]),
-        *section("possible instead:", diagnosis.enabled[:6]),
+        *section("possible instead, for example:", diagnosis.enabled[:6]),
         *section("before it:", diagnosis.before),
         *section("the message:", diagnosis.related),
         *section("it would be explained by:", diagnosis.remedies),

@@ -31,7 +31,7 @@ FLAGS = [
         "--audit TIME", "How long the reference interpreter replays an ACCEPT: 10s, `full`, `off`."
     ),
     Flag("--explain", "Also print the steps of the spec that explain the log."),
-    Flag("--output -o FILE", "Write these steps as an ITF trace.", kind=Path),
+    Flag("--output -o FILE", "Write the steps that explain the log as an ITF trace.", kind=Path),
     Flag("--coverage", "Also report what was exercised and compared."),
     Flag(
         "--coverage-html FILE", "Write the spec as a page, with what never ran marked.", kind=Path

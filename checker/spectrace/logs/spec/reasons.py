@@ -247,12 +247,20 @@ class SpecReasons(Reasons):
             for stop in run(call.action.origin.body, env, world):
                 if stop.kind == "blocked":
                     seen = True
-                    yield f"{label}: {obstacle(self.explainer, stop)}"
+                    reason = f"{label}: {obstacle(self.explainer, stop)}"
+                    yield self._name_indices(reason, stop.env)
         if message is not None and self._could_be_ignored(call, args, message, state):
             yield IGNORED_HINT
         if not seen:
             outside = [f"{k} = {self.value(v)}" for k, v in args.items()]
             yield f"{label}: not possible with {', '.join(outside) or 'anything'}"
+
+    def _name_indices(self, reason: str, env: dict[str, Value]) -> str:
+        """Adds the value of `n` to a reason that speaks of `term[n]` without giving it."""
+        for name, value in {ir.base_name(name): value for name, value in env.items()}.items():
+            if f"[{name}]" in reason and not re.search(rf"\b{re.escape(name)} = ", reason):
+                reason += f", {name} = {self.value(value)}"
+        return reason
 
     def _could_be_ignored(
         self, call: ActionCall, args: dict[str, Value], message: Rec, state: State

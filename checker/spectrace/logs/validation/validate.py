@@ -939,7 +939,7 @@ def find_nearby_binding(spec: str, traces: list[str]) -> str | None:
         for place in (folder, *list(folder.parents)[:2]):
             for file in (place / "binding.toml", place / f"{name}.toml"):
                 if file.is_file():
-                    return str(_matching_binding(file, trace) or file)
+                    return spec_files.display_path(_matching_binding(file, trace) or file)
     return None
 
 

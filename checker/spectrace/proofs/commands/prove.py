@@ -51,7 +51,7 @@ FLAGS = [
 
 @derive_flags(prove, FLAGS)
 def command(printer: Printer, **keywords: Any) -> int:
-    """Prove an instance with a solver, without exploring it.
+    """Prove a spec's invariants with a solver, for one instance or for any size.
 
     induction: proves that the invariants hold initially and that every action preserves them;
     `lemma` declarations strengthen the hypothesis. bmc: searches for counterexamples of up to

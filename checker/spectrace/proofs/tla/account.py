@@ -50,9 +50,7 @@ def list_omissions(opened: OpenModel, bridge: Bridge, theorem: Theorem) -> list[
         if formula:  # a POSTCONDITION may have the name of an invariant
             kind = Unchecked.PROPERTY if is_property else Unchecked.CONFIGURATION
             place = formula.location.place
-            account.supply(
-                NotChecked(kind, formula.name, shared.NOT_PROVABLE, shared.USE_CHECK, place)
-            )
+            account.supply(shared.describe_unprovable(kind, formula.name, place))
     account.use(Unchecked.PROPERTY, *theorem.properties)
     entries += account.list_unused()
     if not model.check_deadlock:

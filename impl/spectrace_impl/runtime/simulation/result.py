@@ -191,7 +191,7 @@ class Run(CommandResult):
                 verdict = "a node diverges from the spec"
                 detail = f", {when}: {self.message}"
             case _:
-                verdict = "spec fault:"
+                verdict = "evaluation error:"
                 detail = f" {self.message}" + (f" ({self.place})" if self.place else "")
         return Text.assemble((verdict, report.BAD), detail)
 
@@ -206,7 +206,7 @@ class Run(CommandResult):
                     Text.assemble(f"{place}: ", ("violated:", report.BAD), f" {self.property}"),
                 ]
         if self.place:
-            return [Text(), Text.assemble(f"{self.place}: ", ("spec fault", report.BAD))]
+            return [Text(), Text.assemble(f"{self.place}: ", ("evaluation error", report.BAD))]
         return []
 
     def pictured(self) -> bool:

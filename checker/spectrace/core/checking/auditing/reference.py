@@ -160,7 +160,7 @@ class ReferenceSearch:
         if error.is_limit and self.model.has_lower_limits:
             return WorkLimitExceeded()
         where = f" ({error.where})" if error.where else ""
-        return Refuted(f"{name} has a spec fault: {error.message}{where}", path)
+        return Refuted(f"{name} has an evaluation error: {error.message}{where}", path)
 
     def _list_steps(self, path: Path, actions: Sequence[Action | None]) -> Iterator[list[Path]]:
         """Yields the steps of each action in turn, and then checks for a deadlock.

@@ -165,7 +165,7 @@ class SpecEngine:
                 if value.kind is ErrorKind.OVERFLOW:
                     return None
                 if index not in partial:
-                    raise Refuted(f"{prop.name} has a spec fault: {value.text}", path)
+                    raise Refuted(f"{prop.name} has an evaluation error: {value.text}", path)
 
         # A predicate is set where it has to be reported: that of a `reachable` property where the
         # property is true, that of an invariant where it is false, and a "fault" where it has an

@@ -455,7 +455,9 @@ class _ProcessExplorer:
             return
         name = self.graph.process.name
         if not self.has_grown:
-            raise TooManySteps(name, f"{name} has more than {self.max_steps:,} steps")
+            raise TooManySteps(
+                name, f"{name} is too large to analyse (over {self.max_steps:,} transitions)"
+            )
         variables = ", ".join(f"`{v}`" for v in self.growing)
         condition = f"if {name} receives messages repeatedly and in any order"
         raise TooManySteps(name, f"{variables} can grow too large {condition}")

@@ -47,10 +47,10 @@ class Reason:
             yield from part.leaves()
 
     def leaf_values(self) -> Pairs:
-        """The bindings and values of this reason and of its leaves, each text once."""
-        values: dict[str, str] = {}
-        for reason in (self, *self.leaves()):
-            values.update([*reason.bindings, *reason.values])
+        """The bindings and values of this reason and of all its parts, each text once."""
+        values = dict([*self.bindings, *self.values])
+        for part in self.parts:
+            values.update(part.leaf_values())
         return tuple(values.items())
 
 

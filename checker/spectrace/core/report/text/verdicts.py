@@ -13,7 +13,7 @@ The lines below it give the conditions and the cost. A *bound* is the instance's
 *view* merges states as TLC's VIEW does, and a *witness* is a state that satisfies a `reachable`
 property.
 
-An *instance* is a spec with sizes for its sorts and parameters. The verdict *spec fault* is an
+An *instance* is a spec with sizes for its sorts and parameters. The verdict SPEC_FAULT is an
 evaluation error, such as an index out of range. It has nothing to do with the *faults* that an
 instance allows, such as crashes. *Reduction* (`--reduce`) merges states with equal futures.
 """
@@ -72,7 +72,7 @@ def with_verdict(result: Result, claim: str) -> Text:
 
 
 def _verdict_word(result: Result) -> str:
-    return "spec fault" if result.verdict is Verdict.SPEC_FAULT else result.verdict.value
+    return "evaluation error" if result.verdict is Verdict.SPEC_FAULT else result.verdict.value
 
 
 def format_claim(instance: Instance, result: Result) -> str:
@@ -232,7 +232,7 @@ def list_conditions(instance: Instance, result: Result) -> Iterator[str]:
     if result.viewed:
         yield f"with the view {format_view(instance)}"
     for obstacle in result.obstacles:
-        yield f"not reduced further: {obstacle}"
+        yield f"--reduce saves less here: {obstacle}"
     if result.verdict is Verdict.UNKNOWN and (unreached := unreached_properties(instance, result)):
         yield f"not reached so far: {', '.join(unreached)}"
 
@@ -332,7 +332,7 @@ def describe_walks(instance: Instance, result: Result) -> list[str]:
     if conditions := format_conditions(instance):
         details.append(conditions)
     for name, depth in result.witnesses.items():
-        details.append(f"{name} reached after {format_count(depth, 'step')} at best")
+        details.append(f"{name} reached after as few as {format_count(depth, 'step')}")
     return details
 
 

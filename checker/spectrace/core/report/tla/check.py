@@ -298,7 +298,7 @@ class TlaReport(SearchReport):
         if self.symmetric_sets and self.has_failed:
             yield f"searched up to symmetry of {', '.join(self.symmetric_sets)}"
         for obstacle in result.obstacles:
-            yield f"not reduced further: {obstacle}"
+            yield f"--reduce saves less here: {obstacle}"
         if result.depth_first:
             yield "searched depth first"
         yield from self.caveats

@@ -233,7 +233,7 @@ class FaultBuilder:
         """
         if self.model.network.kind == "set":
             hint = "a set network already loses and duplicates at will: leave the fault out"
-            raise BindError(f"{fault.kind} in a set network", fault.span, hint)
+            raise BindError(f"`{fault.kind}` has no effect in a set network", fault.span, hint)
         within_budget, count = self._budget_statements(fault, used)
         kind = f"{fault.kind} of {fault.target}" if fault.target else fault.kind
         where = {m.var for m in self.binder.messages.values() if fault.target in (None, m.name)}
