@@ -16,12 +16,6 @@ from spectrace_impl.runtime.simulation.simulator import Simulator
 ALL_FAULTS = "crash=1,partition=2,loss,duplicate,drift,delay"
 
 
-@pytest.fixture(autouse=True)
-def only_timed_runs(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Tests of the timed run get no short runs, unless they give `explore`."""
-    monkeypatch.setattr("spectrace_impl.runtime.simulation.exploration.WORK_PER_SECOND", 0)
-
-
 @pytest.fixture(scope="session")
 def simulate() -> Any:
     """simulate(spec, instance, seed, faults, seconds, nodes, sizes, clients) → (outcome, recorded

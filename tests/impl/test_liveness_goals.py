@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import random
 from pathlib import Path
 from typing import Any
 
@@ -113,6 +114,7 @@ single process Dial
     [
         ("(at + 1) % 20", "eventually always at != 0", True),
         ("at + 1", "eventually rung", False),
+        ("at + 1", "always eventually not rung", False),
         ("min(at + 1, 30)", "forall n in 0..30. at == n leads_to at > n", True),
     ],
 )
@@ -123,6 +125,67 @@ def test_one_look_decides_nothing(tmp_path: Path, turn: str, claim: str, stalls:
     (tmp_path / "dial.spec").write_text(DIAL.format(turn=turn, claim=claims))
     run = spectrace.run(tmp_path / "dial.spec", duration=1)
     assert explain(run) and bool(run.progress.stalls) == stalls
+
+
+WHEEL = """protocol wheel
+single process Wheel
+    var at: 0..11 = 0
+    var noise: int = 0
+    fair action Turn
+        at := at + 1 if at < 11 else {back}
+        noise += {noise}
+terminal: true
+"""
+FORMS = ["eventually", "always eventually", "eventually always", "at == {} leads_to"]
+
+
+@pytest.mark.mostly_slow(every=8)
+@pytest.mark.parametrize("seed", range(16))
+def test_both_recoveries_agree_with_check_on_a_single_behaviour(tmp_path: Path, seed: int) -> None:
+    """The faults end before its cycle begins. A counter that affects nothing excuses nothing."""
+    rng = random.Random(seed)
+    back = rng.choice([0, 6, 9, 11])
+    claims = {}
+    for n, form in enumerate(FORMS):
+        aim = f"at {rng.choice(['==', '!=', '<', '>'])} {rng.randint(3, 11)}"
+        claims[f"Live{n}"] = f"liveness Live{n}: {form.format(rng.randint(3, 11))} {aim}\n"
+    violated = set()
+    for name, claim in claims.items():
+        (tmp_path / f"{name}.spec").write_text(WHEEL.format(back=back, noise=0) + claim)
+        if spectrace.check(tmp_path / f"{name}.spec", engine="python").verdict != "holds":
+            violated.add(name)
+    spec = tmp_path / "wheel.spec"
+    endless = "liveness Far: eventually noise == 100000\n" * (seed % 2)
+    spec.write_text(WHEEL.format(back=back, noise=1) + "".join(claims.values()) + endless)
+
+    class Wheel(Driver, spec=spec):
+        def setup(self) -> None:
+            self.at = self.noise = 0
+
+        @action
+        def Turn(self) -> None:
+            self.at = self.at + 1 if self.at < 11 else back
+            self.noise += 1
+
+        def observe(self) -> Any:
+            return {"at": self.at, "noise": self.noise}
+
+    driven = spectrace.drive(Wheel, code_leads=True, steps=1, depth=2, saved=False, shrink=False)
+    for result in (driven, spectrace.run(spec, duration=0.2)):
+        assert {x["problem"].split("`")[1] for x in result.data()["stalls"]} == violated
+        listed = {x.subject for x in result.not_checked}
+        assert listed & {"Live0", "Live1", "Live2"} <= violated <= listed
+        assert ("Far" in listed) == bool(endless)
+
+
+def test_an_eager_action_rests_unless_it_is_fair(tmp_path: Path) -> None:
+    spec = tmp_path / "crew.spec"
+    timers = {"Ask": 2, "Replace": "eager"}
+    for fair in ("fair ", ""):
+        text = CREW.format(leads="true").replace("asked leads_to", "eventually")
+        guarded = f"{fair}action Replace\n        require asked and not done"
+        spec.write_text(text.replace("fair action Replace", guarded))
+        assert bool(spectrace.run(spec, duration=1, timers=timers).progress.stalls) == (not fair)
 
 
 def test_validate_takes_not_checked(tmp_path: Path) -> None:

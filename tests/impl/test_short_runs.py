@@ -65,6 +65,16 @@ def test_by_default_a_rare_order_is_found_shrunk_and_repeated(
     assert str(spectrace.run(spec, explore=run.data()["exploration"]["runs"])) == str(run)
 
 
+def test_what_only_a_short_run_leaves_out_is_listed(tmp_path: Path) -> None:
+    total = "sum(n for n in range(10000000 * (got[0] - 1)))"
+    spec = write_till(tmp_path, f"len(got) < 2 or sent Pay(1) or {total} >= 0")
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("spectrace_impl.records.conditions.MAX_WORK", 1000)
+        assert "properties checked: Claim" in str(explore(spec, explore=0))
+        run = explore(spec, strict=True)
+    assert run.exit == 20 and "in short run" in str(run) and "checked: Claim\n" not in str(run)
+
+
 @pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("seed", range(24))
 def test_short_runs_agree_with_check_and_validate(tmp_path: Path, seed: int) -> None:

@@ -8,7 +8,7 @@ for a property counts, so the specific ones come first.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
 from spectrace.core.interface.machine import NEEDS_CHECK
@@ -19,13 +19,28 @@ from spectrace_impl.records.follower import Follower
 USE_CHECK = "use `spectrace check`"
 
 
+def describe_gaps(follower: Follower) -> dict[str, str]:
+    """The safety properties that it has not checked in every state, each with the reason."""
+    gaps = dict.fromkeys(follower.unchecked(), "it needs too many or too large values")
+    for name, step in sorted(follower.sampled.items()):
+        gaps.setdefault(
+            name, f"from step {step:,} on, checked in only some states, as it is costly"
+        )
+    return gaps
+
+
 def list_unchecked_properties(
-    instance: Instance, follower: Follower | None, reason: str, remedy: str = USE_CHECK
+    instance: Instance,
+    follower: Follower | None,
+    reason: str,
+    remedy: str = USE_CHECK,
+    gaps: Mapping[str, str] | None = None,
 ) -> list[NotChecked]:
     """Returns an entry for each property that was not checked in every state of a run.
 
     follower: what has evaluated the properties along the run; None if nothing has.
     reason, remedy: the texts for a safety property that is left out for no more specific reason.
+    gaps: those of other runs, for which the verdict speaks too.
     """
     # `unhidden` is the whole spec, if the instance hides some of its ghost variables.
     model = instance.unhidden or instance.model
@@ -43,11 +58,11 @@ def list_unchecked_properties(
     if follower and len(follower.started) < follower.processes:
         supply(safety, "not every process has started", "run all, and give all their records")
     elif follower:
-        supply(follower.unchecked(), "it needs too many or too large values")
-        for name, step in sorted(follower.sampled.items()):
-            supply([name], f"from step {step:,} on, checked in only some states, as it is costly")
+        gaps = {**(gaps or {}), **describe_gaps(follower)}
+        for name, why in gaps.items():
+            supply([name], why)
         evaluated = {prop.name for prop in follower.instance.properties}
-        account.use(Unchecked.PROPERTY, *evaluated - {*follower.sampled, *follower.unchecked()})
+        account.use(Unchecked.PROPERTY, *evaluated - gaps.keys())
     supply(safety, reason, remedy)
     declared = model.instances.get(instance.name, InstanceDecl(instance.name))
     declared = replace(declared, view=())  # a run has no view, so that is no reason to omit them

@@ -278,6 +278,7 @@ class Follower:
         other.log = self.log.copy()
         other.work = self.work.copy()
         other.sampled = dict(self.sampled)
+        other.too_large = set(self.too_large)
         other.started = set(self.started)
         other.unreached = list(self.unreached)
         other.witnesses = dict(self.witnesses)
@@ -484,6 +485,7 @@ class Follower:
         initial.state = state
         initial.log = MessageLog()
         finding = Follower._check(initial, state, None)
+        self.too_large = initial.too_large
         if finding:
             self.recent.clear()
         return finding
@@ -548,6 +550,7 @@ class Follower:
             holds = prop.holds(evaluator, None if is_sampled else change)
         except DomainTooLarge:
             self.too_large.add(name)
+            self.work[name] += evaluator.work
             return None
         except EvaluationError as fault:
             is_spec_fault = self.cheap_properties.is_spec_fault(prop.property, fault)

@@ -12,7 +12,7 @@ spectrace/logs/compiled/ does this for sorts that can be listed, and a network i
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
@@ -62,29 +62,33 @@ class CountedProperty:
     def __init__(self, instance: Instance, prop: Property) -> None:
         self.property = prop
         self.whole = Condition(instance, prop.expr)
-        self._conjuncts: list[_Conjunct] = []
+        self._conjuncts: list[IncrementalCondition] = []
         if prop.kind in ("invariant", "lemma"):
             with suppress(DomainTooLarge):  # a conjunct may narrow the loop of another
-                self._conjuncts = [_Conjunct(instance, e) for e in split_conjuncts(prop.expr)]
+                conjuncts = split_conjuncts(prop.expr)
+                self._conjuncts = [IncrementalCondition(instance, e) for e in conjuncts]
 
     def holds(self, evaluator: Evaluator, change: Change | None) -> bool:
         """change: since a state in which it held, if that is known."""
         if change and self._conjuncts:
-            return all(conjunct.holds(evaluator, change) for conjunct in self._conjuncts)
+            return all(all(x.evaluate(evaluator, change)) for x in self._conjuncts)
         return bool(evaluator.evaluate(self.whole))
 
 
-class _Conjunct:
+class IncrementalCondition:
+    """A conjunct of an invariant, or a union of sets over some keys. Raises DomainTooLarge."""
+
     def __init__(self, instance: Instance, e: ir.Expr) -> None:
         self.whole = Condition(instance, e)
-        self.binders: dict[str, ir.Quant] = {}  # its outer quantifiers over many values
+        self.binders: dict[str, ir.Quant | ir.Fold] = {}  # its outer loops over many values
         self.narrowed: dict[str, Condition] = {}  # in each, one of these ranges only over KEYS
         for binder, narrowed in _narrow(e):
             self.binders[binder.name] = binder
             self.narrowed[binder.name] = Condition(instance, narrowed, [KEYS])
         self.uses = dict.fromkeys(self._list_uses(e, {}))
 
-    def holds(self, evaluator: Evaluator, change: Change) -> bool:
+    def evaluate(self, evaluator: Evaluator, change: Change) -> Iterable[Value]:
+        """The values of those parts that the change may have affected."""
         touched: dict[str, set[Value]] = {}
         for source, binder, position in self.uses:
             keys: set[Value] | None = None  # all
@@ -99,10 +103,10 @@ class _Conjunct:
             elif binder:
                 keys = _find_changed_keys(change.before[source], evaluator.state[source], position)
             if binder is None or keys is None:
-                return bool(evaluator.evaluate(self.whole))
+                return [evaluator.evaluate(self.whole)]
             t = elem(self.binders[binder].domain)
             touched.setdefault(binder, set()).update(x for x in keys if types.is_member(x, t))
-        return all(evaluator.evaluate(self.narrowed[x], keys) for x, keys in touched.items())
+        return (evaluator.evaluate(self.narrowed[x], keys) for x, keys in touched.items())
 
     def _list_uses(self, e: ir.Expr, names: dict[str | None, str | None]) -> Iterator[_Use]:
         """names: the binder for which each bound name stands, if any."""
@@ -116,7 +120,7 @@ class _Conjunct:
             ):
                 yield from self._list_path_uses(collection, [names.get(find_name(key))], names)
                 inner = (key,)
-            case ir.Quant() if e is self.binders.get(e.name):
+            case ir.Quant() | ir.Fold() if e is self.binders.get(e.name):
                 is_indices = isinstance(e.domain, ir.Apply) and e.domain.op == "indices"
                 collection = parts(e.domain)[0] if is_indices else e.domain
                 yield from self._list_path_uses(collection, [e.name], names)
@@ -169,16 +173,17 @@ def _find_changed_keys(old: Value, new: Value, depth: int) -> set[Value] | None:
     return None
 
 
-def _narrow(e: ir.Expr) -> Iterator[tuple[ir.Quant, ir.Expr]]:
-    """Yields each outer `forall` over many values, with a conjunct in which it takes only KEYS."""
+def _narrow(e: ir.Expr) -> Iterator[tuple[ir.Quant | ir.Fold, ir.Expr]]:
+    """Yields each outer loop over many values, with an expression in which it takes only KEYS."""
     match e:
         case ir.If() if e.orelse == TRUE:
             yield from ((binder, replace(e, then=x)) for binder, x in _narrow(e.then))
-        case ir.Let() | ir.Quant(kind="forall"):
+        case ir.Let() | ir.Quant(kind="forall") | ir.Fold(kind="union", where=ir.Const()):
             yield from ((binder, replace(e, body=x)) for binder, x in _narrow(e.body))
-            if isinstance(e, ir.Quant) and _has_many_values(t := elem(e.domain)):
+            if not isinstance(e, ir.Let) and _has_many_values(t := elem(e.domain)):
                 is_member = ir.Apply(e.type, "in_set", (ir.Local(t, e.name), e.domain))
-                body = ir.If(e.type, is_member, e.body, TRUE)
+                neutral = TRUE if isinstance(e, ir.Quant) else ir.Const(e.type, frozenset())
+                body = ir.If(e.type, is_member, e.body, neutral)
                 yield e, replace(e, domain=ir.Local(e.domain.type, KEYS), body=body)
 
 

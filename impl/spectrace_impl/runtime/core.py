@@ -29,7 +29,7 @@ of node. A timer with `per` runs separately for each value of those parameters, 
 from __future__ import annotations
 
 import random
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from functools import lru_cache, partial
 from itertools import chain, islice
 from typing import Any
@@ -275,10 +275,10 @@ class Core:
                 return ready
         return None
 
-    def attempt_eager(self) -> Ready | None:
+    def attempt_eager(self, withheld: Container[str] = ()) -> Ready | None:
         """Takes the first enabled action of those that have no delay."""
         for name in self.eager:
-            if ready := self.attempt(name):
+            if name not in withheld and (ready := self.attempt(name)):
                 self.idle += 1
                 if self.idle > MAX_IDLE:
                     action = ready.action.action

@@ -7,7 +7,7 @@ cluster then has *goals*, which depend on the clients that its settings declare:
     own requests    each kind is answered again, by each node that has taken it before
     `[operations]`  each one that a node has begun ends
 
-The liveness properties of the spec are goals too (liveness.py).
+The liveness properties of the spec are goals too (judging.py).
 
 It is a *stall* if no goal comes nearer for a time that is long compared with the timers.
 simulation/recovery.py applies this to simulated nodes, and observed_goals.py to the user's code.
@@ -42,13 +42,22 @@ def has_fixed_primary(active: Sequence[str], leads_from_start: Callable[[str], b
     return len(active) == 1 and leads_from_start(active[0])
 
 
-def needs_failover(leaders: Collection[str], silent: Collection[str]) -> bool:
-    """May a recovery take an action of `replaces_leader`?
+def needs_failover(leaders: Mapping[str, str], silent: Mapping[str, str]) -> bool:
+    """May a recovery take an action of `replaces_leader`? Both map nodes to their processes.
 
     A new leader starts afresh, which would hide that the old one never repeats a message.
-    silent: the nodes that could lead, and have not reacted to any message of late.
+    silent: the nodes that have such an action, and have not reacted to any message of late.
     """
-    return len(leaders) != 1 or any(name not in leaders for name in silent)
+    rivals = {name for name, process in silent.items() if process in leaders.values()}
+    return len(leaders) != 1 or bool(rivals - leaders.keys())
+
+
+def is_answered(node: object, answering: Collection[object], may_refuse: bool) -> bool:
+    """Has a node done its part for a kind of request, to which these nodes have replied?
+
+    A follower may send its clients on, provided that another node answers them.
+    """
+    return node in answering or (may_refuse and bool(answering))
 
 
 def waits_for_clients(

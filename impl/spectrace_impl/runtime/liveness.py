@@ -1,13 +1,12 @@
-"""Turns the liveness properties of a spec into goals of a recovery (goals.py).
+"""Follows the liveness properties of a spec along a run, for its recovery to judge (judging.py).
 
 A finite run cannot refute `forall c: Client. asked[c] leads_to served[c]`. But it leaves
-*obligations*: the clients that have asked, and have not been served since. Each kind of property
-opens them in other states, and all are met by a state in which Q is true:
+*obligations*: the clients that have asked, and have not been served since. A state in which Q is
+true meets them. One in which it is false opens them:
 
-    P leads_to Q           wherever P is true
-    eventually Q           in the first state
-    always eventually Q    when the faults end
-    eventually always Q    in every state after that
+    P leads_to Q                                if P is true
+    eventually Q                                if it is the first state
+    always eventually Q, eventually always Q    in any case
 """
 
 from __future__ import annotations
@@ -24,26 +23,28 @@ from spectrace.core.interface.runtime import Same
 from spectrace.core.interface.spec import (
     FALSE,
     TRUE,
-    Display,
     DomainTooLarge,
     EvaluationError,
     Instance,
     State,
     Temporal,
     Value,
-    assigned_variables,
     elem,
+    expressions_of,
     ir,
+    reads,
+    statements,
     types,
     used_sizes,
     walk_with_definitions,
 )
 from spectrace_impl.records.conditions import Condition, Evaluator
 from spectrace_impl.records.follower import FREE_WORK, WORK_PER_STEP
-from spectrace_impl.runtime.goals import CLUSTER, Goal
+from spectrace_impl.records.incremental import Change, IncrementalCondition
 
 STABLE = "eventually always"
-KINDS = ("leads_to", "eventually", "always eventually", STABLE)
+LASTING = ("always eventually", STABLE)  # no single state satisfies these
+KINDS = ("leads_to", "eventually", *LASTING)
 Row = tuple[Value, ...]  # the values for the outer `forall` of a property
 
 
@@ -63,6 +64,33 @@ class LivenessGoal:
             rows = ir.Fold(t, "union", name, domain, TRUE, rows)
         self.opened = Condition(instance, rows, has_log=has_log)
         self.is_met = Condition(instance, aim, [x.name for x in self.binders], has_log)
+        self.newly_opened: IncrementalCondition | None = None
+        if has_log and prop.kind == "leads_to":
+            with suppress(DomainTooLarge):
+                self.newly_opened = IncrementalCondition(instance, rows)
+        self.cone = _compute_cone(instance, self.is_met.sources)
+
+
+def _compute_cone(instance: Instance, sources: frozenset[str]) -> frozenset[str]:
+    """The cone of influence: all variables, messages and actions that can affect these ones."""
+    cone = set(sources)
+    for action in instance.actions:
+        body = list(statements(action.body))
+        # In a fifo channel, any message can be in the way of another.
+        may_block = action.receive and instance.network == "fifo"
+        if may_block or any(_find_target(s) in sources for s in body):
+            cone.add(action.name)
+            if action.receive:
+                cone.add(action.receive.message)
+            relevant = [s for s in body if _find_target(s) in (None, *sources)]
+            cone.update(*(reads(e) for s in relevant for e in expressions_of(s)))
+    return sources if cone == sources else _compute_cone(instance, frozenset(cone))
+
+
+def _find_target(s: ir.Stmt) -> str | None:
+    if isinstance(s, ir.Send):
+        return s.message
+    return s.var if isinstance(s, ir.Assign) else None
 
 
 @lru_cache(maxsize=16)
@@ -85,12 +113,13 @@ class Obligations:
         entries = [NotChecked(Unchecked.PROPERTY, x.name, "", "") for x in instance.temporal]
         self._skip = {x.subject for x in mark_intended(entries, declared) if x.intended}
         self._has_log = has_log
-        self._display = Display(instance)
         self.use(instance)
         self.must_stay = any(goal.kind == STABLE for goal in self.goals)
         self.gaps: dict[str, str] = {}  # why a property was not judged
         self.judged: set[str] = set()  # those that a recovery has found met, and could have missed
-        self._attained: set[str] = set()  # those of which an obligation has ever been met
+        self.stalled: set[str] = set()  # those that one has missed, with no obstacle to blame
+        self.met: set[str] = set()  # those of which an obligation has ever been met
+        self._attained: set[str] = set()  # likewise, or whose Q was true without one
         self.begin()
 
     def use(self, instance: Instance) -> None:
@@ -103,8 +132,16 @@ class Obligations:
         self.open: dict[str, frozenset[Row]] = {}  # by property, once it could have had any
         self.is_recovering = False
         self._steps = 0
-        self._seen: set[int] = set()
+        self._seen: set[int] = set()  # the hashes of variables with their values, in the recovery
         self._work = Counter[str]()
+        self.begin_round()
+
+    def begin_round(self) -> None:
+        """The attributes that it sets tell what has happened since."""
+        self.unmet = dict(self.open)  # the obligations that have been open all the time
+        self.reopened: dict[str, frozenset[Row]] = {}  # the latest new ones of `eventually always`
+        self.changed: set[str] = set()  # variables
+        self.advanced: set[str] = set()  # those with a value that is new in this recovery
 
     def follow(
         self,
@@ -112,98 +149,80 @@ class Obligations:
         changed: Collection[str] | None,
         log: Any = None,
         kinds: Sequence[str] = KINDS,
+        step: Change | None = None,
     ) -> None:
         """changed: the variables and kinds of messages; None at either end of a phase."""
         self._steps += 1
+        if self.is_recovering:
+            self._note_values(state, state.keys() if changed is None else state.keys() & changed)
         for goal in (x for x in self.goals if x.kind in kinds):
             if changed is not None and goal.opened.sources.isdisjoint(changed):
                 continue
+            is_costly = self._work[goal.name] > FREE_WORK + WORK_PER_STEP * self._steps
+            if (
+                goal.kind in LASTING
+                and not self.is_recovering
+                and (is_costly or goal.name in self.met)
+            ):
+                continue  # these states could only show that Q has become true once
             evaluator = Evaluator(state, log)
             if missing := sorted(goal.opened.reads - state.keys()):
                 self._give_up(goal, f"it reads `{missing[0]}`, which the driver does not show")
-            elif (
-                self._work[goal.name] > FREE_WORK + WORK_PER_STEP * self._steps
-                and not self.is_recovering
-            ):
+            elif is_costly and not self.is_recovering:
                 self._give_up(goal, "it is too costly to follow in every state")
             else:
                 try:
-                    self._update(goal, evaluator, changed is None)
+                    self._update(goal, evaluator, step)
                 except (DomainTooLarge, EvaluationError, LookupError):
                     self._give_up(goal, "it has no value in some state, at the sizes of this run")
             self._work[goal.name] += evaluator.work
+
+    def _note_values(self, state: State, names: Iterable[str]) -> None:
+        for name in names:
+            self.changed.add(name)
+            if (value := hash((name, state[name]))) not in self._seen:
+                self._seen.add(value)
+                self.advanced.add(name)
 
     def _give_up(self, goal: LivenessGoal, reason: str) -> None:
         """Drops the obligations of a property, since this state may have met them."""
         self.gaps[goal.name] = reason
         self.open.pop(goal.name, None)
+        self.unmet.pop(goal.name, None)
 
-    def _update(self, goal: LivenessGoal, evaluator: Evaluator, is_first: bool) -> None:
-        opens = {
-            "leads_to": is_first or not self.is_recovering,
-            "eventually": self._steps == 1,
-            "always eventually": is_first,
-            STABLE: is_first or self.is_recovering,
-        }[goal.kind]
-        new = evaluator.evaluate(goal.opened) if opens else frozenset()
-        old = self.open.get(goal.name, frozenset())
+    def _update(self, goal: LivenessGoal, evaluator: Evaluator, step: Change | None) -> None:
+        name = goal.name
+        new: frozenset[Row] = frozenset()
+        if step and goal.newly_opened:
+            new = new.union(*goal.newly_opened.evaluate(evaluator, step))
+        elif goal.kind != "eventually" or self._steps == 1:
+            new = evaluator.evaluate(goal.opened)
+        old = self.open.get(name, frozenset())
         met = {row for row in old - new if evaluator.evaluate(goal.is_met, *row)}
-        if met or (opens and not new and goal.kind != "leads_to"):
-            self._attained.add(goal.name)
-        if old or new or (opens and goal.kind != "leads_to"):
-            self.open[goal.name] = (old - met) | new
+        if met:
+            self.met.add(name)
+            self.unmet[name] = self.unmet.get(name, frozenset()) - met
+        if goal.kind == STABLE and new - old:
+            self.reopened[name] = new - old
+        if old or new or goal.kind != "leads_to":
+            self.open[name] = (old - met) | new
+            if met or not self.open[name]:
+                self._attained.add(name)
 
     def end_faults(self, state: State, log: Any = None) -> None:
         self.is_recovering = True
         self.follow(state, None, log)
 
-    def list_open(self) -> list[LivenessGoal]:
-        return [goal for goal in self.goals if self.open.get(goal.name)]
-
-    def has_moved(self, state: State, names: Iterable[str] = ()) -> bool:
-        """Have these variables, or else those of the open goals, new values for this recovery?"""
-        names = names or [name for goal in self.list_open() for name in goal.is_met.reads]
-        values = hash(tuple(state[name] for name in names))
-        is_new = values not in self._seen
-        self._seen.add(values)
-        return is_new
-
-    def list_missed(self) -> Iterator[Goal]:
-        display = self._display
-        for goal in self.list_open():
-            for row in display.sort(self.open[goal.name]):
-                pairs = zip(goal.binders, row)
-                values = [f"{ir.base_name(x.name)} = {display.value(v, x.type)}" for x, v in pairs]
-                where = f" for {', '.join(values)}" if values else ""
-                yield CLUSTER, f"does not satisfy `{goal.name}`{where}"
-
-    def conclude(self, doubt: str | None) -> None:
-        """Ends a recovery. doubt: why its missed goals say nothing about the spec."""
-        self.judged.update(name for name, rows in self.open.items() if not rows)
-        for goal in self.list_open():
-            reason = "the recovery has not satisfied it"
-            self.gaps[goal.name] = f"{reason}, but {doubt}" if doubt else reason
-
-    def find_lifted(self, sizes: Collection[str]) -> str | None:
-        """A doubt about an aim such as `len(log) == slots`, if the run has lifted that size."""
+    def find_lifted(self, name: str, sizes: Collection[str]) -> str | None:
+        """Says so if a Q such as `len(log) == slots` was never true, and that size is lifted."""
         model = self.instance.model
         for prop in model.temporal:
-            if self.open.get(prop.name) and prop.name not in self._attained:
+            if prop.name == name and name not in self._attained:
                 nodes = walk_with_definitions(model, prop.then or prop.first)
                 named = (x for x in nodes if isinstance(x, ir.Param | ir.Size) or _is_type(x))
-                for name in sorted(used_sizes(tuple(named), {}).intersection(sizes)):
-                    return f"it depends on `{name}`, which the settings change"
+                for size in sorted(used_sizes(tuple(named), {}).intersection(sizes)):
+                    return f"it depends on `{size}`, which the settings change"
         return None
-
-    def list_unfair(self) -> set[str]:
-        """The actions without which the spec claims its liveness; none if it states no fairness."""
-        fair = {x.name for x in self.instance.actions if x.fair}
-        return {x.name for x in self.instance.actions if fair and x.kind == "action"} - fair
-
-    def list_disturbing(self) -> set[str]:
-        """The actions that change what has to become stable, such as a write to a replica."""
-        reads = {x for goal in self.list_open() if goal.kind == STABLE for x in goal.opened.reads}
-        return {x.name for x in self.instance.actions if reads & assigned_variables(x.body)}
 
     def revise(self, entries: Iterable[NotChecked]) -> Iterator[NotChecked]:
         """Leaves out the properties that were judged, and says why the other goals were not."""

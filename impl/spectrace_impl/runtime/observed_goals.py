@@ -13,6 +13,7 @@ from functools import cached_property
 from spectrace.core.interface.spec import Instance, State, Value, ir, statements, used_sizes
 from spectrace_impl.records.clients import DecidedEntries, Entries
 from spectrace_impl.runtime import goals
+from spectrace_impl.runtime.judging import LivenessJudge
 from spectrace_impl.runtime.liveness import Obligations
 from spectrace_impl.runtime.run_file import RunFile
 from spectrace_impl.settings import read_run_file
@@ -23,6 +24,8 @@ class ObservedGoals:
 
     compute_patience = staticmethod(goals.compute_patience)
     list_lagging = staticmethod(goals.list_lagging)
+    is_answered = staticmethod(goals.is_answered)
+    make_judge = LivenessJudge
 
     def __init__(self, instance: Instance, nodes: Mapping[str, tuple[str, Value]]) -> None:
         self.instance = instance
@@ -78,8 +81,8 @@ class ObservedGoals:
                 if leads and leads(self._read_own(name, state), me):
                     leaders[name] = process
         takers = [name for action in protocol.replaces_leader for name in self._list_takers(action)]
-        rivals = {name for name in takers if self.nodes[name][0] in leaders.values()}
-        return goals.needs_failover(leaders, rivals.difference(reacting))
+        silent = {name: self.nodes[name][0] for name in takers if name not in reacting}
+        return goals.needs_failover(leaders, silent)
 
     # ── the store ──
 

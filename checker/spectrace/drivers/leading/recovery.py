@@ -1,30 +1,30 @@
 """Ends the faults after a walk, and waits until the code has recovered.
 
-The goals are those of `run --simulate`, from the same settings (spectrace_impl/runtime/goals.py).
-For `raft`, some server has to commit a new entry, and then all have to commit that many. Then
-the liveness properties of the spec have to be satisfied.
+The goals and their rules are those of `run --simulate` (goals.py and judging.py in
+spectrace_impl/runtime/). For `raft`, some server has to commit a new entry, and then all have to
+commit that many. Then the liveness properties of the spec have to be satisfied.
 
 A network that may lose messages loses those in transit. From then on, messages arrive in order, and
-actions, requests and timers come only when none waits. These *prompts* are random. But needless
-time-outs may keep a slow follower from ever catching up, so after a while each kind of prompt is
-avoided in turn. The code has *stalled* if no goal comes nearer in any of these rounds, nor in a
+random actions, which here include requests and timers, come only when none waits. Needless
+time-outs may keep a slow follower from ever catching up, so after a while each kind of action is
+avoided in turn. The code has *stalled* if no goal comes nearer in any of these turns, nor in a
 time that is long compared with its timers.
 
-Where the test itself may be to blame, as with a bound that stops all elections, there is a *doubt*
-instead of a stall. All choices follow from the walk's seed, so a stall can be saved and shrunk.
+Where the test itself may be to blame, as with a bound that stops all elections, the recovery is
+inconclusive. All choices follow from the walk's seed, so a stall can be saved and shrunk.
 """
 
 from __future__ import annotations
 
 import random
-from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections import Counter, defaultdict
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import replace
+from functools import partial
 from itertools import islice
 from typing import Any
 
 from spectrace.core.interface.errors import Error, SettingsError
-from spectrace.core.interface.machine import State
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.errors import Mismatch
@@ -44,24 +44,26 @@ from spectrace.drivers.player import Behaviour, Chooser
 from spectrace.drivers.strategies import Walker, is_fault
 from spectrace.drivers.tracking import call_spec
 
-PATIENCE = 200  # prompts in a round
+PATIENCE = 200  # actions in a turn
 HASTY_PATIENCE = 10  # in the trials of shrinking
-IDLE_COST = 0.1  # of a prompt without a visible effect, such as most ticks of a clock
-CLIENT_PAUSE = 8  # a store that does not get on is offered a command once in so many prompts
+IDLE_COST = 0.1  # of an action without a visible effect, such as most ticks of a clock
+CLIENT_PAUSE = 8  # a store that does not get on is offered a command once in so many actions
 SHOWN_STEPS = 15  # of a recovery that has failed
 MAX_STEPS = 30_000  # of one recovery
 MAX_BURST = 200  # deliveries in a row; messages may circulate for ever
-BURSTS = 15  # of those fill a round
-PERIOD = 20  # prompts with the same weights
-FAIR_TRIES = 15  # after so many futile steps of an action, its bound is no excuse
+BURSTS = 15  # of those fill a turn
+PERIOD = 20  # actions with the same weights
+FAIR_TRIES = 15  # after so many futile steps of an action, its bound is not to blame
 JUDGED_CALLS = 24  # of a recovery; many open ones would make its history too hard to check
 FREE_STEPS = 3_000  # beyond these, recoveries take at most a share of all steps
 SHARE = 0.15
+WATCHING_SHARE = 0.25  # of their steps, for the long ones that see whether a condition stays true
 
 Goal = tuple[str, str]  # a node, and what is wrong with it until the goal is reached
+LIVENESS = "the cluster", "does not satisfy a liveness property"
 
 
-class Doubt(Exception):
+class Inconclusive(Exception):
     """A recovery has shown nothing, for the reason in its text."""
 
 
@@ -75,9 +77,10 @@ class RecoveringPlayer(SimulationPlayer):
         self.stalled: SimulatedBehaviour | None = None
         self.recoveries = 0
         self.recovery_steps = 0
-        self.doubt: str | None = None
-        self.excuse: str | None = None  # a missed goal, with the doubt about it
-        self.bounds: dict[str, str] = {}  # such an excuse for each size that has been one
+        self.watching_steps = 0
+        self.why_unjudged: str | None = None
+        self.hindered: str | None = None  # a missed goal, with the obstacle in its way
+        self.bounds: dict[str, str] = {}  # the same, for each size that has been an obstacle
         self.mistake: str | None = None  # in the file of settings
         self.was_cut_short = False
         self.active: set[str] = set()  # the replicas that have ever executed a command
@@ -85,7 +88,7 @@ class RecoveringPlayer(SimulationPlayer):
         try:
             goals = self.monitor.base.goals
         except (Error, *GOAL_ERRORS) as why:
-            self.doubt = f"the settings cannot be used: {why}"
+            self.why_unjudged = f"the settings cannot be used: {why}"
             if isinstance(why, SettingsError):  # a spec alone need not be meant to declare goals
                 self.mistake = f"no recovery was judged: {why}"
             return
@@ -99,7 +102,7 @@ class RecoveringPlayer(SimulationPlayer):
             self.patience = PATIENCE if self.obligations else 0
             if protocol.service or protocol.operations or self.requests:
                 self.patience = PATIENCE
-                self.doubt = "no walk has left anything to finish"
+                self.why_unjudged = "no walk has left anything to finish"
 
     def play(self, plan: Plan, choose: Chooser, fires_timers: bool = False) -> Behaviour:
         has_steps = self.recovery_steps < FREE_STEPS + SHARE * self.steps
@@ -123,8 +126,8 @@ class RecoveringPlayer(SimulationPlayer):
             remedy = 'to tell whether the code stalls, raise it with -D or make it "unbounded"'
             for name, reason in self.bounds.items():
                 yield NotChecked(Unchecked.DEADLOCK, f"stall at {name}", reason, remedy)
-        elif self.excuse or (self.doubt and not self.recoveries):
-            reason = self.excuse or f"no recovery was judged: {self.doubt}"
+        elif self.hindered or (self.why_unjudged and not self.recoveries):
+            reason = self.hindered or f"no recovery was judged: {self.why_unjudged}"
             remedy = "change that, if the code has to recover"
             yield NotChecked(Unchecked.DEADLOCK, "stall", reason, remedy, intended=True)
 
@@ -138,12 +141,16 @@ class _RecoveringRun(SimulatedRun):
         behaviour = self.behaviour
         self._walked = len(self.inputs)
         self._judged = self.history
+        has_steps = player.watching_steps <= WATCHING_SHARE * player.recovery_steps
+        self._watches = has_steps or not isinstance(choose, Walker)
         try:
             behaviour.stalls = self._recover()
-        except Doubt as doubt:
-            player.doubt = str(doubt)
+        except Inconclusive as why:
+            player.why_unjudged = str(why)
         self._check_history(self._judged)
         player.recovery_steps += len(self.inputs) - self._walked
+        if self._watches:
+            player.watching_steps += len(self.inputs) - self._walked
         if behaviour.stalls:
             shown = self._walked + SHOWN_STEPS
             behaviour.recovery = self.inputs[self._walked : shown]
@@ -158,19 +165,19 @@ class _RecoveringRun(SimulatedRun):
         try:
             return self.monitor.model.goals
         except (Error, *GOAL_ERRORS) as why:
-            raise Doubt(f"the settings cannot be used: {why}") from None
+            raise Inconclusive(f"the settings cannot be used: {why}") from None
 
     def _recover(self) -> list[Goal]:
-        """Returns the goals that were missed. Raises Doubt, and the errors of the code."""
+        """Returns the goals that were missed. Raises Inconclusive, and the errors of the code."""
         if self.network.stopped:
-            raise Doubt("a process has stopped for good")
+            raise Inconclusive("a process has stopped for good")
         self.limits_calls = False
         self._rng = random.Random(self.behaviour.plan.seed)
         self._missed: list[Goal] = []
         self._resting: set[str] = set()  # the actions that the spec's liveness does without
-        self._unneeded: set[str] = set()  # those that a bound may stop, without being an excuse
+        self._judges_liveness = False  # has the wait for the liveness properties begun?
         self._weights: dict[Signature | None, float] = {}
-        self._has_waited = self._must_stay = False
+        self._has_waited = False
         # Without timers or such actions, the test gives the code no occasion to repeat a message.
         can_repeat = self.runtime.has_timers or not self._goals.lacks_actions
         loses = self.player.loses_messages and can_repeat
@@ -182,60 +189,74 @@ class _RecoveringRun(SimulatedRun):
             progress = self._follow_requests() if self.calls else self._follow_operations()
         try:
             self._pursue(progress)
-            self._excuse()
-        except Doubt as doubt:
-            self.player.doubt = str(doubt)
+            if self._missed and (obstacle := self.find_obstacle((), ())):
+                raise Inconclusive(obstacle)
+        except Inconclusive as why:
+            self.player.why_unjudged = str(why)
             self._missed = []
             self._has_waited = False
         if self.player.obligations and not self._missed:
-            self._pursue_liveness(self.player.obligations)
+            self._missed = self._judge_liveness(self.player.obligations)
         self.player.recoveries += self._has_waited and not self._missed
         return self._missed
 
-    def _pursue(self, progress: Iterator[list[Goal]]) -> None:
+    def _pursue(self, progress: Iterator[list[Goal]], length: float = 1) -> None:
         """Takes steps until the goals are reached, or leaves them in `_missed`."""
         self._progress = progress
+        self._length = length  # of the wait, as a multiple of the patience
         self._seen: set[object] = set()
-        self._burst = 1  # the steps since the last prompt
-        self._spent: float = 0  # the cost of the prompts of this round
+        self._burst = 1  # the steps since the last action
+        self._spent: float = 0  # the cost of the actions of this turn
         self._kinds: dict[Signature | None, None] = {None: None}
-        self._is_restless = False  # did messages still wait at the last prompt?
+        self._has_backlog = False  # did messages still wait at the last action?
         self._avoided: Signature | None = None
         self._missed = []
         self._reacted_at: dict[str, int] = {}  # when a message last had an effect on each node
-        self._prompts = 0  # the clock for that
+        self._clock = 0  # counts the actions
         self._take_steps(self._choose)
         self._has_waited |= bool(self._seen)
 
-    def _excuse(self) -> None:
-        if self._missed and (doubt := call_spec(self._find_doubt, self._goals)):
-            self.player.excuse = self._describe_excuse(doubt)
-            raise Doubt(doubt)
-
-    def _pursue_liveness(self, obligations: Any) -> None:
-        """First without the actions that are not fair. But the code's retries may need one."""
-        progress = self._follow_liveness(obligations)
-        unfair = self._resting = obligations.list_unfair()
+    def _judge_liveness(self, obligations: Any) -> list[Goal]:
+        self._judges_liveness = True
+        self._followed = 0  # the states that the obligations have seen
+        obligations.begin()
+        self._follow_states()
+        obligations.end_faults(self.monitor.state)
+        judge = self._goals.make_judge(obligations, self, self._goals.protocol.sizes, self._watches)
         try:
-            self._pursue(progress)
-            disturbing = obligations.list_disturbing()
-            if self._missed and unfair - disturbing:
-                self._resting = unfair & disturbing
-                self._pursue(progress)
-            self._missed = list(obligations.list_missed())
-            self._unneeded = disturbing
-            if doubt := obligations.find_lifted(self._goals.protocol.sizes):
-                raise Doubt(doubt)
-            if self._missed and self._moved_at > self._prompts - PERIOD > 0:
-                raise Doubt("what it reads was still changing")
-            self._excuse()
-            obligations.conclude(None)
-        except Doubt as doubt:
-            obligations.conclude(str(doubt))
-            self._missed = []
+            return list(judge.find_stalls(has_lost=True))  # the code's retries may need any action
+        except Inconclusive as why:
+            obligations.gaps |= {x.name: f"a recovery was given up, as {why}" for x in judge.goals}
+            return []
 
-    def _describe_excuse(self, doubt: str) -> str:
-        return f"{' '.join(self._missed[0])}, but {doubt}"
+    def _follow_states(self) -> None:
+        obligations = self.player.obligations
+        obligations.use(self._goals.instance)
+        states = self.monitor.states
+        for n in range(self._followed, len(states)):
+            before, state = states[n - 1], states[n]
+            changed = [x for x in state | before if state.get(x, ...) is not before.get(x, ...)]
+            obligations.follow(self.monitor.model.pad(state), changed if n else None)
+        self._followed = len(states)
+
+    def play_round(self, length: float, resting: set[str], goes_on: Callable[[], bool]) -> None:
+        def list_goals() -> list[Goal]:
+            self._follow_states()
+            return [LIVENESS] if goes_on() else []
+
+        self._resting = resting
+        self._pursue(iter(list_goals, None), length)
+
+    def find_obstacle(self, cone: Collection[str], unneeded: Collection[str]) -> str | None:
+        """Any action counts, also outside the `cone`, since the code may do more than the spec."""
+        self._missed = self._missed or [LIVENESS]
+        obstacle = call_spec(partial(self._search_obstacle, self._goals), unneeded)
+        if obstacle:
+            self.player.hindered = self._describe_miss(obstacle)
+        return obstacle
+
+    def _describe_miss(self, obstacle: str) -> str:
+        return f"{' '.join(self._missed[0])}, but {obstacle}"
 
     # ── steps ──
 
@@ -246,66 +267,71 @@ class _RecoveringRun(SimulatedRun):
         if not self._missed:
             # A message in transit may undo what has to stay true.
             self._burst += 1
-            is_settling = self._must_stay and offer.deliveries and self._burst < MAX_BURST
-            return (
-                offer.find_delivery(next(iter(offer.deliveries.values()))) if is_settling else None
-            )
+            must_stay = self._judges_liveness and self.player.obligations.must_stay
+            if must_stay and offer.deliveries and self._burst < MAX_BURST:
+                return offer.find_delivery(next(iter(offer.deliveries.values())))
+            return None
         if len(self.inputs) - self._walked > MAX_STEPS:
             self.player.was_cut_short = True
-            raise Doubt("it takes too many steps")
+            raise Inconclusive("it takes too many steps")
         self.network.redeliveries.clear()
         if self._burst and (self.network.sent or self.monitor.changed):
-            self._reacted_at[str(offer.actor)] = self._prompts
+            self._reacted_at[str(offer.actor)] = self._clock
         # In a fixed order, two proposers could outbid each other for ever.
-        first = list(islice(offer.deliveries.values(), MAX_BURST if self._is_restless else 1))
+        first = list(islice(offer.deliveries.values(), MAX_BURST if self._has_backlog else 1))
         waiting = (
             TURN if is_busy else offer.find_delivery(self._rng.choice(first)) if first else None
         )
+        # Only a wait that can end in a stall has to try hard.
+        may_stall = not self._judges_liveness or (
+            self._length >= 1 and any(self.player.obligations.unmet.values())
+        )
         if self._burst == 0:
-            self._spent += 1 if self.network.sent or self.monitor.changed else IDLE_COST
+            is_idle = may_stall and not (self.network.sent or self.monitor.changed)
+            self._spent += IDLE_COST if is_idle else 1
         self._burst += 1
         if waiting and self._burst < MAX_BURST:
             return waiting
         self._burst = 0
-        self._is_restless = waiting is not None
-        if self._is_restless:
+        self._has_backlog = waiting is not None
+        if self._has_backlog:
             self._spent += self.player.patience / BURSTS
-        prompts = self._list_prompts(offer)
-        self._kinds.update((x.signature, None) for x in prompts)
-        if self._spent >= self.player.patience:
+        actions = self._list_allowed(offer)
+        self._kinds.update((x.signature, None) for x in actions)
+        if self._spent >= self.player.patience * self._length:
             self._tried_without.add(self._avoided)
             others = [kind for kind in self._kinds if kind not in self._tried_without]
-            if not others:
+            if not (others and may_stall):
                 is_early = self.runtime.now < self._deadline and self.player.patience == PATIENCE
-                return TIMER if is_early and TIMER in prompts else None
+                return TIMER if is_early and TIMER in actions else None
             self._avoided = others[0]
             self._spent = 0
-        return self._draw_prompt(prompts) if prompts else waiting
+        return self._draw_action(actions) if actions else waiting
 
-    def _list_prompts(self, offer: Offer) -> list[Event]:
-        self._prompts += 1
+    def _list_allowed(self, offer: Offer) -> list[Event]:
+        self._clock += 1
         goals = self._goals
         withheld = goals.faults | self._resting
-        prompts = [x for x in offer.actions.values() if not (is_fault(x) or x.name in withheld)]
-        calm = [x for x in prompts if x.name not in goals.protocol.replaces_leader]
-        if len(calm) == len(prompts):
-            return prompts
+        actions = [x for x in offer.actions.values() if not (is_fault(x) or x.name in withheld)]
+        calm = [x for x in actions if x.name not in goals.protocol.replaces_leader]
+        if len(calm) == len(actions):
+            return actions
         # Even without a leader, the last failover gets some time to take effect.
         grace = min(PERIOD, self.player.patience // 2)
-        if calm and self._prompts <= grace:
+        if calm and self._clock <= grace:
             return calm
-        reacting = [x for x, at in self._reacted_at.items() if calm and at > self._prompts - grace]
-        return prompts if goals.needs_failover(self.monitor.state, reacting) else calm
+        reacting = [x for x, at in self._reacted_at.items() if calm and at > self._clock - grace]
+        return actions if goals.needs_failover(self.monitor.state, reacting) else calm
 
-    def _draw_prompt(self, prompts: list[Event]) -> Event:
+    def _draw_action(self, actions: list[Event]) -> Event:
         count = self._tries.total()
         if count % PERIOD == 0:
             self._weights.clear()
-        prompts = [x for x in prompts if x.signature is not self._avoided] or prompts
+        actions = [x for x in actions if x.signature is not self._avoided] or actions
         service = self._goals.protocol.service
         if service and count > 2 * PERIOD and self._rng.random() * CLIENT_PAUSE > 1:
-            prompts = [x for x in prompts if x.name != service.action] or prompts
-        chosen = draw_action(self._rng, prompts, self._weights)
+            actions = [x for x in actions if x.name != service.action] or actions
+        chosen = draw_action(self._rng, actions, self._weights)
         self._tries[chosen.signature] += 1
         return chosen
 
@@ -314,9 +340,9 @@ class _RecoveringRun(SimulatedRun):
         try:
             self._missed = next(self._progress, [])
         except KeyError as missing:
-            raise Doubt(f"the driver does not show `{missing.args[0]}`") from None
+            raise Inconclusive(f"the driver does not show `{missing.args[0]}`") from None
         except GOAL_ERRORS as why:
-            raise Doubt(f"a goal has no value: {why}") from None
+            raise Inconclusive(f"a goal has no value: {why}") from None
         if self._missed and tuple(self._missed) not in self._seen:
             self._seen.add(tuple(self._missed))
             self._tries = Counter[Signature | None]()
@@ -324,9 +350,9 @@ class _RecoveringRun(SimulatedRun):
             self._spent = 0
             now = self.runtime.now
             longest = max((x.when() - now for x, _ in self.runtime.list_timers()), default=0)
-            self._deadline = now + self._goals.compute_patience(longest)
+            self._deadline = now + self._length * self._goals.compute_patience(longest)
 
-    def _find_doubt(self, goals: Any) -> str | None:
+    def _search_obstacle(self, goals: Any, unneeded: Collection[str]) -> str | None:
         """Why the test, rather than the code, may have missed the goals."""
         player = self.player
         state = self.monitor.state
@@ -334,7 +360,7 @@ class _RecoveringRun(SimulatedRun):
             return "the timers of the code cannot fire"
         if fault := next((x.name for x in self.inputs if x.name in goals.faults), None):
             return f"`{fault}` may have done lasting harm"
-        if self._is_restless and not self.monitor.fits:  # it goes on beyond the bounds by itself
+        if self._has_backlog and not self.monitor.fits:  # it goes on beyond the bounds by itself
             return None
         taken = self.methods.outputs | self.methods.requested
         for position, step in enumerate(self.graph.spec.signatures):
@@ -349,12 +375,12 @@ class _RecoveringRun(SimulatedRun):
                 )
                 if is_enabled and not self.runtime.has_timers:
                     return f"the test never takes `{step.name}`"
-            elif not (step.name in self._unneeded or self._has_tried(step)) and (
+            elif not (step.name in unneeded or self._has_tried(step)) and (
                 bound := self.monitor.model.find_bound(position, state)
             ):
-                doubt = f"the size of `{bound}` stops `{step.name}`"
-                player.bounds.setdefault(bound, self._describe_excuse(doubt))
-                return doubt
+                obstacle = f"the size of `{bound}` stops `{step.name}`"
+                player.bounds.setdefault(bound, self._describe_miss(obstacle))
+                return obstacle
         return None
 
     def _has_tried(self, step: Signature) -> bool:
@@ -367,34 +393,11 @@ class _RecoveringRun(SimulatedRun):
 
     # ── goals: each generator yields those that are left, before each step ──
 
-    def _follow_liveness(self, obligations: Any) -> Iterator[list[Goal]]:
-        obligations.begin()
-        self._must_stay = obligations.must_stay
-        self._moved_at = 0  # the prompt at which a missed goal has last read new values
-        followed = 0
-        before: State = {}
-        while True:
-            obligations.use(self._goals.instance)
-            for state in self.monitor.states[followed:]:
-                changed = [
-                    name
-                    for name in state | before
-                    if state.get(name, ...) is not before.get(name, ...)
-                ]
-                obligations.follow(self.monitor.model.pad(state), changed if followed else None)
-                before = state
-                followed += 1
-            if not obligations.is_recovering:
-                obligations.end_faults(self.monitor.state)
-            if obligations.has_moved(self.monitor.state):
-                self._moved_at = self._prompts
-            yield list(obligations.list_missed())
-
     def _follow_store(self) -> Iterator[list[Goal]]:
         player = self.player
         action = self._goals.protocol.service.action
         if all(self.graph.spec.signatures[n].name != action for n in player.guards.positions):
-            raise Doubt(f"the test never takes `{action}`")
+            raise Inconclusive(f"the test never takes `{action}`")
 
         def count() -> dict[str, int]:
             executed: dict[str, int] = self._goals.count_executed(self.monitor.state)
@@ -425,7 +428,7 @@ class _RecoveringRun(SimulatedRun):
             node = str(process)
             if isinstance(event, Event) and node in self._goals.nodes:
                 if event.name == "crash" and self._goals.protocol.fails:
-                    raise Doubt("under `fails`, a crash is for good")
+                    raise Inconclusive("under `fails`, a crash is for good")
                 # Without an effect, the code may have refused a step that the spec refuses too.
                 is_certain = not (event.envelope or event.unobserved)
                 if not is_fault(event) and (sent or state != before or is_certain):
@@ -438,7 +441,7 @@ class _RecoveringRun(SimulatedRun):
     def _follow_requests(self) -> Iterator[list[Goal]]:
         first = len(self.calls)
         taken = {(x.owner, x.name): x for x, was_enabled in self.calls if was_enabled}
-        answered = set()  # kinds of requests
+        answering = defaultdict[str, set[object]](set)  # the nodes, by kind of request
         statuses = {}  # of the latest new call, by node and kind
         self.endings.clear()
         while True:
@@ -447,15 +450,14 @@ class _RecoveringRun(SimulatedRun):
             for number, status in self.endings:
                 call, was_enabled = self.calls[number]
                 if number >= first and status == "ok":
-                    answered.add(call.name)
-                    taken.pop((call.owner, call.name), None)
+                    answering[call.name].add(call.owner)
                 elif number >= first and was_enabled:
                     statuses[call.owner, call.name] = status
             self.endings.clear()
             for key, call in list(taken.items()):
-                # A follower may send its clients on, provided that another node answers them.
                 may_refuse = statuses.get(key) == "refused" or self._has_leader(call)
-                if (may_refuse and call.name in answered) or self._lacks_clients(call):
+                is_answered = self._goals.is_answered(call.owner, answering[call.name], may_refuse)
+                if is_answered or self._lacks_clients(call):
                     del taken[key]
             yield [(str(find_process(x)), f"does not answer `{x.name}`") for x in taken.values()]
 

@@ -24,6 +24,7 @@ from typing import Any
 from spectrace.drivers.leading.events import Event, make_signature
 from spectrace.drivers.leading.walks import PacedWalker, Topology, draw_walker
 from spectrace.drivers.strategies import RARITY_POWER
+from spectrace_impl.records.account import describe_gaps
 from spectrace_impl.records.faults import read_budgets
 from spectrace_impl.runtime.account import describe_extra_crashes
 from spectrace_impl.runtime.plan import ClusterPlan
@@ -93,26 +94,28 @@ class Explorer:
             summary.steps += run.outcome.steps - len(run.nodes)
             summary.counts += run.outcome.counts
             summary.injected |= run.outcome.injected
-            self._note_dead_end(run)
+            if run.shadow:
+                self._note_gaps(run, run.shadow)
             if failure:
                 summary.has_failed = True
                 self._shrink(failure)
                 break
         return summary.has_failed
 
-    def _note_dead_end(self, run: ShortRun) -> None:
-        """No recovery follows a short run. But where nothing can happen, it needs none."""
-        shadow = run.shadow
-        if not (shadow and (obligations := shadow.obligations) and run.is_dead()):
+    def _note_gaps(self, run: ShortRun, shadow: Shadow) -> None:
+        """Notes the properties that a run has not checked in every state, or has not satisfied."""
+        gaps = self.summary.gaps
+        where = f"short run {self.summary.runs:,}"
+        for name, reason in describe_gaps(shadow).items():
+            gaps.setdefault(name, f"in {where}, {reason}")
+        # No recovery follows a short run. But where nothing can happen, it needs none.
+        if not ((obligations := shadow.obligations) and run.is_dead()):
             return
         obligations.end_faults(shadow.state, shadow.log)
         has_extra_crashes = describe_extra_crashes(run.plan, run.outcome.counts)
-        if not (has_extra_crashes or obligations.find_lifted(run.plan.protocol.sizes)):
-            for goal in obligations.list_open():
-                reason = (
-                    f"short run {self.summary.runs:,} gets stuck for good without satisfying it"
-                )
-                self.summary.unsatisfied.setdefault(goal.name, reason)
+        for name in filter(obligations.open.get, obligations.open):
+            if not (has_extra_crashes or obligations.find_lifted(name, run.plan.protocol.sizes)):
+                gaps.setdefault(name, f"{where} gets stuck for good without satisfying it")
 
     def _begin(self, recorder: Recorder | None = None) -> ShortRun:
         shadow = self._shadow and self._shadow.copy()

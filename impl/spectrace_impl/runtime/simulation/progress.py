@@ -50,7 +50,7 @@ def check_progress(cluster: Simulator) -> Progress:
     progress = Progress()
     try:
         progress = _check_clients(recovery, outcome)
-        if not progress.stalls and (missed := recovery.wait_for_liveness(outcome)):
+        if not progress.stalls and (missed := recovery.wait_for_liveness()):
             progress.stalls = [Stall(name, problem, None, []) for name, problem in missed]
             cores = [node.core for node in cluster.nodes.values() if node.core]
             progress.stalls[0].guards.extend(

@@ -6,37 +6,31 @@ takes a fraction of a simulated second.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+import math
+from collections.abc import Callable, Collection, Iterator
 
 from spectrace.core.interface.spec import ir
 from spectrace_impl.requests.interface import Request, Status
 from spectrace_impl.runtime.account import describe_extra_crashes
 from spectrace_impl.runtime.goals import (
-    CLUSTER,
     Goal,
     compute_patience,
     has_fixed_primary,
+    is_answered,
     list_lagging,
     needs_failover,
     waits_for_clients,
 )
-from spectrace_impl.runtime.liveness import Obligations
+from spectrace_impl.runtime.judging import LivenessJudge
 from spectrace_impl.runtime.protocol import NEVER
 from spectrace_impl.runtime.simulation.callers import Caller
 from spectrace_impl.runtime.simulation.guards import find_guard
-from spectrace_impl.runtime.simulation.shadow import Shadow
-from spectrace_impl.runtime.simulation.simulator import LAG_FACTOR, RunOutcome, Simulator
+from spectrace_impl.runtime.simulation.simulator import LAG_FACTOR, Simulator
 
 POLL_INTERVAL = 0.02  # simulated seconds between two looks at the goals
 MAX_EVENTS = 500_000  # beyond as many as the run itself has had
 REST_ROUNDS = 6  # times the longest wait, within which a stopped cluster comes to rest
-BUSY_ROUNDS = 4  # times the patience, for a liveness property while any variable still changes
 SLOW_PAUSE = 0.3  # seconds between the rounds of a client that only keeps the cluster busy
-STILL_MOVING = "the cluster was still reaching new states"
-NEEDS_LOST_MESSAGES = (
-    "the cluster stalls until lost messages arrive after all, as the fair handlers assume; "
-    "if the transport repeats them, write reliable = true in NAME.run.toml"
-)
 
 
 class TooLong(Exception):
@@ -56,7 +50,8 @@ class Recovery:
         self.longest_wait = max(timeout, LAG_FACTOR * cluster.faults.delay, *waits)
         self.last_event = 2 * cluster.number + MAX_EVENTS
         self.backups: list[str] = []
-        self._unfair: set[str] = set()  # the actions that rest
+        self._counts = cluster.outcome.counts  # of the run before it
+        self._unfair: set[str] = set()  # the actions that have rested in some round
         self._callers: dict[str, Caller] = {}  # one for each node
 
     def run(self) -> list[Goal]:
@@ -94,34 +89,40 @@ class Recovery:
                 deadline = cluster.now + compute_patience(self.longest_wait)
             if cluster.now > deadline or not cluster.queue:
                 break
-            if cluster.number > self.last_event:
-                raise TooLong(f"it takes more than {MAX_EVENTS:,} events")
-            cluster.withheld = self._unfair | self.list_needless_failovers()
-            cluster.end = cluster.queue[0][0] + POLL_INTERVAL
-            cluster.advance()
-            if finding := cluster.outcome.finding:  # a ghost variable has no value
-                raise TooLong(f"{finding.name}: {finding.text}")
+            self._advance(set())
         cluster.withheld = set()
         return goals
 
+    def _advance(self, resting: set[str], deadline: float = math.inf) -> None:
+        cluster = self.cluster
+        if cluster.number > self.last_event:
+            raise TooLong(f"it takes more than {MAX_EVENTS:,} events")
+        cluster.withheld = resting | self.list_needless_failovers()
+        cluster.end = min(deadline, cluster.queue[0][0] + POLL_INTERVAL)
+        cluster.advance()
+        if finding := cluster.outcome.finding:  # a ghost variable has no value
+            raise TooLong(f"{finding.name}: {finding.text}")
+
     def list_needless_failovers(self) -> set[str]:
-        """A timer with `resets` or a detector knows by itself whether its node hears the leader."""
+        """An eager action, `resets` or a detector tell by themselves whether there is a leader."""
         timers = {name: self.protocol.timer(name) for name in self.protocol.replaces_leader}
-        blind = {name for name, x in timers.items() if not (x.resets or x.unless or x.choose)}
+        blind = {
+            name for name, x in timers.items() if not (x.eager or x.resets or x.unless or x.choose)
+        }
         nodes = self.cluster.nodes if blind else {}
         leaders = {name: x.address.process for name, x in nodes.items() if self.cluster.leads(x)}
         since = self.cluster.now - compute_patience(self.longest_wait) / 2
-        silent = [
-            name
+        silent = {
+            name: x.address.process
             for name, x in nodes.items()
-            if x.address.process in leaders.values() and max(x.reacted_at, self.start) < since
+            if max(x.reacted_at, self.start) < since
             if x.core and blind & x.core.process.spontaneous.keys()
-        ]
+        }
         return set() if needs_failover(leaders, silent) else blind
 
     # the spec's liveness
 
-    def wait_for_liveness(self, run: RunOutcome) -> list[Goal]:
+    def wait_for_liveness(self) -> list[Goal]:
         """Like `run`, and after it. Clients rest, and so do the actions that are not fair."""
         cluster = self.cluster
         shadow = cluster.shadow
@@ -132,67 +133,42 @@ class Recovery:
         for caller in [*cluster.callers, *self._callers.values()]:
             caller.pause = NEVER
         obligations.end_faults(shadow.state, shadow.log)
-        self._unfair = obligations.list_unfair()
-        is_moving = self._wait_for_obligations(shadow, obligations)
-        if not obligations.list_open():  # the wait itself may have made a premise true
-            obligations.end_faults(shadow.state, shadow.log)
-            if obligations.list_open():
-                is_moving = self._wait_for_obligations(shadow, obligations)
-        # Fairness lets every message of a set network arrive. A real loss may need a time-out.
-        has_lost = not cluster.plan.reliable and (run.counts["lost"] or run.counts["crash"])
-        if has_lost and self._unfair and obligations.list_open():
-            self._unfair &= obligations.list_disturbing()
-            is_moving = self._wait_for_obligations(shadow, obligations)
-        doubt = STILL_MOVING if is_moving else self._find_doubt(shadow, run)
-        doubt = obligations.find_lifted(self.protocol.sizes) or doubt
-        missed = obligations.list_open()
-        if missed and not doubt and (owed := shadow.list_owed()):
+
+        def resend() -> bool:
+            owed = shadow.list_owed()
             for envelope in owed:
                 cluster.send(envelope)
-            self._unfair = obligations.list_unfair()
-            doubt = STILL_MOVING if self._wait_for_obligations(shadow, obligations) else None
-            obligations.gaps |= {goal.name: NEEDS_LOST_MESSAGES for goal in missed}
-        obligations.conclude(doubt)
-        return [] if doubt else list(obligations.list_missed())
+            return bool(owed)
 
-    def _wait_for_obligations(self, shadow: Shadow, obligations: Obligations) -> bool:
-        """Returns whether a goal was missed while the cluster still reached new states."""
+        has_lost = not cluster.plan.reliable and bool(self._counts["lost"] or self._counts["crash"])
+        judge = LivenessJudge(obligations, self, self.protocol.sizes, watches=True)
+        return judge.find_stalls(has_lost, resend)
+
+    def play_round(self, length: float, resting: set[str], goes_on: Callable[[], bool]) -> None:
         cluster = self.cluster
-        patience = compute_patience(self.longest_wait)
-        limit = cluster.now + BUSY_ROUNDS * patience
-        open_at = moved_at = cluster.now
+        self._unfair |= resting
+        for node in cluster.nodes.values():  # an eager action may have rested until now
+            cluster.after(0, cluster.work, node)
+        deadline = cluster.now + length * compute_patience(self.longest_wait)
+        while goes_on() and cluster.queue and cluster.queue[0][0] <= deadline:
+            self._advance(resting, deadline)
 
-        def list_goals() -> Iterator[Goal]:
-            nonlocal open_at, moved_at
-            goals = obligations.list_open()
-            if goals:
-                open_at = cluster.now
-            if goals and obligations.has_moved(shadow.state, shadow.state.keys()):
-                moved_at = cluster.now
-            is_unsettled = obligations.must_stay and cluster.now < open_at + patience
-            # It must not end at a moment at which a condition that comes and goes is true.
-            if cluster.now < limit if goals else is_unsettled:
-                yield CLUSTER, "is not live"
-
-        self._wait(list_goals, lambda: cluster.changed_at)
-        return cluster.now >= limit and cluster.now < moved_at + patience
-
-    def _find_doubt(self, shadow: Shadow, run: RunOutcome) -> str | None:
-        """Why the run, rather than the spec, may have missed a liveness property."""
-        if shadow.left_bound_at is not None:
+    def find_obstacle(self, cone: Collection[str], unneeded: Collection[str]) -> str | None:
+        cluster = self.cluster
+        assert cluster.shadow
+        if cluster.shadow.left_bound_at is not None:
             return "the run has left the instance's `bound`"
-        is_busy = self.cluster.now < self.cluster.changed_at + self.longest_wait
-        for action in shadow.instance.actions if is_busy else ():
-            if any(x.strong for x in action.fair) and not self.cluster.outcome.counts[action.name]:
+        is_busy = cluster.now < cluster.changed_at + self.longest_wait
+        for action in cluster.shadow.instance.actions if is_busy else ():
+            is_strong = action.name in cone and any(x.strong for x in action.fair)
+            if is_strong and not cluster.outcome.counts[action.name]:
                 return f"timers cannot ensure the strong fairness of `{action.name}`"
-        assert shadow.obligations
-        unfair = shadow.obligations.list_unfair()
-        for core in (node.core for node in self.cluster.nodes.values() if node.core):
-            for name in sorted(core.process.spontaneous.keys() - unfair):
+        for core in (node.core for node in cluster.nodes.values() if node.core):
+            for name in sorted((core.process.spontaneous.keys() & cone) - self._unfair):
                 is_off = self.protocol.needs_client(name) or self.protocol.timer(name).low >= NEVER
                 if is_off and core.may_attempt(name):
                     return f"the recovery never takes `{name}`"
-        return describe_extra_crashes(self.cluster.plan, run.counts + self.cluster.outcome.counts)
+        return describe_extra_crashes(cluster.plan, self._counts + cluster.outcome.counts)
 
     def _list_operations(self) -> Iterator[Goal]:
         for (name, operation), begun in self.cluster.open_operations.items():
@@ -256,13 +232,11 @@ class Recovery:
             caller.pause = SLOW_PAUSE
 
         def list_goals() -> Iterator[Goal]:
-            answered = {kind for caller in callers.values() for kind in caller.answered}
             for name, request in list(taken):
-                # A follower may send its clients on, provided that another node answers them.
+                answering = [x for x, caller in callers.items() if request.name in caller.answered]
                 is_refused = request.name in callers[name].refused - symmetric
                 is_refused |= cluster.statuses[name, request.name] is Status.REFUSED
-                may_refuse = is_refused and request.name in answered
-                if request.name in callers[name].answered or may_refuse:
+                if is_answered(name, answering, is_refused):
                     taken.remove((name, request))
                 else:
                     yield name, f"does not answer `{request.name}`"

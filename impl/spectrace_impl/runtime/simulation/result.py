@@ -300,19 +300,18 @@ def result_of(
             caveats.append("the instance's `bound` reads this variable, and may exclude this step")
         trace = TraceNamer(plan.nodes.instance).trace(shadow.make_trace())
     reason = "it was not evaluated" if shadow else "switched off by --no-check"
-    omissions = list_unchecked_properties(plan.nodes.instance, shadow, reason)
+    gaps = outcome.exploration.gaps
+    omissions = list_unchecked_properties(plan.nodes.instance, shadow, reason, gaps=gaps)
     if shadow and shadow.obligations:
-        shadow.obligations.gaps |= outcome.exploration.unsatisfied
+        shadow.obligations.gaps |= gaps
         omissions = list(shadow.obligations.revise(omissions))
     omissions = mark_intended(
         omissions, intended if shadow else [x.title for x in omissions], DeclaredIn.FLAG
     )
-    if shadow and shadow.obligations and progress and progress.stalls:
-        # A stall that only misses properties which the user has declared is declared too.
-        missed = {goal.name for goal in shadow.obligations.list_open()}
-        is_declared = all(x.intended for x in omissions if x.subject in missed)
-        if is_declared and progress.stalls[0].node == CLUSTER:
-            intended = [*intended, STALL]
+    # A stall that only misses properties which the user has declared is declared too.
+    stalled = shadow.obligations.stalled if shadow and shadow.obligations else ()
+    if stalled and all(x.intended for x in omissions if x.subject in stalled):
+        intended = [*intended, STALL]
     omissions += mark_intended(
         outcome.omissions, [*intended, *plan.nodes.instance.intended], DeclaredIn.FLAG
     )

@@ -27,6 +27,7 @@ from spectrace.core.interface.spec import (
 from spectrace.logs.compiled.clauses import reads_messages
 from spectrace_impl.records.faults import change_channel
 from spectrace_impl.records.follower import Follower, NotEnabled, PropertyFinding
+from spectrace_impl.records.incremental import Change
 from spectrace_impl.runtime.compiled import LocalStep
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.liveness import KINDS, Obligations
@@ -47,9 +48,8 @@ class Shadow(Follower):
         super().__init__(plan.nodes.instance, len(plan.addresses), watched)
         self.obligations = obligations if watched else None
         self.checks_safety = True
-        self.is_short = (
-            False  # then only `eventually` is followed, which the last state cannot tell
-        )
+        # A short run follows only `eventually`, since its last state tells enough about the rest.
+        self.is_short = False
         # For liveness in a set network, by node: its messages, and those handled since its start.
         self._addressed = defaultdict[str, dict[Rec, Envelope]](dict)
         self._handled = defaultdict[str, set[Rec | None]](set)
@@ -163,7 +163,8 @@ class Shadow(Follower):
     def _check(self, before: State, written: set[str] | None) -> PropertyFinding | None:
         if self.obligations and len(self.started) == self.processes:
             kinds = ["eventually"] if self.is_short else KINDS
-            self.obligations.follow(self.state, written, self.log, kinds)
+            step = None if written is None else Change(before, self.changed_messages)
+            self.obligations.follow(self.state, written, self.log, kinds, step)
         elif self.obligations:  # an eager step may meet an aim before all nodes have their values
             for state in (before, self.state):
                 self.obligations.follow(state, None, self.log, kinds=["eventually"])

@@ -104,7 +104,7 @@ class Exploration:
     has_failed: bool = False
     is_cut_short: bool = False  # by the limit on their CPU time
     injected: set[FaultDecl] = field(default_factory=set)
-    unsatisfied: dict[str, str] = field(default_factory=dict)  # liveness property → where
+    gaps: dict[str, str] = field(default_factory=dict)  # property → why it is listed as not checked
     counts: Counter[str] = field(default_factory=Counter)
 
 
@@ -228,7 +228,7 @@ class Simulator:
         self.statuses: dict[tuple[str, str], Status] = {}
         # (node, one of the settings' `operations`) → when the unfinished one began
         self.open_operations: dict[tuple[str, str], float] = {}
-        self.withheld: set[str] = set()  # the actions whose timers a recovery ignores
+        self.withheld: set[str] = set()  # the actions that a recovery does not take
 
     def spread_faults(self, budgets: Budgets, trial: Simulator, duration: float) -> None:
         """Draws the messages that the instance's faults strike, evenly from the whole run.
@@ -372,7 +372,7 @@ class Simulator:
             core = node.core
             if core is None or node.writing or self.outcome.finding:
                 return
-            ready = core.poll() or core.attempt_eager()
+            ready = core.poll() or core.attempt_eager(self.withheld)
             if ready is None and node.server:
                 ready = node.server.next_step()
             if ready is None:
