@@ -139,6 +139,28 @@ def test_only_the_timed_run_leaves_the_bound_and_says_so(tmp_path: Path) -> None
         assert "outside the instance's `bound`, first at step 3" in str(result)
 
 
+@pytest.mark.parametrize(
+    "items", ["fault crash(Buyer) <= 1", "fault crash(Till) <= 1", "bound true"]
+)
+def test_a_crash_that_the_instance_rules_out_is_only_listed(tmp_path: Path, items: str) -> None:
+    spec = write_till(tmp_path, "boots == 0", items=items)
+    record = tmp_path / "run.ndjson"
+    run = explore(spec, explore=0, faults="crash=0.2", duration=5, record=record, strict=True)
+    exits = run.exit, spectrace.validate(spec, record).exit
+    assert exits == ((20, 0) if "Buyer" in items else (12, 14))
+    assert ("a run with it violates Claim" in str(run)) == ("Buyer" in items)
+
+
+@pytest.mark.parametrize(("most", "code"), [(1, 20), (3, 75)])
+def test_an_overflow_outside_the_bound_ends_the_run(tmp_path: Path, most: int, code: int) -> None:
+    spec = write_till(tmp_path, "true", items=f"bound paid <= {most}")
+    spec.write_text(spec.read_text().replace("require paid < 2", "require true"))
+    record = tmp_path / "run.ndjson"
+    run = explore(spec, record=record, strict=True)
+    assert run.exit == code
+    assert ("ends early" in str(run)) == (spectrace.validate(spec, record).exit == 0) == (most == 1)
+
+
 def test_a_node_that_could_not_restart_does_not_crash(tmp_path: Path) -> None:
     spec = write_till(tmp_path, "boots < 2")
     spec.write_text(

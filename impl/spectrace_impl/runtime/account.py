@@ -98,11 +98,16 @@ def list_missing_faults(
         yield NotChecked(Unchecked.ACTION, name, reason, remedy, place, not is_requested)
 
 
+def list_uncrashable(plan: ClusterPlan) -> list[str]:
+    """The processes for which the instance has no `fault crash`."""
+    allowed = {x.target for x in read_budgets(plan.nodes.instance) if x.kind == "crash"}
+    return [name for name in plan.nodes.processes if allowed.isdisjoint((name, None))]
+
+
 def describe_extra_crashes(plan: ClusterPlan, counts: Mapping[str, int]) -> str | None:
     """Says so if a kind of node has crashed that the instance does not let crash."""
-    allowed = {x.target for x in read_budgets(plan.nodes.instance) if x.kind == "crash"}
-    for name in plan.nodes.processes:
-        if counts.get(f"restart {name}") and allowed.isdisjoint((name, None)):
+    for name in list_uncrashable(plan):
+        if counts.get(f"restart {name}"):
             return f"{name} has crashed, and the instance has no `fault crash({name})`"
     return None
 

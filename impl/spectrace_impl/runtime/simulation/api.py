@@ -7,7 +7,7 @@ and a `Recorder` for the log. The result also lists what the run has not exercis
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import replace
 from functools import partial
@@ -99,7 +99,12 @@ def run(
     Raises the same errors as `bind`.
     """
     from spectrace_impl.records.faults import read_budgets
-    from spectrace_impl.runtime.account import list_idle, list_missing_faults, list_unused_handlers
+    from spectrace_impl.runtime.account import (
+        list_idle,
+        list_missing_faults,
+        list_uncrashable,
+        list_unused_handlers,
+    )
     from spectrace_impl.runtime.liveness import Obligations
     from spectrace_impl.runtime.records.record import Recorder
     from spectrace_impl.runtime.records.states import convert_to_itf
@@ -109,6 +114,7 @@ def run(
     from spectrace_impl.runtime.simulation.progress import check_progress
     from spectrace_impl.runtime.simulation.result import result_of
     from spectrace_impl.runtime.simulation.shadow import Shadow
+    from spectrace_impl.runtime.simulation.timed_run import play_within_instance
     from spectrace_impl.runtime.timers import with_timers
 
     arguments.check_numbers(0, seed=seed, explore=explore)
@@ -140,9 +146,8 @@ def run(
     def make_shadow() -> Shadow | None:
         return Shadow(plan, Obligations(plan.nodes.instance, (), has_log=True)) if check else None
 
-    shadow = make_shadow()
-    lines = BytesIO() if path and path.name.endswith(".json") else None  # to convert to ITF
-    if lines and not check:
+    is_itf = path and path.name.endswith(".json")
+    if is_itf and not check:
         raise UsageError(
             "--record FILE.json writes the states of the whole spec, "
             "which --no-check does not compute"
@@ -159,26 +164,45 @@ def run(
         from spectrace_impl.runtime.simulation.exploration import Explorer  # slow to import
 
         explorer = Explorer(plan, simulator, common, make_shadow(), seconds)
+    spared = list_uncrashable(plan)
+    # Where the instance says nothing about crashes, the flag alone does.
+    if bug or len(spared) == len(plan.nodes.processes):
+        spared = []
+    # A record waits here if it has to be converted, or if another run may replace it.
+    has_bound = path and check and Shadow(plan).bounds
+    lines = BytesIO() if is_itf or spared or has_bound else None
+
+    def make_recorder() -> Recorder | None:
+        if lines:
+            lines.seek(0)
+            lines.truncate()
+        return Recorder(plan, (lines or file).write, whole_state) if file else None
+
+    def play(duration: float, spared: Collection[str]) -> Simulator:
+        cluster = make_cluster(recorder=make_recorder(), shadow=make_shadow(), spared=spared)
+        if budgets:
+            cluster.spread_faults(dict(budgets), make_cluster(spared=spared), seconds)
+        cluster.run(duration)
+        return cluster
+
     try:
         with open_replacement(path) if path else nullcontext() as file:
-            recorder = Recorder(plan, (lines or file).write, whole_state) if file else None
             cluster: Simulator
             if explorer and explorer.find_failure(seed, explore):
-                cluster = explorer.repeat_failure(recorder)
-                shadow = cluster.shadow
-                outcome = replace(cluster.outcome, seed=seed)
+                cluster = explorer.repeat_failure(make_recorder())
+                cluster.outcome.seed = seed
             else:
-                cluster = make_cluster(recorder=recorder, shadow=shadow)
-                if budgets:
-                    cluster.spread_faults(budgets, make_cluster(), seconds)
-                outcome = cluster.run(seconds)
-            if file and lines:
+                cluster = play_within_instance(play, seconds, spared)
+            if file and lines and is_itf:
                 lines.seek(0)
                 file.write(convert_to_itf(plan.nodes.instance, lines, "a simulated run"))
+            elif file and lines:
+                file.write(lines.getvalue())
     except BrokenPipeError:
         raise
     except OSError as why:
         raise UsageError(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
+    outcome, shadow = cluster.outcome, cluster.shadow
     if explorer:
         outcome.exploration = explorer.summary
     progress = None if outcome.has_failed else check_progress(cluster)
@@ -195,7 +219,7 @@ def run(
         ("--explore", explore and not explorer, "properties or clients to check"),
         ("--workload", workload != "store" and not clients, "clients of the store"),
         ("--bug", needs_store(bug) and not cluster.clients, "clients of the store"),
-        ("--whole-state", whole_state and (lines or not recorder), "--record FILE.ndjson"),
+        ("--whole-state", whole_state and (is_itf or not path), "--record FILE.ndjson"),
     ]
     outcome.omissions += list_idle(idle)
     outcome.omissions += list_unused_handlers(plan, outcome.all_counts)

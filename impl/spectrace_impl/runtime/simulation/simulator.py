@@ -32,7 +32,7 @@ from __future__ import annotations
 import heapq
 import random
 from collections import Counter, deque
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import partial
@@ -170,6 +170,7 @@ class Simulator:
         shadow: Shadow | None = None,
         clients: int = 0,
         workload: Callable[[SimulatedClient], Script] = store_workload,
+        spared: Collection[str] = (),
     ) -> None:
         self.plan = plan
         self.faults = faults
@@ -228,6 +229,7 @@ class Simulator:
         self.statuses: dict[tuple[str, str], Status] = {}
         # (node, one of the settings' `operations`) → when the unfinished one began
         self.open_operations: dict[tuple[str, str], float] = {}
+        self.spared = spared  # the processes that never crash
         self.withheld: set[str] = set()  # the actions that a recovery does not take
 
     def spread_faults(self, budgets: Budgets, trial: Simulator, duration: float) -> None:
@@ -753,7 +755,7 @@ class Simulator:
 
     def crash(self, node: SimulatedNode) -> None:
         """Stops a node at once, and restarts it some time later."""
-        if not self.can_restart(node):
+        if node.address.process in self.spared or not self.can_restart(node):
             return
         self.stop(node)
         self.after(self.rng.expovariate(1 / self.faults.outage), self._restart, node)
