@@ -1,7 +1,6 @@
 """`check --engine symbolic`: its counts, limits and audit, and its race with `--reduce`."""
 
 import json
-import re
 from collections import Counter
 
 import pytest
@@ -79,6 +78,7 @@ def test_a_count_beyond_64_bits_is_exact():
         ("bag", "", "bound in_flight <= 2", "holds"),
         ("fifo", "", "bound in_flight' <= in_flight + 1 and in_flight <= 3", "holds"),
         ("set", "", "expect violates Alone", "violated"),
+        ("fifo", "", "bound in_flight != 3 and 6 // (3 - in_flight) > 0", "holds"),
         ("bag", "", "fault loss <= 1", "deadlock"),
         ("fifo", "", "fault duplication <= 1", "deadlock"),
         ("bag capacity 3", "", "expect fault", "spec_fault"),
@@ -128,13 +128,17 @@ instance small: k = 1
     assert compare_diagrams(text, 0) == "holds"
 
 
+# The steps or bounds of these specs read most of a state, so only one instance is compared.
+ONLY_INSTANCE = {"epaxos_instances": "no_op", "zookeeper": "once"}
+
+
 @pytest.mark.slow
 def test_shipped_instances_have_their_declared_counts():
     compared = 0
     for path in sorted(SHIPPED.rglob("*.spec")):
-        if re.search(r"^ +discard ", path.read_text("utf-8"), re.M) or path.stem == "zookeeper":
-            continue  # the engine is slow on these
         for name, items in read_spec(path).instances.items():
+            if ONLY_INSTANCE.get(path.stem, name) != name:
+                continue
             declared = {x[1]: x[2] for x in items if x[0] == "expectation"}
             states = int(declared.get("states", [0])[0])
             holds = declared.get("expect", ["holds"])[0] == "holds"
@@ -143,6 +147,43 @@ def test_shipped_instances_have_their_declared_counts():
                 assert (result.verdict, result.distinct_states) == ("holds", states), (path, name)
                 compared += 1
     assert compared > 10
+
+
+TERMS = """protocol terms
+sort Node
+network set
+message Beat(t: 0..2)
+single process Hub
+    var term: 0..2 = 0
+    action Retire
+        require term < 2
+        term += 1
+    on Beat(t) from n
+        discard {}
+        term := t
+process Node
+    action Send(t: 0..2)
+        send Beat(t)
+step Kept: (sent Beat(2)) implies (sent Beat(2))'
+instance two: Node = 2
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("rule", "verdict"),
+    [("t < term", "holds"), ("t <= term", "violated"), ("t < 1 // (2 - term)", "spec_fault")],
+)
+def test_a_discard_gives_the_result_of_the_reference(rule, verdict):
+    for seed in (0, 6):
+        assert compare_diagrams(TERMS.format(rule), seed) == verdict
+
+
+@pytest.mark.slow
+def test_a_discard_does_not_list_the_contents_of_all_channels():
+    """A channel holds any subset of the terms that have not passed."""
+    result = check(TERMS.format("t < term"), sizes={"Node": 8})
+    assert (result.verdict, result.distinct_states) == ("holds", 8**8 + 4**8 + 2**8)
 
 
 def test_a_witness_has_a_shortest_trace():

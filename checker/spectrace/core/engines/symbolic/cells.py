@@ -28,6 +28,7 @@ from spectrace.core.spec.typed.values import Bag, Map, Rec, Value
 
 MAX_CELLS = 400  # of one map, or one kind of element: a matrix of twenty nodes fits
 SET, ADD, REMOVE, TAKE = "set", "add", "remove", "take"  # TAKE receives a message
+KEEP = "keep"  # the elements of a set that pass a test
 DISABLED = object()  # the result of taking a message that cannot be received
 
 Edits = tuple[tuple[str, Value], ...]
@@ -198,6 +199,8 @@ def apply_edits(edits: Edits, value: Value) -> Value:
     for kind, x in edits:
         if kind == SET:
             value = x
+        elif kind == KEEP:
+            value = frozenset(filter(x, value))
         elif kind == TAKE and x not in list_deliverable(value):
             return DISABLED
         elif type(value) is int:

@@ -185,7 +185,7 @@ class Reader:
         self.instance = instance
         self.cells = cells
         self.trees = cells.trees
-        self._total = TotalExpressions(instance, expand=False)
+        self.total = TotalExpressions(instance, expand=False)
         self.frame = Frame(cells.constants, {}, {})
         self._fixed = {x: v for x, v in cells.constants.items() if not describes_cut(x.variable)}
         self.networks = {message.var for message in instance.messages.values()}
@@ -196,7 +196,7 @@ class Reader:
             return e
         if is_in_step and (network := self._find_counted(e)):
             return look_up(e.type, Lookup(self, self.add_total(network), True), ())
-        can_stop_early = is_in_step and isinstance(e, ir.Quant) and not self._total.uncertain(e)
+        can_stop_early = is_in_step and isinstance(e, ir.Quant) and not self.total.uncertain(e)
         e = self._rewrite_node(map_parts(e, lambda x: self.rewrite(x, is_in_step)), is_in_step)
         return self._unroll(e) if can_stop_early and isinstance(e, ir.Quant) else e
 

@@ -13,7 +13,9 @@ asking, no analysis has to predict what an action depends on.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Iterator
+from functools import partial
 from typing import Any
 
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
@@ -32,8 +34,8 @@ from spectrace.core.spec.semantics.interpreter import Env, EvaluationError, eval
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.capacities import Capacity
 from spectrace.core.spec.typed.instance import Transition
-from spectrace.core.spec.typed.operators.table import TRUE, apply
-from spectrace.core.spec.typed.traversal import Block, map_expressions, reads
+from spectrace.core.spec.typed.operators.table import FALSE, TRUE, apply
+from spectrace.core.spec.typed.traversal import Block, is_local, map_expressions, reads, rewrite
 from spectrace.core.spec.typed.values import Rec, Value
 
 STEP, CUT, ERROR = "step", "cut", "error"  # how a run can end
@@ -68,12 +70,15 @@ class EditElements(ir.Stmt):
 
 @dataclass(frozen=True)
 class Discard(ir.Stmt):
-    """Keeps the messages `name` in `var` that satisfy `where`, which reads these `variables`."""
+    """Keeps the messages `name` that satisfy `where`, in the `channels` of one receiver."""
 
-    var: str
     name: str
     where: ir.Expr
-    variables: frozenset[str]
+    channels: tuple[Cell, ...]
+    inputs: tuple[Cell, ...]
+    """All that `where` may read."""
+    is_blind: bool
+    """Can it filter a channel without asking for its content? Not if `where` may fail."""
 
 
 class Steps:
@@ -90,12 +95,19 @@ class Steps:
         self._bound = reader.rewrite(instance.bound or TRUE, is_in_step=True)
         limits = reader.split_conjuncts(self._bound, {})
         self._limits = [(e, env, reader.find_cells(e, env)) for e, env in limits]
+        self._limits.sort(key=lambda limit: len(limit[2]))  # `in_flight` may ask for every channel
+        self._is_bound_total = not reader.total.uncertain(instance.bound or TRUE)
         self._bodies = [(action, tuple(self._rewrite(action.body))) for action in instance.actions]
+        self._filters: dict[object, Callable[[Rec], bool]] = {}  # so that equal ones share a label
         self._received: dict[Rec, list[Run]] = {}
         self.roots = [x for a, body in self._bodies if not a.receive for x in self._start(a, body)]
 
     def _rewrite(self, body: Block) -> Iterator[ir.Stmt]:
         for written in body:
+            match written:
+                case ir.Assign(var=var, value=ir.SetOf() as kept) if var in self.reader.networks:
+                    yield from self._split_discard(var, kept)
+                    continue
             s = map_expressions(written, lambda e: self.reader.rewrite(e, is_in_step=True))
             match s:
                 case ir.IfStmt():
@@ -107,13 +119,36 @@ class Steps:
                     name, cells, part = loop
                     yield ir.Choose(name, cells.type, cells, TRUE)
                     yield replace(s, domain=part)
-                case ir.Assign(value=ir.SetOf() as kept) if s.var in self.reader.networks:
-                    assert isinstance(written, ir.Assign)
-                    yield Discard(s.var, kept.name, kept.where, reads(written.value) - {s.var})
                 case ir.Assign():
                     yield self._find_element_edit(s) or s
                 case _:
                     yield s
+
+    def _split_discard(self, network: str, kept: ir.SetOf) -> Iterator[Discard]:
+        """Yields a statement for each kind of message and each receiver. A `to` of None is anyone.
+
+        A `discard` cannot read the network or another process (E401, E403).
+        """
+        tree: Any = self.cells.trees[network]
+        for variant, positions in tree.fields.items():
+            m = self.instance.messages[variant]
+            where = rewrite(kept.where, partial(_assume_variant, kept.name, variant))
+            rewritten = self.reader.rewrite(where, is_in_step=True)
+            is_total = not self.reader.total.uncertain(where)
+            keyed = {var for var in reads(where) if self.instance.vars[var].keyed}
+            inboxes = defaultdict(list)
+            for (kind, *values), cell in tree.items():
+                if kind == variant:
+                    to = dict(zip(positions, values)).get(len(m.payload.fields)) if m.to else None
+                    inboxes[to].append(cell)
+            for to, channels in inboxes.items():
+                inputs = []
+                for var in sorted(reads(where)):
+                    whole: Any = self.cells.trees[var]
+                    inputs += c.list_cells(whole[to] if to is not None and var in keyed else whole)
+                # The variables of all processes have more combinations than a broadcast's channels.
+                is_blind = is_total and (to is not None or not keyed)
+                yield Discard(kept.name, rewritten, tuple(channels), tuple(inputs), is_blind)
 
     def _find_element_edit(self, s: ir.Assign) -> EditElements | None:
         value = s.value.value if isinstance(s.value, ir.Fit) else s.value
@@ -274,29 +309,30 @@ class Steps:
                     raise EvaluationError(s, ir.NETWORK_CAPACITY)
 
     def _discard(self, s: Discard, frame: Frame) -> None:
-        """Tests the new messages, and those whose receiver has changed. No other can be useless.
+        """Tests the new messages, and the old ones if an input has changed.
 
-        That is because a `discard` cannot read the network or another process (E401, E403). An
-        owner of None stands for a global variable, and a `to` of None for any receiver.
+        To ask for each channel would list all combinations of their contents. So it asks for the
+        inputs instead, and gives each channel an edit such as "keep what is useful in term 2".
         """
-        changed = [
-            cell
-            for cell in frame.edits
-            if cell.variable in s.variables and _may_change(frame, cell)
-        ]
-        owners = {x.keys[0][1] if self.instance.vars[x.variable].keyed else None for x in changed}
-        tree: Any = self.cells.trees[s.var]
-        for (variant, *values), cell in tree.items():
-            m = self.instance.messages[variant]
-            to = (
-                dict(zip(tree.fields[variant], values)).get(len(m.payload.fields)) if m.to else None
-            )
-            messages = [x for kind, x in frame.edits.get(cell, ()) if kind == c.ADD]
-            if owners and (to is None or owners & {to, None}):
-                messages = order_elements(frame.read_new(cell))
-            for message in messages:
+        has_changed = any(_may_change(frame, cell) for cell in s.inputs if cell in frame.edits)
+        for cell in s.channels:
+            edits = frame.edits.get(cell, ())
+            if has_changed and s.is_blind:
+                values = tuple(map(frame.read_new, s.inputs))
+                test = self._filters.setdefault((cell, values), partial(self._is_kept, s, values))
+                frame.edits[cell] = (*edits, (c.KEEP, test))
+                continue
+            added = [x for kind, x in edits if kind == c.ADD]
+            for message in order_elements(frame.read_new(cell)) if has_changed else added:
                 if not evaluate(s.where, {s.name: message}):
                     self._edit(frame, cell, c.REMOVE, message)
+
+    def _is_kept(self, s: Discard, values: tuple[Value, ...], message: Rec) -> bool:
+        outer = self.reader.frame  # an expression may be reading the edited channel
+        self.reader.frame = Frame({}, dict(zip(s.inputs, values, strict=True)), {})
+        is_kept: bool = evaluate(s.where, {s.name: message})
+        self.reader.frame = outer
+        return is_kept
 
     def _is_within_bound(self, frame: Frame) -> bool:
         """Tests the conjuncts that the step may have changed. An undefined bound counts as true."""
@@ -305,10 +341,21 @@ class Steps:
         whole: list[tuple[ir.Expr, Env]] = [(self._bound, {})]
         for conditions in (limits, whole):  # the whole decides if an error counts
             try:
-                return False not in [evaluate(e, env) for e, env in conditions]
+                results = (evaluate(e, env) for e, env in conditions)
+                return all(results if self._is_bound_total else list(results))
             except EvaluationError:
                 continue
         return True
+
+
+def _assume_variant(name: str, variant: str, e: ir.Expr) -> ir.Expr:
+    """Simplifies a node, given the kind of the message `name`."""
+    match e:
+        case ir.Apply(op="is", args=(message,)) if is_local(message, name):
+            return TRUE if e.attr == variant else FALSE
+        case ir.If(cond=ir.Const(value=is_true)):
+            return e.then if is_true else e.orelse
+    return e
 
 
 def _may_change(frame: Frame, cell: Cell) -> bool:
