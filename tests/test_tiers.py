@@ -9,6 +9,7 @@ import pytest
 import tiers
 
 TEST = """import pytest
+@pytest.mark.slow
 @pytest.mark.{}
 @pytest.mark.parametrize("name", ["raft", "zab"])
 def test_it(name): pass
@@ -24,6 +25,7 @@ def test_it(name): pass
         ("long_except('paxos')", "test_it has no case paxos"),
         ("long_except('raft')", "1 deselected"),
         ("long_except('zab')", "1 passed"),
+        ("mostly_long(every=2)", "1 deselected"),
     ],
 )
 def test_the_markers_select_by_name(tmp_path, marker, expected):
@@ -34,11 +36,17 @@ def test_the_markers_select_by_name(tmp_path, marker, expected):
     assert expected in done.stdout.decode()
 
 
-COLLECT = """import os, sys, pytest, spectrace.cli, hypothesis, numpy, z3
-for folder in sys.argv[1:]:  # a fork saves the imports above
+# Only an import can depend on another folder, so no cases are generated.
+COLLECT = """import gc, os, sys
+gc.disable()
+sys.path.append("tests/support")
+import pytest, shipped, spectrace.cli, hypothesis, numpy, z3
+for name in shipped.NAMES:
+    shipped.load(name)
+for folder in sys.argv[1:]:  # a fork saves the work above
     if os.fork() == 0:
-        os._exit(pytest.main([folder, "--collect-only", "-qq", "-n0", "-mslow or not slow"]))
-    assert os.wait()[1] == 0, folder
+        os._exit(pytest.main([folder, "--collect-only", "-qq", "-n0", "-opython_functions=NONE"]))
+    assert os.waitstatus_to_exitcode(os.wait()[1]) == pytest.ExitCode.NO_TESTS_COLLECTED, folder
 """
 
 

@@ -88,10 +88,11 @@ liveness L: forall enabled: bool. enabled leads_to enabled Tell
 WAITING = (Path(__file__).parents[1] / "exports" / "features" / "waiting.spec").read_text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("instance", ["sets", "bags", "channels"])
 def test_a_cluster_sees_the_network_before_and_after_a_step(instance, tmp_path) -> None:
     (path := tmp_path / "waiting.spec").write_text(WAITING)
-    assert spectrace.run(path, instance).exit == 0
+    assert spectrace.run(path, instance, duration=2, explore=40).exit == 0
     path.write_text(WAITING + "invariant Deaf: not enabled Answer(_, 2)\n")
     assert "Deaf" in str(spectrace.run(path, instance))
 

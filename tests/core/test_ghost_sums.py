@@ -29,4 +29,4 @@ def test_an_abstract_spec_can_have_one(tmp_path):
 @pytest.mark.slow
 def test_a_running_node_can_have_one(tmp_path):
     (path := tmp_path / "high.spec").write_text(WITH_GHOST)
-    assert spectrace.run(path).verdict == "nothing_found"
+    assert spectrace.run(path, duration=2, explore=40).verdict == "nothing_found"

@@ -12,7 +12,7 @@ from types import SimpleNamespace
 import pytest
 from random_networks import draw_network
 from random_tla import RandomTla
-from tiers import chunks
+from tiers import chunks, split_seeds
 from tla.test_tla_disk import BARE, MESSAGES, REDUCED, check, draw_config, explore
 from tla_text import evaluator_for, module_text
 
@@ -126,19 +126,18 @@ def test_shares_agree_on_new_strings_and_numbers(tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(6))
+@pytest.mark.parametrize("chunk", chunks(18))
 def test_random_configurations_and_specs(chunk, tmp_path):
     rng = random.Random(chunk)
-    for _ in range(3):
-        assert compare(MESSAGES, draw_config(rng), rng, tmp_path)
-    for _ in range(6):
+    assert compare(MESSAGES, draw_config(rng), rng, tmp_path)
+    for _ in range(2):
         module, config = RandomTla(rng).spec()
         compare(module, config + "CHECK_DEADLOCK FALSE", rng, tmp_path)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(6))
-def test_flat_code_in_shares(chunk, tmp_path, monkeypatch):
+@pytest.mark.parametrize("seeds", split_seeds(6, 10, in_ci=5), ids=str)
+def test_flat_code_in_shares(seeds, tmp_path, monkeypatch):
     """A search on a cluster splits no variable, so there are no parts to draw."""
     has_flat_steps = set()
     optimise = linker.Linker.optimise
@@ -153,7 +152,7 @@ def test_flat_code_in_shares(chunk, tmp_path, monkeypatch):
     # A share optimises when it reports progress, which must not depend on the clock here.
     monkeypatch.setattr("spectrace.core.engines.native.searching.running.PROGRESS_SECONDS", 0)
     monkeypatch.setattr(share, "Tuning", lambda: Tuning(busy_runs=1))
-    for seed in range(10 * chunk, 10 * chunk + 10):
+    for seed in seeds:
         rng = random.Random(seed)
         module, config = draw_network(rng, is_odd=seed % 2 == 1)
         options = reference.TlaSearchOptions(max_states=1000)

@@ -150,17 +150,17 @@ def check_instance(path, instance, rng):
     return True
 
 
-def list_seeds(chunk):
+def list_seeds(chunk, size=8):
     if seeds := os.environ.get("SPECTRACE_DRIVE_SEEDS"):
         return range(*map(int, seeds.split(":")))
-    return range(chunk * 8, chunk * 8 + 8)
+    return range(chunk * size, chunk * size + size)
 
 
 @pytest.mark.slow(drafts=True)
-@pytest.mark.parametrize("chunk", chunks(12))
+@pytest.mark.parametrize("chunk", chunks(24))
 def test_random_specs(chunk, tmp_path):
     checked = 0
-    for seed in list_seeds(chunk):
+    for seed in list_seeds(chunk, size=4):
         print("seed", seed)
         if drawn := draw_spec(seed, tmp_path):
             checked += check_instance(*drawn, random.Random(seed))
@@ -171,6 +171,7 @@ def test_random_specs(chunk, tmp_path):
 @pytest.mark.parametrize(
     "name", ["alternating_bit", "raft", "byzantine_generals", "chandy_lamport", "lease_lock", "zab"]
 )
+@pytest.mark.mostly_long(every=4)
 def test_native_steps_are_those_of_the_reference(name):
     instance = spectrace.bind(name)
     reference = Reference(instance)

@@ -246,8 +246,9 @@ def test_rows_as_long_as_a_word() -> None:
 
 
 @pytest.mark.slow
-def test_many_rows_as_long_as_a_word() -> None:
-    for seed in range(4, 60):
+@pytest.mark.parametrize("end", [20, long(60)])
+def test_many_rows_as_long_as_a_word(end: int) -> None:
+    for seed in range(4, end):
         compare_rows(seed)
 
 
@@ -284,6 +285,7 @@ def compare_many(examples: int) -> None:
 
 
 @pytest.mark.slow(drafts=True)
+@pytest.mark.long_except("shifts")
 def test_lanes_agree_with_the_interpreter(extracts: None, lane_results: list[object]) -> None:
     compare_many(4)
     assert sum(bit is not None for bit in lane_results) > 10  # lanes were used
@@ -291,5 +293,6 @@ def test_lanes_agree_with_the_interpreter(extracts: None, lane_results: list[obj
 
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [15, long(40)])
+@pytest.mark.long_except("shifts-15")
 def test_many_lanes_agree_with_the_interpreter(extracts: None, count: int) -> None:
     compare_many(count)

@@ -167,6 +167,7 @@ def test_a_long_search_names_the_flag(monkeypatch: pytest.MonkeyPatch) -> None:
     ],
     ids=["threads", "small cache", "late tables", "optimised"],
 )
+@pytest.mark.long_except("threads")
 def test_counts_stay_the_same(settings: dict, monkeypatch: pytest.MonkeyPatch) -> None:
     expected = count(check(ELECTION, symmetry=False, audit=False))
     for name, value in settings.items():
@@ -296,6 +297,7 @@ terminal: true
 
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("takes_macro_steps", [False, True])
+@pytest.mark.long_except("False")
 def test_finished_levels_survive_a_growing_capacity(takes_macro_steps, monkeypatch) -> None:
     monkeypatch.setattr("spectrace.core.sizing.widening.cache_capacities", lambda _: None)
     monkeypatch.setattr(f"{REDUCTION}.explore.FEW_STATES", 1 if takes_macro_steps else 10**6)

@@ -112,7 +112,7 @@ def test_many_random_specs(chunk: int) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(20, always=2))
+@pytest.mark.parametrize("chunk", chunks(20))
 def test_thousands_of_small_protocols(chunk: int) -> None:
     merged = 0
     for seed in range(SEED + 100 * chunk, SEED + 100 * (chunk + 1)):
@@ -228,14 +228,7 @@ SAMPLE = [name for name in sorted(NAMES) if len(load(name).source.text) <= 10_00
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [name if name in SAMPLE else long(name) for name in sorted(NAMES)])
-@pytest.mark.long_except(
-    "alternating_bit",
-    "chang_roberts",
-    "ewd840",
-    "lock_server",
-    "quorum_register",
-    "snapshot_isolation",
-)
+@pytest.mark.long_except("alternating_bit", "ewd840")
 def test_shipped_specs(name: str) -> None:
     """Three instances: the first, which holds, and then preferably failing ones.
 

@@ -410,6 +410,7 @@ def successors(kernel: Kernel, row: Any) -> set[int]:
 
 
 @pytest.mark.slow(drafts=True)
+@pytest.mark.long_except("4")
 def test_every_path_is_a_shortest_one(threads: int, monkeypatch: pytest.MonkeyPatch) -> None:
     kernel = two_phase_kernel(5)
     search = MemorySearch(kernel, Limits(), threads)

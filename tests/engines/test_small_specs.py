@@ -4,7 +4,7 @@ import re
 
 import pytest
 from fuzz.cases import Case
-from tiers import chunks
+from tiers import split_seeds
 
 import spectrace
 from spectrace.core.checking.spec import small
@@ -109,12 +109,12 @@ def test_the_command_keeps_to_the_engine_that_is_named(flags, is_tried, tmp_path
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(40))
-def test_random_specs(chunk, tmp_path, monkeypatch):
+@pytest.mark.parametrize("seeds", split_seeds(40, 20, in_ci=7), ids=str)
+def test_random_specs(seeds, tmp_path, monkeypatch):
     monkeypatch.setattr(small, "WORK", 10 * small.WORK)
     monkeypatch.setattr(small, "MAX_PREDICTED_WORK", 10 * small.MAX_PREDICTED_WORK)
     engines = []
-    for seed in range(20 * chunk, 20 * chunk + 20):
+    for seed in seeds:
         case = Case(seed, tmp_path / str(seed))
         text = case.spec.render(frozenset())
         file = case.workspace.write(text)

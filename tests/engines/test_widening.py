@@ -92,6 +92,7 @@ def counts(r: Result) -> tuple[object, ...]:
 
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("name", ["one", "cut"])
+@pytest.mark.long_except("cut")
 def test_same_states_as_with_large_sizes(narrow: None, name: str) -> None:
     wanted, actual = (
         counts(spectrace.explore(instance_of(text, name))) for text in (with_sizes(OPEN), OPEN)

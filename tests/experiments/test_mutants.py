@@ -95,7 +95,7 @@ def find_listed_ids(name: str) -> set[int]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", CONSENSUS_AND_COMMIT)
-@pytest.mark.long_except("flexible_paxos", "zab")
+@pytest.mark.long_except("flexible_paxos")
 def test_an_inverted_rule_is_noticed(name: str) -> None:
     listed = find_listed_ids(name)
     inverted = [m for m in all_changes(name) if m.edit.kind in INVERTING_KINDS]
@@ -104,6 +104,7 @@ def test_an_inverted_rule_is_noticed(name: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [name if name in SMALL else long(name) for name in NAMES])
+@pytest.mark.long_except("two_phase_commit")
 def test_exactly_the_listed_changes_survive(name: str) -> None:
     assert find_wrongly_listed(name, all_changes(name)) == []
 

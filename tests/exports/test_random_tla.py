@@ -71,13 +71,13 @@ def compare(text: str, symmetry: bool, folder: Path) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(8))
+@pytest.mark.parametrize("chunk", chunks(20))
 def test_tlc_agrees_on_random_specs(chunk: int, tmp_path: Path, monkeypatch) -> None:
     jar()
 
     @seed(SEED * 1000 + chunk)
     @settings(
-        max_examples=10,
+        max_examples=4,
         deadline=None,
         database=None,
         suppress_health_check=list(HealthCheck),

@@ -247,10 +247,11 @@ def mutate(log: Log, others: list[Line], rng: Random) -> Log:
 
 
 @pytest.mark.parametrize("seed", chunks(6))
-def test_random_specs(seed: int, tmp_path: Path) -> None:
+@pytest.mark.parametrize("count", [16, long(48)])
+def test_random_specs(count: int, seed: int, tmp_path: Path) -> None:
     rng = Random(seed)
     verdicts: list[str] = []
-    while len(verdicts) < 48:
+    while len(verdicts) < count:
         with suppress(Impossible, BindError, ExportError):
             model = load_model(Source("random", write(Dice(rng.randint))))
             verdicts += Comparison(model, tmp_path).compare(rng)
@@ -261,5 +262,6 @@ def test_random_specs(seed: int, tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     "spec", ["two_phase_commit", "peterson", long("paxos"), long("alternating_bit")]
 )
+@pytest.mark.long_except("peterson-0")
 def test_shipped_specs(spec: str, seed: int, tmp_path: Path) -> None:
     assert set(Comparison(load(spec), tmp_path).compare(Random(seed))) == {"accept", "reject"}

@@ -3,11 +3,9 @@
 from collections import Counter
 
 import pytest
-from tiers import chunks
+from tiers import split_seeds
 
 from fuzz.composed.cases import ComposedCase, sample_comparisons
-
-CHUNK = 40
 
 
 def compare(seeds, folder, select) -> Counter:
@@ -28,12 +26,11 @@ def test_the_front_end_agrees_with_the_oracle(tmp_path):
 
 
 @pytest.mark.slow(drafts=True)
-@pytest.mark.parametrize("chunk", chunks(30))
-def test_engines_and_prover_agree_with_the_oracle(chunk, tmp_path):
-    first = 100 + chunk * CHUNK
-    made = compare(range(first, first + CHUNK), tmp_path, sample_comparisons)
+@pytest.mark.parametrize("seeds", split_seeds(30, 40, in_ci=16), ids=str)
+def test_engines_and_prover_agree_with_the_oracle(seeds, tmp_path):
+    made = compare([100 + seed for seed in seeds], tmp_path, sample_comparisons)
     assert made["bmc"] + made["induction"] > 0
-    assert made["machine code"] > 0.75 * CHUNK
+    assert made["machine code"] > 0.75 * len(seeds)
 
 
 @pytest.mark.slow(drafts=True)

@@ -7,6 +7,7 @@ from collections import Counter
 from unittest.mock import Mock
 
 import pytest
+from tiers import long
 
 import spectrace
 from spectrace.cli import run
@@ -117,6 +118,7 @@ def test_it_agrees_with_brute_force(tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("method", ["default", "conflict", "strict", "pruning", "solver"])
+@pytest.mark.long_except("default")
 def test_it_agrees_with_brute_force_on_larger_histories(method, tmp_path, monkeypatch):
     if method == "conflict":
         monkeypatch.setattr(orders, "SMALL_PART", 0)
@@ -189,11 +191,12 @@ def test_the_long_strict_search_is_the_last_resort(tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
-def test_real_time_changes_no_verdict_on_stale_reads(tmp_path, monkeypatch):
+@pytest.mark.parametrize("count", [12, long(40)])
+def test_real_time_changes_no_verdict_on_stale_reads(count: int, tmp_path, monkeypatch):
     monkeypatch.setattr(orders, "SMALL_PART", 0)
     paths = [
         write_events(tmp_path / f"{n}.ndjson", simulate_registers(random.Random(n), 50, stale=0.15))
-        for n in range(40)
+        for n in range(count)
     ]
 
     def list_verdicts():

@@ -1,6 +1,7 @@
 """Shipped protocols do their work as simulated clusters, with faults and beyond explored sizes."""
 
 import pytest
+from tiers import long
 
 import spectrace
 
@@ -12,7 +13,7 @@ FAULTS = ["crash", "loss", "partition"]
     ("spec", "nodes", "goal"),
     [
         ("bracha", 7, "Delivers"),
-        ("chord", 8, "Ideal"),
+        long("chord", 8, "Ideal"),
         ("dynamodb_dns", 3, "CleansUp"),
         ("fast_paxos", 5, "Learns"),
         ("kafka_elr", 3, "Commits"),

@@ -260,19 +260,21 @@ def answered(name: str, seed: int, seconds: float) -> int:
 
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("name", ORDERED)
+@pytest.mark.mostly_long(every=2)
 def test_clients_see_one_store_whatever_fails(name: str) -> None:
     assert sum(answered(name, seed, 3.5) for seed in range(4)) > 20
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ORDERED)
-def test_clients_always_see_one_store(name: str) -> None:
+@pytest.mark.parametrize("count", [8, long(40)])
+def test_clients_always_see_one_store(count: int, name: str) -> None:
     assert (
         sum(
             checked_run(name, seed, 5, follow_spec=seed < 110).monitor.clients[0].number
-            for seed in range(100, 140)
+            for seed in range(100, 140, 40 // count)
         )
-        > 60
+        > 1.5 * count
     )
 
 
@@ -307,6 +309,7 @@ def transfers(simulation: Simulator) -> int:
 
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("name", ORDERED)
+@pytest.mark.mostly_long(every=2)
 def test_transfers_conserve_money(name: str) -> None:
     assert (
         sum(transfers(checked_run(name, seed, 4, bank, follow_spec=False)) for seed in range(6)) > 5

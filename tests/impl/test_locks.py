@@ -144,5 +144,9 @@ def test_a_lock_has_one_holder(name: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [ORDERED[0], *map(long, ORDERED[1:])])
-def test_a_lock_always_has_one_holder(name: str) -> None:
-    assert sum(grants(name, seed, 6, follow_spec=seed < 110) for seed in range(100, 140)) > 24
+@pytest.mark.parametrize("count", [10, long(40)])
+def test_a_lock_always_has_one_holder(count: int, name: str) -> None:
+    assert (
+        sum(grants(name, seed, 6, follow_spec=seed < 110) for seed in range(100, 140, 40 // count))
+        > 0.6 * count
+    )

@@ -68,6 +68,7 @@ def assert_records_are_accepted(simulate: Any, tmp_path: Path, name: str, seeds:
 
 @pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("name", PROTOCOLS)
+@pytest.mark.mostly_long(every=4)
 def test_records_are_accepted(simulate: Any, tmp_path: Path, name: str) -> None:
     assert_records_are_accepted(simulate, tmp_path, name, range(2))
 
@@ -75,6 +76,7 @@ def test_records_are_accepted(simulate: Any, tmp_path: Path, name: str) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROTOCOLS)
 @pytest.mark.parametrize("chunk", chunks(4))
+@pytest.mark.long_except("0-multi_paxos", "0-two_phase_commit")
 def test_records_are_always_accepted(simulate: Any, tmp_path: Path, name: str, chunk: int) -> None:
     end = 120 if name == "multi_paxos" else 140
     assert_records_are_accepted(simulate, tmp_path, name, range(100 + chunk, end, 4))
@@ -158,6 +160,7 @@ def write(file: Path, lines: list[dict[str, Any]], renumber: bool = True) -> Pat
 
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("name", PROTOCOLS)
+@pytest.mark.mostly_long(every=3)
 def test_an_altered_value_is_found(simulate: Any, tmp_path: Path, name: str) -> None:
     """Alters one value in a step, start or restart.
 

@@ -100,6 +100,7 @@ def draw_mirror(rng, folder):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", list_seeds(1, 8, 60))
+@pytest.mark.long_except("1", "4")
 def test_a_service_with_requests(seed, tmp_path):
     class Forgetful(Passive):
         def Write(self, key, v):

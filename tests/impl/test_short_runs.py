@@ -77,6 +77,7 @@ def test_what_only_a_short_run_leaves_out_is_listed(tmp_path: Path) -> None:
 
 @pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("seed", range(24))
+@pytest.mark.mostly_long(every=4)
 def test_short_runs_agree_with_check_and_validate(tmp_path: Path, seed: int) -> None:
     rng = random.Random(seed)
     claim = rng.choice([IN_ORDER, ONCE, "got != [2]", "boots < 2", "boots == 0 or got != [1]"])
@@ -195,6 +196,7 @@ def test_short_runs_do_not_change_a_passing_timed_run(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("spec", "instance", "clients"), [("raft", "any_log", 3), ("paxos", "disjoint_quorums", 0)]
 )
+@pytest.mark.long_except("paxos-disjoint_quorums-0")
 def test_shipped_bugs(tmp_path: Path, spec: str, instance: str, clients: int) -> None:
     record = tmp_path / "run.ndjson"
     run = spectrace.run(spec, instance, clients=clients, faults=FAULTS, explore=300, record=record)

@@ -53,6 +53,7 @@ def mutated_specs(draw: st.DrawFn) -> str:
 
 
 @pytest.mark.slow
+@pytest.mark.long_except("25")
 @tried(25, 250, mutated_specs())
 def test_mutated_specs(text: str) -> None:
     load_and_check_errors(text)
@@ -64,6 +65,7 @@ def test_words_in_any_order(text: str) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.long_except("8")
 @tried(8, 250, trees.files)
 def test_random_syntax_trees(tree: object) -> None:
     load_and_check_errors(trees.format_tree(tree))  # type: ignore[arg-type]

@@ -100,6 +100,7 @@ def test_the_tables_are_up_to_date() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [300, 5000])
+@pytest.mark.long_except("300")
 def test_the_tables_agree_with_lark_on_damaged_declarations(count: int) -> None:
     dice = random.Random(count)
     texts = [path.read_text(encoding="utf-8") for path in shipped_specs().values()]

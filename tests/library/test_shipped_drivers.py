@@ -54,6 +54,9 @@ def test_a_planted_bug_is_found(bug: str) -> None:
 @pytest.mark.parametrize(
     ("target", "steps"), [(RAFT, 2000), (ZAB, 2000), (STORE, 500), (LEASE, 300)]
 )
+@pytest.mark.long_except(
+    "shipped/drive_nodes.py:Zab-2000", "shipped/drive_store.py-500", "shipped/drive_lease.py-300"
+)
 def test_without_a_bug_the_runtime_is_accepted(target: str, steps: int) -> None:
     result = drive(target, tour=False, steps=steps, strict=True)
     assert result.exit == 0, result

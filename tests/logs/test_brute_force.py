@@ -17,6 +17,7 @@ from random import Random
 from typing import Any
 
 import pytest
+from tiers import long
 
 from spectrace.core.spec.semantics.interpreter import (
     EvaluationScope,
@@ -270,17 +271,19 @@ def compare(seed: int, folder: Path, seen: Counter[Any], **changes: Any) -> None
 
 
 @pytest.mark.slow
-def test_validate_agrees_with_brute_force(tmp_path: Path) -> None:
+@pytest.mark.parametrize("count", [4, long(10)])
+def test_validate_agrees_with_brute_force(count: int, tmp_path: Path) -> None:
     seen: Counter[Any] = Counter()
-    for seed in range(10):
+    for seed in range(count):
         compare(seed, tmp_path, seen)
     assert seen["accept", False] and seen["accept", True] and seen["reject", True]
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", [depth_first.DepthFirst, depth_first.Repairing])
+@pytest.mark.parametrize("count", [3, long(8)])
 def test_the_depth_first_search_agrees_with_brute_force(
-    kind: type, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    count: int, kind: type, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     resume = depth_first.DepthFirst.resume
     accepted: list[bool] = []
@@ -293,7 +296,9 @@ def test_the_depth_first_search_agrees_with_brute_force(
     monkeypatch.setattr(depth_first, "DepthFirst", kind)
     monkeypatch.setattr(depth_first, "MIN_CANDIDATES", 0)
     monkeypatch.setattr(depth_first, "MIN_STEPS", 0)
-    for seed in range(*map(int, os.environ.get("SPECTRACE_LOG_SEEDS", "300:308").split(":"))):
+    for seed in range(
+        *map(int, os.environ.get("SPECTRACE_LOG_SEEDS", f"300:{300 + count}").split(":"))
+    ):
         monkeypatch.setattr(depth_first, "MAX_RETREAT", 2 if seed % 2 else 100)
         compare(seed, tmp_path, Counter())
     assert set(accepted) == {False, True}
@@ -311,8 +316,9 @@ def test_the_solver_agrees_with_brute_force(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("count", [12, long(40)])
 def test_the_shortcut_for_ordinary_events_changes_no_result(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    count: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     take = DirectSteps.take
     taken: list[bool] = []
@@ -325,7 +331,7 @@ def test_the_shortcut_for_ordinary_events_changes_no_result(
     def without_timings(case: Case) -> Any:
         return {key: value for key, value in case.answer.data().items() if "second" not in key}
 
-    for seed in range(200, 240):
+    for seed in range(200, 200 + count):
         rng = Random(seed)
         setup = draw_setup(rng, draw_spec(rng))
         files = draw_files(rng, setup)

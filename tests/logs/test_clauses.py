@@ -117,6 +117,7 @@ def changes(state: State, rng: random.Random) -> Iterator[State]:
 
 
 @pytest.mark.mostly_slow(every=8)
+@pytest.mark.mostly_long(every=5)
 def test_clauses_agree_with_the_interpreter(instance: Instance) -> None:
     (p,) = instance.properties
     properties = PropertyChecker(Valuations(instance), [])
@@ -175,6 +176,7 @@ def draw_condition(rng: random.Random, nodes: list[str], depth: int) -> str:
 
 @pytest.mark.mostly_slow(every=20)
 @pytest.mark.parametrize("seed", range(40))
+@pytest.mark.mostly_long(every=5)
 def test_random_scans_agree_with_the_interpreter(seed: int, tmp_path: Path) -> None:
     rng = random.Random(seed)
     body = draw_condition(rng, ["a"], rng.randrange(3))

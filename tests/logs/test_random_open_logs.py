@@ -12,6 +12,7 @@ import pytest
 from fuzz.focus import draw_focus
 from fuzz.generator import generate
 from fuzz.product import Workspace
+from tiers import long
 
 import spectrace
 from spectrace.core.spec.semantics.initial import NoInitialValue
@@ -152,15 +153,17 @@ def compare(spec, log, binding, searches, seen):
         seen[found.verdict, "postponed"] += bool(postponing and postponing.postponed)
 
 
-@pytest.mark.parametrize("name", ["tanks.spec", "Tanks.tla"])
-def test_random_bindings(name, tmp_path):
+@pytest.mark.parametrize(
+    ("name", "count"), [("tanks.spec", 12), ("Tanks.tla", 5), long("Tanks.tla", 12)]
+)
+def test_random_bindings(count: int, name, tmp_path):
     is_tla = name == "Tanks.tla"
     (tmp_path / name).write_text(MODULE if is_tla else SPEC)
     config = "CONSTANT Tank = {a} INIT Init NEXT Next INVARIANTS Low Even Dry"
     (tmp_path / "Tanks.cfg").write_text(config)
     searches = [without_solver] if is_tla else [without_solver, solving_first, refuting_suspects]
     seen = Counter()
-    for seed in list_seeds("0:12"):
+    for seed in list_seeds(f"0:{count}"):
         print("seed", seed)
         binding, lines = draw_tanks(Random(seed))
         compare(tmp_path / name, write(tmp_path / "log", lines), binding, searches, seen)

@@ -221,6 +221,7 @@ def test_a_number_from_the_log_is_listed_unless_it_is_only_a_bound(spec, guard, 
         ("Tip(fee = fees[0] + i)*", False),
     ],
 )
+@pytest.mark.mostly_long(every=3)
 def test_one_item_of_a_list_excuses_no_other(spec, plan, is_listed):
     lines = [{"ev": "t", "g": "a", "fees": [n, 1 - n], "paid": 2 - n} for n in (1, 0)]
     result = validate(spec, lines, NAMED + 'after."paid[g]" = "paid"', t=plan)

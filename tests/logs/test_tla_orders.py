@@ -8,6 +8,7 @@ from pathlib import Path
 from random import Random
 
 import pytest
+from tiers import long
 
 import spectrace
 from spectrace.core.models.loading.tla import OpenModel
@@ -223,8 +224,9 @@ def folder(tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
-def test_random_logs_with_clocks_agree_with_brute_force(monkeypatch):
-    seen = compare(range(25), monkeypatch)
+@pytest.mark.parametrize("count", [8, long(25)])
+def test_random_logs_with_clocks_agree_with_brute_force(count: int, monkeypatch):
+    seen = compare(range(count), monkeypatch)
     assert seen["accept", False] and seen["accept", True] and seen["reject", True]
 
 

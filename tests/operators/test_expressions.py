@@ -31,13 +31,13 @@ def case(seed: int) -> Case:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("start", range(0, 150, BATCH_SIZE))
+@pytest.mark.long_except("100")
 def test_expressions(start: int) -> None:
     check_cases([case(seed) for seed in range(start, start + BATCH_SIZE)])
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(40, always=4))
-@pytest.mark.long_except("0")
+@pytest.mark.parametrize("chunk", chunks(40))
 def test_many_expressions(chunk: int) -> None:
     start = 1000 + chunk * BATCH_SIZE
     check_cases([case(seed) for seed in range(start, start + BATCH_SIZE)], MORE)

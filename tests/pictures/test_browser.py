@@ -16,6 +16,7 @@ from pathlib import Path
 import pytest
 from browser import Browser
 from pictured import HOSTILE_TEXTS, behaviour
+from tiers import long
 
 from spectrace.core.report.diagrams import mermaid, plantuml
 from spectrace.core.report.diagrams.diagram import Diagram
@@ -94,6 +95,7 @@ IS_IN_VIEW = """(selector, container) => {
 
 @pytest.mark.parametrize("width", [390, 1280])
 @pytest.mark.parametrize("loop", [None, 190])
+@pytest.mark.long_except("190-390")
 def test_a_page_opens_at_the_failure(
     open_page: Callable[..., Browser], width: int, loop: int | None
 ) -> None:
@@ -223,7 +225,8 @@ def test_print(open_page: Callable[..., Browser], tmp_path: Path) -> None:
 # ── other programs ──
 
 
-def test_mermaid_draws_it(chromium: Browser, tmp_path: Path) -> None:
+@pytest.mark.parametrize("count", [4, long(20)])
+def test_mermaid_draws_it(count: int, chromium: Browser, tmp_path: Path) -> None:
     script = os.environ.get("SPECTRACE_MERMAID")
     if not script:
         pytest.skip("SPECTRACE_MERMAID does not name a mermaid.min.js")
@@ -234,7 +237,7 @@ def test_mermaid_draws_it(chromium: Browser, tmp_path: Path) -> None:
     )
     chromium.open(tmp_path / "page.html")
     chromium.run("mermaid.initialize({startOnLoad: false})")
-    for seed in range(20):  # unescaped syntax would break the rest of the diagram
+    for seed in range(count):  # unescaped syntax would break the rest of the diagram
         source = mermaid.render_mermaid(behaviour(4, 30, seed, 10, HOSTILE_TEXTS))
         assert "repeat forever" in chromium.run(f"({draw})({json.dumps(source)})")
     for text in HOSTILE_TEXTS:

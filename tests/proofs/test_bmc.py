@@ -93,10 +93,10 @@ def test_random_specs(text: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(2))
+@pytest.mark.parametrize("chunk", chunks(5))
 def test_many_random_specs(chunk: int) -> None:
     @seed(chunk)
-    @settings(COMMON, max_examples=50, phases=[Phase.generate])
+    @settings(COMMON, max_examples=20, phases=[Phase.generate])
     @given(specs())
     def run(text: str) -> None:
         compare(text)
@@ -115,6 +115,9 @@ SHIPPED = [
 
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(("spec", "name"), SHIPPED)
+@pytest.mark.long_except(
+    "two_phase_commit-hasty", "two_phase_commit-blocking", "lamport_paxos-any_value"
+)
 def test_bmc_agrees_with_check(spec: str, name: str) -> None:
     instance, _ = with_trial_capacities(spectrace.bind(spec, name))
     explored = spectrace.explore(instance)

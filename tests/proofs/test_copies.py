@@ -9,7 +9,7 @@ from dataclasses import replace
 import pytest
 from broken import events, excluded
 from message_specs import write_message_spec
-from tiers import chunks
+from tiers import chunks, split_seeds
 
 import spectrace
 from spectrace.core.base.source import Source
@@ -192,6 +192,7 @@ def test_the_ghosts_agree_with_sent_and_enabled_in_random_specs(monkeypatch, chu
 @pytest.mark.slow
 @pytest.mark.parametrize("claim", ["sent {}", "len(sent {}) <= 1"], ids=["tested", "counted"])
 @pytest.mark.parametrize("chunk", chunks(8))
+@pytest.mark.long_except("0-tested")
 def test_a_received_message_stays_if_its_log_has_a_copy(monkeypatch, chunk, claim):
     monkeypatch.setattr("broken.QUERY_SECONDS", 0.1)
     plain = load_with_ghosts(chunk)
@@ -309,10 +310,10 @@ def test_no_lemma_is_asked_for_if_the_budget_is_missing():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(12))
-def test_the_encoding_allows_the_steps_of_random_specs(monkeypatch, chunk):
+@pytest.mark.parametrize("seeds", split_seeds(12, 4, in_ci=2), ids=str)
+def test_the_encoding_allows_the_steps_of_random_specs(monkeypatch, seeds):
     monkeypatch.setattr("broken.QUERY_SECONDS", 0.1)
-    for seed in range(4 * chunk, 4 * chunk + 4):
+    for seed in seeds:
         text = write_message_spec(seed)
         model = replace(load(text), capacities=UNLIMITED_CAPACITIES)
         _, encoded = prepare(spectrace.bind(model), Settings())

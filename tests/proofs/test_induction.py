@@ -195,10 +195,10 @@ def test_random_specs(text: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(4))
+@pytest.mark.parametrize("chunk", chunks(10))
 def test_many_random_specs(chunk: int) -> None:
     @seed(chunk)
-    @settings(COMMON, max_examples=25, phases=[Phase.generate])
+    @settings(COMMON, max_examples=10, phases=[Phase.generate])
     @given(specs())
     def run(text: str) -> None:
         compare(text)

@@ -104,6 +104,7 @@ def test_the_proof_goes_through(proof):
 
 
 @pytest.mark.parametrize("proof", with_tiers([x for x in PROOFS if x.cvc5], max_seconds=1))
+@pytest.mark.mostly_long(every=5)
 def test_cvc5_confirms_the_proof(proof):
     model = load_with_lemmas(proof.spec)
     if proof.faults:
@@ -153,6 +154,7 @@ QUICKLY_PROVED = {proof.spec for proof in PROOFS if proof.seconds <= 1}
 
 @pytest.mark.slow
 @pytest.mark.parametrize("spec", [x if x in QUICKLY_PROVED else long(x) for x in shipped_specs()])
+@pytest.mark.mostly_long(every=5)
 def test_no_failing_variant_is_proved(spec):
     for name in failing_variants(spec):
         model, _ = load_for_proof(spec, name, None, unbounded=True)

@@ -63,6 +63,7 @@ BROKEN = [
 
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(("spec", "name", "broken", "size"), BROKEN)
+@pytest.mark.mostly_long(every=4)
 def test_a_broken_variant_is_shown_at_a_small_size(
     spec: str, name: str, broken: str, size: int
 ) -> None:
@@ -84,6 +85,7 @@ def test_a_broken_variant_is_shown_at_a_small_size(
     ("spec", "name", "broken"),
     [("raft_election", "forgetful", "OneLeader"), ("flexible_paxos", "mixed_up", "Agreement")],
 )
+@pytest.mark.long_except("raft_election-forgetful-OneLeader")
 def test_a_broken_variant_gives_a_counterexample_in_its_instance(
     spec: str, name: str, broken: str
 ) -> None:
@@ -115,6 +117,7 @@ AGREE = [
 
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(("spec", "name", "sizes"), AGREE)
+@pytest.mark.mostly_long(every=2)
 def test_what_is_proved_for_any_size_is_proved_for_a_small_one(
     spec: str, name: str, sizes: dict[str, int]
 ) -> None:
@@ -257,6 +260,7 @@ WRONG = {
 
 @pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("case", WRONG)
+@pytest.mark.mostly_long(every=5)
 def test_small_bugs_are_found(case: str) -> None:
     proof = prove_any(bind_text(WRONG[case]), Settings(timeout=60))
     assert proof.verdict in (Verdict.VIOLATED, Verdict.SPEC_FAULT)
@@ -396,10 +400,14 @@ COMMON = settings(deadline=None, database=None, suppress_health_check=list(Healt
 
 
 @pytest.mark.slow(drafts=True)
-@settings(COMMON, max_examples=25, derandomize=True, phases=[Phase.generate])
-@given(specs())
-def test_random_specs(text: str) -> None:
-    compare(text)
+@pytest.mark.parametrize("count", [8, long(25)])
+def test_random_specs(count: int) -> None:
+    @settings(COMMON, max_examples=count, derandomize=True, phases=[Phase.generate])
+    @given(specs())
+    def run(text: str) -> None:
+        compare(text)
+
+    run()
 
 
 @pytest.mark.long(reason="more seeds of the test above")

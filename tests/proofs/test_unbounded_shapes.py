@@ -73,9 +73,9 @@ def instance(seed):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(4))
+@pytest.mark.parametrize("chunk", chunks(10))
 def test_nothing_false_is_proved(chunk):
-    seeds = range(chunk, int(os.environ.get("SPECTRACE_SPECS", 30)), 4)
+    seeds = range(chunk, int(os.environ.get("SPECTRACE_SPECS", 30)), 10)
     assert [i.model.source.text for i in map(instance, seeds) if disagreements(i)] == []
 
 
@@ -113,6 +113,7 @@ invariant Latest: latest not in Nak
 @pytest.mark.parametrize(
     "old, new", [("", ""), ("Ack(i.n, 1)", "Ack(i.n, 0)"), ("if i in Req", "if i not in Nak")]
 )
+@pytest.mark.long_except("if i in Req-if i not in Nak")
 def test_a_server(old, new):
     result = spectrace.prove(
         model_of(RECORDS + SERVER.replace(old, new)).model, unbounded=True, jobs=1

@@ -1,7 +1,7 @@
 """Every shipped instance gives its declared result, and every spec follows the conventions.
 
-States and transitions are counted without symmetry, orbits with it. Most instances run with
-`-m slow`, and the large ones with `-m long`.
+States and transitions are counted without symmetry, orbits with it. A sample of the instances runs
+with `-m slow`, and the others with `-m long`.
 """
 
 from __future__ import annotations
@@ -40,8 +40,9 @@ VERDICT = {
 }
 LONG_SPEC = 5_000  # characters
 HUGE_SPEC = 8_000  # each of its instances takes seconds to compile and explore
+SAMPLE_STEP = 3  # CI has every third instance of a spec, besides its quick ones
 MAX_COUNT_IN_CI = 100_000  # states or orbits
-# Each takes many seconds to reach its bug, and CI has another bug of the same spec.
+# Each takes many seconds to reach its bug.
 DEEP_BUGS = {
     ("dynamo_quorum", "skewed"),
     ("epaxos_instances", "asks_all"),
@@ -67,10 +68,11 @@ def instances() -> Iterator[object]:
 
 
 def choose_tier(name: str, declaration: Any) -> list[pytest.MarkDecorator]:
-    """CI has the first instance of every spec, most known bugs, and the other cheap instances."""
+    """CI has the first instance of every spec, and a sample of the other cheap ones."""
     if declaration.name in quick_instances(name):
         return []
-    if (name, declaration.name) in DEEP_BUGS:
+    position = list(model(name).instances).index(declaration.name)
+    if (name, declaration.name) in DEEP_BUGS or position % SAMPLE_STEP:
         return [pytest.mark.long]
     counts = declaration.expect.counts
     size = max((counts[key].number for key in ("states", "orbits") if key in counts), default=0)
@@ -198,6 +200,7 @@ def test_instance_is_as_expected(name: str, instance: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name in NAMES if model(name).scenarios])
+@pytest.mark.mostly_long(every=3)
 def test_scenarios_are_as_declared(name: str) -> None:
     for scenario in model(name).scenarios:
         for instance in scenario.instances or [None]:
@@ -297,8 +300,8 @@ def count_firings(name: str) -> Iterator[dict[str, int]]:
     "name",
     [
         long(n)
-        if has_huge_text(n)
-        else pytest.param(n, marks=[pytest.mark.slow] if mostly_slow(n) or has_long_text(n) else [])
+        if has_long_text(n)
+        else pytest.param(n, marks=[pytest.mark.slow] if mostly_slow(n) else [])
         for n in NAMES
     ],
 )

@@ -10,7 +10,7 @@ from collections import deque
 from typing import NamedTuple
 
 import pytest
-from tiers import chunks
+from tiers import split_seeds
 
 import spectrace
 
@@ -169,7 +169,6 @@ def compare_with_brute_force(seed, folder):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(30))
-def test_the_search_reaches_what_brute_force_does_within_its_bound(chunk, tmp_path):
-    seeds = range(20 * chunk, 20 * chunk + 20)
+@pytest.mark.parametrize("seeds", split_seeds(30, 20, in_ci=8), ids=str)
+def test_the_search_reaches_what_brute_force_does_within_its_bound(seeds, tmp_path):
     assert {compare_with_brute_force(seed, tmp_path) for seed in seeds} == {"accept", "reject"}

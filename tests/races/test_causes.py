@@ -72,6 +72,7 @@ class Mailer:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("make", [Mock, MagicMock, lambda: create_autospec(Mailer)()])
+@pytest.mark.long_except("Mock")
 def test_the_bookkeeping_of_a_mock_is_one_step(make):
     def send(mailer):
         mailer.send("hello")

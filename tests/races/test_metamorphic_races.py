@@ -13,7 +13,7 @@ from tiers import chunks
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("seed", chunks(100, always=5))
+@pytest.mark.parametrize("seed", chunks(100))
 def test_without_its_guard_a_program_fails_or_the_cause_is_named(seed, tmp_path):
     program = draw_program(seed)
     assert drive_program(program, tmp_path)[0] == "accept", program
@@ -25,6 +25,7 @@ def test_without_its_guard_a_program_fails_or_the_cause_is_named(seed, tmp_path)
 
 
 @pytest.mark.parametrize("seed", chunks(60, always=3))
+@pytest.mark.long_except("2")
 def test_a_short_sleep_changes_no_verdict(seed, tmp_path):
     program = draw_program(100 + seed)
     for variant in (program, replace(program, guard=None)):
@@ -32,9 +33,9 @@ def test_a_short_sleep_changes_no_verdict(seed, tmp_path):
         assert drive_program(sleeping, tmp_path) == drive_program(variant, tmp_path), variant
 
 
-@pytest.mark.parametrize("batch", chunks(20))
+@pytest.mark.parametrize("batch", chunks(40))
 def test_neither_pytest_nor_coverage_changes_a_verdict(batch, tmp_path):
-    seeds = list(range(200 + 2 * batch, 202 + 2 * batch))
+    seeds = [200 + batch]
 
     def run(*words):
         command = [sys.executable, *words, guarded_counters.__file__, *map(str, seeds)]

@@ -20,7 +20,7 @@ from types import SimpleNamespace
 import pytest
 from called import REPO
 from code_blocks import read_blocks, write_files
-from tiers import chunks
+from tiers import split_seeds
 
 import spectrace
 from spectrace.testing import DriverError
@@ -266,6 +266,7 @@ def make_client(framework, view):
 @pytest.mark.slow
 @pytest.mark.parametrize("framework", ["flask", "fastapi", "httpx"])
 @pytest.mark.parametrize("begin", ["select 1", "begin immediate"])
+@pytest.mark.long_except("select 1-flask", "select 1-httpx", "begin immediate-flask")
 def test_the_responses_of_test_clients_are_compared(tmp_path, framework, begin):
     def reset():
         with closing(sqlite3.connect(tmp_path / "db")) as db:
@@ -332,10 +333,10 @@ def write_program(calls, is_async, is_locked):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(10))
-def test_random_programs_agree_with_brute_force(chunk, tmp_path):
+@pytest.mark.parametrize("seeds", split_seeds(10, 30, in_ci=10), ids=str)
+def test_random_programs_agree_with_brute_force(seeds, tmp_path):
     verdicts = set()
-    for seed in range(30 * chunk, 30 * chunk + 30):
+    for seed in seeds:
         rng = random.Random(seed)
         calls = [draw_call(rng) for _ in range(rng.choice([2, 2, 3]))]
         calls[-1] = calls[-1][: 4 if len(calls) == 2 else 1]

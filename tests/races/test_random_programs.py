@@ -11,7 +11,7 @@ from spectrace.testing.concurrent import wrapping
 pytestmark = pytest.mark.slow
 
 
-@for_seeds(range(16), 400)
+@for_seeds(range(6), 400)
 def test_schedules_reach_what_free_runs_do_and_nothing_impossible(seed, tmp_path):
     judge_program(draw_program(seed), tmp_path)
 
@@ -57,6 +57,7 @@ def reverse_callbacks(original, task, run, handle):
     ],
     ids=["no switch", "no exclusion", "early timeout", "order of callbacks"],
 )
+@pytest.mark.long_except("no switch")
 def test_a_bug_in_the_scheduler_is_noticed(owner, name, bug, program, symptom, tmp_path):
     judge_program(program, tmp_path)
     with wrapping(owner, name, bug), pytest.raises(AssertionError, match=symptom):

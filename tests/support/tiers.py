@@ -52,6 +52,12 @@ def pytest_pycollect_makeitem() -> Generator:
     return cases
 
 
+def _make_long(case: pytest.Function) -> None:
+    """A case that runs drafts as a slow test still does."""
+    slow = case.get_closest_marker("slow")
+    case.add_marker(pytest.mark.long(**slow.kwargs) if slow else pytest.mark.long)
+
+
 def assign_tiers(cases: list[pytest.Function]) -> None:
     test = cases[0].originalname
     if marker := cases[0].get_closest_marker("mostly_slow"):
@@ -64,7 +70,12 @@ def assign_tiers(cases: list[pytest.Function]) -> None:
             pytest.fail(f"{test} has no case {min(missing)}", pytrace=False)
         for case in cases:
             if case.callspec.id not in marker.args:
-                case.add_marker(pytest.mark.long)
+                _make_long(case)
+    if marker := cases[0].get_closest_marker("mostly_long"):
+        in_ci = [case for case in cases if not case.get_closest_marker("long")]
+        for i, case in enumerate(case for case in in_ci if case.get_closest_marker("slow")):
+            if i % marker.kwargs["every"]:
+                _make_long(case)
     markers = [case.get_closest_marker("long") for case in cases]
     if all(markers) and "reason" not in markers[0].kwargs:
         pytest.fail(f"CI runs no case of {test}, and its marker gives no reason", pytrace=False)

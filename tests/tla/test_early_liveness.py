@@ -7,7 +7,7 @@ from collections import Counter
 from pathlib import Path
 
 import pytest
-from tiers import chunks
+from tiers import split_seeds
 
 import spectrace
 from spectrace.core.checking import early_liveness
@@ -136,6 +136,7 @@ def test_what_needs_the_whole_search_is_left_to_it(tmp_path, claim):
 
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize(("fair", "exit_code"), [("fair", 13), ("strongly fair", 20)])
+@pytest.mark.long_except("strongly fair-20")
 def test_an_infinite_spec(tmp_path, eager, fair, exit_code):
     (tmp_path / "sender.spec").write_text(SENDER_SPEC.replace("FAIR", fair))
     result = spectrace.check(tmp_path / "sender.spec", max_states=None if exit_code == 13 else 40)
@@ -228,10 +229,10 @@ def draw_model(rng: random.Random, folder: Path) -> Path:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(20))
-def test_every_early_lasso_is_a_violation_for_the_whole_search(tmp_path, chunk):
+@pytest.mark.parametrize("seeds", split_seeds(20, 24, in_ci=10), ids=str)
+def test_every_early_lasso_is_a_violation_for_the_whole_search(tmp_path, seeds):
     tally: Counter[tuple[str, str]] = Counter()
-    for seed in range(24 * chunk, 24 * chunk + 24):
+    for seed in seeds:
         rng = random.Random(seed)
         module = draw_model(rng, tmp_path)
         whole = spectrace.check(module, engine="python")

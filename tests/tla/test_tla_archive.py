@@ -12,7 +12,7 @@ from unittest import mock
 import numpy as np
 import pytest
 from fuzz.thresholds import COMPRESSED, THREADS, lowered
-from tiers import chunks
+from tiers import split_seeds
 from tla_text import evaluator_for, module_text
 
 import spectrace
@@ -169,9 +169,9 @@ def compare(seed: int, path: Path) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(20))
-def test_random_growing_specs(chunk: int, tmp_path: Path) -> None:
-    for seed in range(6 * chunk, 6 * chunk + 6):
+@pytest.mark.parametrize("seeds", split_seeds(20, 6, in_ci=2), ids=str)
+def test_random_growing_specs(seeds: range, tmp_path: Path) -> None:
+    for seed in seeds:
         compare(seed, tmp_path / str(seed))
 
 

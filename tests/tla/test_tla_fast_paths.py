@@ -189,9 +189,9 @@ def test_some_random_protocols() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(3))
+@pytest.mark.parametrize("chunk", chunks(9))
 def test_random_protocols(chunk: int) -> None:
-    compare_random_specs(range(30 * chunk + 3, 30 * chunk + 33))
+    compare_random_specs(range(10 * chunk + 3, 10 * chunk + 13))
 
 
 def draw_shape(rng: random.Random, depth: int) -> str:
@@ -213,6 +213,7 @@ def draw_shape(rng: random.Random, depth: int) -> str:
 
 
 @pytest.mark.parametrize("seeds", [range(4), pytest.param(range(4, 40), marks=pytest.mark.slow)])
+@pytest.mark.long_except("seeds0")
 def test_random_values_have_the_orbits_of_the_reference(seeds: range) -> None:
     """A view that hides a part shows whether the least permutation is that of TLC."""
     for rng in map(random.Random, seeds):

@@ -13,7 +13,7 @@ from fuzz.thresholds import THREADS, lowered
 from random_networks import draw_network
 from random_tla import RandomTla
 from test_tla_machine_code import compare, explore
-from tiers import chunks, long, split_seeds
+from tiers import long, split_seeds
 from tla_text import evaluator_for, module_text
 
 import spectrace
@@ -85,16 +85,16 @@ def test_some_networks() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", split_seeds(20, 40, in_ci=20))
+@pytest.mark.parametrize("seeds", split_seeds(20, 40, in_ci=8))
 def test_networks(seeds: range) -> None:
     seen = compare_networks([2 + seed for seed in seeds])
     assert min(seen["parts"], seen["flat"]) > len(seeds) / 4 and seen["retries"]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(20))
-def test_random_specs(chunk: int) -> None:
-    for seed in range(40 * chunk, 40 * chunk + 40):
+@pytest.mark.parametrize("seeds", split_seeds(20, 40, in_ci=12), ids=str)
+def test_random_specs(seeds: range) -> None:
+    for seed in seeds:
         module, config = RandomTla(random.Random(seed), mistakes=0.03 * (seed % 2)).spec()
         compare(module, config + "CHECK_DEADLOCK FALSE\n", Tuning(busy_runs=1, split_after=3))
 
@@ -111,7 +111,7 @@ Inv == <<>> \in [{} -> {x, {x}}]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", split_seeds(10, 12, in_ci=5))
+@pytest.mark.parametrize("seeds", split_seeds(10, 12, in_ci=2))
 def test_networks_on_disk(seeds: range, tmp_path: Path) -> None:
     compared = 0
     for seed in seeds:
@@ -157,6 +157,7 @@ LATE_ELEMENTS = [
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("early", "late"), LATE_ELEMENTS)
+@pytest.mark.long_except("k-n")
 def test_permuted_strings_stay_in_their_parts(early: str, late: str, tmp_path: Path, monkeypatch):
     chosen = []
 
@@ -262,6 +263,7 @@ Spread == \E p \in 1..3 : x' = (3 * x + p) % 41 /\ y' = <<{x + q : q \in Spokes[
 @pytest.mark.slow
 @pytest.mark.parametrize("memos", [True, False])
 @pytest.mark.parametrize("rest", ["Both", "Next CONSTRAINT CanTurn", "Next PROPERTY Turns"])
+@pytest.mark.long_except("Both-False", "Next PROPERTY Turns-True")
 def test_enabled_within_a_step_of_the_same_action(rest: str, memos: bool) -> None:
     assert compare(WHEEL, f"INIT Init NEXT {rest}", Tuning(memos=memos, busy_runs=1))
 
@@ -312,9 +314,9 @@ Always == [][Can]_<<x, y>>
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(20))
-def test_random_nested_actions(chunk: int) -> None:
-    for seed in range(15 * chunk, 15 * chunk + 15):
+@pytest.mark.parametrize("seeds", split_seeds(20, 15, in_ci=5), ids=str)
+def test_random_nested_actions(seeds: range) -> None:
+    for seed in seeds:
         rng = random.Random(seed)
         compare(*draw_nested_actions(rng), Tuning(memos=rng.random() < 0.5, busy_runs=1))
 
@@ -384,6 +386,7 @@ Next == i <= 40 /\ i' = i + 1 /\ LET e == Lookups[i][1] S == Lookups[i][2] IN fo
 @pytest.mark.parametrize(
     "seeds", [range(3), pytest.param(range(3, 20), marks=pytest.mark.slow), long(range(20, 60))]
 )
+@pytest.mark.long_except("seeds0")
 def test_an_absent_value_that_cannot_be_compared_is_an_error(seeds: range) -> None:
     config = "CONSTANTS m = m t_1 = t_1 INIT Init NEXT Next CHECK_DEADLOCK FALSE"
     for seed in seeds:

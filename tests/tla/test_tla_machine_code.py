@@ -9,7 +9,7 @@ from contextlib import contextmanager
 
 import pytest
 from random_tla import RandomTla
-from tiers import chunks, long
+from tiers import chunks, long, split_seeds
 from tla_actions import CASES
 from tla_text import evaluator_for, module_text
 
@@ -98,15 +98,15 @@ def test_some_random_specs() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(12))
+@pytest.mark.parametrize("chunk", chunks(30))
 def test_random_specs(chunk: int) -> None:
-    compare_random_specs(range(50 * chunk + 5, 50 * chunk + 55))
+    compare_random_specs(range(20 * chunk + 5, 20 * chunk + 25))
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(4))
-def test_ill_typed_random_specs(chunk: int) -> None:
-    compare_random_specs(range(60 * chunk, 60 * chunk + 60), mistakes=0.05)
+@pytest.mark.parametrize("seeds", split_seeds(4, 60, in_ci=20), ids=str)
+def test_ill_typed_random_specs(seeds: range) -> None:
+    compare_random_specs(seeds, mistakes=0.05)
 
 
 # operators on values of all kinds
@@ -244,6 +244,7 @@ View == <<sent, round>>
     "setting",
     ["SYMMETRY Swaps", "SYMMETRY Swaps VIEW View", pytest.param("", marks=pytest.mark.slow)],
 )
+@pytest.mark.mostly_long(every=2)
 def test_a_usual_spec_needs_no_fall_back(setting: str) -> None:
     config = f"CONSTANT Nodes = {{a, b, c}} INIT Init NEXT Next INVARIANT Inv {setting}"
     exploration = compare(module_text(MESSAGES), config + " CHECK_DEADLOCK FALSE")
@@ -297,6 +298,7 @@ SLOW_CASES = [pytest.param(name, marks=pytest.mark.slow) for name in SPECIAL if 
 @pytest.mark.parametrize(
     "name", [*(name for name in SPECIAL if "recursion" not in name), *SLOW_CASES]
 )
+@pytest.mark.mostly_long(every=4)
 def test_special_cases(name: str) -> None:
     text = SPECIAL[name]
     config = "INIT Init NEXT Next CHECK_DEADLOCK FALSE"

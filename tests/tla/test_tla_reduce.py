@@ -277,6 +277,7 @@ def test_each_asymmetry_is_found_and_located(test, tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("test", ORDERED + UNATTRIBUTED + HARMLESS)
+@pytest.mark.mostly_long(every=4)
 def test_machine_code_evaluates_the_guards(test, tmp_path, monkeypatch):
     monkeypatch.setattr("spectrace.core.checking.tla.reduction.SAMPLE_UNITS", 0)
     result = compare(write_model(tmp_path, test, ring="Test"), "compiled")
@@ -349,6 +350,7 @@ def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path, monkeypa
 
 @pytest.mark.mostly_slow(every=18)
 @pytest.mark.parametrize(("naming", "telling"), [(x, y) for x in TELLING for y in TELLING[x]])
+@pytest.mark.mostly_long(every=5)
 def test_each_way_to_tell_names_apart(naming, telling, tmp_path):
     file = write_model(tmp_path, r"\E d \in Busy : " + telling.replace("@", "d"))
     assert compare(file, sizes=name_elements(naming)).verdict != "holds"
@@ -356,6 +358,7 @@ def test_each_way_to_tell_names_apart(naming, telling, tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("detour", DETOURS)
+@pytest.mark.mostly_long(every=4)
 def test_names_are_followed_through_other_values(detour, tmp_path):
     for naming, telling in ("strings", "Len({}) = 1"), ("numbers", "{} = 1 + 0 * bell"):
         file = write_model(tmp_path, r"\E d \in Busy : " + telling.format(detour.replace("@", "d")))
@@ -469,6 +472,7 @@ def test_a_declared_symmetry_is_guarded(settings, units, tmp_path, monkeypatch):
         ),
     ],
 )
+@pytest.mark.mostly_long(every=5)
 def test_an_action_that_fails_in_only_one_order(place, formula, engine, tmp_path):
     assert compare(write_model(tmp_path, **{place: formula}), engine).verdict == "spec_fault"
 

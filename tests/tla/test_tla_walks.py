@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from deep_bugs import write_lock
 from random_tla import RandomTla
-from tiers import chunks
+from tiers import split_seeds
 from tla_actions import CASES
 from tla_text import evaluator_for, file_name, module_text
 
@@ -61,6 +61,7 @@ def compare(folder: Path, module: str, config: str, swarm: bool, traces: int = 1
 
 @pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("name", CASES)
+@pytest.mark.mostly_long(every=4)
 def test_the_rules_of_finding_states(tmp_path: Path, name: str) -> None:
     module, config = CASES[name].texts
     traces = 50 if "RECURSIVE" in module else 1000  # those have few states, and slow steps
@@ -68,9 +69,9 @@ def test_the_rules_of_finding_states(tmp_path: Path, name: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(3))
-def test_random_specs(tmp_path: Path, chunk: int) -> None:
-    for seed in range(20 * chunk, 20 * chunk + 20):
+@pytest.mark.parametrize("seeds", split_seeds(3, 20, in_ci=7), ids=str)
+def test_random_specs(tmp_path: Path, seeds: range) -> None:
+    for seed in seeds:
         module, config = RandomTla(random.Random(seed)).spec()
         config += "CHECK_DEADLOCK FALSE\n" * (seed % 4 > 0)
         compare(tmp_path, module, config, swarm=seed % 3 > 0)
@@ -113,6 +114,7 @@ def test_a_full_heap_changes_nothing(tmp_path: Path, monkeypatch: pytest.MonkeyP
         ({"traces": 100_000}, -2),  # while a counterexample is minimised
     ],
 )
+@pytest.mark.long_except("options1-3")
 def test_the_moment_at_which_the_heap_fills_changes_nothing(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, options: dict[str, int], call: int
 ) -> None:
@@ -201,6 +203,7 @@ def test_generate_lists_no_large_set(tmp_path: Path) -> None:
         ("\\E a, b \\in 1..2000 : x = <<0, a, b>>", "x' = <<x[1] + 1>>", UNLISTED_START),
     ],
 )
+@pytest.mark.mostly_long(every=4)
 def test_too_many_states_are_drawn(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, init: str, step: str, warning: str
 ) -> None:

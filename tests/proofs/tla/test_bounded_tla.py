@@ -4,7 +4,7 @@ from pathlib import Path
 from random import Random
 
 import pytest
-from tiers import chunks
+from tiers import split_seeds
 
 import spectrace
 from spectrace.proofs import api
@@ -69,9 +69,9 @@ def refuse(_):
     raise TooLarge("as the test says")
 
 
-@pytest.mark.parametrize("chunk", chunks(8))
-def test_both_encodings_agree_with_the_search(chunk, monkeypatch):
-    for seed in range(7 * chunk, 7 * chunk + 7):
+@pytest.mark.parametrize("seeds", split_seeds(8, 7, in_ci=3), ids=str)
+def test_both_encodings_agree_with_the_search(seeds, monkeypatch):
+    for seed in seeds:
         random = Random(seed)
         module = write(
             "s, n, q, f",
@@ -149,6 +149,7 @@ LARGE = {
 
 
 @pytest.mark.parametrize("name", LARGE)
+@pytest.mark.mostly_long(every=4)
 def test_nothing_large_is_listed(name):
     init, step, claim = LARGE[name]
     module = write("x, n", rf"n = 0 /\ {init}", rf"n' = n + 1 /\ {step}", f"n > 1 => {claim}")
@@ -205,6 +206,7 @@ def test_a_fold_is_refused_in_the_module_of_the_user():
     ],
 )
 @pytest.mark.parametrize("needed", [1, 2])
+@pytest.mark.mostly_long(every=3)
 def test_a_quantifier_reaches_every_subset_and_function(keys, quorum, needed):
     init = rf"f = [k \in {keys} |-> 0] /\ won = FALSE"
     vote = rf"(\E k \in {keys}, d \in Nat : f' = [f EXCEPT ![k] = d + 1] /\ UNCHANGED won)"

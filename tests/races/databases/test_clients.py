@@ -198,6 +198,7 @@ def update_after_fetching(db, rows):
 
 
 @pytest.mark.parametrize("update", [update_singly, update_many, update_after_fetching])
+@pytest.mark.long_except("update_singly")
 def test_psycopg2_has_waits_deadlocks_and_copy(drive, counter, postgresql, update) -> None:
     psycopg2 = pytest.importorskip("psycopg2")
     victims = []
@@ -282,6 +283,7 @@ def test_a_lock_of_another_program_is_reported_with_the_stack(
     ("library", "is_fixed"),
     [*product(["psycopg", "psycopg2"], [False, True]), ("sqlite3", False)],
 )
+@pytest.mark.long_except("psycopg-True", "psycopg2-False", "sqlite3-False")
 def test_sqlalchemy(drive, admin, postgresql, tmp_path, library: str, is_fixed: bool) -> None:
     sqlalchemy = pytest.importorskip("sqlalchemy")
     pytest.importorskip(library)
@@ -459,6 +461,7 @@ def async_counter(request, postgresql, admin):
     admin.execute("BEGIN; LOCK counts IN SHARE MODE NOWAIT; COMMIT")
 
 
+@pytest.mark.long_except("psycopg")
 def test_async_callers_race_and_wait_in_postgresql(drive, async_counter) -> None:
     class Racy(async_counter):
         lock = ""
@@ -489,6 +492,7 @@ def test_an_async_wait_for_another_program_is_a_limit(
         assert not admin.execute("SELECT 1 FROM pg_locks WHERE NOT granted").fetchall()
 
 
+@pytest.mark.long_except("psycopg")
 def test_async_callers_deadlock_in_postgresql(drive, async_counter, psycopg) -> None:
     class Crossing(async_counter):
         async def add(self, run, first):
@@ -507,6 +511,7 @@ def test_async_callers_deadlock_in_postgresql(drive, async_counter, psycopg) -> 
     ("begin", "outcome"),
     [("select 1", "`count` differs"), ("begin", "OperationalError"), ("begin immediate", "ACCEPT")],
 )
+@pytest.mark.long_except("select 1-`count` differs")
 def test_async_callers_race_and_wait_in_sqlite(drive, tmp_path, begin: str, outcome: str) -> None:
     aiosqlite = pytest.importorskip("aiosqlite")
 
@@ -592,6 +597,7 @@ def test_a_script_keeps_its_async_connection_to_its_end(drive, timeout: float | 
 
 @pytest.mark.parametrize("async_counter", ["asyncpg"], indirect=True)
 @pytest.mark.parametrize("is_default", [False, True])
+@pytest.mark.long_except("False-asyncpg")
 def test_a_timeout_of_asyncpg_is_virtual(drive, async_counter, postgresql, is_default) -> None:
     class Hasty(async_counter):
         patience = 100
@@ -698,6 +704,7 @@ def test_async_callers_wait_in_redis(drive, async_redis, key: str, timeout: floa
 
 
 @pytest.mark.parametrize("library", ["psycopg", "psycopg2", "async psycopg", "asyncpg", "uncached"])
+@pytest.mark.long_except("psycopg2")
 def test_one_statement_in_autocommit_can_race(drive, counter, psycopg, postgresql, library) -> None:
     asyncpg, psycopg2 = map(pytest.importorskip, ["asyncpg", "psycopg2"])
     connect = {
