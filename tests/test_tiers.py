@@ -1,6 +1,7 @@
 """CI runs a case of every test function, and a case has the same tier however it is selected."""
 
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -37,10 +38,15 @@ def test_the_markers_select_by_name(tmp_path, marker, expected):
 
 
 # Only an import can depend on another folder, so no cases are generated.
-COLLECT = """import gc, os, sys
+COLLECT = """import contextlib, gc, importlib.metadata, os, sys
 gc.disable()
 sys.path.append("tests/support")
 import pytest, shipped, spectrace.cli, hypothesis, numpy, z3
+for plugin in importlib.metadata.entry_points(group="pytest11"):
+    plugin.load()
+for module in input().split():
+    with contextlib.suppress(ImportError):  # it needs an optional dependency
+        importlib.import_module(module)
 for name in shipped.NAMES:
     shipped.load(name)
 for folder in sys.argv[1:]:  # a fork saves the work above
@@ -54,7 +60,9 @@ for folder in sys.argv[1:]:  # a fork saves the work above
 def test_each_folder_is_collected_alone():
     tests = Path(__file__).parent
     folders = sorted({file.parent for file in tests.glob("*/**/test_*.py")})
+    code = "\n".join(file.read_text("utf-8") for file in tests.rglob("test_*.py"))
+    modules = " ".join(sorted(set(re.findall(r"^from (spectrace\S*)", code, re.M))))
     command = [sys.executable, "-c", COLLECT, *folders]
-    done = subprocess.run(command, cwd=tests.parent, capture_output=True, text=True)
+    done = subprocess.run(command, cwd=tests.parent, input=modules, capture_output=True, text=True)
     assert len(folders) > 20
     assert done.returncode == 0, done.stdout[-3000:] + done.stderr
