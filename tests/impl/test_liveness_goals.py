@@ -97,6 +97,35 @@ def test_an_aim_may_be_met_before_all_nodes_have_started(tmp_path: Path) -> None
     assert explain(spectrace.run(spec, duration=1)) is None
 
 
+def test_a_premise_may_be_true_only_before_all_nodes_have_started(tmp_path: Path) -> None:
+    spec = write_feed(tmp_path, "written == 0 leads_to read > written", 'timers.Write = "eager"')
+    assert spectrace.run(spec, duration=1).progress.stalls
+
+
+JOBS = """protocol jobs
+type Job = 0..9999
+single process Shop
+    var next: Job = 0
+    var asked: set[Job] = {{}}
+    var served: set[Job] = {{}}
+    action Ask
+        asked += {{next}}
+        next += 1
+    fair action Serve
+        served := asked - {{{forgotten}}}
+liveness Live: forall j: Job. j in asked leads_to j in served
+"""
+
+
+@pytest.mark.parametrize("forgotten", [7, 5000])
+def test_an_obligation_among_many_keys(tmp_path: Path, forgotten: int) -> None:
+    (tmp_path / "jobs.spec").write_text(JOBS.format(forgotten=forgotten))
+    run = spectrace.run(tmp_path / "jobs.spec", duration=3)
+    expected = ["does not satisfy `Live` for j = 7"] * (forgotten == 7)
+    assert [x.problem for x in run.progress.stalls] == expected
+    assert bool(explain(run)) == bool(expected)
+
+
 DIAL = """protocol dial
 single process Dial
     var at: int = 0

@@ -24,6 +24,7 @@ from spectrace_impl.runtime.goals import CLUSTER, Goal
 from spectrace_impl.runtime.liveness import LASTING, STABLE, LivenessGoal, Obligations, Row
 
 ROUNDS = (0.5, 1, 2)  # their lengths; a stall needs at least 1, the patience for the other goals
+WATCHED_STEPS = 4_000  # for each unit of length; one slow timer among fast ones would take millions
 MISSED = "the recovery has not satisfied it"
 STILL_MOVING = "the cluster was still reaching new states"
 NEEDS_LOST_MESSAGES = (
@@ -81,8 +82,7 @@ class LivenessJudge:
         """Plays the rounds, and keeps only the goals that the last one has missed."""
         obligations = self.obligations
         for length in ROUNDS:
-            obligations.begin_round()
-            self.cluster.play_round(length, resting, self._goes_on)
+            self._play_round(length, resting)
             if not self._goes_on() or all(self._is_decided(x, length) for x in self.goals):
                 break
         else:
@@ -90,6 +90,17 @@ class LivenessJudge:
         missed = [goal for goal in self.goals if self._goes_on() and self._list_missed(goal)]
         obligations.judged |= {x.name for x in self.goals if x not in missed and self._is_tested(x)}
         self.goals = missed
+
+    def _play_round(self, length: float, resting: set[str]) -> None:
+        obligations = self.obligations
+        obligations.begin_round()
+        last_step = obligations.steps + length * WATCHED_STEPS
+
+        def goes_on() -> bool:
+            may_stall = any(obligations.unmet.get(goal.name) for goal in self.goals)
+            return may_stall or (self._goes_on() and obligations.steps < last_step)
+
+        self.cluster.play_round(length, resting, goes_on)
 
     def _wait_for_late(self, resting: set[str]) -> None:
         """Extends the last round, so that the obligations which it has opened get their time."""

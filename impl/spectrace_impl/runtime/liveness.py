@@ -73,7 +73,7 @@ class LivenessGoal:
 
 def _compute_cone(instance: Instance, sources: frozenset[str]) -> frozenset[str]:
     """The cone of influence: all variables, messages and actions that can affect these ones."""
-    cone = set(sources)
+    cone = {*sources, *(x.name for x in instance.messages.values() if x.var in sources)}
     for action in instance.actions:
         body = list(statements(action.body))
         # In a fifo channel, any message can be in the way of another.
@@ -131,7 +131,7 @@ class Obligations:
     def begin(self) -> None:
         self.open: dict[str, frozenset[Row]] = {}  # by property, once it could have had any
         self.is_recovering = False
-        self._steps = 0
+        self.steps = 0
         self._seen: set[int] = set()  # the hashes of variables with their values, in the recovery
         self._work = Counter[str]()
         self.begin_round()
@@ -152,13 +152,13 @@ class Obligations:
         step: Change | None = None,
     ) -> None:
         """changed: the variables and kinds of messages; None at either end of a phase."""
-        self._steps += 1
+        self.steps += 1
         if self.is_recovering:
             self._note_values(state, state.keys() if changed is None else state.keys() & changed)
         for goal in (x for x in self.goals if x.kind in kinds):
             if changed is not None and goal.opened.sources.isdisjoint(changed):
                 continue
-            is_costly = self._work[goal.name] > FREE_WORK + WORK_PER_STEP * self._steps
+            is_costly = self._work[goal.name] > FREE_WORK + WORK_PER_STEP * self.steps
             if (
                 goal.kind in LASTING
                 and not self.is_recovering
@@ -178,7 +178,7 @@ class Obligations:
             self._work[goal.name] += evaluator.work
 
     def _note_values(self, state: State, names: Iterable[str]) -> None:
-        for name in names:
+        for name in (x for x in names if any(x in goal.cone for goal in self.goals)):
             self.changed.add(name)
             if (value := hash((name, state[name]))) not in self._seen:
                 self._seen.add(value)
@@ -195,7 +195,7 @@ class Obligations:
         new: frozenset[Row] = frozenset()
         if step and goal.newly_opened:
             new = new.union(*goal.newly_opened.evaluate(evaluator, step))
-        elif goal.kind != "eventually" or self._steps == 1:
+        elif goal.kind != "eventually" or self.steps == 1:
             new = evaluator.evaluate(goal.opened)
         old = self.open.get(name, frozenset())
         met = {row for row in old - new if evaluator.evaluate(goal.is_met, *row)}
@@ -208,6 +208,11 @@ class Obligations:
             self.open[name] = (old - met) | new
             if met or not self.open[name]:
                 self._attained.add(name)
+
+    def forget_premises(self) -> None:
+        for goal in self.goals:
+            if goal.kind == "leads_to":
+                self.open.pop(goal.name, None)
 
     def end_faults(self, state: State, log: Any = None) -> None:
         self.is_recovering = True

@@ -105,7 +105,7 @@ class RecoveringPlayer(SimulationPlayer):
                 self.why_unjudged = "no walk has left anything to finish"
 
     def play(self, plan: Plan, choose: Chooser, fires_timers: bool = False) -> Behaviour:
-        has_steps = self.recovery_steps < FREE_STEPS + SHARE * self.steps
+        has_steps = self.recovery_steps - self.watching_steps < FREE_STEPS + SHARE * self.steps
         is_due = not self.stalled and (has_steps or not isinstance(choose, Walker))
         if self.patience and (is_due or self.is_shrinking_stall):
             return self.play_run(_RecoveringRun(self, plan), choose)
@@ -149,8 +149,6 @@ class _RecoveringRun(SimulatedRun):
             player.why_unjudged = str(why)
         self._check_history(self._judged)
         player.recovery_steps += len(self.inputs) - self._walked
-        if self._watches:
-            player.watching_steps += len(self.inputs) - self._walked
         if behaviour.stalls:
             shown = self._walked + SHOWN_STEPS
             behaviour.recovery = self.inputs[self._walked : shown]
@@ -219,6 +217,7 @@ class _RecoveringRun(SimulatedRun):
     def _judge_liveness(self, obligations: Any) -> list[Goal]:
         self._judges_liveness = True
         self._followed = 0  # the states that the obligations have seen
+        first = len(self.inputs)
         obligations.begin()
         self._follow_states()
         obligations.end_faults(self.monitor.state)
@@ -228,6 +227,9 @@ class _RecoveringRun(SimulatedRun):
         except Inconclusive as why:
             obligations.gaps |= {x.name: f"a recovery was given up, as {why}" for x in judge.goals}
             return []
+        finally:
+            if self._watches:
+                self.player.watching_steps += len(self.inputs) - first
 
     def _follow_states(self) -> None:
         obligations = self.player.obligations

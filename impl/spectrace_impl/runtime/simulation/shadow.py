@@ -26,7 +26,7 @@ from spectrace.core.interface.spec import (
 )
 from spectrace.logs.compiled.clauses import reads_messages
 from spectrace_impl.records.faults import change_channel
-from spectrace_impl.records.follower import Follower, NotEnabled, PropertyFinding
+from spectrace_impl.records.follower import Follower, MessageLog, NotEnabled, PropertyFinding
 from spectrace_impl.records.incremental import Change
 from spectrace_impl.runtime.compiled import LocalStep
 from spectrace_impl.runtime.core import Ready
@@ -118,6 +118,11 @@ class Shadow(Follower):
         action = ready.action.action
         me = self.plan.addresses[ready.node].identity
         if action.kind == "start":
+            if (
+                self.obligations
+                and self.own(self.plan.addresses[ready.node].process, me) != ready.state
+            ):
+                self.obligations.forget_premises()  # the states so far had other values for it
             return self.start(ready.node, me, ready.state)
         step = self.steps[id(action)]
         choices = iter(ready.choices)
@@ -161,13 +166,12 @@ class Shadow(Follower):
         ]
 
     def _check(self, before: State, written: set[str] | None) -> PropertyFinding | None:
-        if self.obligations and len(self.started) == self.processes:
+        if self.obligations:
             kinds = ["eventually"] if self.is_short else KINDS
+            if written is not None and not self.obligations.steps:  # eager, before all have started
+                self.obligations.follow(before, None, MessageLog(), kinds)
             step = None if written is None else Change(before, self.changed_messages)
             self.obligations.follow(self.state, written, self.log, kinds, step)
-        elif self.obligations:  # an eager step may meet an aim before all nodes have their values
-            for state in (before, self.state):
-                self.obligations.follow(state, None, self.log, kinds=["eventually"])
         return super()._check(before, written) if self.checks_safety else None
 
     def follow_fault(self, event: str, envelope: Envelope) -> PropertyFinding | None:
