@@ -30,7 +30,7 @@ from typing import Any
 import tla
 from first_runs import EDITED, STAGES, empty_cache, measure_edits
 from measuring import measure
-from overview_page import LISTING
+from overview_page import LARGE_THREADS, LISTING
 from run import WARM_UP_RUNS, describe_machine
 from tools import (
     HERE,
@@ -57,7 +57,6 @@ SEARCHES = {  # Rumur would need minutes for the larger two
 REDUCTIONS = {"ask": [], "ring": ["-DN=12"]}  # with SPIN's flags
 REDUCTION_SECONDS = 30
 EDIT_RUNS = 3
-LARGE_THREADS = 2
 LARGE_SECONDS = 1800  # the time limit for a model at its larger size
 
 
@@ -112,12 +111,13 @@ def compare_with_tlc(
 
 
 def compare_enlarged(
-    model: tla.Model, larger: list[str], models: Path, jars: str, folder: Path
+    model: tla.Model, larger: dict[str, str], models: Path, jars: str, folder: Path
 ) -> Row:
-    """`larger` has a text of the model, and its replacement."""
+    """`larger` maps texts of the model to their replacements."""
     copy = shutil.copytree(models, folder / "models")
     for file in (copy / model.module, copy / model.config):
-        file.write_text(file.read_text(encoding="utf-8").replace(*larger), encoding="utf-8")
+        for old, new in larger.items():
+            file.write_text(file.read_text(encoding="utf-8").replace(old, new), encoding="utf-8")
     return compare_with_tlc(model, copy, jars, LARGE_SECONDS, folder, LARGE_THREADS)
 
 

@@ -22,6 +22,7 @@ Rows = dict[str, Row]  # by model
 HERE = Path(__file__).resolve().parent
 LISTING = HERE / "tla" / "held_out.toml"
 LONG_SECONDS = 10  # a model counts towards the headline if TLC needs longer
+LARGE_THREADS = 2
 RIVALS = {"tlc": "TLC", "c": "hand-written C", "spin": "SPIN", "rumur": "Rumur"}
 BLOCK = re.compile(r"(<!-- generated: (\w+) -->\n).*?(<!-- end -->)", re.DOTALL)
 README_LINE = re.compile(r".*\(benchmarks/README\.md#beside-tlc\).*")
@@ -147,13 +148,21 @@ def describe_speed(models: Rows) -> str:
     )
 
 
+def discount_load(results: dict[str, Any]) -> Rows:
+    """The large models. On a busy machine, TLC gets the least time that its CPU seconds allow."""
+    rows = dict(results["large"])
+    for name in results.get("busy", {}).get("models", ()):
+        tlc = rows[name]["tlc"]
+        rows[name] = rows[name] | {"tlc": tlc | {"wall": tlc["cpu"] / LARGE_THREADS}}
+    return rows
+
+
 def describe_growth(large: Rows) -> str:
     ratio, extent = summarise_ratios(large, "wall")
     minutes = sorted(round(row["tlc"]["wall"] / 60) for row in large.values())
     return (
-        f"On {len(large)} of the five best, "
-        f"at sizes that take TLC {minutes[0]} to {minutes[-1]} minutes, "
-        f"with two workers each, the median is {ratio} times ({extent})."
+        f"On {len(large)} of them, at sizes that take TLC {minutes[0]} to {minutes[-1]} minutes "
+        f"with two workers, the median is {ratio} times ({extent})."
     )
 
 
@@ -194,30 +203,31 @@ def list_losses(rows: Rows, cost: str, words: str) -> Iterator[str]:
 def describe_setup(setup: dict[str, str]) -> str:
     tools = [f"{name} {setup[name]}" for name in setup if name not in ("commit", "machine")]
     return (
-        f"All figures on this page are of commit {setup['commit']}, on one otherwise idle machine: "
+        f"Unless noted, figures are of commit {setup['commit']}, on one otherwise idle machine: "
         f"{setup['machine']}.\nThe tools are {', '.join(tools)}."
     )
 
 
 def make_blocks(results: dict[str, Any]) -> dict[str, str]:
     models = results["models"]
+    large = discount_load(results)
     links = link_models()
     compared = models | results["small"] | results["searches"] | results["reductions"]
-    compared |= {f"large {name}": row for name, row in results["large"].items()}
+    compared |= {f"large {name}": row for name, row in large.items()}
     losses = [
         *list_losses(compared, "wall", "takes longer"),
         *list_losses(compared, "peak_mib", "needs more memory"),
     ]
     tables = {
         "models": [tabulate_model(link, models[name]) for name, link in links.items()],
-        "large": [tabulate_model(*item) for item in results["large"].items()],
+        "large": [tabulate_model(*item) for item in large.items()],
         "small": [tabulate_model(f"`{name}`", row) for name, row in results["small"].items()],
         "searches": [tabulate_search(*item) for item in results["searches"].items()],
         "reductions": [tabulate_reduction(*item) for item in results["reductions"].items()],
         "edits": [tabulate_edits(*item) for item in results["edits"].items()],
     }
     return {name: format_table(rows) for name, rows in tables.items()} | {
-        "speed": describe_speed(select_long(models)) + "\n" + describe_growth(results["large"]),
+        "speed": describe_speed(select_long(models)) + "\n" + describe_growth(large),
         "agreement": "\n".join(describe_agreement(models)),
         "losses": "\n".join(losses),
         "setup": describe_setup(results["setup"]),
@@ -261,7 +271,7 @@ def generate_files(results: dict[str, Any]) -> dict[Path, str]:
     headline = (
         f"With one worker, it checks {len(long)} public TLA+ models that it was never tuned on "
         f"[a median of {ratio} times as fast as TLC](benchmarks/README.md#beside-tlc) ({extent}). "
-        f"{describe_growth(results['large'])}"
+        f"{describe_growth(discount_load(results))}"
     )
 
     def fill(block: re.Match[str]) -> str:
