@@ -283,6 +283,7 @@ def test_a_time_out_that_answers_a_held_read_is_listed():
     ("bug", "text"),
     [("goes_on", "`value` differs"), ("retries", "`value` differs"), ("raises", "raises KeyError")],
 )
+@pytest.mark.mostly_long(every=3)
 def test_what_a_timer_does_to_a_held_write_is_listed(bug, text):
     def write(self, v, reply):
         def expire():

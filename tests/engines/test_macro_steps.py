@@ -188,6 +188,7 @@ def test_a_search_goes_on_if_a_larger_budget_gives_no_tables(
 
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize(("nodes", "saturates"), [(30, True), (2, False)])
+@pytest.mark.mostly_long(every=2)
 def test_too_many_local_steps(nodes: int, saturates: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(f"{REDUCTION}.macro_tables.MAX_NODES", nodes)
     result = check(ELECTION)
@@ -385,6 +386,7 @@ terminal: true
 
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("is_foreseen", [True, False])
+@pytest.mark.mostly_long(every=2)
 def test_no_levels_are_kept_whose_rows_would_merge(
     is_foreseen: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:

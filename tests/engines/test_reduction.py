@@ -166,6 +166,7 @@ def test_a_timeout_lets_raft_take_sends_at_once() -> None:
 # messages stored as a bit mask, and as a list
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("name", ["paxos", "viewstamped_replication"])
+@pytest.mark.mostly_long(every=2)
 def test_the_native_engine_forgets_what_the_definition_does(name: str) -> None:
     instance = bind(load(name), "small")
     found, _ = build_reduction(instance)

@@ -327,6 +327,7 @@ def test_an_unreached_max_depth_changes_nothing(threads: int) -> None:
 
 
 @pytest.mark.mostly_slow(every=2)
+@pytest.mark.mostly_long(every=2)
 def test_memory_ends_the_search_within_its_limit(threads: int) -> None:
     limit = 6_000_000 * threads
     outcome = explore(two_phase_kernel(9), threads, max_memory=limit)

@@ -423,6 +423,7 @@ instance one:
 @pytest.mark.parametrize(
     "most", [12, *(pytest.param(n, marks=pytest.mark.slow) for n in (8, 84, 85))]
 )
+@pytest.mark.mostly_long(every=3)
 def test_sets_that_are_looked_up_are_masks(most: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(widening, "TRIAL", Limits(max_states=5, max_memory=1 << 28))
     instance = instance_of(LOOKED_UP.format(most=most))

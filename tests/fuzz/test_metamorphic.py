@@ -73,6 +73,7 @@ def call(run, ring: Ring, folder: Path):
 @pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("chunk", chunks(20))
 @pytest.mark.parametrize(("language", "command"), USES)
+@pytest.mark.mostly_long(every=4)
 def test_add_nothing(language: str, command: str, chunk: int, tmp_path: Path) -> None:
     run = COMMANDS[command]
     for seed in range(2 * chunk, 2 * chunk + 2):

@@ -347,6 +347,7 @@ def late_index(lines: list[dict[str, Any]], **wanted: Any) -> int:
         ({"event": "invoke", "op": "put"}, {"args": ["a", "never"]}, "but the node takes"),
     ],
 )
+@pytest.mark.mostly_long(every=4)
 def test_requests_and_answers_are_compared_with_the_steps_of_nodes(
     simulate: Any, tmp_path: Path, wanted: dict[str, Any], change: dict[str, Any], message: str
 ) -> None:

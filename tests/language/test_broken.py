@@ -74,6 +74,7 @@ def test_random_syntax_trees(tree: object) -> None:
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("part", ["not ", "-", "forall x in A. "])
 @pytest.mark.parametrize("function", [load_model, format_text])
+@pytest.mark.mostly_long(every=4)
 def test_too_deep(part: str, function: Callable[[Source], object]) -> None:
     limit = sys.getrecursionlimit()
     sys.setrecursionlimit(1000)  # Hypothesis leaves it higher

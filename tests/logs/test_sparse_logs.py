@@ -273,6 +273,7 @@ def test_only_a_summary_of_what_is_compared_needs_no_step(size):
 
 @BOTH
 @pytest.mark.parametrize("states", [10, pytest.param(20_000, marks=pytest.mark.slow)])
+@pytest.mark.mostly_long(every=2)
 def test_values_that_show_only_later_are_found(spec, states):
     rng = Random(states)
     lines = [{"ev": "t", "g": g} for g in "abcdefghij"]

@@ -148,6 +148,7 @@ def test_every_text_is_shown_as_it_is(open_page: Callable[..., Browser]) -> None
 
 @pytest.mark.parametrize("width", [390, 1280])
 @pytest.mark.parametrize(("lanes", "long"), [(2, False), (7, True), (30, False)])
+@pytest.mark.mostly_long(every=3)
 def test_texts_do_not_overlap(
     open_page: Callable[..., Browser], width: int, lanes: int, long: bool
 ) -> None:

@@ -17,6 +17,7 @@ race = functools.partial(spectrace.race, saved=False, strict=True)
 
 @pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("seed", range(8))
+@pytest.mark.mostly_long(every=4)
 def test_the_cause_is_the_one_attribute_that_matters(seed):
     rng = random.Random(seed)
     cause, *harmless = rng.sample("abcd", 4)

@@ -66,6 +66,7 @@ REMOVALS = {
 
 
 @pytest.mark.parametrize("name", REMOVALS)
+@pytest.mark.mostly_long(every=3)
 def test_a_native_method_is_a_callback(name):
     assert_race(make_prices, look_up, REMOVALS[name], invariant=lambda _: True, schedules=100)
 
@@ -152,6 +153,7 @@ NESTED_READS = {
 
 
 @pytest.mark.parametrize("name", NESTED_READS)
+@pytest.mark.mostly_long(every=5)
 def test_native_code_reads_nested_values(name):
     def change(sheet):
         sheet.rows[0][0] = sheet.totals.hits = 1

@@ -85,6 +85,7 @@ def test_a_failure_is_saved_and_tried_first(tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("buy", "verdict"), [(Shop.buy, "reject"), (Shop.buy_locked, "accept")])
+@pytest.mark.mostly_long(every=2)
 def test_an_invariant_decides_instead(buy, verdict):
     def buy_at(shop):
         buy(shop)
@@ -213,6 +214,7 @@ def test_an_assertion_fails_also_without_an_overlap():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("begin", "verdict"), [("select 1", "reject"), ("begin", "accept")])
+@pytest.mark.mostly_long(every=2)
 def test_aborted_transactions_are_left_out_of_the_orders(tmp_path, begin, verdict):
     def connect():
         return closing(sqlite3.connect(tmp_path / "db", timeout=0.1))

@@ -128,6 +128,7 @@ def scan_and_use(box, turns=150):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("switch_in", [None, [__name__]])
+@pytest.mark.mostly_long(every=2)
 def test_a_window_after_a_long_loop_is_found_soon(switch_in):
     result = race(Box, scan_and_use, lambda x: x.items.clear(), schedules=30, switch_in=switch_in)
     assert (result.failure_switches, result.cause.subject) == (1, "the item 'a' of the same `dict`")
@@ -302,6 +303,7 @@ RACES = {
 
 @pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("name", RACES)
+@pytest.mark.mostly_long(every=5)
 def test_a_race_is_found_wherever_the_state_is(name):
     result = race(*RACES[name], shrink=False)
     assert result.verdict == "reject" and result.failure_switches, result

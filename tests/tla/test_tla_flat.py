@@ -209,6 +209,7 @@ def test_late_output_is_printed_once() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("settings", ["", "SYMMETRY Swaps", "INVARIANT Short"])
+@pytest.mark.mostly_long(every=3)
 def test_threads(settings: str) -> None:
     with lowered(THREADS):
         exploration = compare(POST, CONFIG + settings, EAGER, threads=3)

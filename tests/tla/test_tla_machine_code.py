@@ -170,6 +170,7 @@ EXPRESSIONS = r"""
     [12, pytest.param(50, marks=pytest.mark.slow), long(150)],
     ids=["sampled", "optimised", "many"],
 )
+@pytest.mark.mostly_long(every=2)
 def test_operators_on_values_of_all_kinds(pairs: int) -> None:
     """Each has the reference's value, or fails as it does."""
     expressions = [text.strip() for text in EXPRESSIONS.split(";")]

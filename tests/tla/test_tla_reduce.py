@@ -256,6 +256,7 @@ def count_orbits(file, names):
 
 @pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("test", HARMLESS)
+@pytest.mark.mostly_long(every=3)
 def test_operators_without_a_choice_keep_the_sets(test, tmp_path):
     result = compare(write_model(tmp_path, test))
     assert "all 20 reachable states up to symmetry of Dock, Flag, exhaustive" in str(result)
@@ -265,6 +266,7 @@ def test_operators_without_a_choice_keep_the_sets(test, tmp_path):
 
 @pytest.mark.mostly_slow(every=20)
 @pytest.mark.parametrize("test", SPECIAL + ORDERED + UNATTRIBUTED)
+@pytest.mark.mostly_long(every=5)
 def test_each_asymmetry_is_found_and_located(test, tmp_path):
     result = compare(write_model(tmp_path, test))
     assert result.verdict in ("violated", "spec_fault")
@@ -533,6 +535,7 @@ def test_what_needs_the_configured_states(settings, reason, tmp_path):
 
 @ENGINES
 @pytest.mark.parametrize("test", [SPECIAL[0], ORDERED[0], FAILING[0]])
+@pytest.mark.mostly_long(every=3)
 def test_a_possibility_may_tell_elements_apart(test, engine, tmp_path):
     result = compare(write_model(tmp_path, test, "_POSSIBLE Fails", late=3), engine)
     assert result.verdict == "holds" and ("Dock" in list_sets(result)) == (test in FAILING)

@@ -148,6 +148,7 @@ BRANCHES = {
 
 @pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize("relation", BRANCHES)
+@pytest.mark.mostly_long(every=4)
 def test_branches(check, relation, engine):
     result = check(f"{DIAL}Next == {relation}", CONSTANTS + STEPS, engine)
     assert list_entries(result) == BRANCHES[relation]
@@ -245,6 +246,7 @@ CLAIMS = {
 
 @pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize("claim", CLAIMS)
+@pytest.mark.mostly_long(every=5)
 def test_premises(check, claim, engine):
     body = rf"{DIAL}Spec == Init /\ [][Turn]_vars /\ WF_vars(Turn) Claim == {claim}"
     result = check(body, CONSTANTS + "SPECIFICATION Spec PROPERTY Claim", engine)

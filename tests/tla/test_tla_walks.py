@@ -175,6 +175,7 @@ def run_tlc(folder: Path, step: str, invariant: str, flag: str) -> int:
         ("\\E n \\in 1..9 : n = x + 1 /\\ x' = n /\\ TLCSet(1, n)", "x < 10", 11),
     ],
 )
+@pytest.mark.mostly_long(every=4)
 def test_steps_that_depend_on_more_than_the_state(
     tmp_path: Path, step: str, invariant: str, status: int, flag: str
 ) -> None:

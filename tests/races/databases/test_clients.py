@@ -223,6 +223,7 @@ def test_psycopg2_has_waits_deadlocks_and_copy(drive, counter, postgresql, updat
 
 
 @pytest.mark.parametrize("autocommit", [False, True])
+@pytest.mark.mostly_long(every=2)
 def test_the_rows_of_a_batch_can_deadlock(drive, counter, psycopg, autocommit: bool) -> None:
     class Crossing(counter):
         aborts = (psycopg.errors.DeadlockDetected,)
@@ -478,6 +479,7 @@ def test_async_callers_race_and_wait_in_postgresql(drive, async_counter) -> None
 
 
 @pytest.mark.parametrize("async_counter", ["asyncpg", "psycopg"], indirect=True)
+@pytest.mark.mostly_long(every=2)
 def test_an_async_wait_for_another_program_is_a_limit(
     drive, async_counter, admin, psycopg, postgresql
 ) -> None:
@@ -556,6 +558,7 @@ def test_an_async_batch_keeps_its_rows_while_sqlite_is_locked(drive, tmp_path) -
 
 
 @pytest.mark.parametrize("is_atomic", [False, True])
+@pytest.mark.mostly_long(every=2)
 def test_async_callers_switch_within_a_script(drive, tmp_path, is_atomic: bool) -> None:
     aiosqlite = pytest.importorskip("aiosqlite")
     script = "insert into t values (1); create temp table seen as select * from t; delete from t;"
@@ -573,6 +576,7 @@ def test_async_callers_switch_within_a_script(drive, tmp_path, is_atomic: bool) 
 
 
 @pytest.mark.parametrize("timeout", [None, 0.1])
+@pytest.mark.mostly_long(every=2)
 def test_a_script_keeps_its_async_connection_to_its_end(drive, timeout: float | None) -> None:
     aiosqlite = pytest.importorskip("aiosqlite")
 
@@ -662,6 +666,7 @@ def async_redis(client, redis_url):
 
 
 @pytest.mark.parametrize(("watched", "verdict"), [("other", "reject"), ("n", "accept")])
+@pytest.mark.mostly_long(every=2)
 def test_async_callers_race_in_redis(drive, async_redis, watched: str, verdict: str) -> None:
     async def add(pipeline):
         n = int(await pipeline.get("n") or 0)
@@ -682,6 +687,7 @@ def test_async_callers_race_in_redis(drive, async_redis, watched: str, verdict: 
 
 
 @pytest.mark.parametrize(("key", "timeout"), [("n", 0), ("n", 0.6), ("misspelt", 0)])
+@pytest.mark.mostly_long(every=3)
 def test_async_callers_wait_in_redis(drive, async_redis, key: str, timeout: float) -> None:
     class Tokens(async_redis):
         @action
