@@ -149,7 +149,7 @@ def test_unbounded_sizes_are_named() -> None:
     doubled = UNBOUNDED.replace("clock += 1", "clock := 2 * clock + 1")
     result = spectrace.explore(instance_of(doubled))
     assert (result.verdict, result.stopped_by, result.exhaustive) == ("unknown", "size", False)
-    assert result.data()["hint"].startswith("clock grows")
+    assert result.data()["hint"].startswith("clock was still growing")
 
 
 @pytest.mark.slow(drafts=True)
