@@ -332,7 +332,7 @@ def test_a_limit_before_the_first_state_leaves_reachability_unknown(prove, monke
     monkeypatch.setattr("spectrace.proofs.reachability._limits", lambda _: Limits(time_limit=1e-9))
     result = prove("lock.spec")
     assert (
-        result.code == 15 and "whether the first state is reachable was not checked" in result.out
+        result.code == 15 and "whether the state above is reachable was not checked" in result.out
     )
 
 

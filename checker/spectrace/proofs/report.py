@@ -413,7 +413,7 @@ def _has_duplicate_messages(instance: Instance, state: State) -> bool:
 
 def format_reachability(reachability: Reachability) -> str:
     if reachability.why_not:
-        return f"whether the first state is reachable was not checked: {reachability.why_not}"
+        return f"whether the state above is reachable was not checked: {reachability.why_not}"
     states = format_count(reachability.states, "state")
     if reachability.symmetry:
         states += " up to symmetry"
@@ -422,9 +422,9 @@ def format_reachability(reachability: Reachability) -> str:
         reason = "only the initial state is reachable"
         if reachability.states > 1:
             reason = f"the search covered all {states}"
-        return f"the first state is unreachable{within}: {reason}"
+        return f"the state above is unreachable{within}: {reason}"
     explored = f"{states} explored{within}, to depth {reachability.depth}"
-    return f"the first state is not among the {explored}"
+    return f"the state above is not among the {explored}"
 
 
 # JSON

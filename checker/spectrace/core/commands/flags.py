@@ -77,7 +77,7 @@ GROUPS = {
         ),
         Flag("--time-limit TIME", "Stop after this time: 30s, 2m, 1h.", parse=parse_duration),
         Flag("--not-checked NAME", "Let this `not checked` entry pass --strict.", kind=list[str]),
-        Flag("--strict", "Exit with 20 if a `not checked` line lacks `as intended`."),
+        Flag("--strict", "Fail with exit code 20 if something is unintentionally not checked."),
         Flag("--verbose -v", "Also print defaults, timings, the audit and every omission."),
         Flag("--json", "Print one JSON object instead of text."),
     ],
