@@ -143,18 +143,22 @@ def test_only_the_timed_run_leaves_the_bound_and_says_so(tmp_path: Path) -> None
 @pytest.mark.parametrize(
     "items", ["fault crash(Buyer) <= 1", "fault crash(Till) <= 1", "bound true"]
 )
-def test_a_crash_that_the_instance_rules_out_is_only_listed(tmp_path: Path, items: str) -> None:
+def test_a_requested_crash_fails_unless_it_is_declared_away(tmp_path: Path, items: str) -> None:
     spec = write_till(tmp_path, "boots == 0", items=items)
     record = tmp_path / "run.ndjson"
-    run = explore(spec, explore=0, faults="crash=0.2", duration=5, record=record, strict=True)
+    options = {"explore": 0, "faults": "crash=0.2", "duration": 5, "record": record}
+    run = explore(spec, **options, not_checked=["action"])
+    assert (run.exit, spectrace.validate(spec, record).exit) == (12, 14)
+    assert ("--not-checked 'crash Till'" in str(run)) == ("Buyer" in items)
+    run = explore(spec, **options, not_checked=["crash Till"], strict=True)
     exits = run.exit, spectrace.validate(spec, record).exit
-    assert exits == ((20, 0) if "Buyer" in items else (12, 14))
-    assert ("a run with it violates Claim" in str(run)) == ("Buyer" in items)
+    assert exits == ((0, 0) if "Buyer" in items else (12, 14))
+    assert ("crash Till" in [x.subject for x in run.not_checked]) == ("Buyer" in items)
 
 
 @pytest.mark.parametrize(("most", "code"), [(1, 20), (3, 75)])
 def test_an_overflow_outside_the_bound_ends_the_run(tmp_path: Path, most: int, code: int) -> None:
-    spec = write_till(tmp_path, "true", items=f"bound paid <= {most}")
+    spec = write_till(tmp_path, "true", items=f"bound paid <= {most} and not gave_up")
     spec.write_text(spec.read_text().replace("require paid < 2", "require true"))
     record = tmp_path / "run.ndjson"
     run = explore(spec, record=record, strict=True)

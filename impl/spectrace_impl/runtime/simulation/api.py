@@ -7,7 +7,7 @@ and a `Recorder` for the log. The result also lists what the run has not exercis
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import replace
 from functools import partial
@@ -100,9 +100,9 @@ def run(
     """
     from spectrace_impl.records.faults import read_budgets
     from spectrace_impl.runtime.account import (
+        find_spared,
         list_idle,
         list_missing_faults,
-        list_uncrashable,
         list_unused_handlers,
     )
     from spectrace_impl.runtime.liveness import Obligations
@@ -114,7 +114,7 @@ def run(
     from spectrace_impl.runtime.simulation.progress import check_progress
     from spectrace_impl.runtime.simulation.result import result_of
     from spectrace_impl.runtime.simulation.shadow import Shadow
-    from spectrace_impl.runtime.simulation.timed_run import play_within_instance
+    from spectrace_impl.runtime.simulation.timed_run import play_until_overflow
     from spectrace_impl.runtime.timers import with_timers
 
     arguments.check_numbers(0, seed=seed, explore=explore)
@@ -164,13 +164,10 @@ def run(
         from spectrace_impl.runtime.simulation.exploration import Explorer  # slow to import
 
         explorer = Explorer(plan, simulator, common, make_shadow(), seconds)
-    spared = list_uncrashable(plan)
-    # Where the instance says nothing about crashes, the flag alone does.
-    if bug or len(spared) == len(plan.nodes.processes):
-        spared = []
+    spared = find_spared(plan, not_checked)
     # A record waits here if it has to be converted, or if another run may replace it.
     has_bound = path and check and Shadow(plan).bounds
-    lines = BytesIO() if is_itf or spared or has_bound else None
+    lines = BytesIO() if is_itf or has_bound else None
 
     def make_recorder() -> Recorder | None:
         if lines:
@@ -178,7 +175,7 @@ def run(
             lines.truncate()
         return Recorder(plan, (lines or file).write, whole_state) if file else None
 
-    def play(duration: float, spared: Collection[str]) -> Simulator:
+    def play(duration: float) -> Simulator:
         cluster = make_cluster(recorder=make_recorder(), shadow=make_shadow(), spared=spared)
         if budgets:
             cluster.spread_faults(dict(budgets), make_cluster(spared=spared), seconds)
@@ -192,7 +189,7 @@ def run(
                 cluster = explorer.repeat_failure(make_recorder())
                 cluster.outcome.seed = seed
             else:
-                cluster = play_within_instance(play, seconds, spared)
+                cluster = play_until_overflow(play, seconds)
             if file and lines and is_itf:
                 lines.seek(0)
                 file.write(convert_to_itf(plan.nodes.instance, lines, "a simulated run"))
@@ -222,6 +219,7 @@ def run(
         ("--whole-state", whole_state and (is_itf or not path), "--record FILE.ndjson"),
     ]
     outcome.omissions += list_idle(idle)
+    outcome.omissions += spared.values()
     outcome.omissions += list_unused_handlers(plan, outcome.all_counts)
     rates = {"loss": injected.loss, "duplication": injected.duplicate}
     rates["crash"] = injected.crash or injected.leader

@@ -26,7 +26,11 @@ from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import Id, Instance
 from spectrace_impl.records.account import list_unchecked_properties
 from spectrace_impl.records.clients import commands_in
-from spectrace_impl.runtime.account import describe_extra_crashes, list_untried_actions
+from spectrace_impl.runtime.account import (
+    describe_extra_crashes,
+    list_reliable,
+    list_untried_actions,
+)
 from spectrace_impl.runtime.goals import CLUSTER, STALL
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.simulation.progress import Progress
@@ -296,6 +300,11 @@ def result_of(
     if shadow and (in_spec or outcome.exploration.has_failed):
         caveats = shadow.list_caveats(finding.name if finding else None)
         caveats += filter(None, [describe_extra_crashes(plan, outcome.counts)])
+        caveats += [
+            f"if {name} is assumed never to crash, pass --not-checked 'crash {name}'"
+            for name in list_reliable(plan)
+            if outcome.counts[f"restart {name}"]
+        ]
         if shadow.may_be_cut(outcome.error):
             caveats.append("the instance's `bound` reads this variable, and may exclude this step")
         trace = TraceNamer(plan.nodes.instance).trace(shadow.make_trace())
