@@ -119,7 +119,7 @@ def test_a_query_that_was_not_tried_is_reported_so(tmp_path, monkeypatch):
     monkeypatch.setattr(UnboundedAttempt, "explain", stop)
     result = prove(write(tmp_path, SHELVES), time_limit=600)
     assert "unknown: 6 of 6 queries not tried" in result.lines()
-    assert "  invariant Room   not tried: initially, Put" in result.lines()
+    assert "  invariant Room                not tried: initially, Put" in result.lines()
     assert not result.data()["undecided"]
 
 
