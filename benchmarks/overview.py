@@ -30,7 +30,7 @@ from typing import Any
 import tla
 from first_runs import EDITED, STAGES, empty_cache, measure_edits
 from measuring import measure
-from overview_page import LARGE_THREADS, LISTING
+from overview_page import LISTING
 from run import WARM_UP_RUNS, describe_machine
 from tools import (
     HERE,
@@ -57,6 +57,7 @@ SEARCHES = {  # Rumur would need minutes for the larger two
 REDUCTIONS = {"ask": [], "ring": ["-DN=12"]}  # with SPIN's flags
 REDUCTION_SECONDS = 30
 EDIT_RUNS = 3
+LARGE_THREADS = 2
 LARGE_SECONDS = 1800  # the time limit for a model at its larger size
 
 

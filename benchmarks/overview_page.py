@@ -22,7 +22,6 @@ Rows = dict[str, Row]  # by model
 HERE = Path(__file__).resolve().parent
 LISTING = HERE / "tla" / "held_out.toml"
 LONG_SECONDS = 10  # a model counts towards the headline if TLC needs longer
-LARGE_THREADS = 2
 RIVALS = {"tlc": "TLC", "c": "hand-written C", "spin": "SPIN", "rumur": "Rumur"}
 BLOCK = re.compile(r"(<!-- generated: (\w+) -->\n).*?(<!-- end -->)", re.DOTALL)
 README_LINE = re.compile(r".*\(benchmarks/README\.md#beside-tlc\).*")
@@ -148,15 +147,6 @@ def describe_speed(models: Rows) -> str:
     )
 
 
-def discount_load(results: dict[str, Any]) -> Rows:
-    """The large models. On a busy machine, TLC gets the least time that its CPU seconds allow."""
-    rows = dict(results["large"])
-    for name in results.get("busy", {}).get("models", ()):
-        tlc = rows[name]["tlc"]
-        rows[name] = rows[name] | {"tlc": tlc | {"wall": tlc["cpu"] / LARGE_THREADS}}
-    return rows
-
-
 def describe_growth(large: Rows) -> str:
     ratio, extent = summarise_ratios(large, "wall")
     minutes = sorted(round(row["tlc"]["wall"] / 60) for row in large.values())
@@ -210,7 +200,7 @@ def describe_setup(setup: dict[str, str]) -> str:
 
 def make_blocks(results: dict[str, Any]) -> dict[str, str]:
     models = results["models"]
-    large = discount_load(results)
+    large = results["large"]
     links = link_models()
     compared = models | results["small"] | results["searches"] | results["reductions"]
     compared |= {f"large {name}": row for name, row in large.items()}
@@ -271,7 +261,7 @@ def generate_files(results: dict[str, Any]) -> dict[Path, str]:
     headline = (
         f"With one worker, it checks {len(long)} public TLA+ models that it was never tuned on "
         f"[a median of {ratio} times as fast as TLC](benchmarks/README.md#beside-tlc) ({extent}). "
-        f"{describe_growth(discount_load(results))}"
+        f"{describe_growth(results['large'])}"
     )
 
     def fill(block: re.Match[str]) -> str:

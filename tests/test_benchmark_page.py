@@ -24,12 +24,6 @@ def test_the_figures_are_those_of_the_stored_results() -> None:
     assert len(PAGE["select_long"](results["models"])) >= 10
 
 
-def test_a_busy_machine_does_not_count_against_tlc() -> None:
-    row = {"tlc": {"wall": 90, "cpu": 80}}
-    rows = PAGE["discount_load"]({"large": {"a": row, "b": row}, "busy": {"models": ["b"]}})
-    assert [row["tlc"]["wall"] for row in rows.values()] == [90, 40]
-
-
 def test_the_pages_are_few_and_short() -> None:
     texts = [page.read_text(encoding="utf-8") for page in FOLDER.rglob("*.md")]
     assert len(texts) <= 7
