@@ -33,7 +33,7 @@ READERS = {
 def test_bare_kinds_and_wildcards_are_counted() -> None:
     entries = mark_intended(ACTIONS, ["Retry1*", "action", "Retry0"])
     (line,) = format_not_checked(entries)
-    assert '12 actions; "Retry1*" covers 3; "action" covers 8' in line
+    assert 'Retry7 and 4 more; "Retry1*" covers 3; "action" covers 8' in line
     assert [entry.data().get("covered_by") for entry in entries[:3]] == [None, "Retry1*", "action"]
     assert '"action" covers 8' in format_not_checked(entries, verbose=True)
 
@@ -54,6 +54,19 @@ def test_any_subject_can_be_declared_as_offered(where: DeclaredIn) -> None:
         _, *lines = format_strict_failure(mark_intended(entries, [], where))
         declarations = [name for line in lines for name in READERS[where](line)]
         assert all(entry.intended for entry in mark_intended(entries, declarations)), lines
+
+
+def test_a_printed_list_is_a_declaration() -> None:
+    names = "actions Retry0, Retry1"
+    assert format_not_checked(ACTIONS[:2]) == [f"not checked: {names}: never happens; fix it"]
+    assert [x.intended for x in mark_intended(ACTIONS[:3], [names])] == [True, True, False]
+
+
+def test_intended_entries_are_named_if_their_reasons_do_not_fit() -> None:
+    subjects = ["refused Vote", "Reset", "refused Ack"]
+    entries = [NotChecked(Unchecked.ACTION, x, "in `skip`", "", intended=True) for x in subjects]
+    names = "inputs that the spec refuses (Vote, Ack); action Reset"
+    assert format_not_checked(entries) == [f"not checked (info): {names} (see -v)"]
 
 
 def test_an_offered_list_keeps_the_present_declarations() -> None:

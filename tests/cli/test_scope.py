@@ -82,7 +82,7 @@ def test_a_cut_search_is_not_exhaustive_and_warns_of_no_unused_action(
     assert (
         "exhaustive" not in text.out
         and "never" not in text.out
-        and "not checked, as intended: some states" in text.out
+        and "not checked (info): some states" in text.out
     )
     assert data["bound"] == "forall a: Node. n[a] >= 0 and n[a] <= 3" and data["bound"] in text.out
 

@@ -119,7 +119,7 @@ class Judge:
         reason = f"the time limit has ended the test after {extent}"
         self.warn(Unchecked.STATES, "states", reason, "allow more time")
         if taken < FEW_TRANSITIONS:
-            self.doubt("has run out of time with next to nothing covered")
+            self.doubt("has run out of time before taking half of the spec's transitions")
 
     def _has_more_transitions(self, count: int) -> bool:
         """Has the spec more than `count` transitions? The counting stops there."""

@@ -126,7 +126,7 @@ def format_claim(proof: Proof) -> str:
         return _format_holds(proof)
     if refuted := proof.status("refuted"):
         goals = ", ".join(dict.fromkeys(name_goal(answer.query) for answer in refuted))
-        return f"{goals} ({len(refuted)} of {_count_queries(len(proof.obligations))} refuted)"
+        return f"{goals} ({len(refuted)} of {_count_queries(len(proof.obligations))} failed)"
     if proof.assumed:
         return f"proved only as long as these sizes are enough: {', '.join(proof.assumed)}"
     if proof.vacuous == p.NO_START_IN_BOUND:
@@ -294,13 +294,15 @@ def _format_table(proof: Proof, verbose: bool) -> Iterator[Text]:
 
 
 def _summarise(proof: Proof, answers: list[Answered]) -> Text:
-    """`refuted: initially, Grant; unknown: Release`, or how the property was proved."""
+    """`induction fails: Grant; unknown: Release`, or how the property was proved."""
     parts = []
     for status, colour in STATUS_COLOURS.items():
         steps = [name_step(proof, x) for x in answers if _name_status(proof, x) == status]
         if steps:
             names = ", ".join(dict.fromkeys(filter(None, steps)))
-            parts.append(Text.assemble((status, colour), f": {names}" if names else ""))
+            # The query is refuted, but the property may well be true.
+            word = "induction fails" if status == "refuted" else status
+            parts.append(Text.assemble((word, colour), f": {names}" if names else ""))
     if parts:
         return Text("; ").join(parts)
     is_implied = answers[0].query.kind == p.IMPLIED

@@ -339,7 +339,7 @@ class ConcurrentRunner:
             return
         if result.stopped_by and result.overlapping < FEW_SCHEDULES:
             result.verdict = "inconclusive"
-            result.reason = "has run out of time with next to nothing covered"
+            result.reason = f"has run out of time before calls overlapped in {FEW_SCHEDULES} runs"
             return
         # These are the modules in `switch_in` of which no call has run a line.
         unused = sorted(searcher.tracer.unused if searcher.tracer else ())

@@ -268,7 +268,7 @@ def test_events_with_a_key_that_are_no_steps_are_counted(model: spectrace.Model)
     watcher.logging("order.id").handle(logging.makeLogRecord({"msg": "order.held", **A}))
     assert watcher.seen.data()["ignored"] == {"order.paid": 1, "order.held": 2}
     assert watcher.verdict == "accept" and watcher.seen.ignored.total() == 3
-    assert "not checked: event order.paid, order.held" in str(watcher.seen)
+    assert "not checked: events order.paid, order.held" in str(watcher.seen)
     processor(None, "info", "order.hold order.id=a")
     assert watcher.verdict == "inconclusive"
 

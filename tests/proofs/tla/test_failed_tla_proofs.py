@@ -115,7 +115,7 @@ def test_a_hypothesis_is_about_all_numbers(prove, monkeypatch, hypothesis, verdi
     result = prove(SEATS + hypothesis, max_states=10)
     assert result.verdict == verdict
     assert ("where the numbers end" in result.doubt) == (verdict == "unknown")
-    assert ("refuted for" in str(result)) == (verdict == "not_inductive")
+    assert ("induction fails for" in str(result)) == (verdict == "not_inductive")
     assert "ASSUME" not in str(result)
 
 

@@ -27,12 +27,16 @@ from spectrace.core.base.fast_dataclass import dataclass, field, replace
 MAX_SUBJECTS = 8  # that one line of text names without --verbose
 MAX_NAMES_WIDTH = 300  # likewise, their characters; a log can have keys of any length
 LINE_WIDTH = 78  # of an indented line of a report
-INTENDED = "not checked, as intended"
-PLURALS = {"property": "properties", "states": "states", "switch": "switches"}
+INTENDED = "not checked (info)"
+PLURALS = {"property": "properties", "switch": "switches"}
+UNCOUNTABLE = ("audit", "configuration", "io", "states")
+# An entry of these kinds stands for many things, and its subject says little without its reason.
+UNNAMED = {"event": "some events", "states": "some states", "switch": "some thread switches"}
 # These subjects are no names of the user's, so their titles would be misread.
 PLAIN_TITLES = {
     "property vacuity": "whether a property holds vacuously",
     "configuration network": "network capacity",
+    "action refused": "inputs that the spec refuses",
 }
 # This matches one declaration of a list: the text up to a comma outside quotes and brackets.
 DECLARATION = r"""(?:"[^"]*"|'[^']*'|\([^)]*\)|\[[^]]*]|\{[^}]*}|[^,])+"""
@@ -123,7 +127,8 @@ class NotChecked:
         # A declaration of the field `a` also covers its parts, such as `a.b` and `a[0]`.
         if self.kind is Unchecked.FIELD and declaration not in names:
             return any(self.matches(f"{declaration}{sign}*") for sign in ".[")
-        return declaration in (*names, PLAIN_TITLES.get(self.title))
+        plural = f"{_pluralise(self.kind)} {self.subject}"  # as a printed list begins
+        return declaration in (*names, plural, PLAIN_TITLES.get(self.title))
 
     def data(self) -> dict[str, Any]:
         """The entry as JSON."""
@@ -226,7 +231,7 @@ def format_groups(entries: Iterable[NotChecked], limit: int | None = MAX_SUBJECT
     """A line for each group of entries with the same kind and reason, with up to `limit` names."""
     groups: dict[tuple[object, ...], list[NotChecked]] = {}
     for entry in sorted(entries, key=lambda entry: entry.intended):
-        key = (entry.kind, entry.reason, entry.remedy, entry.intended)
+        key = (entry.kind, entry.reason, entry.remedy, entry.intended, _find_plain_title(entry))
         groups.setdefault(key, []).append(entry)
     return [one_line(_format_group(group, limit)) for group in groups.values()]
 
@@ -241,52 +246,49 @@ def _format_group(group: list[NotChecked], limit: int | None) -> str:
     return f"not checked: {what}{place}: {first.reason}; {first.remedy}"
 
 
+def _pluralise(kind: Unchecked) -> str:
+    return kind if kind in UNCOUNTABLE else PLURALS.get(kind, f"{kind}s")
+
+
+def _find_plain_title(entry: NotChecked) -> str | None:
+    """Looks up the first two words of a title. A name may follow, as in `action refused Vote`."""
+    return PLAIN_TITLES.get(" ".join(entry.title.split()[:2]))
+
+
 def _format_names(group: list[NotChecked], limit: int | None = None) -> str:
-    """Names entries of one kind, as in `action Read, Write`."""
+    """Names entries of one kind, as in `actions Read, Write`."""
     subjects = list(dict.fromkeys(entry.subject for entry in group))
+    if plain := _find_plain_title(group[0]):
+        names = ", ".join(x.partition(" ")[2] for x in subjects if " " in x)
+        return f"{plain} ({names})" if names else plain
     names = ", ".join(subjects[:limit])
     if limit and len(names) > MAX_NAMES_WIDTH:
         names = f"{names[:MAX_NAMES_WIDTH]} …"
     if limit and len(subjects) > limit:
         names += f" and {len(subjects) - limit:,} more"
-    title = names if names == group[0].kind else f"{group[0].kind} {names}"
-    return PLAIN_TITLES.get(title, title)
+    kind = _pluralise(group[0].kind) if len(subjects) > 1 else group[0].kind
+    return names if names == kind else f"{kind} {names}"
 
 
 def _group_by_kind(entries: list[NotChecked]) -> list[list[NotChecked]]:
-    """Groups entries by their kind. One with a plain title stands alone."""
+    """Groups entries by their plain title, or else by their kind."""
     groups: dict[str, list[NotChecked]] = {}
     for entry in entries:
-        groups.setdefault(PLAIN_TITLES.get(entry.title, entry.kind), []).append(entry)
+        groups.setdefault(_find_plain_title(entry) or entry.kind, []).append(entry)
     return list(groups.values())
 
 
-def _format_number(group: list[NotChecked]) -> str:
-    """Counts entries of one kind, as in `2 actions`."""
-    kind = group[0].kind
-    count = len({entry.subject for entry in group})
-    if group[0].title in PLAIN_TITLES:
-        return _format_names(group)
-    if kind in (Unchecked.DEADLOCK, Unchecked.IO):
-        return kind
-    plural = PLURALS.get(kind, f"{kind}s")
-    if kind in (Unchecked.EVENT, Unchecked.STATES, Unchecked.SWITCH):  # an entry stands for many
-        return f"some {plural}"
-    return f"{count:,} {kind if count == 1 else plural}"
-
-
 def _summarise_intended(entries: list[NotChecked]) -> str:
-    """Sums the intended entries up in one line: by reasons if they fit, else names, else counts."""
-    kinds = {entry.kind for entry in entries}
-    groups = _group_by_kind(entries)
+    """Sums the intended entries up in one line: with their reasons if they fit, else by name."""
     covered = "".join(f"; {count}" for count in _count_covered(entries))
-    with_reasons = "; ".join(format_groups(entries))
-    with_names = f"{INTENDED}: {'; '.join(map(_format_names, groups))}"
-    # States have no names, and the bare word would read as if none had been checked.
-    for line in [with_reasons] if Unchecked.STATES in kinds else [with_reasons, with_names]:
-        if len(line + covered) <= LINE_WIDTH:
-            return one_line(line + covered)
-    return f"{INTENDED}: {', '.join(map(_format_number, groups))}{covered} (see -v)"
+    with_reasons = "; ".join(format_groups(entries)) + covered
+    if len(with_reasons) <= LINE_WIDTH:
+        return with_reasons
+    names = [
+        UNNAMED.get(group[0].kind) or _format_names(group, MAX_SUBJECTS)
+        for group in _group_by_kind(entries)
+    ]
+    return one_line(f"{INTENDED}: {'; '.join(names)}{covered} (see -v)")
 
 
 def _count_covered(entries: list[NotChecked]) -> list[str]:

@@ -77,7 +77,9 @@ GROUPS = {
         ),
         Flag("--time-limit TIME", "Stop after this time: 30s, 2m, 1h.", parse=parse_duration),
         Flag("--not-checked NAME", "Let this `not checked` entry pass --strict.", kind=list[str]),
-        Flag("--strict", "Fail with exit code 20 if something is unintentionally not checked."),
+        Flag(
+            "--strict", "Fail with exit code 20 if something is not checked, except `info` lines."
+        ),
         Flag("--verbose -v", "Also print defaults, timings, the audit and every omission."),
         Flag("--json", "Print one JSON object instead of text."),
     ],

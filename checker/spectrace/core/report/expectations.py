@@ -32,7 +32,7 @@ def find_mismatches(expect: Expect, result: Result) -> list[str]:
     mismatches = []
     expected = f"{expect.verdict} {expect.property}" if expect.property else expect.verdict
     if verdict_of(result) != expected:
-        mismatches.append(f"expected `{expected}`, got `{verdict_of(result)}`")
+        mismatches.append(f"expected {_quote(expected)}, got {_quote(verdict_of(result))}")
     if result.verdict is Verdict.UNKNOWN:
         return mismatches
     for name, count in expect.counts.items():
@@ -41,6 +41,11 @@ def find_mismatches(expect: Expect, result: Result) -> list[str]:
             witness = f" (by {count.witness})" if count.witness else ""
             mismatches.append(f"expected {name} {count.number:,}{witness}, got {actual:,}")
     return mismatches
+
+
+def _quote(verdict: str) -> str:
+    """The bare keyword `fault` would read as a crash or a lost message."""
+    return "an evaluation error" if verdict == "fault" else f"`{verdict}`"
 
 
 def verdict_of(result: Result) -> str:

@@ -154,7 +154,7 @@ class SimulationRunner(Runner):
         if not result.steps:
             judge.doubt("has taken no step")
         if result.stopped_by and result.steps < FEW_TRANSITIONS:
-            judge.doubt("has run out of time with next to nothing covered")
+            judge.doubt(f"has run out of time after fewer than {FEW_TRANSITIONS} steps")
         if not (result.properties or self.player.monitor.partly_tested or driver.checks_itself):
             reason = "no property was tested, so only an exception can fail this test"
             remedy = "observe what an invariant reads, or set `checks_itself = True`"

@@ -39,7 +39,7 @@ from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import Model
 from spectrace.core.system.clocks import perf_counter
 from spectrace.experiments.mutants.changes import KINDS, SpecMutant, generate_mutants
-from spectrace.experiments.mutants.result import TlaWeakening, Weakening
+from spectrace.experiments.mutants.result import TlaWeakening, Weakening, format_failure
 
 if TYPE_CHECKING:
     from spectrace.experiments.mutants.trials import MutantOutcome
@@ -201,9 +201,8 @@ def _check_original(instance: Instance, findings: VariantFindings) -> None:
         hint = "weaken needs an instance that holds"
         if holding:
             hint = f"choose one that holds: -i {holding}"
-        raise UsageError(
-            f"{name} does not hold ({', '.join(findings.false)}), so no change can be noticed", hint
-        )
+        failures = ", ".join(map(format_failure, findings.false))
+        raise UsageError(f"{name} does not hold ({failures}), so no change can be noticed", hint)
     if findings.stopped == StopCause.BOUND:
         raise UsageError(
             f"{name} has no verdict, as its bound cuts steps that liveness may need",

@@ -271,11 +271,11 @@ class Weakening(CommandResult):
         return lines
 
     def _format_properties(self) -> list[str]:
-        width = max(map(len, self.properties), default=0)
+        width = max((len(format_failure(name)) for name in self.properties), default=0)
         lines = []
         for name, (noticed, alone) in self.properties.items():
             suffix = f", {alone:,} of them alone" if alone and not self.instances else ""
-            lines.append(f"  {name:{width}} {noticed:5,}{suffix}")
+            lines.append(f"  {format_failure(name):{width}} {noticed:5,}{suffix}")
         return lines
 
 
@@ -299,6 +299,11 @@ class TlaWeakening(Weakening):
 
     def _list_omissions(self) -> list[NotChecked]:
         return list(self._original.not_checked)
+
+
+def format_failure(name: str) -> str:
+    """Words what has noticed a change. JSON keeps its released name for an evaluation error."""
+    return "evaluation error" if name == "spec fault" else name
 
 
 def _format_trial(trial: MutantOutcome) -> list[str]:

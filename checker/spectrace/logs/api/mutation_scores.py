@@ -21,7 +21,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from spectrace.core.interface.errors import Exit
-from spectrace.core.interface.reports import NotChecked, format_seconds
+from spectrace.core.interface.reports import NotChecked, format_count, format_seconds
 from spectrace.logs.api.text import Report, ReportedResult, section
 from spectrace.logs.files.lines import json_text
 from spectrace.logs.mutation.mutate import (
@@ -112,7 +112,7 @@ class Scores(ReportedResult):
         claim = f"{share} mutants that are not equivalent are rejected"
         if self.untried:
             claim = f"interrupted with {self.untried:,} mutants of later lines left; so far {claim}"
-        counts = f"{whole.rejected:,} of {whole.all:,} in all; {self.count:,} lines"
+        counts = f"{whole.rejected:,} of {whole.all:,} in all; {format_count(self.count, 'line')}"
         cost = f"{counts}, seed {self.seed}, {format_seconds(self.seconds)}"
         if verbose and self.seconds > 0.01:
             cost += f", {whole.all / self.seconds:,.0f} mutants/s"

@@ -31,10 +31,11 @@ class UsedInstance(NamedTuple):
     faults: list[str] | None = None
 
     def describe(self) -> str:
+        implied = "allows loss and duplication" if self.network == "set" else "no faults"
         parts = [
             ", ".join(f"{name} = {truncate(value, 30)}" for name, value in self.sizes.items()),
             self.network and f"network {self.network}",
-            self.faults is not None and (", ".join(self.faults) or "no faults"),
+            self.faults is not None and (", ".join(self.faults) or implied),
         ]
         title = f"instance {self.name}" if self.name else "instance"
         return f"{title}: {'; '.join(str(x) for x in parts if x) or 'no constants'}"

@@ -280,7 +280,8 @@ class TlaProof(CommandResult):
         if self.missing_assumptions:
             lines += paragraph([Text("if this is meant, add it to the module:", text.BOLD)])
             lines += paragraph([Text(f"ASSUME {formula}") for formula in self.missing_assumptions])
-        words = {"refuted": "unconfirmed" if self.doubt else "refuted", "unknown": "unknown"}
+        failure = "unconfirmed" if self.doubt else "induction fails"
+        words = {"refuted": failure, "unknown": "unknown"}
         rows = [
             Text(f"  {goal}: {word}{' for ' * bool(steps)}{', '.join(steps)}")
             for status, word in words.items()

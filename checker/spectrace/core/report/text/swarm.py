@@ -13,7 +13,7 @@ from typing import Any
 
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import asdict
-from spectrace.core.engines.results import Result, SwarmSummary
+from spectrace.core.engines.results import Result, SwarmSummary, Verdict
 from spectrace.core.report.forecast import round_estimate
 from spectrace.core.report.units import format_count
 
@@ -64,12 +64,18 @@ def describe_origin(result: Result, cause: str) -> Iterator[str]:
         yield swarm.remark
 
 
+def format_length(result: Result, steps: int) -> str:
+    """A step that causes an evaluation error has no next state, so the trace ends before it."""
+    length = format_count(steps, "step")
+    return f"{length}, then the error" if result.verdict is Verdict.SPEC_FAULT else length
+
+
 def name_counterexample(result: Result, steps: int) -> str:
     """Returns a phrase such as `shortest counterexample: 3 steps`.
 
     It says "shortest" only for a breadth-first search without a view.
     """
-    length = format_count(steps, "step")
+    length = format_length(result, steps)
     if result.swarm or result.depth_first or result.macro_steps or result.is_from_walk:
         return f"counterexample: {length}, not known to be shortest"
     return f"counterexample: {length}" if result.viewed else f"shortest counterexample: {length}"

@@ -33,7 +33,7 @@ from spectrace.core.report.text.instances import (
     symmetric_sorts,
 )
 from spectrace.core.report.text.styles import BAD, COLOURS, DOUBT, Lines
-from spectrace.core.report.text.swarm import describe_origin, name_counterexample
+from spectrace.core.report.text.swarm import describe_origin, format_length, name_counterexample
 from spectrace.core.report.units import (
     format_bytes,
     format_count,
@@ -314,7 +314,7 @@ def format_warnings(warnings: Iterable[str]) -> Lines:
 
 def format_walk_failure(result: Result) -> Text:
     """The headline for a failure that a random walk found."""
-    steps = format_count(len(result.trace or ()), "step")
+    steps = format_length(result, len(result.trace or ()))
     if result.trace is not None and result.trace.loop is not None:
         steps = describe_lasso(result.trace)
     failure = name_failure(result, False)
