@@ -64,7 +64,6 @@ QUICK = ("mirrored invariant", "mirrored step")
     "failure",
     [name if name in QUICK else pytest.param(name, marks=pytest.mark.slow) for name in FAILURES],
 )
-@pytest.mark.mostly_long(every=5)
 def test_a_late_property_fails_as_in_the_reference_engine(tmp_path: Path, failure: str) -> None:
     late, name = FAILURES[failure]
     early = {"step": TRUE_STEPS, "reachable": CELLS}.get(late[0].split()[0], TRUE_INVARIANTS)

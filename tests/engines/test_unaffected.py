@@ -47,7 +47,6 @@ PROPERTIES = {  # for each property, the actions after which `is_unaffected` let
 
 @pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("text", PROPERTIES)
-@pytest.mark.mostly_long(every=5)
 def test_unaffected_step_properties(text: str) -> None:
     program = lower(instance_of(f"{SPEC}step P: {text}\n"))
     (step,) = program.steps

@@ -43,7 +43,6 @@ def write(tmp_path):
         "flagged({}) or top == none",
     ],
 )
-@pytest.mark.mostly_long(every=4)
 def test_a_claim_that_one_step_falsifies(claim, write):
     file = write(f"{PICK}invariant Claim: {claim}")
     for engine in ("python", "native"):

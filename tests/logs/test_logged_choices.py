@@ -76,7 +76,6 @@ def test_a_choice_that_no_step_makes_is_listed(draws, per):
 @pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("read", range(len(READS)))
 @pytest.mark.parametrize("relation", range(len(RELATIONS)))
-@pytest.mark.mostly_long(every=3)
 def test_a_name_for_another_action_does_not_hide_a_choice(read, relation):
     rng = Random(f"{read} {relation}")
     module = write_module(READS[read], RELATIONS[relation])

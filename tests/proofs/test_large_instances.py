@@ -291,7 +291,7 @@ def test_random_specs_agree_with_the_search(chunk):
 
 
 @pytest.mark.slow
-@pytest.mark.long_except("multi_paxos-1")
+@pytest.mark.long(reason="it repeats two proofs of test_proved_specs.py, at fixed sizes")
 @pytest.mark.parametrize("jobs", [1, 2])
 @pytest.mark.parametrize("name", ["raft", "multi_paxos"])
 def test_fixed_sizes_do_not_spoil_a_proof_for_any_size(name, jobs):

@@ -44,7 +44,7 @@ SLOW = ["lease_lock", "lamport_paxos", "flexible_paxos", "paxos_log"]
 @pytest.mark.parametrize(
     "spec", [*PROVED, *(pytest.param(s, marks=pytest.mark.slow) for s in SLOW)]
 )
-@pytest.mark.long_except("two_phase_commit", "lamport_paxos")
+@pytest.mark.long_except("two_phase_commit")  # test_proved_specs.py proves the others
 def test_shipped_specs_are_proved_for_any_size(spec: str) -> None:
     proof = prove_any(spectrace.bind(spec), Settings(timeout=60))
     assert (proof.verdict, proof.impossible) == (Verdict.HOLDS, [])
@@ -260,7 +260,6 @@ WRONG = {
 
 @pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("case", WRONG)
-@pytest.mark.mostly_long(every=5)
 def test_small_bugs_are_found(case: str) -> None:
     proof = prove_any(bind_text(WRONG[case]), Settings(timeout=60))
     assert proof.verdict in (Verdict.VIOLATED, Verdict.SPEC_FAULT)

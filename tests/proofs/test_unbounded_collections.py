@@ -840,7 +840,6 @@ RIGHT = TRUE | with_each_network(TRUE_OF_NETWORKS)
 
 @pytest.mark.slow
 @pytest.mark.parametrize("case", WRONG)
-@pytest.mark.mostly_long(every=5)
 def test_what_is_false_is_refuted(case: str) -> None:
     # The solver finds no model of the axioms for remainders, and uses all of its time.
     timeout = 2 if "% n" in WRONG[case] else 60

@@ -153,7 +153,6 @@ NESTED_READS = {
 
 
 @pytest.mark.parametrize("name", NESTED_READS)
-@pytest.mark.mostly_long(every=5)
 def test_native_code_reads_nested_values(name):
     def change(sheet):
         sheet.rows[0][0] = sheet.totals.hits = 1

@@ -303,7 +303,6 @@ RACES = {
 
 @pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("name", RACES)
-@pytest.mark.mostly_long(every=5)
 def test_a_race_is_found_wherever_the_state_is(name):
     result = race(*RACES[name], shrink=False)
     assert result.verdict == "reject" and result.failure_switches, result

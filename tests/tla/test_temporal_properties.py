@@ -73,7 +73,6 @@ def counter(step: int = 0) -> str:
         ("Weak", r"(<>(waiting # {})) <=> <>(holder # None)", True),
     ],
 )
-@pytest.mark.mostly_long(every=5)
 def test_verdicts(tmp_path, engine, fairness, claim, holds):
     result = check(tmp_path, LOCK, fairness, claim, LOCK_CONSTANTS, engine=engine)
     assert result.exit == (0 if holds else 13)

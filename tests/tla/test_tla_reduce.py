@@ -266,7 +266,6 @@ def test_operators_without_a_choice_keep_the_sets(test, tmp_path):
 
 @pytest.mark.mostly_slow(every=20)
 @pytest.mark.parametrize("test", SPECIAL + ORDERED + UNATTRIBUTED)
-@pytest.mark.mostly_long(every=5)
 def test_each_asymmetry_is_found_and_located(test, tmp_path):
     result = compare(write_model(tmp_path, test))
     assert result.verdict in ("violated", "spec_fault")
@@ -279,7 +278,6 @@ def test_each_asymmetry_is_found_and_located(test, tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("test", ORDERED + UNATTRIBUTED + HARMLESS)
-@pytest.mark.mostly_long(every=4)
 def test_machine_code_evaluates_the_guards(test, tmp_path, monkeypatch):
     monkeypatch.setattr("spectrace.core.checking.tla.reduction.SAMPLE_UNITS", 0)
     result = compare(write_model(tmp_path, test, ring="Test"), "compiled")
@@ -352,7 +350,6 @@ def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path, monkeypa
 
 @pytest.mark.mostly_slow(every=18)
 @pytest.mark.parametrize(("naming", "telling"), [(x, y) for x in TELLING for y in TELLING[x]])
-@pytest.mark.mostly_long(every=5)
 def test_each_way_to_tell_names_apart(naming, telling, tmp_path):
     file = write_model(tmp_path, r"\E d \in Busy : " + telling.replace("@", "d"))
     assert compare(file, sizes=name_elements(naming)).verdict != "holds"
@@ -474,7 +471,6 @@ def test_a_declared_symmetry_is_guarded(settings, units, tmp_path, monkeypatch):
         ),
     ],
 )
-@pytest.mark.mostly_long(every=5)
 def test_an_action_that_fails_in_only_one_order(place, formula, engine, tmp_path):
     assert compare(write_model(tmp_path, **{place: formula}), engine).verdict == "spec_fault"
 
@@ -535,7 +531,6 @@ def test_what_needs_the_configured_states(settings, reason, tmp_path):
 
 @ENGINES
 @pytest.mark.parametrize("test", [SPECIAL[0], ORDERED[0], FAILING[0]])
-@pytest.mark.mostly_long(every=3)
 def test_a_possibility_may_tell_elements_apart(test, engine, tmp_path):
     result = compare(write_model(tmp_path, test, "_POSSIBLE Fails", late=3), engine)
     assert result.verdict == "holds" and ("Dock" in list_sets(result)) == (test in FAILING)

@@ -246,7 +246,6 @@ CLAIMS = {
 
 @pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize("claim", CLAIMS)
-@pytest.mark.mostly_long(every=5)
 def test_premises(check, claim, engine):
     body = rf"{DIAL}Spec == Init /\ [][Turn]_vars /\ WF_vars(Turn) Claim == {claim}"
     result = check(body, CONSTANTS + "SPECIFICATION Spec PROPERTY Claim", engine)

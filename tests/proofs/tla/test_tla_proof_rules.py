@@ -56,7 +56,6 @@ def test_a_constraint_and_a_view_hide_nothing(prove):
         ("ACTION_CONSTRAINT", "x' < 3", 3),
     ],
 )
-@pytest.mark.long_except("CONSTRAINT-x < 3-3")
 def test_the_state_that_a_constraint_cuts_off_is_checked(prove, keyword, constraint, last):
     for limit, verdict in (last, "violated"), (last + 1, "holds"):
         module = COUNTER + rf"TypeOK == x \in 0..2 Within == {constraint} Safe == x < {limit}"
@@ -86,7 +85,6 @@ def test_quorums_intersect_only_if_the_module_says_so(prove):
 
 @slow
 @pytest.mark.parametrize("claim", ["2 * Cardinality(duty) > Cardinality(Node)", "Crew # {}"])
-@pytest.mark.long_except("Crew # {}")
 def test_intersecting_sets_need_not_be_majorities(prove, claim):
     module = CREWS + rf"ASSUME \A c, d \in Crew : \E n \in c : n \in d Safe == {claim}"
     assert prove(module, PAIRS, timeout=0.3).verdict == "unknown"
@@ -143,7 +141,6 @@ def test_a_number_that_is_configured_as_natural_is_stated_to_be(prove):
 @pytest.mark.parametrize(
     ("head", "value"), [(r"ASSUME N \in Int", "N = 3"), ("ASSUME N > -2", "N = 3"), ("", "N = -1")]
 )
-@pytest.mark.long_except("-N = -1")
 def test_a_number_may_be_negative_if_the_user_says_so(prove, head, value):
     result = prove(state("x <= N", constants=f"CONSTANT N {head}"), f"CONSTANT {value}")
     assert result.verdict != "holds"
@@ -276,7 +273,6 @@ def test_a_set_with_a_named_element_stays_fixed(prove):
         ("1", r"CHOOSE n \in {x} : n > 1", "x > 0", "spec_fault"),
     ],
 )
-@pytest.mark.mostly_long(every=5)
 def test_choose_may_take_any_candidate(prove, first, then, claim, verdict):
     assert prove(state(claim, first).replace("x' = x", f"x' = {then}")).verdict == verdict
 
