@@ -178,6 +178,7 @@ def test_a_second_receipt_names_the_first(run: Any) -> None:
         and 'faults = ["duplication"]' in reason
     )
     assert run(lines, head='faults = ["duplication <= 1"]\n').verdict == "accept"
+    assert run(lines, head='faults = ["duplicate <= 1"]\n').verdict == "accept"
     assert run([*lines, lines[-1]], head='faults = ["duplication <= 1"]\n').place.endswith(":4")
 
 

@@ -181,7 +181,7 @@ def _without_listing(var: VarDecl) -> VarDecl:
 
 def _fault(model: Model, binding: Binding, text: str) -> FaultDecl:
     match = re.fullmatch(
-        r"\s*(crash|stop|loss|duplication)\s*(?:\(\s*(\w+)\s*\))?\s*(?:<=\s*(\d+))?\s*", text
+        r"\s*(crash|stop|loss|duplicat(?:ion|e))\s*(?:\(\s*(\w+)\s*\))?\s*(?:<=\s*(\d+))?\s*", text
     )
     if not match or (match[1] in ("crash", "stop") and not match[2]):
         raise binding.error(
@@ -192,7 +192,8 @@ def _fault(model: Model, binding: Binding, text: str) -> FaultDecl:
         raise binding.error(
             f"{model.name} has no `{match[2]}`", text, suggest_name(match[2], known)
         )
-    return FaultDecl(match[1], match[2], ir.Const(types.INT, int(match[3] or UNLIMITED)))
+    kind = "duplication" if match[1] == "duplicate" else match[1]  # as `run` spells it
+    return FaultDecl(kind, match[2], ir.Const(types.INT, int(match[3] or UNLIMITED)))
 
 
 def _sizes(
