@@ -140,30 +140,35 @@ def test_only_the_timed_run_leaves_the_bound_and_says_so(tmp_path: Path) -> None
         assert "outside the instance's `bound`, first at step 3" in str(result)
 
 
-@pytest.mark.parametrize(
-    "items", ["fault crash(Buyer) <= 1", "fault crash(Till) <= 1", "bound true"]
-)
-def test_a_requested_crash_fails_unless_it_is_declared_away(tmp_path: Path, items: str) -> None:
-    spec = write_till(tmp_path, "boots == 0", items=items)
+@pytest.mark.mostly_slow(every=8)
+@pytest.mark.parametrize("seed", range(64))
+@pytest.mark.mostly_long(every=4)
+def test_a_failure_beyond_the_instance_fails_and_says_so(tmp_path: Path, seed: int) -> None:
+    """The timed run is bound to overflow `paid`, or to crash the till unless that is exempt."""
+    rng = random.Random(seed)
+    overflows = rng.random() < 0.5
+    bounds = ["paid <= 1", "paid <= 3", "paid' == paid or not gave_up", "paid >= 3 or not gave_up"]
+    crashing = rng.sample(["Buyer", "Till"], rng.randint(0, 2))
+    items = [f"bound {rng.choice(bounds)}", *(f"fault crash({name}) <= 1" for name in crashing)]
+    spec = write_till(tmp_path, "true" if overflows else "boots == 0", items="\n    ".join(items))
+    if overflows:
+        spec.write_text(spec.read_text().replace("require paid < 2", "require true"))
+    declared = rng.sample(["action", "crash *", "crash Buyer", "crash Till"], 2)
+    is_spared = "crash Till" in declared and "Till" not in crashing
     record = tmp_path / "run.ndjson"
-    options = {"explore": 0, "faults": "crash=0.2", "duration": 5, "record": record}
-    run = explore(spec, **options, not_checked=["action"])
-    assert (run.exit, spectrace.validate(spec, record).exit) == (12, 14)
-    assert ("--not-checked 'crash Till'" in str(run)) == ("Buyer" in items)
-    run = explore(spec, **options, not_checked=["crash Till"], strict=True)
-    exits = run.exit, spectrace.validate(spec, record).exit
-    assert exits == ((0, 0) if "Buyer" in items else (12, 14))
-    assert ("crash Till" in [x.subject for x in run.not_checked]) == ("Buyer" in items)
+    options = {"faults": "crash=0.5", "duration": 12, "explore": rng.choice([0, 8]), "seed": seed}
 
+    run = explore(spec, **options, not_checked=declared, record=record)
 
-@pytest.mark.parametrize(("most", "code"), [(1, 20), (3, 75)])
-def test_an_overflow_outside_the_bound_ends_the_run(tmp_path: Path, most: int, code: int) -> None:
-    spec = write_till(tmp_path, "true", items=f"bound paid <= {most} and not gave_up")
-    spec.write_text(spec.read_text().replace("require paid < 2", "require true"))
-    record = tmp_path / "run.ndjson"
-    run = explore(spec, record=record, strict=True)
-    assert run.exit == code
-    assert ("ends early" in str(run)) == (spectrace.validate(spec, record).exit == 0) == (most == 1)
+    assert run.exit == (75 if overflows else 0 if is_spared else 12)
+    assert bool(spectrace.validate(spec, record).exit) == bool(run.exit)
+    if spectrace.check(spec, engine="python").verdict != "holds":
+        assert run.exit
+    elif run.exit:
+        assert not run.outcome.exploration.has_failed
+        assert ("`bound`" if overflows else "--not-checked 'crash Till'") in str(run)
+    else:
+        assert "crash Till" in [x.subject for x in run.not_checked]
 
 
 def test_a_node_that_could_not_restart_does_not_crash(tmp_path: Path) -> None:

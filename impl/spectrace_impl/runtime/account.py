@@ -104,18 +104,12 @@ def list_uncrashable(plan: ClusterPlan) -> list[str]:
     return [name for name in plan.nodes.processes if allowed.isdisjoint((name, None))]
 
 
-def list_reliable(plan: ClusterPlan) -> list[str]:
-    """The processes that the instance does not let crash, although it lets others."""
-    names = list_uncrashable(plan)
-    return names if len(names) < len(plan.nodes.processes) else []
-
-
 def find_spared(plan: ClusterPlan, declarations: Iterable[str]) -> dict[str, NotChecked]:
-    """The reliable processes that the user exempts from `--faults crash`, each with its entry."""
+    """The processes that the user exempts from `--faults crash`, each with its entry."""
     declared = [*declarations, *plan.nodes.instance.intended]
     reason = "the instance has no such fault"
     spared = {}
-    for name in list_reliable(plan):
+    for name in list_uncrashable(plan):
         entry = NotChecked(Unchecked.ACTION, f"crash {name}", reason, "declare the fault")
         (entry,) = mark_intended([entry], declared)
         if entry.intended and not entry.covered_by:  # a wildcard must not hide a violation
@@ -123,12 +117,13 @@ def find_spared(plan: ClusterPlan, declarations: Iterable[str]) -> dict[str, Not
     return spared
 
 
-def describe_extra_crashes(plan: ClusterPlan, counts: Mapping[str, int]) -> str | None:
-    """Says so if a kind of node has crashed that the instance does not let crash."""
-    for name in list_uncrashable(plan):
-        if counts.get(f"restart {name}"):
-            return f"{name} has crashed, and the instance has no `fault crash({name})`"
-    return None
+def describe_extra_crashes(plan: ClusterPlan, counts: Mapping[str, int]) -> dict[str, str]:
+    """A sentence for each process that has crashed, although the instance does not let it."""
+    return {
+        name: f"{name} has crashed, and the instance has no `fault crash({name})`"
+        for name in list_uncrashable(plan)
+        if counts.get(f"restart {name}")
+    }
 
 
 def list_idle(conditions: Iterable[tuple[str, object, str]]) -> list[NotChecked]:

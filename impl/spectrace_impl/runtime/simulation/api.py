@@ -7,7 +7,7 @@ and a `Recorder` for the log. The result also lists what the run has not exercis
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import replace
 from functools import partial
@@ -114,7 +114,6 @@ def run(
     from spectrace_impl.runtime.simulation.progress import check_progress
     from spectrace_impl.runtime.simulation.result import result_of
     from spectrace_impl.runtime.simulation.shadow import Shadow
-    from spectrace_impl.runtime.simulation.timed_run import play_until_overflow
     from spectrace_impl.runtime.timers import with_timers
 
     arguments.check_numbers(0, seed=seed, explore=explore)
@@ -158,43 +157,29 @@ def run(
         "clients": clients,
         "workload": WORKLOADS[workload],
     }
-    make_cluster: Callable[..., Simulator] = partial(simulator, plan, seed, **common)
+    spared = find_spared(plan, not_checked)
+    make_cluster = partial(simulator, plan, seed, spared=spared, **common)
     explorer = None
     if explore != 0 and (check or clients):
         from spectrace_impl.runtime.simulation.exploration import Explorer  # slow to import
 
         explorer = Explorer(plan, simulator, common, make_shadow(), seconds)
-    spared = find_spared(plan, not_checked)
-    # A record waits here if it has to be converted, or if another run may replace it.
-    has_bound = path and check and Shadow(plan).bounds
-    lines = BytesIO() if is_itf or has_bound else None
-
-    def make_recorder() -> Recorder | None:
-        if lines:
-            lines.seek(0)
-            lines.truncate()
-        return Recorder(plan, (lines or file).write, whole_state) if file else None
-
-    def play(duration: float) -> Simulator:
-        cluster = make_cluster(recorder=make_recorder(), shadow=make_shadow(), spared=spared)
-        if budgets:
-            cluster.spread_faults(dict(budgets), make_cluster(spared=spared), seconds)
-        cluster.run(duration)
-        return cluster
-
+    lines = BytesIO() if is_itf else None  # they are converted at the end
     try:
         with open_replacement(path) if path else nullcontext() as file:
+            recorder = Recorder(plan, (lines or file).write, whole_state) if file else None
             cluster: Simulator
             if explorer and explorer.find_failure(seed, explore):
-                cluster = explorer.repeat_failure(make_recorder())
+                cluster = explorer.repeat_failure(recorder)
                 cluster.outcome.seed = seed
             else:
-                cluster = play_until_overflow(play, seconds)
-            if file and lines and is_itf:
+                cluster = make_cluster(recorder=recorder, shadow=make_shadow())
+                if budgets:
+                    cluster.spread_faults(budgets, make_cluster(), seconds)
+                cluster.run(seconds)
+            if file and lines:
                 lines.seek(0)
                 file.write(convert_to_itf(plan.nodes.instance, lines, "a simulated run"))
-            elif file and lines:
-                file.write(lines.getvalue())
     except BrokenPipeError:
         raise
     except OSError as why:

@@ -168,7 +168,8 @@ class Recovery:
                 is_off = self.protocol.needs_client(name) or self.protocol.timer(name).low >= NEVER
                 if is_off and core.may_attempt(name):
                     return f"the recovery never takes `{name}`"
-        return describe_extra_crashes(cluster.plan, self._counts + cluster.outcome.counts)
+        crashes = describe_extra_crashes(cluster.plan, self._counts + cluster.outcome.counts)
+        return next(iter(crashes.values()), None)
 
     def _list_operations(self) -> Iterator[Goal]:
         for (name, operation), begun in self.cluster.open_operations.items():

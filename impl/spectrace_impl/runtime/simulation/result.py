@@ -28,7 +28,7 @@ from spectrace_impl.records.account import list_unchecked_properties
 from spectrace_impl.records.clients import commands_in
 from spectrace_impl.runtime.account import (
     describe_extra_crashes,
-    list_reliable,
+    list_uncrashable,
     list_untried_actions,
 )
 from spectrace_impl.runtime.goals import CLUSTER, STALL
@@ -148,10 +148,12 @@ class Run(CommandResult):
             runs = format_count(short.runs, "short run")
             limit = ", up to their limit of CPU time" if short.is_cut_short else ""
             yield f"  also explored: {runs} with {format_count(short.steps, 'step')}{limit}"
+            if self.outcome.has_failed:
+                return
+            if self.outcome.counts["crash"] and (names := list_uncrashable(self.plan)):
+                yield f"  to crash {', '.join(names)} in short runs too, declare `fault crash`"
             may_repeat = self.plan.nodes.instance.messages and not self.plan.reliable
-            if may_repeat and not (
-                self.outcome.has_failed or self.outcome.all_counts["duplicated"]
-            ):
+            if may_repeat and not self.outcome.all_counts["duplicated"]:
                 yield "  the set network may also repeat messages: try --faults duplicate"
 
     def _is_stalled(self) -> bool:
@@ -299,12 +301,8 @@ def result_of(
     caveats = []
     if shadow and (in_spec or outcome.exploration.has_failed):
         caveats = shadow.list_caveats(finding.name if finding else None)
-        caveats += filter(None, [describe_extra_crashes(plan, outcome.counts)])
-        caveats += [
-            f"if {name} is assumed never to crash, pass --not-checked 'crash {name}'"
-            for name in list_reliable(plan)
-            if outcome.counts[f"restart {name}"]
-        ]
+        for name, text in describe_extra_crashes(plan, outcome.counts).items():
+            caveats.append(f"{text}; to keep it up, pass --not-checked 'crash {name}'")
         if shadow.may_be_cut(outcome.error):
             caveats.append("the instance's `bound` reads this variable, and may exclude this step")
         trace = TraceNamer(plan.nodes.instance).trace(shadow.make_trace())

@@ -16,19 +16,15 @@ from typing import Any, Self
 from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
 from spectrace.core.interface.spec import (
     Display,
-    DomainTooLarge,
     EvaluationError,
     Explainer,
     Rec,
     State,
     Value,
     ir,
-    split_conjuncts,
     statements,
 )
 from spectrace.logs.compiled.clauses import reads_messages
-from spectrace_impl.local_instance import bind_bounds
-from spectrace_impl.records.conditions import Condition, Evaluator
 from spectrace_impl.records.faults import change_channel
 from spectrace_impl.records.follower import Follower, MessageLog, NotEnabled, PropertyFinding
 from spectrace_impl.records.incremental import Change
@@ -94,27 +90,11 @@ class Shadow(Follower):
 
     def may_be_cut(self, fault: EvaluationError | None) -> bool:
         """Is this the overflow of a variable that the bound reads? A search may cut that step."""
-        name = self._find_overflowed(fault)
-        return any(name in condition.reads for condition in self.bounds)
-
-    def is_beyond_bound(self, fault: EvaluationError | None) -> bool:
-        """Is this the overflow of a variable that has itself left the bound?"""
-        name = self._find_overflowed(fault)
-        if not name or self.left_bound_at is None or not (bounds := bind_bounds(self.instance)):
-            return False
-        with suppress(EvaluationError, DomainTooLarge):
-            for conjunct in split_conjuncts(bounds[0]):
-                limit = Condition(self.instance, conjunct)
-                if name in limit.reads and not Evaluator(self.state, self.log).evaluate(limit):
-                    return True
-        return name in self.bounds[1].reads  # a state cannot tell which limit on steps was broken
-
-    def _find_overflowed(self, fault: EvaluationError | None) -> str | None:
         if fault and isinstance(fault.node, ir.Fit):
             for s in (s for action in self.instance.actions for s in statements(action.body)):
                 if isinstance(s, ir.Assign) and s.value is fault.node:
-                    return s.var
-        return None
+                    return any(s.var in condition.reads for condition in self.bounds)
+        return False
 
     def explain(self, name: str) -> Any:
         """Why a property is false now, if the reference interpreter can tell that quickly."""
