@@ -16,7 +16,7 @@ for a huge range of numbers, if the variable is only looked up or compared for e
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from itertools import filterfalse, islice
+from itertools import chain, filterfalse, islice
 from typing import Any
 
 from spectrace.core.engines.python.expressions import ExpressionWriter
@@ -102,11 +102,11 @@ class Evaluator:
         size = domain.stop - domain.start if type(domain) is range else len(domain)
         if size <= SHORT_LOOP or isinstance(domain, set | frozenset):
             return self.charge(domain)
-        return self._iterate_in_parts(iter(domain))
+        return chain.from_iterable(self._split(iter(domain)))
 
-    def _iterate_in_parts(self, elements: Iterator[Value]) -> Iterator[Value]:
+    def _split(self, elements: Iterator[Value]) -> Iterator[Collection[Value]]:
         while part := self.charge(list(islice(elements, SHORT_LOOP))):
-            yield from part
+            yield part
 
     def list_values(self, t: types.Type) -> list[Value]:
         """The values of a huge type that the condition can see, and fresh ones for the others."""

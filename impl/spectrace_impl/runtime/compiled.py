@@ -221,6 +221,8 @@ class LocalAction:
         ideas: the values to try for a large type, in order.
         is_focused: take only the first few identities of a large sort, so that steps meet on them.
         """
+        if not self.params:  # most timers have none, and expire often
+            return iter([()])
         columns = []
         for name, t in self.params:
             if name in known:

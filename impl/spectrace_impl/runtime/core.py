@@ -147,6 +147,7 @@ class Core:
         self.next_drop = 0  # value of `changes` at which old messages are dropped again
         # message id → value of `changes` when it was first left in the inbox
         self.waiting_since: dict[str, int] = {}
+        self.timed = list(filter(plan.protocol.is_timed, self.process.spontaneous))
         self.eager = [
             name
             for name in self.process.spontaneous
@@ -222,7 +223,7 @@ class Core:
                         del self.inbox[at]
                     else:
                         self.inbox.remove(e)
-                    self.refused_count = 0 if self._may_unblock(ready) else at
+                    self.refused_count = 0 if self.may_unblock(ready) else at
                     return ready
                 if self._is_discarded(e):
                     self._drop([self.inbox.pop(at)])
@@ -238,7 +239,7 @@ class Core:
         self.refused_count = 0 if self.admits else len(self.inbox)  # other nodes may change that
         return None
 
-    def _may_unblock(self, step: Ready) -> bool:
+    def may_unblock(self, step: Ready) -> bool:
         """After this step, might a handler accept a message that it refused before?"""
         return not self.guard_variables.isdisjoint(step.changed)
 
@@ -270,7 +271,7 @@ class Core:
                 continue
             ready = self._run(action, self.state, params, None)
             if ready is not None:
-                if self._may_unblock(ready):
+                if self.may_unblock(ready):
                     self.refused_count = 0
                 return ready
         return None
@@ -292,7 +293,7 @@ class Core:
         """Does the timer of an action run, or the one for these arguments if it has several?"""
         if timers := self.argument_timers.get(name):
             return arguments in timers.running
-        return self.plan.protocol.is_timed(name)
+        return name in self.timed
 
     def update_argument_timers(self, step: Ready) -> Iterator[TimerKey]:
         """Yields the timers of arguments that start or restart with the node's last step."""
@@ -355,7 +356,7 @@ class Core:
         arguments: those of the timer, if the action has one for each value of some parameters.
         """
         timer = self.plan.protocol.timer(name)
-        known = dict(zip(timer.per, arguments))
+        known = dict(zip(timer.per, arguments)) if arguments else {}
         if timer.unless or timer.choose:
             key = name, arguments
             before = self.snapshots.get(key)

@@ -20,6 +20,7 @@ from spectrace.core.interface.spec import (
     Explainer,
     Rec,
     State,
+    Transition,
     Value,
     ir,
     statements,
@@ -71,15 +72,19 @@ class Shadow(Follower):
         """Keeps all steps for the trace, and not only the last few."""
         self.recent = deque()
 
+    def may_affect_bound(self, action: Transition) -> bool:
+        on_state, on_step = self.bounds
+        reads_network = on_state.asks or self.networks or self.counts_in_flight
+        writes = self.steps[id(action)].writes
+        return bool(on_step.sources or reads_network or writes & on_state.reads)
+
     def admits(
         self, me: Value, outcome: LocalStep, params: tuple[Value, ...], envelope: Envelope | None
     ) -> bool:
         """Would this step of a node stay within the instance's bound?"""
-        step = self.steps[id(outcome.action)]
-        on_state, on_step = self.bounds
-        reads_network = on_state.asks or self.networks or self.counts_in_flight
-        if not (on_step.sources or reads_network or step.writes & on_state.reads):
+        if not self.may_affect_bound(outcome.action):
             return True
+        step = self.steps[id(outcome.action)]
         trial = self.copy()
         choices = iter(outcome.choices)
         received = self.plan.record_of(envelope) if envelope else None

@@ -31,6 +31,7 @@ from spectrace.drivers.leading.events import (
 from spectrace.drivers.models.machine import Label, Signature
 from spectrace.drivers.strategies import is_fault
 from spectrace_impl.records.faults import FAULT_OF_EVENT, Budgets, find_fault
+from spectrace_impl.runtime.compiled import LocalStep
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import Envelope
 from spectrace_impl.runtime.serving import Call
@@ -88,6 +89,7 @@ class ShortRun(Simulator):
         self._earliest: dict[Hashable, float] = {}  # of each running timer
         self._enabled: dict[str, list[Event]] = {}  # by node, until its state changes
         self._welcome = defaultdict[str, dict[events.Envelope, bool]](dict)  # likewise
+        self._refused: set[tuple[str, str]] = set()  # (node, action) that the bound stops for now
         self._arrived: dict[Hashable, events.Envelope] = {}  # those that may come again, by content
         self._sent: dict[Hashable, events.Envelope] = {}  # all, by key
         self._requests: dict[str, Callable[[str], None]] = {}  # by client; each takes a node
@@ -144,7 +146,7 @@ class ShortRun(Simulator):
                 continue
             if name not in self._enabled:
                 self._enabled[name] = list(self._list_enabled(node))
-            actions += self._enabled[name]
+            actions += [x for x in self._enabled[name] if (name, x.name) not in self._refused]
             if self._may_crash(node):
                 actions.append(_make_event("crash", "crash", self.processes[name]))
         actions += [_make_event("request", "call", Process(None, x.name)) for x in self.callers]
@@ -174,7 +176,7 @@ class ShortRun(Simulator):
         core = node.core
         assert core
         process = self.processes[node.address.name]
-        for name in filter(self.plan.protocol.is_timed, core.process.spontaneous):
+        for name in core.timed:
             timer = self.plan.protocol.timer(name)
             self.tries += 1
             if timer.is_stated and timer.low > self.duration:
@@ -318,18 +320,30 @@ class ShortRun(Simulator):
         node.core.rng = self.rng
         node.core.is_focused = self._is_focused
         if self.shadow and self.shadow.bounds:
-            node.core.admits = partial(self.shadow.admits, node.address.identity)
+            node.core.admits = partial(self._admits, node)
+            if self.shadow.may_affect_bound(ready.action.action):
+                self._refused.clear()
         if self.outcome.finding:
             return
         self.offer.has_changed |= bool(ready.changed)
         if ready.changed:
             self._enabled.pop(ready.node, None)
+            self._refused = {x for x in self._refused if x[0] != ready.node}
+        if ready.action.action.kind == "restart" or node.core.may_unblock(ready):
             self._welcome.pop(ready.node, None)
         if (ready.changed or ready.send) and self.outcome.steps < len(self.nodes) + MAX_WAY:
             self._note_features(ready)
         self._complete(node, ready)
         if work:
             self.work(node)
+
+    def _admits(self, node: SimulatedNode, step: LocalStep, *details: Any) -> bool:
+        """An action that the bound has used up would otherwise waste most choices of a run."""
+        assert self.shadow
+        is_admitted = self.shadow.admits(node.address.identity, step, *details)
+        if not is_admitted:
+            self._refused.add((node.address.name, step.action.name))
+        return is_admitted
 
     def _note_features(self, ready: Ready) -> None:
         """The *case* of a step leaves out numbers and identities, so there are only a few."""
