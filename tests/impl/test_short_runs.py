@@ -171,6 +171,14 @@ def test_a_failure_beyond_the_instance_fails_and_says_so(tmp_path: Path, seed: i
         assert "crash Till" in [x.subject for x in run.not_checked]
 
 
+def test_an_overflow_that_only_a_short_run_has_is_listed(tmp_path: Path) -> None:
+    spec = write_till(tmp_path, "true", items="bound paid <= 3")
+    spec.write_text(spec.read_text().replace("require paid < 2", "require true"))
+    assert spectrace.check(spec, engine="python").exit == 75
+    run = explore(spec, explore=5, duration=0.01, strict=True)
+    assert run.exit == 20 and "3 does not fit `paid`" in str(run)
+
+
 def test_a_node_that_could_not_restart_does_not_crash(tmp_path: Path) -> None:
     spec = write_till(tmp_path, "boots < 2")
     spec.write_text(

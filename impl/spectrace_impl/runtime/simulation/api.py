@@ -187,6 +187,7 @@ def run(
     outcome, shadow = cluster.outcome, cluster.shadow
     if explorer:
         outcome.exploration = explorer.summary
+        outcome.omissions += filter(None, [explorer.summary.overflow])
     progress = None if outcome.has_failed else check_progress(cluster)
     is_led = plan.protocol.leads or plan.protocol.service
     may_duplicate = not plan.reliable or any(fault.kind == "duplication" for fault in budgets)

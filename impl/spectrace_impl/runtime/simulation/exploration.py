@@ -21,10 +21,11 @@ from functools import partial
 from time import process_time
 from typing import Any
 
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.drivers.leading.events import Event, make_signature
 from spectrace.drivers.leading.walks import PacedWalker, Topology, draw_walker
 from spectrace.drivers.strategies import RARITY_POWER
-from spectrace_impl.records.account import describe_gaps
+from spectrace_impl.records.account import USE_CHECK, describe_gaps
 from spectrace_impl.records.faults import read_budgets
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.records.record import Recorder
@@ -102,11 +103,17 @@ class Explorer:
         return summary.has_failed
 
     def _note_gaps(self, run: ShortRun, shadow: Shadow) -> None:
-        """Notes the properties that a run has not checked in every state, or has not satisfied."""
+        """Notes what a run has left in doubt, and the liveness that it has not satisfied."""
         gaps = self.summary.gaps
         where = f"short run {self.summary.runs:,}"
         for name, reason in describe_gaps(shadow).items():
             gaps.setdefault(name, f"in {where}, {reason}")
+        if (error := run.outcome.error) and shadow.may_be_cut(error) and not self.summary.overflow:
+            reason = f"in {where}, {error.text}; that is an error unless the `bound` cuts the step"
+            place = shadow.instance.model.place(error.node)
+            self.summary.overflow = NotChecked(
+                Unchecked.ACTION, "overflow", reason, USE_CHECK, place
+            )
         # No recovery follows a short run. But where nothing can happen, it needs none.
         if not ((obligations := shadow.obligations) and run.is_dead()):
             return

@@ -105,6 +105,7 @@ class Exploration:
     is_cut_short: bool = False  # by the limit on their CPU time
     injected: set[FaultDecl] = field(default_factory=set)
     gaps: dict[str, str] = field(default_factory=dict)  # property → why it is listed as not checked
+    overflow: NotChecked | None = None  # the first one that the instance's bound may exclude
     counts: Counter[str] = field(default_factory=Counter)
 
 
