@@ -98,9 +98,12 @@ class Evaluator:
 
     def iterate(self, domain: Collection[Value]) -> Iterable[Value]:
         self.work += LOOP_WORK
-        # Where a loop over a set ends depends on hashes, which differ between processes.
         size = domain.stop - domain.start if type(domain) is range else len(domain)
-        if size <= SHORT_LOOP or isinstance(domain, set | frozenset):
+        if size <= SHORT_LOOP and self.work + size <= MAX_WORK:  # inner loops cannot afford a call
+            self.work += size if size > 0 else 0
+            return domain
+        # Where a loop over a set ends depends on hashes, which differ between processes.
+        if isinstance(domain, set | frozenset):
             return self.charge(domain)
         return chain.from_iterable(self._split(iter(domain)))
 
