@@ -30,7 +30,7 @@ MAX_STATES = 1_000_000
 MORE_FAULTS = ir.Const(types.INT, 2)
 OF_ORDER = (
     "if messages overtake each other, which this proof allows; the ghosts `channel_log` and "
-    "`channel_head` give it the order of reliable channels (`spectrace docs lemma-files`)"
+    "`channel_head` give it the order of the channels (`spectrace docs lemma-files`)"
 )
 OF_BOUND = (
     "only outside the bound, as far as a search of the instance shows; make the bound a premise "

@@ -38,14 +38,12 @@ from spectrace.proofs.smt.terms import (
     is_value,
 )
 
-ORDER_PRESERVING = ("crash", "stop")  # the faults that leave the channels alone
-
 
 def keeps_order(model: Model, decl: InstanceDecl) -> bool:
     """Is the next message of each channel the one at the head of its log?"""
     is_fifo = model.carried(decl).network.kind == "fifo"
-    is_reliable = all(fault.kind in ORDER_PRESERVING for fault in decl.faults)
-    return model.has_channel_ghosts and is_fifo and is_reliable
+    is_honest = all(fault.kind != "byzantine" for fault in decl.faults)
+    return model.has_channel_ghosts and is_fifo and is_honest
 
 
 def list_builtin_invariants(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:

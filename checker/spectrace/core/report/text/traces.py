@@ -99,6 +99,8 @@ def _format_effects(
         changes = list(display.changes(before, step.state))
         if changes or not step.sent:
             yield from format_changes(changes)
+    elif display.instance.model.has_channel_ghosts:  # the fault has changed a log too
+        yield from format_changes(list(display.changes(before, step.state)))
     if watched:
         yield from format_watched_changes(watched.changes(before, step.state))
 

@@ -283,13 +283,32 @@ class FaultBuilder:
             choose.append(ir.Require(self._is_target(fault, apply("index", queue, i))))
         if fault.kind == "duplication":
             choose += _capacity_guard(queue, net.type.val.val.cap)
-        # The queue becomes q[:i] + q[i + 1:] for a loss, and q[:i + 1] + q[i:] for a duplication.
-        upto = apply("add", i, number(1 if fault.kind == "duplication" else 0))
-        head = apply("slice", queue, number(0), upto)
-        after = apply("add", i, number(0 if fault.kind == "duplication" else 1))
-        tail = apply("slice", queue, after, apply("len", queue))
-        new = fit(apply("concat", head, tail), net.type.val.val)
-        return [*choose, ir.Assign(net.var, (sender, receiver), new)]
+        edit = ir.Assign(net.var, (sender, receiver), _drop_or_repeat(fault, queue, i))
+        return [*choose, *self._edit_log(fault, net, (sender, receiver), i), edit]
+
+    def _edit_log(
+        self, fault: FaultDecl, net: ir.Read, ends: tuple[ir.Expr, ...], i: ir.Expr
+    ) -> list[ir.Stmt]:
+        """Does the same to the channel's ghost log, so that the channel stays `log[head:]`."""
+        model = self.model
+        carried = [x for x in model.senders if self.binder.messages[x].var == net.var]
+        if not (model.has_channel_ghosts and carried and (ghosts := model.name_ghosts(carried[0]))):
+            return []
+        processes = min(model.senders[carried[0]]), model.handlers[carried[0]][0]
+        keys = tuple(x for x, p in zip(ends, processes, strict=True) if model.processes[p].ident)
+        cells: list[ir.Expr] = [ir.Read(self.variables[x].type, x) for x in ghosts]
+        log, head = cells
+        for key in keys:
+            log, head = apply("index", log, key), apply("index", head, key)
+        return [ir.Assign(ghosts[0], keys, _drop_or_repeat(fault, log, apply("add", head, i)))]
+
+
+def _drop_or_repeat(fault: FaultDecl, q: ir.Expr, i: ir.Expr) -> ir.Expr:
+    """Returns q[:i] + q[i + 1:] for a loss, and q[:i + 1] + q[i:] for a duplication."""
+    upto = apply("add", i, number(1 if fault.kind == "duplication" else 0))
+    after = apply("add", i, number(0 if fault.kind == "duplication" else 1))
+    parts = apply("slice", q, number(0), upto), apply("slice", q, after, apply("len", q))
+    return fit(apply("concat", *parts), q.type)
 
 
 def _transition(

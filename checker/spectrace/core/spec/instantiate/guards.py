@@ -86,7 +86,7 @@ class Guard(EnablingTranslator):
         """The condition that a handler's message is in the network, and the names that it binds."""
         is_fifo = self.model.network.kind == "fifo"
         if is_fifo and not self.model.has_channel_ghosts:
-            reason = "message order is not encoded without the ghosts of reliable channels"
+            reason = "message order is not encoded without the ghosts of channels"
             raise self.refusal(f"`enabled {receive.message}`: {reason}", None)
         message = self.model.messages[receive.message]
         declared = zip(receive.fields, message.payload.fields, strict=True)

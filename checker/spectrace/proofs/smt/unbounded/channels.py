@@ -2,12 +2,12 @@
 
 The encoding otherwise knows only which messages are in transit. A lemma file can add *channel
 ghosts* (spec/language/composition/channel_ghosts.py). These are variables for the proof only: for
-each sender and receiver, a *log* of all messages sent, and the *head*, the position of the next one
-to be received. This module adds the facts that a handler receives `log[head]`, that `sent` is
+each sender and receiver, a *log* of the messages received or in transit, and the *head*, the
+position of the next. This module adds the facts that a handler receives `log[head]`, that `sent` is
 about the rest of the log, and that a log has only the kinds of message of its channel.
 
 Invariant: they are used only where the ghosts mirror the channels, which is in a `fifo` network
-that loses, duplicates and forges nothing.
+that forges nothing. A loss or duplication changes the log as it changes the channel.
 """
 
 from __future__ import annotations
@@ -43,7 +43,13 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
     some,
 )
 from spectrace.proofs.smt.unbounded.terms.network import Net
-from spectrace.proofs.smt.unbounded.terms.shapes import Parts, Value, case_of
+from spectrace.proofs.smt.unbounded.terms.shapes import (
+    Parts,
+    SymbolicSequence,
+    Term,
+    Value,
+    case_of,
+)
 from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
 
@@ -126,21 +132,60 @@ def receive_next(theory: Theory, receive: Receive, path: ActionPath) -> ActionPa
     for name, value in zip(receive.fields, message.value.values, strict=True):
         path = path.bind(name, value)
 
-    # `sent` is about the set of messages, from which this may be the last copy.
-    kind = Copies(theory, receive.message)
-    fields = [*message.value.values, *receiver, *sender]
-    is_received = kind.matcher(fields)
-    is_counted = receive.message in theory.relations.counted
+    return _take(theory, receive.message, [*sender, *receiver], head.term, path)
+
+
+def list_ends(theory: Theory, message: str) -> list[tuple[str, types.Type]]:
+    """Returns parameters for the sender and the receiver, unless these are single processes."""
+    ends = reversed(types.children(_find_address(Copies(theory, message))))
+    return [(f"end#{i}", t) for i, t in enumerate(ends)]
+
+
+def drop_or_repeat(theory: Theory, message: str, is_loss: bool, path: ActionPath) -> ActionPath:
+    """Extends a path by the loss or duplication of a message, which changes its log likewise."""
+    ends = [path.env[name] for name, _ in list_ends(theory, message)]
+    log, head = _look_up(theory.model, path.state, message, ends)
+    at = fresh_const(sequences.POSITION, "at")
+    item = case_of(log.at(at), message)
+    path = path.bind("at#fault", Term(at), [at])
+    path = path.assume(all_of([lift(head.term <= at), theory.inside(at, log), item.present]))
+    if is_loss:
+        path = _take(theory, message, ends, at, path)
+    elif message in theory.relations.counted:
+        fields = [*item.value.values, *reversed(ends)]
+        path = replace(path, net=Copies(theory, message).add(path.net, fields))
+    shift, first = (1, at) if is_loss else (-1, at + 1)
+
+    def item_at(i: Any) -> Value:
+        return theory.merge(lift(i < first), log.at(i), log.at(i + shift))
+
+    def store(whole: Value, keys: list[Value]) -> Value:
+        if not keys:
+            return SymbolicSequence(log.elem, Term(log.length.term - shift), item_at)
+        return theory.with_entry(whole, keys[0], store(whole.at(keys[0]), keys[1:]))
+
+    name = theory.model.name_ghosts(message)[0]
+    return path.assign(name, store(path.state[name], ends))
+
+
+def _take(theory: Theory, message: str, ends: list[Value], at: Any, path: ActionPath) -> ActionPath:
+    """Removes `log[at]` from the set of messages for `sent`, if it is the last copy."""
+    log, head = _look_up(theory.model, path.state, message, ends)
+    kind = Copies(theory, message)
+    fields = [*case_of(log.at(at), message).value.values, *reversed(ends)]
+    is_taken = kind.matcher(fields)
+    is_counted = message in theory.relations.counted
     if is_counted:
         net = kind.take(path.net, fields)
     else:
         is_last = lift(fresh_const(z3.BoolSort(), "last copy"))
-        net = kind.without(path.net, lambda x: both(is_last, is_received(x)))
-    if is_counted or is_tested(theory.model, receive.message):
+        net = kind.without(path.net, lambda x: both(is_last, is_taken(x)))
+    if is_counted or is_tested(theory.model, message):
         i = fresh_const(sequences.POSITION, "i")
-        other = case_of(log.at(i), receive.message)
-        is_copy = both(other.present, is_received([*other.value.values, *receiver, *sender]))
-        has_copy = some([i], all_of([lift(head.term < i), theory.inside(i, log), is_copy]))
+        other = case_of(log.at(i), message)
+        is_copy = both(other.present, is_taken([*other.value.values, *reversed(ends)]))
+        is_other = head.term < i if at.eq(head.term) else z3.And(head.term <= i, i != at)
+        has_copy = some([i], all_of([lift(is_other), theory.inside(i, log), is_copy]))
         path = path.assume(kind.is_in(path.net, fields))
         path = path.assume(equivalent(kind.is_in(net, fields), has_copy))
     return replace(path, net=net)

@@ -32,7 +32,7 @@ from functools import partial
 
 from spectrace.core.interface.spec import Action, Receive, VarDecl, ir, restart_of, types
 from spectrace.proofs.smt.always import keeps_order
-from spectrace.proofs.smt.unbounded.channels import receive_next
+from spectrace.proofs.smt.unbounded.channels import drop_or_repeat, list_ends, receive_next
 from spectrace.proofs.smt.unbounded.copies import Copies
 from spectrace.proofs.smt.unbounded.initial import has_initial_value
 from spectrace.proofs.smt.unbounded.loops import SymbolicLoops
@@ -174,6 +174,11 @@ class SymbolicExecutor(SymbolicLoops):
         if step.kind == "stop":
             yield self._empty_path()
         for message in step.messages:
+            if self.theory.keeps_order and self.model.name_ghosts(message):
+                ends = list_ends(self.theory, message)
+                for bound in self._with_params(self._empty_path(), ends):
+                    yield drop_or_repeat(self.theory, message, step.kind == "loss", bound)
+                continue
             params = [(f"{name}#fault", t) for name, t in self.theory.relations.fields(message)]
             for bound in self._with_params(self._empty_path(), params):
                 values = [bound.env[name] for name, _ in params]

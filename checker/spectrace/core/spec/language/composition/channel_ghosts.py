@@ -3,7 +3,7 @@
 A lemma file (lemma_file.py) holds the auxiliary invariants of a spec's proof. A proof for any size
 treats a fifo network as a bag of messages, unless that file names one of these ghosts:
 
-    channel_log[p][q]    all messages that p has sent to q, as a sequence of records
+    channel_log[p][q]    the messages from p to q, received or in transit, as records
     channel_head[p][q]   how many of them q has received
 
 Then the syntax tree is rewritten to declare and update both:
@@ -14,8 +14,9 @@ Then the syntax tree is rewritten to declare and update both:
 With several kinds of process, each pair has ghosts of its own, such as
 `channel_log_Client_Server[c]`. A single process has no index.
 
-Invariant: without losses, duplicates and forgeries, the fifo channel from p to q is the log from
-its head onwards. A proof for any size relies on this (proofs/smt/unbounded/channels.py).
+Invariant: without forgeries, the fifo channel from p to q is the log from its head onwards. A loss
+or duplication changes both alike (instantiate/faults.py). A proof for any size relies on this
+(proofs/smt/unbounded/channels.py).
 """
 
 from __future__ import annotations
