@@ -128,7 +128,6 @@ MOVED = {
     ".engines.native.codegen.updates": ".core.engines.native.codegen.values.updates",
     ".engines.native.evaluator": ".proofs.native_evaluator",
     ".engines.native.ids": ".core.engines.native.tla",
-    ".engines.native.kernels.lemmas": ".proofs.kernels",
     ".engines.native.schemata": ".experiments.mutants.native_schemata",
     ".engines.native.swarm.ids": ".core.engines.native.swarm.tla",
     ".engines.native.tla.labelled": ".tlc_cli.labelled",

@@ -205,6 +205,113 @@ def test_an_order_that_is_wrongly_assumed_is_noticed(monkeypatch):
     assert any(excluded(encoded, event) for event in events(instance))
 
 
+RELAY = """protocol relay
+sort Node
+param top: int
+network fifo
+message Item(number: 0..top)
+message Tick
+{kind}
+    var count: 0..top = 0
+    action Produce
+        require count < top
+        count += 1
+        send Item(count)
+    action Idle
+        require count == 1
+        count := top
+        send Tick
+single process Sink
+    var ticked: bool = false
+    on Item(number)
+        pass
+    on Tick
+        ticked := true
+terminal: true
+instance faulty: Node = 1, top = 2, {faults}
+"""
+FAULTS = ["loss", "duplication", "loss(Tick)", "loss(Item)", "duplication(Tick)"]
+BELOW = "forall i in indices(Q). Q[i] in Item implies Q[i].number <= C"
+PAIRS = "forall i in indices(Q), j in indices(Q). i < j and Q[i] in Item and Q[j] in Item implies "
+CLAIMS = [  # each holds with reliable channels
+    PAIRS + "Q[i].number <= Q[j].number",
+    PAIRS + "Q[i].number < Q[j].number",
+    "len(Q) <= C",
+    "C == 0 or (len(Q) > 0 and Q[0] == Item(1))",
+    "forall n in 1..top. len(sent Item(n)F) <= (1 if n <= C else 0)",
+    "C == 0 or H > 0 or sent Item(1)F",
+]
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("chunk", chunks(12))
+def test_a_proof_with_faulty_channels_agrees_with_the_search(chunk):
+    rng = random.Random(chunk)
+    outcomes = set()
+    for claim in CLAIMS:
+        kind, key = rng.choice([("process Node", "[p]"), ("single process Source", "")])
+        ghost = f"{kind.split()[-1]}_Sink{key}"
+        words = {"Q": f"channel_log_{ghost}", "H": f"channel_head_{ghost}", "C": f"count{key}"}
+        words["F"] = key and " from p"
+        lemmas = "".join(f"lemma L{i}: forall p: Node. {x}\n" for i, x in enumerate([BELOW, claim]))
+        faults = ", ".join(f"fault {x} <= 1" for x in rng.sample(FAULTS, rng.choice([1, 1, 2])))
+        model = load(RELAY.format(kind=kind, faults=faults), lemmas.translate(str.maketrans(words)))
+        holds = spectrace.check(model, "faulty", engine="python", audit=False).verdict == "holds"
+        outcomes.add((holds, is_proved(model, "faulty")))
+        instance = spectrace.bind(replace(model, capacities=UNLIMITED_CAPACITIES))
+        _, encoded = prepare(instance, Settings())
+        steps = [x for x in events(instance) if (x.action or "").startswith(("los", "dup"))]
+        assert not any(excluded(encoded, x) for x in rng.sample(steps, 2)), (faults, claim)
+    assert (False, True) not in outcomes and {(True, True), (False, False)} <= outcomes
+
+
+PEERS = """protocol peers
+sort Node
+network fifo
+message Flag(is_set: bool)
+message Tick
+process Node
+    var is_done: bool = false
+    action Go(q: Node, is_set: bool)
+        require not is_done
+        is_done := true
+        send Flag(is_set)
+        send Tick to q
+        send Flag(is_set)
+    on Flag(is_set)
+        pass
+    on Tick
+        pass
+terminal: true
+instance faulty: Node = 2, fault loss <= 1, fault duplication <= 1
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(6))
+def test_the_encoding_allows_the_faults_between_peers(chunk):
+    rng = random.Random(chunk)
+    claim = rng.choice(["not sent Flag(true) to p", "len(sent Flag) != 2", "not enabled Tick"])
+    model = load(PEERS, f"lemma L: forall p: Node. channel_log[p][p] == [] and {claim}\n")
+    instance = spectrace.bind(replace(model, capacities=UNLIMITED_CAPACITIES))
+    _, encoded = prepare(instance, Settings())
+    steps = [x for x in events(instance) if (x.action or "").startswith(("los", "dup"))]
+    assert not any(excluded(encoded, x) for x in rng.sample(steps, 4))
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("fault", ["loss", "duplication"])
+@pytest.mark.long_except("loss")
+def test_lemmas_may_still_take_the_log_for_all_that_was_sent(fault):
+    lemmas = (
+        "assume stride == 1\nlemma All: forall p, q: Node. len(channel_log[p][q]) == count[p]\n"
+    )
+    harmless = SPEC.replace("not gap[p]", "count[p] >= 0")
+    result = spectrace.prove(load(harmless, lemmas), fault, unbounded=True, jobs=1)
+    assert result.verdict == "holds" and "keeps lost messages" in str(result.data()["warnings"])
+    assert spectrace.prove(load(), fault, unbounded=True, jobs=1).verdict == "violated"
+
+
 # For each failing variant of zab, an obligation that its bug makes false.
 ZAB_BUGS = {
     "zk2845": ("AnswersAreCurrent", "on LEADERINFO"),

@@ -13,12 +13,12 @@ from tiers import chunks, split_seeds
 
 import spectrace
 from spectrace.core.base.source import Source
-from spectrace.core.interface.runtime import TimeLimitExceeded
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.proofs.any_size import prepare
-from spectrace.proofs.lemmas.find import Finder
+from spectrace.proofs.lemmas.slots import SlotStep
 from spectrace.proofs.proof import Settings
+from spectrace.proofs.smt.terms import TooLarge
 from spectrace.proofs.smt.unbounded.copies import Copies
 
 BATON = """protocol baton
@@ -209,8 +209,9 @@ def test_a_received_message_stays_if_its_log_has_a_copy(monkeypatch, chunk, clai
 def test_only_the_next_message_is_enabled():
     text = FEED + "invariant Next: forall r: Reader. enabled Item(r, 2) implies got[r] == 1\n"
     assert prove(load(text, ORDERED), audit=False).verdict == "holds"
+    assert prove(load(text, ORDERED), faults="loss <= 1").verdict == "violated"
     with pytest.raises(spectrace.UnsupportedError, match="order is not encoded"):
-        prove(load(text, ORDERED), faults="loss <= 1")
+        prove(load(text))
 
 
 LAMP = """protocol lamp
@@ -259,17 +260,15 @@ def test_a_large_instance_gets_no_lemmas_that_its_next_proof_would_ignore(tmp_pa
 
 
 @pytest.mark.slow
-def test_the_smallest_instance_is_sampled_if_the_others_take_too_long(monkeypatch):
-    def encode(finder, instance, original=Finder._encode):
-        if instance.sizes["Runner"] > 1:
-            monkeypatch.setattr("spectrace.proofs.lemmas.search.perf_counter", lambda: finder.end)
-            raise TimeLimitExceeded
-        return original(finder, instance)
+def test_an_instance_that_is_too_large_for_the_solver_is_left_out(monkeypatch):
+    def encode(instance, *args):
+        if instance.sizes["Runner"] == 2:
+            raise TooLarge("too many cases")
+        return SlotStep(instance, *args)
 
-    monkeypatch.setattr(Finder, "_encode", encode)
-    monkeypatch.setattr("spectrace.proofs.lemmas.find.can_search", lambda _: False)
+    monkeypatch.setattr("spectrace.proofs.lemmas.instances.SlotStep", encode)
     search = prove(load(BATON), find_lemmas=True, audit=False).lemma_search
-    assert search.sizes == "Runner = 1" and search.statistics.states
+    assert search.sizes == "Runner = 3" and search.proof
 
 
 AMBIGUOUS = {

@@ -7,9 +7,6 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.core.base.source import Source
-from spectrace.core.spec.language.load import load_model
-from spectrace.proofs.lemmas.gaps import describe_gaps
 
 FOLDER = Path(__file__).parent / "counting"
 SLOW = pytest.mark.slow(drafts=True)
@@ -107,16 +104,15 @@ def test_lemmas_over_all_integers_are_written_with_finite_sets(name: str, tmp_pa
     [
         ("ring_buffer", "% size"),
         ("numbered_queue", "queue[i]"),
-        ("gossip_barrier", ": set[Node]"),
+        ("gossip_barrier", "n in m.nodes"),
         ("selective_acks", "m.all subset got"),
         ("mailbox_lock", "Release"),
         ("batching", "disk + flight + buffer"),
-        ("placement", "size[p] if place[p] == h"),
-        ("log_shipping", "exists j in indices(log)"),
+        ("placement", "sum(size[p] for p in Pod if place[p]"),
+        ("log_shipping", "exists i in indices(log)"),
     ],
 )
-def test_each_kind_of_condition_is_found(name: str, part: str, tmp_path: Path, monkeypatch) -> None:
-    monkeypatch.setattr("spectrace.proofs.lemmas.find.can_search", lambda _: False)
+def test_each_kind_of_condition_is_found(name: str, part: str, tmp_path: Path) -> None:
     _, result = search(tmp_path, read(name))
     assert result.verdict == "holds" and part in " ".join(result.data()["found_lemmas"])
 
@@ -191,18 +187,6 @@ invariant Once: forall j in seen. runs[j] == 1
 invariant NotFive: position != 5
 instance two: Job = 2
 """
-
-
-@pytest.mark.parametrize(("amount", "count"), [("wire[1]", 1), ("1", 0)])
-def test_amounts_in_a_set_are_known_to_be_out_of_reach(amount: str, count: int) -> None:
-    text = f"""
-var wires: set[(bool, int)] = {{}}
-var total: int = 0
-action Credit
-    choose wire in wires
-    total += {amount}
-"""
-    assert len(describe_gaps(load_model(Source("wires.spec", text)), ())) == count
 
 
 @SLOW

@@ -25,7 +25,6 @@ def test_the_inductive_guesses_are_stored_and_assumed(seed, folder):
     guesses = {f"Found{i}": x for i, x in enumerate(Random(seed).sample(TRUE + FALSE, 4), 1)}
 
     def guess(finder):
-        finder.names = dict.fromkeys(guesses)
         finder.result.lemmas = [f"lemma {name}: {x}" for name, x in guesses.items()]
 
     path = folder / "service.spec"

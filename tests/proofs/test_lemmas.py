@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
+from queue import Queue
 from unittest.mock import Mock
 
 import pytest
@@ -21,7 +23,8 @@ from spectrace.core.spec.typed.instance import Instance
 from spectrace.proofs.any_size import prove_any
 from spectrace.proofs.induction import Settings, prove
 from spectrace.proofs.lemmas import search as clause_search
-from spectrace.proofs.lemmas.families import find_thresholds
+from spectrace.proofs.lemmas import status
+from spectrace.proofs.lemmas.families import list_families
 from spectrace.proofs.lemmas.find import Finder, FoundLemmas
 
 
@@ -237,8 +240,10 @@ def test_an_inexpressible_lemma_is_not_found() -> None:
 
 
 @pytest.mark.slow
-def test_a_search_with_a_focus_does_not_say_that_there_is_no_lemma(monkeypatch) -> None:
-    monkeypatch.setattr(clause_search, "EFFORT", 0)
+def test_a_swamped_search_does_not_say_that_there_is_no_lemma(monkeypatch) -> None:
+    monkeypatch.setattr(
+        "spectrace.proofs.lemmas.rounds.EFFORTS", [clause_search.Effort(12, -1, 0, 0)]
+    )
     _, search = find_lemmas(Source("powers.spec", POWERS), None, False)
     assert search.proof is None and "needs further ones" in search.failure
 
@@ -334,7 +339,9 @@ def test_a_person_can_add_one_lemma_after_a_failure(tmp_path: Path) -> None:
 
 @pytest.mark.slow(drafts=True)
 def test_lemmas_are_kept_if_the_small_instances_are_too_slow(tmp_path: Path, monkeypatch) -> None:
-    monkeypatch.setattr(clause_search.Backward, "salvage", Mock(side_effect=TimeLimitExceeded))
+    monkeypatch.setattr(
+        clause_search.Strengthening, "list_inductive", Mock(side_effect=TimeLimitExceeded)
+    )
     path = tmp_path / "leak.spec"
     path.write_text(LEAK)
     spectrace.prove(path, find_lemmas=True, write=True, jobs=1)
@@ -422,8 +429,8 @@ action Vote(n: Node)
     votes += {{n}}
 """
     (tmp_path / "votes.spec").write_text(text)
-    families = find_thresholds(spectrace.load(tmp_path / "votes.spec"))
-    assert [family.test.pattern.text for family in families] == ["enough($0)", *tests]
+    families = list_families(spectrace.load(tmp_path / "votes.spec"))
+    assert [family.text for family in families] == ["enough($0)", *tests]
 
 
 @pytest.mark.slow(drafts=True)
@@ -431,7 +438,6 @@ def test_a_lemma_that_is_not_proved_is_dropped(tmp_path: Path, monkeypatch) -> N
     """The lemma is false only after more steps than any search takes."""
 
     def run(finder: Finder):
-        finder.names = {"Found1": None}
         finder.result.lemmas = ["lemma Found1: x < 90000"]
         finder.result.failure = "time limit reached"
         return finder.result
@@ -443,3 +449,61 @@ def test_a_lemma_that_is_not_proved_is_dropped(tmp_path: Path, monkeypatch) -> N
     result = spectrace.prove(path, unbounded=True, find_lemmas=True, write=True, max_states=50)
     assert "Found1" not in str(result) and not result.data()["partial_lemmas"]
     assert path.read_text() == text
+
+
+@pytest.mark.slow
+def test_progress_names_the_open_claim_and_counts_the_lemmas(tmp_path, monkeypatch):
+    monkeypatch.setattr("spectrace.proofs.lemmas.status.REPORT_SECONDS", 0)
+    (tmp_path / "lock.spec").write_text(LOCK)
+    news = []
+    spectrace.prove(tmp_path / "lock.spec", find_lemmas=True, jobs=1, progress=news.append)
+    assert any("1 lemma so far; still open: Mutex" in x.note for x in news)
+
+
+def test_progress_is_repeated_while_the_solver_is_busy(monkeypatch):
+    monkeypatch.setattr(status, "REPORT_SECONDS", 0)
+    monkeypatch.setattr(status, "POLL_SECONDS", 0.01)
+    news = Queue()
+    with status.Status(news.put).repeating():
+        assert "trying the proof" in news.get().note
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("has_time", [True, False])
+def test_ctrl_c_keeps_the_lemmas_and_the_counterexample(tmp_path, monkeypatch, has_time):
+    def interrupt(progress):
+        if re.search(r"[2-9] lemmas so far", progress.note):
+            raise KeyboardInterrupt
+
+    monkeypatch.setattr(status, "REPORT_SECONDS", 0)
+    monkeypatch.setattr(status, "POLL_SECONDS", 600)
+    monkeypatch.setattr("spectrace.proofs.lemmas.find.INTERRUPTED_SECONDS", 600 * has_time)
+    model = load_model(without_lemmas("lock_server"))
+    result = spectrace.prove(model, unbounded=True, find_lemmas=True, jobs=1, progress=interrupt)
+    data = result.data()
+    assert len(data["partial_lemmas"] + data["candidate_lemmas"]) >= 2
+    assert all(x in str(result) for x in data["candidate_lemmas"])
+    assert data["not_found"] == "interrupted" and data["cti"]
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("in_lemma_file", [False, True])
+def test_a_definition_is_all_that_the_search_needs(tmp_path, in_lemma_file):
+    path = tmp_path / "powers.spec"
+    path.write_text(POWERS)
+    with (path.with_suffix(".lemmas") if in_lemma_file else path).open("a") as file:
+        file.write("def is_power = a in {1, 4, 16, 23, 10, 40, 37, 25, 18, 31}\n")
+    result = spectrace.prove(path, find_lemmas=True, jobs=1, audit=False)
+    assert result.data()["found_lemmas"] == ["lemma Found1: is_power"]
+
+
+DESIGNS = sorted(BENCHMARKS.with_name("designs").glob("*.spec"))
+UNPROVED = ("shipper_inode", "subscriber_ahead")
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.long_except("approved_head")
+@pytest.mark.parametrize("name", [x.stem for x in DESIGNS if x.stem not in UNPROVED])
+def test_the_designs_of_the_benchmark_are_proved(name):
+    _, search = find_lemmas(read(str(DESIGNS[0].with_stem(name))), "good", True, 600)
+    assert search.proof is not None, search.failure

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from dataclasses import replace
 from itertools import combinations
+from pathlib import Path
 from random import Random
 
 import pytest
@@ -14,17 +16,21 @@ from tiers import for_seeds
 
 import spectrace
 from spectrace.core.base.source import Source
+from spectrace.core.base.spec_files import read
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.core.interface.spec import EvaluationScope, evaluate
 from spectrace.core.spec.language.load import load_model
-from spectrace.proofs.lemmas.atoms import load_with_lemma_lines
-from spectrace.proofs.lemmas.backward import Statistics
-from spectrace.proofs.lemmas.messages import samples
-from spectrace.proofs.lemmas.messages.instances import start_search
-from spectrace.proofs.lemmas.messages.terms import Clause, Evaluator
-from spectrace.proofs.lemmas.messages.writing import write_lemmas
-from spectrace.proofs.lemmas.sizes import SizeChooser
-from spectrace.proofs.smt.bits import is_true_in, term
+from spectrace.proofs.lemmas import samples
+from spectrace.proofs.lemmas.facts import list_facts
+from spectrace.proofs.lemmas.instances import Setup, start_search
+from spectrace.proofs.lemmas.patterns import load_with_lemma_lines
+from spectrace.proofs.lemmas.result import Statistics
+from spectrace.proofs.lemmas.solver import StepSolver
+from spectrace.proofs.lemmas.steps import Step
+from spectrace.proofs.lemmas.terms import Clause, Evaluator
+from spectrace.proofs.lemmas.variables import name_entry
+from spectrace.proofs.lemmas.writing import write_lemmas
+from spectrace.proofs.smt.bits import any_of, is_true_in, term
 from spectrace.proofs.trial_sizes import with_wide_numbers
 
 pytestmark = pytest.mark.slow(drafts=True)
@@ -44,7 +50,7 @@ def draw_model(seed):
 def draw_clauses(grammar, rng):
     variables = grammar.first + grammar.second
     for size in (0, 1, 1, 1, 2, 2, 2, 2, 2):
-        scope = rng.choice(list(combinations(variables, size)))
+        scope = rng.choice(list(combinations(variables, size)) or [()])
         atoms = grammar.list_atoms(scope)
         for length in (1, 1, 2, 3):
             chosen = rng.sample(atoms, min(length, len(atoms)))
@@ -52,7 +58,9 @@ def draw_clauses(grammar, rng):
 
 
 def compare_with_solver(solver, clauses):
-    assert solver._check([term(solver.step.moves), solver.step.used[-1]])
+    assert solver._check(
+        [term(solver.step.moves), term(any_of([*solver.step.list_items()][-3:] or [True]))]
+    )
     after = solver.step.after
     state = after.decode(solver._model)
     for clause in clauses:
@@ -60,7 +68,7 @@ def compare_with_solver(solver, clauses):
 
 
 def compare_with_interpreter(model, clauses):
-    lemmas = write_lemmas(model, clauses, clauses) + write_lemmas(model, clauses, ())
+    lemmas = write_lemmas(model, clauses)
     lines = [f"lemma L{i}: {x.text}" for i, x in enumerate(lemmas)]
     if model.network.kind == "fifo":
         lines.append(f"def logs = {model.name_ghosts(min(model.senders))[0]}")
@@ -68,15 +76,15 @@ def compare_with_interpreter(model, clauses):
     for state in samples.Walker(replace(instance, properties=()), 0).sample()[:30]:
         scope, evaluator = EvaluationScope(instance, state), Evaluator(state)
         for lemma, loaded in zip(lemmas, instance.properties[-len(lemmas) :], strict=True):
-            truth = all(map(evaluator.satisfies, lemma.clauses))
+            truth = evaluator.satisfies(lemma.clause)
             assert evaluate(loaded.expr, {}, scope) == truth, (lemma.text, state)
 
 
 def compare_meanings(model, seed):
-    sizes = SizeChooser(spectrace.bind(model), True)
-    search = start_search(sizes, model.network.kind == "fifo", Statistics(), perf_counter() + 600)
+    setup = Setup(spectrace.bind(model), is_ordered=model.network.kind == "fifo")
+    search = start_search(setup, Statistics(), perf_counter() + 600)
     grammar = search.pool.grammar
-    clauses = list(draw_clauses(grammar, Random(seed)))
+    clauses = [*draw_clauses(grammar, Random(seed)), *list_facts(grammar)[seed % 3 :: 3]]
     states = list(map(Evaluator, grammar.samples.snapshots))
     for clause in clauses:
         assert all(x.satisfies(clause) for x in states) != bool(grammar.samples.refute(clause))
@@ -87,6 +95,22 @@ def compare_meanings(model, seed):
 @for_seeds(range(8), 80)
 def test_a_clause_means_the_same_everywhere(seed, _folder):
     compare_meanings(draw_model(seed), seed)
+
+
+@for_seeds(range(6), 60)
+def test_the_solver_of_one_instance_sees_every_message(seed, _folder):
+    instance = spectrace.bind(draw_model(seed))
+    step = Step(instance, 0, is_single=True)
+    solver = StepSolver(step, 10_000, perf_counter() + 600)
+    walker = samples.Walker(instance, 0, repeats_faults=False)
+    for _ in range(3):
+        assert solver._check([term(step.moves)])
+        decoded = step.after.decode(solver._model).snapshot
+        expected = walker.make_snapshot({name: decoded[name] for name in instance.vars})
+        for entry in map(name_entry, instance.messages):
+            assert Counter(decoded[entry]) == Counter(expected[entry])
+        absent = [x for x in step.list_items() if not is_true_in(solver._model, x)]
+        solver._solver.add(term(any_of(absent or [True])))
 
 
 MIXED = """protocol mixed
@@ -122,3 +146,17 @@ instance small: Client = 2
 @for_seeds(range(2), 20)
 def test_so_does_one_about_unions_options_and_definitions(seed, _folder):
     compare_meanings(load_model(Source("a.spec", MIXED)), seed)
+
+
+ROOT = Path(__file__).parents[2]
+SPECS = {
+    x.stem: x
+    for folder in ("benchmarks/lemmas", "tests/proofs/counting")
+    for x in sorted((ROOT / folder).glob("*.spec"))
+}
+
+
+@pytest.mark.long_except("paxos_mixed_messages", "log_with_deletes", "ring_buffer", "batching")
+@pytest.mark.parametrize("name", SPECS)
+def test_so_does_one_about_quorums_remainders_and_logs(name):
+    compare_meanings(load_model(read(str(SPECS[name]))), 0)

@@ -1,18 +1,20 @@
-"""The search for lemmas about whole messages, against exhaustive searches of random designs."""
+"""The search for lemmas, against exhaustive searches of random designs."""
 
 from __future__ import annotations
 
-import time
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from service_specs import write_service
 from tiers import for_seeds
 
 import spectrace
-from spectrace.proofs.lemmas import find
-from spectrace.proofs.lemmas.atoms import load_with_lemma_lines
-from spectrace.proofs.lemmas.messages import find as messages
+from spectrace.core.interface.runtime import TimeLimitExceeded
+from spectrace.proofs.any_size import prepare
+from spectrace.proofs.lemmas import find, rounds
+from spectrace.proofs.lemmas.patterns import load_with_lemma_lines
+from spectrace.proofs.lemmas.pool import Pool
 
 pytestmark = pytest.mark.slow(drafts=True)
 
@@ -38,13 +40,6 @@ def load_with_lemmas(folder, text, lemmas):
     return load_with_lemma_lines(spectrace.load(folder / "plain.spec"), lemmas)
 
 
-@pytest.fixture
-def only_messages(monkeypatch):
-    monkeypatch.setattr(find.Finder, "_search_copies", lambda _: find.INEXPRESSIBLE)
-    monkeypatch.setattr(find, "SERIAL_SHARE", 1)
-
-
-@pytest.mark.usefixtures("only_messages")
 @for_seeds(range(3), 30)
 def test_a_design_is_proved_by_few_lemmas_that_hold_in_every_state(seed, folder):
     path, result = search(folder, write_service(seed))
@@ -62,7 +57,6 @@ def test_a_flawed_design_is_refuted(seed, folder):
     assert not result.data()["written_to"] and "no instance was sampled" not in str(result)
 
 
-@pytest.mark.usefixtures("only_messages")
 @for_seeds(range(6), 30)
 def test_faults_count_and_a_bound_hides_nothing(seed, folder):
     fault = ["crash(Client)", "crash(Store)", "duplication", "stop(Client)"][seed % 4]
@@ -74,24 +68,22 @@ def test_faults_count_and_a_bound_hides_nothing(seed, folder):
     assert (result.verdict == "holds") == (expected == "holds")
 
 
-def test_a_bug_in_the_search_is_reported_beside_the_other_proof(tmp_path, monkeypatch):
-    monkeypatch.setattr(messages, "start_search", lambda *_, **__: 1 // 0)
+def test_a_bug_in_the_search_is_reported_beside_the_failed_proof(tmp_path, monkeypatch):
+    monkeypatch.setattr(rounds, "start_search", lambda *_, **__: 1 // 0)
     model = load_with_lemmas(tmp_path, write_service(3), [])
     result = spectrace.prove(model, unbounded=True, find_lemmas=True, jobs=1, audit=False)
-    assert result.verdict == "holds" and str(result).count("ZeroDivisionError") == 1
+    assert result.verdict == "not_inductive" and str(result).count("ZeroDivisionError") == 1
     assert "ZeroDivisionError" in str(result.data()["internal_errors"])
 
 
-@pytest.mark.usefixtures("only_messages")
 def test_a_flaw_beyond_all_samples_is_not_proved(tmp_path, monkeypatch):
-    monkeypatch.setattr(messages, "MAX_ROUNDS", 1)
-    monkeypatch.setattr(messages, "EFFORTS", messages.EFFORTS[:1])
+    monkeypatch.setattr(rounds, "MAX_ROUNDS", 1)
+    monkeypatch.setattr(rounds, "EFFORTS", rounds.EFFORTS[:1])
     text = write_service(0).replace("send Done(n)", "send Done(most if n == 50 else n)")
     instance = spectrace.bind(load_with_lemmas(tmp_path, text, []))
     assert find.Finder(instance, find.Settings(), True, 600).run().proof is None
 
 
-@pytest.mark.usefixtures("only_messages")
 @for_seeds(range(1, 2), 12)
 def test_a_failed_search_stores_lemmas_that_its_counterexample_satisfies(seed, folder):
     path, result = search(folder, write_service(seed) + POWERS)
@@ -102,6 +94,20 @@ def test_a_failed_search_stores_lemmas_that_its_counterexample_satisfies(seed, f
     assert explore(model, Client=1) == "holds"
     path.write_text(path.read_text() + "lemma Power: a in {1, 4, 16, 23, 10, 40, 37, 25, 18, 31}\n")
     assert spectrace.prove(path, unbounded=True, jobs=1, audit=False).verdict == "holds"
+
+
+@for_seeds(range(3), 24)
+def test_a_counterexample_that_was_met_is_shown_without_time_for_the_solver(seed, folder):
+    instance = spectrace.bind(load_with_lemmas(folder, write_service(seed), []))
+    finder = find.Finder(instance, find.Settings(), True, 600)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Pool, "find_excluding", Mock(side_effect=TimeLimitExceeded))
+        patch.setattr("spectrace.proofs.lemmas.search.list_facts", lambda _: [])
+        assert finder.run().is_out_of_time
+    proof, _ = prepare(instance, find.Settings())
+    proof.cut_short()
+    finder.add_counterexample(proof, end=0)
+    assert proof.verdict == "not_inductive" and proof.cti_report.result.property == "Safe"
 
 
 BANK = """protocol bank
@@ -183,7 +189,6 @@ KINDS = {
 }
 
 
-@pytest.mark.usefixtures("only_messages")
 @pytest.mark.parametrize("kind", KINDS)
 def test_each_kind_of_lemma_is_found(tmp_path, kind):
     text, part = KINDS[kind]
@@ -191,7 +196,6 @@ def test_each_kind_of_lemma_is_found(tmp_path, kind):
     assert result.verdict == "holds" and part in " ".join(result.data()["found_lemmas"])
 
 
-@pytest.mark.usefixtures("only_messages")
 def test_a_search_goes_on_beside_stored_lemmas_on_order(tmp_path):
     stored = search(tmp_path, MIRROR)[1].data()["found_lemmas"]
     claim = "var a: bool = false\nvar b: bool = false\naction Swap\n    let c = a\n    a := b\n"
@@ -201,26 +205,40 @@ def test_a_search_goes_on_beside_stored_lemmas_on_order(tmp_path):
     assert result.verdict == "holds" and len(set(texts)) == len(texts) > len(stored)
 
 
-@pytest.mark.usefixtures("only_messages")
 def test_the_plain_hermes_needs_no_written_lemma(tmp_path):
     spec = Path(__file__).parents[2] / "benchmarks/plain/development/hermes.spec"
     assert search(tmp_path, spec.read_text())[1].verdict == "holds"
 
 
-def wait_forever(*_, **__):
-    while True:
-        time.sleep(1)
+HINTS = """def is_last(k: Key, i: int) =
+    let q = channel_log_Primary_Backup. forall j in indices(q). i < j implies q[j].key != k
+lemma LastIsCurrent:
+    let q = channel_log_Primary_Backup.
+        forall i in indices(q). is_last(q[i].key, i) implies table[q[i].key] == q[i].value
+def is_power = a in {1, 4, 16, 23, 10, 40, 37, 25, 18, 31}
+"""
 
 
-@pytest.mark.parametrize(
-    "stuck", [(messages, "start_search"), (find.Finder, "_search_copies")], ids=["parent", "fork"]
-)
-@pytest.mark.parametrize("verdict", ["holds", "violated"])
-def test_either_core_ends_the_search_of_the_other(tmp_path, monkeypatch, stuck, verdict):
-    monkeypatch.setattr(find, "can_fork", lambda: True)
-    monkeypatch.setattr("spectrace.core.base.side_task.can_fork", lambda: True)
-    monkeypatch.setattr(find, "HEAD_START", 0)
-    monkeypatch.setattr(*stuck, wait_forever)
-    path, result = search(tmp_path, write_service(3, is_flawed=verdict == "violated"), jobs=2)
-    assert result.verdict == explore(path) == verdict
-    assert bool(result.data()["written_to"]) == (verdict == "holds")
+def test_written_lemmas_and_definitions_are_used_beside_channel_ghosts(tmp_path):
+    (tmp_path / "service.lemmas").write_text(HINTS)
+    _, result = search(tmp_path, MIRROR + POWERS)
+    assert result.data()["found_lemmas"] == ["lemma Found1: is_power"]
+
+
+def test_the_alternating_bit_protocol_needs_no_written_lemma():
+    options = {"find_lemmas": True, "jobs": 1, "time_limit": 600}
+    assert (
+        spectrace.prove("alternating_bit", "faulty", unbounded=True, **options).verdict == "holds"
+    )
+
+
+@for_seeds(range(3), 24)
+def test_each_lemma_of_an_instance_is_needed(seed, folder):
+    text = write_service(seed)
+    options = {"deadlock": False, "jobs": 1, "audit": False, "time_limit": 600}
+    result = spectrace.prove(load_with_lemmas(folder, text, []), find_lemmas=True, **options)
+    lemmas = result.data()["found_lemmas"]
+    assert result.verdict == explore(load_with_lemmas(folder, text, lemmas)) == "holds"
+    for lemma in lemmas:
+        others = load_with_lemmas(folder, text, [x for x in lemmas if x != lemma])
+        assert spectrace.prove(others, max_states=1, **options).verdict == "not_inductive"

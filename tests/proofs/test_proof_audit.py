@@ -15,6 +15,7 @@ from spectrace.core.base.errors import AuditError, BindError, UsageError
 from spectrace.core.base.source import Source
 from spectrace.core.spec.language.load import load_model
 from spectrace.proofs.lemmas import find
+from spectrace.proofs.lemmas.instances import Setup
 from spectrace.proofs.smt import bmc, initial, order
 from spectrace.proofs.smt.template import Template
 from spectrace.proofs.smt.unbounded import encoding, steps
@@ -49,9 +50,12 @@ def read_everything_again(finder: find.Finder) -> Any:
 
 def drop_faults_of_lemmas(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(find.Finder, "_model_with_lemmas", read_everything_again)
-    monkeypatch.setattr(
-        find, "MAX_EXACT_SIZE", -1
-    )  # so that lemmas are searched for at other sizes
+
+    def list_setups(given, *_):
+        """The search would notice the leak at the given size."""
+        yield Setup(spectrace.bind(given.model, given.name, {"full": 2}), is_single=True)
+
+    monkeypatch.setattr("spectrace.proofs.lemmas.rounds.list_setups", list_setups)
 
 
 @dataclass(frozen=True)

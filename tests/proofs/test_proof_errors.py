@@ -275,7 +275,6 @@ def test_the_constraints_of_binding_are_assumed_for_any_size(case: str, tmp_path
 @pytest.mark.slow
 def test_a_false_candidate_is_no_violation_of_the_spec(tmp_path, monkeypatch):
     def keep_false_lemma(finder):
-        finder.names = {"Found1": None}
         finder.result.lemmas = ["lemma Found1: x < 2"]
 
     monkeypatch.setattr("spectrace.proofs.lemmas.find.Finder._search", lambda _: "it gave up")

@@ -5,9 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
-from unittest.mock import Mock
 
-import numpy as np
 import pytest
 import z3
 from written import write
@@ -18,10 +16,7 @@ from spectrace.proofs.account import NOT_AUDITED, list_omissions
 from spectrace.proofs.any_size import prepare
 from spectrace.proofs.confirmation import Confirmation
 from spectrace.proofs.encoding_audit import EncodingAudit
-from spectrace.proofs.lemmas import search
-from spectrace.proofs.lemmas.backward import Inexpressible
 from spectrace.proofs.lemmas.find import Finder
-from spectrace.proofs.lemmas.walks import Sample
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.reachability import _to_result
 from spectrace.proofs.smt import bmc, cti, induction
@@ -63,7 +58,7 @@ def test_the_interpreter_refuses_a_wrong_counterexample_to_induction(
     found.trace.states[0]["x"] = before
     found.trace.states[1]["x"] = after
     with pytest.raises(Disagreement, match=message):
-        cti._confirm(instance, found)
+        cti.confirm_cti(instance, found)
 
 
 def test_a_complete_bounded_search_without_a_witness_is_a_violation(tmp_path: Path) -> None:
@@ -187,24 +182,10 @@ def test_a_small_instance_refutes_what_the_solver_leaves_open(
     assert encoded.ask(Query(p.PRESERVED, "Asked", 1)).status == "refuted"
 
 
-def test_a_violation_that_the_walks_have_missed_ends_the_search_for_lemmas() -> None:
-    clauses = Mock(level=1, instances=[Mock()])
-    clauses.find.side_effect = Inexpressible
-    clauses.enlarge_language.return_value = False
-    with pytest.raises(Inexpressible):
-        Finder._find_clauses(Mock(artefact="", _explore=lambda _: None), clauses)
-    with pytest.raises(search.Violated):
-        Finder._find_clauses(Mock(artefact="", _explore=lambda _: Mock()), clauses)
-
-
-def test_a_violation_among_the_rare_states_ends_the_search_for_lemmas(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    monkeypatch.setattr(search, "MAX_STATES", 1)
-    sample = Sample(np.array([[False]]), np.array([0]))
-    small = Mock(has_violation=np.any)
-    small.walker.explore.return_value = np.array([[False]])
-    assert len(search._explore(small, sample).states) == 2
-    small.walker.explore.return_value = np.array([[True]])
-    with pytest.raises(search.Violated):
-        search._explore(small, sample)
+@pytest.mark.slow
+def test_a_violation_that_the_walks_have_missed_ends_the_search_for_lemmas(tmp_path, monkeypatch):
+    monkeypatch.setattr("spectrace.proofs.lemmas.samples.MAX_TRIES", 1)
+    monkeypatch.setattr("spectrace.proofs.lemmas.samples.WALK_STEPS", 2)
+    text = "var x: 0..9 = 0\naction Up\n    require x < 9\n    x += 1\ninvariant Low: x < 9\n"
+    found = Finder(spectrace.bind(write(tmp_path, text)), Settings(deadlock=False), True, 600).run()
+    assert found.statistics.counterexamples and found.violation.result.property == "Low"

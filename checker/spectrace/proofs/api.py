@@ -66,6 +66,7 @@ from spectrace.core.interface.search import (
 )
 from spectrace.core.interface.spec import Instance, Model, SpecReport, types
 from spectrace.proofs.confirmation import require_cvc5
+from spectrace.proofs.lemmas.status import Status
 from spectrace.proofs.loading import load_for_proof, refuse_changed_forgery
 from spectrace.proofs.options import (
     DEFAULT_DEPTH,
@@ -261,7 +262,7 @@ def _narrow_capacities(instance: Instance) -> Instance:
     """The instance with the capacities that the search for lemmas would give it."""
     from spectrace.proofs.lemmas.sizes import SizeChooser
 
-    return SizeChooser(instance, True).narrow(instance)
+    return SizeChooser(instance).narrow(instance)
 
 
 # The instance
@@ -380,7 +381,7 @@ def _prove_instance(
         from spectrace.proofs.large_instance import prove_large
 
         run = partial(prove_large, instance, settings_of(options), options.find_lemmas)
-        return _keep_lemmas(options, instance, run)
+        return _keep_lemmas(options, instance, run, progress)
 
     if options.method != "induction":
         return _prove_finite(options, instance, progress)
@@ -451,12 +452,22 @@ def _prove_finite(
 def _prove_any_size(
     options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
 ) -> Inductive:
-    from spectrace.proofs.any_size import prove_any, search_unencoded
+    from spectrace.proofs.any_size import (
+        WHOLE_LOGS,
+        prove_any,
+        prove_with_whole_logs,
+        search_unencoded,
+    )
+    from spectrace.proofs.lemmas.result import FoundLemmas
 
     if options.find_lemmas:
         result = _prove_with_lemma_search(options, instance, settings_of(options), progress)
     else:
         result = Inductive(options, prove_any(instance, settings_of(options)))
+    is_failed = result.verdict is not Verdict.HOLDS and not result.proof.interrupted
+    if is_failed and (proof := prove_with_whole_logs(instance, settings_of(options))):
+        options = replace(options, warnings=(*options.warnings, WHOLE_LOGS))
+        result = Inductive(options, proof, result.lemma_search and FoundLemmas(proof=proof))
     if result.verdict is Verdict.HOLDS:
         # The proof leaves out expressions that it cannot encode. If one of them can have an error,
         # this explores the instance, and may add a counterexample to the proof.
@@ -472,19 +483,23 @@ def _prove_with_lemma_search(
 ) -> Inductive:
     from spectrace.proofs.lemmas.find import prove_with_search
 
-    run = partial(prove_with_search, instance, settings, options.unbounded, progress)
-    return _keep_lemmas(options, instance, run)
+    run = partial(prove_with_search, instance, settings, options.unbounded)
+    return _keep_lemmas(options, instance, run, progress)
 
 
 def _keep_lemmas(
-    options: ProveArguments, instance: Instance, run: Callable[[], tuple[Proof, FoundLemmas | None]]
+    options: ProveArguments,
+    instance: Instance,
+    run: Callable[[Status], tuple[Proof, FoundLemmas | None]],
+    progress: Callable[[Progress], None] | None,
 ) -> Inductive:
     """Runs a proof, and with --write stores the lemmas that it finds."""
     from spectrace.proofs.lemmas import saving
 
     destination = saving.find_destination(instance.model.source) if options.write else None
-    proof, search = run()
-    if destination and search and search.lemmas and search.can_be_written:
+    with Status(progress if options.find_lemmas else None).repeating() as status:
+        proof, search = run(status)
+    if destination and search and search.lemmas:
         if search.needs_lemma_file:
             destination = destination.with_suffix(".lemmas")
         saving.append_lemmas(destination, search.lemmas)
@@ -594,6 +609,11 @@ def _claim_of_proof(result: Inductive, requested: Instance) -> Claim | None:
     if result.lemma_search:
         queries += result.lemma_search.statistics.counterexamples
     if result.is_general:
+        if (
+            requested.model.has_channel_ghosts
+            and not result.proof.instance.model.has_channel_ghosts
+        ):
+            requested = result.proof.instance  # see `prove_with_whole_logs`
         assumes = result.proof.instance.model.assumes
         requested = replace(requested, model=replace(requested.model, assumes=assumes))
         return Claim(

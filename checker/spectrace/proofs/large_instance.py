@@ -19,6 +19,7 @@ from spectrace.proofs.lemmas.find import FIRST_PROOF_SHARE, Finder
 from spectrace.proofs.lemmas.proving import SECONDS
 from spectrace.proofs.lemmas.result import INTERRUPTED, FoundLemmas
 from spectrace.proofs.lemmas.sizes import SizeChooser
+from spectrace.proofs.lemmas.status import Status
 from spectrace.proofs.options import DEFAULT_DEPTH
 from spectrace.proofs.proof import Proof, Reachability, Settings
 from spectrace.proofs.smt.cti import Cti
@@ -69,7 +70,7 @@ class FixedSizeAttempt(UnboundedAttempt):
 
 
 def prove_large(
-    instance: Instance, settings: Settings, finds_lemmas: bool
+    instance: Instance, settings: Settings, finds_lemmas: bool, status: Status
 ) -> tuple[Proof, FoundLemmas | None]:
     """Returns the proof, and the result of any search for lemmas. Raises NotEncodable.
 
@@ -83,7 +84,8 @@ def prove_large(
         search = FoundLemmas(failure=INTERRUPTED * attempt.proof.interrupted)
     else:
         seconds = (settings.end - perf_counter()) * LEMMA_SHARE if settings.end else SECONDS
-        search = Finder(SizeChooser(instance, True).narrow(instance), settings, True, seconds).run()
+        narrow = SizeChooser(instance).narrow(instance)
+        search = Finder(narrow, settings, True, seconds, status=status).run()
     if search.proof:
         return search.proof, search
     attempt.proof.interrupted |= search.failure == INTERRUPTED

@@ -85,7 +85,6 @@ def test_small_constants_that_violate_an_assume_give_way_to_the_configured_ones(
 def test_a_lemma_that_a_step_breaks_is_dropped_and_no_assume_is_blamed(prove, monkeypatch):
     def find_half_of_the_lemmas(finder):
         _, middle, _ = finder.model.vars
-        finder.names = {"Found1": None}
         finder.result.lemmas = [f"lemma Found1: not {middle}"]
         finder.result.failure = OUT_OF_TIME
         return finder.result

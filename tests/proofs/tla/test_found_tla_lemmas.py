@@ -111,20 +111,11 @@ def test_a_hopeless_search_shows_a_step_that_it_cannot_exclude(prove):
 
 
 def test_a_swamped_search_ends_with_a_step_that_it_has_not_excluded(prove, monkeypatch):
-    monkeypatch.setattr(search, "EFFORT", 1)
-    monkeypatch.setattr(search, "FOCUSED_EFFORT", 1)
+    monkeypatch.setattr("spectrace.proofs.lemmas.rounds.EFFORTS", [search.Effort(12, 1, 0, 0)])
     result = prove(CALLS, NODES, find_lemmas=True, time_limit=600)
     data = result.data()
     assert result.verdict == "not_inductive" and "needs further ones" in data["not_found"]
     assert data["tried"]["counterexamples"] == 2 and data["open"] and result.trace.initial
-
-
-@pytest.mark.parametrize("name", ["parcels", long("calls"), long("serials")])
-def test_a_search_with_a_focus_finds_the_lemmas_too(prove, monkeypatch, name):
-    monkeypatch.setattr(search, "EFFORT", 0)
-    monkeypatch.setattr(search, "LARGE_EFFORT", 0)
-    body, config, _, _ = CASES[name]
-    assert prove(body, config, find_lemmas=True, audit=False, time_limit=600).verdict == "holds"
 
 
 @pytest.mark.parametrize(

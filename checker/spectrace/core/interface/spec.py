@@ -83,7 +83,6 @@ if TYPE_CHECKING:
         UPPER_PREFIX,
         Capacity,
         CapacityExceeded,
-        ListedSize,
         OpenSize,
         has_capacities,
     )

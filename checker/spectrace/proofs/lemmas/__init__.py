@@ -12,15 +12,25 @@ grants, which gives the next lemma.
 Invariant: every clause that is kept holds in all samples. But nothing here is trusted: the result
 is text, which is proved like written lemmas. A bug in the search can only miss a proof.
 
-- sizes.py and walks.py choose the instances and sample them.
-- The conditions in a clause come from the types of the variables (vocabulary.py), from the spec's
-  text (terms.py, phrases.py), and from what holds in the samples (relations.py, derived.py).
-- pool.py finds a clause. The bad state fixes the polarity of every literal, so this is a small
-  hitting-set problem, and no candidates are listed as in DuoAI (Yao et al., OSDI 2022).
-- backward.py runs the loop above, and search.py allows longer clauses when it is stuck. If it is
-  swamped by false ones, it begins again with the atoms that focus.py selects for each bad state.
-- find.py tries the proof for any size. If that fails, it adds larger instances, and then does
-  without the lemma that failed.
+A clause has one variable for a whole message or stored record, however many fields that has, as in
+`forall m in sent Fill. m.token <= issued`. So its size does not grow with the possible messages.
 
-These clauses have a variable for each field. messages/ finds those with one for each message.
+The loop:
+- find.py runs the command, status.py shows its progress, and report.py and saving.py its result.
+  obstacles.py, suspects.py and gaps.py explain a failure.
+- rounds.py alternates between search.py, which is the loop above, and the prover (proving.py).
+- facts.py and elections.py have the clauses to begin with (mining.py). pool.py finds the cheapest
+  other one against a counterexample (covers.py, costs.py), and writing.py turns clauses into text.
+
+What a clause can say:
+- variables.py and terms.py define its parts, and flows.py tells which are worth comparing.
+- building.py builds the terms, and comparisons.py and grammar.py the conditions on them, the
+  *atoms*. Further ones are about quorums (quorums.py, families.py) and sums (sums.py, linear.py),
+  or are copied from the spec (phrases.py, conditions.py, patterns.py).
+
+Where states come from:
+- instances.py chooses the small instances, with sizes.py and scaling.py.
+- samples.py walks through them (starts.py), and tables.py evaluates a term in all those states.
+- solver.py finds a counterexample to induction in the encoding of steps.py or slots.py (states.py),
+  and causes.py the values in it that matter.
 """

@@ -1,26 +1,24 @@
-"""Expressions as text, with slots (`$0`, `$1`, …) for the variables of a lemma.
+"""Turns text with slots (`$0`, `$1`, …) into typed expressions, and types into text.
 
-`votes[$0] == $1` with the slots `Node` and `Value` stands for that condition on any node and value.
-Patterns are text because lemmas end up as text, and because the spec's own type checker can then
-discard those that make no sense (atoms.py).
-
-A *guard* is the condition under which a pattern is defined, such as `$0 in indices(log)` for
-`log[$0]`. The *cost* grows with each operator, so that simple lemmas are found first.
+`2 * len($0) > len(Node)` with the slot `set[Node]` stands for that condition on any set of nodes.
+Such *patterns* are text because lemmas end up as text. To get its meaning, each is appended to the
+spec as a lemma, and those on whose lines the type checker reports an error are dropped.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
-from itertools import chain, count, product
+from itertools import chain, count
+from pathlib import PurePath
 from string import ascii_letters
 
-from spectrace.core.interface.spec import RESERVED, Model, OpenSize, ir, types
+from spectrace.core.interface.errors import SpecErrors
+from spectrace.core.interface.files import Source
+from spectrace.core.interface.spec import RESERVED, Model, OpenSize, elem, ir, load_model, types
 
-ANY_INT = "int"  # the type of a slot for positions and for numbers without bounds
-ELEMENT = "in "  # followed by a set, the type of a slot for its elements (elements.py)
-MAX_COMBINATIONS = 64  # of values for the fields of a record or message
+ANY_INT = "int"
 STAND_IN = 999983  # a size that no spec has
 OPEN_INT = re.compile(rf"\b{ANY_INT}\b")
 OPEN_SEQUENCE = re.compile(r"\bseq\[((?:[^][(),]|\([^][]*\))*)\]")  # it has no capacity
@@ -28,19 +26,10 @@ OPEN_SEQUENCE = re.compile(r"\bseq\[((?:[^][(),]|\([^][]*\))*)\]")  # it has no 
 
 @dataclass(frozen=True)
 class Pattern:
-    """An expression as text, with typed slots."""
+    """An expression as text, with the type of each slot as text."""
 
     text: str
-    slots: tuple[str, ...] = ()  # the type of each slot, as text
-    cost: int = 1  # a measure of its complexity; cheaper atoms are preferred
-    guard: str = ""  # the condition under which it is defined, followed by `and`
-
-    def shift_slots(self, n: int) -> Pattern:
-        """The pattern with its slots numbered from n."""
-        text, guard = (
-            re.sub(r"\$(\d+)", lambda m: f"${int(m[1]) + n}", x) for x in (self.text, self.guard)
-        )
-        return replace(self, text=text, guard=guard)
+    slots: tuple[str, ...] = ()
 
     def fill(self, names: Iterable[str]) -> str:
         """The text with names in its slots."""
@@ -49,10 +38,63 @@ class Pattern:
 
 
 @dataclass(frozen=True)
-class TermTemplate(Pattern):
-    """A pattern with a value of some type."""
+class Expression:
+    """A pattern with its meaning. `slots` are the free names of `expr`, with their types."""
 
-    type: types.Type = types.Bool()
+    pattern: Pattern
+    slots: tuple[tuple[str, types.Type], ...]
+    expr: ir.Expr
+
+
+def type_check(model: Model, patterns: Sequence[Pattern]) -> list[Expression]:
+    """Returns the meanings of those patterns that have no error."""
+    # Only a lemma file can use the definitions of one.
+    load = load_with_lemma_lines if model.source.lemmas else load_with_lines
+    while patterns:
+        lines = [f"lemma pattern_{i}: {_close(pattern)}" for i, pattern in enumerate(patterns)]
+        try:
+            loaded = {x.name: x.expr for x in load(model, lines).properties}
+            return [_open(x, loaded[f"pattern_{i}"]) for i, x in enumerate(patterns)]
+        except SpecErrors as errors:
+            rejected = {
+                x.source.line(x.span.line) for x in errors.diagnostics if x.severity == "error"
+            }
+            kept = [x for x, line in zip(patterns, lines, strict=True) if line not in rejected]
+            # If no error is on the line of a pattern, another round would fail in the same way.
+            patterns = kept if len(kept) < len(patterns) else []
+    return []
+
+
+def _close(pattern: Pattern) -> str:
+    """Writes `forall slots. pattern == pattern`, since a pattern need not be a condition."""
+    names = [f"slot_{i}" for i in range(len(pattern.slots))]
+    kinds = map(with_stand_in, pattern.slots)
+    heads = "".join(f"forall {name}: {kind}. " for name, kind in zip(names, kinds, strict=True))
+    return f"{heads}({pattern.fill(names)}) == ({pattern.fill(names)})"
+
+
+def _open(pattern: Pattern, expr: ir.Expr) -> Expression:
+    """Undoes `_close` in the typed formula."""
+    slots: list[tuple[str, types.Type]] = []
+    for _ in pattern.slots:
+        assert isinstance(expr, ir.Quant)
+        slots.append((expr.name, elem(expr.domain)))
+        expr = expr.body
+    return Expression(pattern, tuple(slots), expr.args[0] if isinstance(expr, ir.Apply) else expr)
+
+
+def load_with_lines(model: Model, lines: Sequence[str]) -> Model:
+    """Reads the text of a model again, followed by more declarations. Raises SpecErrors."""
+    return load_model(replace(model.source, text="\n".join([model.source.text, *lines, ""])))
+
+
+def load_with_lemma_lines(model: Model, lines: Sequence[str]) -> Model:
+    """Reads a model again, with more declarations in its lemma file. Raises SpecErrors."""
+    source = model.source
+    lemmas = source.lemmas or Source(f"{PurePath(source.name).stem}.lemmas", "")
+    modules = [module for module in source.imported if module is not lemmas]
+    extended = replace(lemmas, text="\n".join([lemmas.text, *lines, ""]))
+    return load_model(replace(source, imported=(*modules, extended)))
 
 
 def type_text(t: types.Type) -> str | None:
@@ -81,7 +123,7 @@ def slot_text(t: types.Type) -> str | None:
         case types.Bool() | types.Record():
             return types.show(t)
         case types.Option():
-            return f"({parts[0]})?"
+            return f"{parts[0]}?" if parts[0].isidentifier() else f"({parts[0]})?"
         case types.Tuple():
             return f"({', '.join(parts)})"
         case types.MapOf():
@@ -95,22 +137,12 @@ def slot_text(t: types.Type) -> str | None:
 
 
 def with_stand_in(text: str) -> str:
-    """Returns the text of a lemma with the size STAND_IN for each `int` and unbounded sequence.
+    """Returns the text of a type with the size STAND_IN for each `int` and unbounded sequence.
 
     A spec cannot quantify over these, so the type checker would reject the text as it is.
-    integers.py removes the size again afterwards.
     """
     text = OPEN_SEQUENCE.sub(rf"seq[\1, {STAND_IN}]", text)
     return OPEN_INT.sub(f"-{STAND_IN}..{STAND_IN}", text)
-
-
-def is_collection(kind: str) -> bool:
-    """Is this slot type a set, sequence or map? A slot's type is given as text, called `kind`."""
-    return kind.startswith(("set[", "seq[", "map "))
-
-
-def is_element(kind: str) -> bool:
-    return kind.startswith(ELEMENT)
 
 
 def is_unbounded(t: types.Type) -> bool:
@@ -158,50 +190,6 @@ def declared_names(model: Model) -> set[str]:
 
 def fresh_name(type_name: str, taken: Collection[str]) -> str:
     """A name for a variable: the initial of its type, with a number if that is taken."""
-    type_name = type_name.removeprefix(ELEMENT).removeprefix("union(")
     initial = type_name[0].lower() if type_name[0] in ascii_letters else "n"
     names = chain([initial], (f"{initial}{number}" for number in count(2)))
     return next(name for name in names if name not in taken)
-
-
-def with_guard(pattern: Pattern) -> Pattern:
-    """Returns the pattern as `(guard and text)`, so that it is false where it is undefined.
-
-    The field `guard` stays, so that writing.py can take the text apart again.
-    """
-    if not pattern.guard:
-        return pattern
-    return replace(pattern, text=f"({pattern.guard}{pattern.text})")
-
-
-def followed_by(t: Pattern, what: str) -> Pattern:
-    return Pattern(f"{t.text} {what}", t.slots, t.cost + 1, t.guard)
-
-
-def join(a: Pattern, between: str, b: Pattern, cost: int) -> Pattern:
-    """Returns `a`, `between` and `b` as one pattern. The slots of `b` follow those of `a`."""
-    b = b.shift_slots(len(a.slots))
-    slots = (*a.slots, *b.slots)
-    guard = a.guard if a.guard == b.guard else a.guard + b.guard
-    return Pattern(a.text + between + b.text, slots, a.cost + b.cost + cost, guard)
-
-
-def compose(form: str, guard: str, *operands: Pattern) -> Pattern:
-    """Fills the format strings of a text and a guard. Each operand keeps slots of its own."""
-    texts = []
-    slots: tuple[str, ...] = ()
-    for operand in operands:
-        texts.append(operand.shift_slots(len(slots)).text)
-        slots += operand.slots
-    return Pattern(form.format(*texts), slots, 2, guard.format(*texts))
-
-
-def combine(head: str, fields: list[list[Pattern]]) -> Iterator[Pattern]:
-    """The cheapest combinations of values for the fields of a record, tuple or message."""
-    patterns = [Pattern(head, (), 0)]
-    for i, values in enumerate(fields):
-        pairs = list(product(patterns, values))
-        cheapest = sorted(range(len(pairs)), key=lambda n: sum(x.cost for x in pairs[n]))
-        kept = (pairs[n] for n in sorted(cheapest[:MAX_COMBINATIONS]))
-        patterns = [join(start, ", " if i else "", value, 0) for start, value in kept]
-    return (replace(pattern, text=pattern.text + ")") for pattern in patterns)

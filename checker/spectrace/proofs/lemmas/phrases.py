@@ -1,204 +1,191 @@
-"""Takes conditions for the lemma search from the spec's own guards, definitions and properties.
+"""Makes operators of those expressions of a spec that the grammar would not build by itself.
 
-Lemmas are built from atoms: conditions with slots (`$0`, `$1`, …) for quantified variables. Most
-atoms are generated from the types of the variables (vocabulary.py). The *phrases* found here supply
-what no grammar would guess, such as arithmetic or an inner quantifier. The source text of a
-condition is copied, and its free names become slots:
-
-    in the spec   exists s: Round. s > r and (n, s) in joined
-    phrase        (exists s: Round. s > $0 and ($1, s) in joined)
-
-A variable of a process gets its full name, and a slot for `self` as its key. Working on text can
-give nonsense, which the type checker discards later (atoms.py).
+Such a *phrase* is a condition or a value that counts, computes or quantifies. Its free names are
+slots for terms, and so is one variable: what `total == sum(log[:applied])` says of a replica, a
+lemma may have to say of a snapshot in a message.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from bisect import bisect_left
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+from functools import cache
 
-from spectrace.core.interface.files import Span
+from spectrace.core.interface.errors import BindError
 from spectrace.core.interface.spec import (
+    Binder,
+    CapacityExceeded,
+    CompiledInstance,
+    EvaluationError,
+    Instance,
+    Lowering,
     Model,
-    conjuncts,
+    TypeMismatch,
+    Value,
+    bind_expression,
     ir,
     parts,
-    statements,
+    reads,
     types,
     walk_with_definitions,
 )
+from spectrace.proofs.lemmas.conditions import find_conditions, find_constant_conditions, to_pattern
 from spectrace.proofs.lemmas.patterns import (
+    Expression,
     Pattern,
-    is_collection,
     slot_text,
+    type_check,
     type_text,
 )
+from spectrace.proofs.lemmas.terms import INSTANCE, UNDEFINED, Operator
+from spectrace.proofs.lemmas.variables import name_entry
+from spectrace.proofs.smt.expr import FiniteExpressions
+from spectrace.proofs.smt.terms import Sym
 
-MAX_SLOTS = 4
-BINDERS = (ir.Quant, ir.SetOf, ir.Fold, ir.Mapping, ir.Let, ir.Reduce)
-STRICT_LIMIT = re.compile(r"^(len\(.*\)) *<(?!=) *")  # the `len(s) < ` of `len(s) < n`
-NAME = re.compile(r"(?<![.\w])[^\W\d]\w*")  # an identifier, unless it follows a dot as a field does
-
-
-def find_phrases(model: Model, elements: Mapping[types.Type, str]) -> list[Pattern]:
-    """The conditions of a spec as patterns, the shortest first. Some will not type check."""
-    patterns = (to_pattern(model, *found, elements) for found in find_conditions(model))
-    distinct = dict.fromkeys(pattern for pattern in patterns if pattern is not None)
-    return sorted(distinct, key=lambda pattern: len(pattern.text))
-
-
-def relax_limits(phrases: list[Pattern]) -> Iterator[Pattern]:
-    """Yields `len(s) <= n` for each phrase `len(s) < n`.
-
-    If s grows by one element only under the guard `len(s) < n`, then `len(s) <= n` stays true.
-    """
-    for phrase in phrases:
-        if STRICT_LIMIT.match(phrase.text):
-            yield Pattern(STRICT_LIMIT.sub(r"\1 <= ", phrase.text), phrase.slots, phrase.cost)
+MAX_PHRASES = 24  # each is evaluated in Python for every distinct sample
+MAX_SLOTS = 2  # of a condition; a definition may have more, since the user has chosen them
+MAX_NESTED = 2  # quantifiers in a condition; with more, a proof tends to need finite sizes
+MAX_NAMED = 3  # members of an enum, if each is to be a key, as in `rows[west]`
+NEIGHBOURING = ("mod", "add", "sub")
+COMPUTING = ("slice", "elems", "mod", "div", "mul")
+UNBINDABLE = (BindError, TypeMismatch, CapacityExceeded, types.Infinite)
 
 
-def find_constant_conditions(model: Model) -> list[Pattern]:
-    """Returns the quantified conditions on the initial values of variables that no action assigns.
-
-    They are the conjuncts of the `where` in a variable's declaration. The typed model has the
-    possible initial values as a set comprehension with that condition. Variables of processes are
-    left out.
-    """
-    steps = (step for action in model.actions for step in statements(action.body))
-    assigned = {step.var for step in steps if isinstance(step, ir.Assign)}
-    starts = [x.init for x in model.vars.values() if not (x.process or x.name in assigned)]
-    tests = [x for start in starts if isinstance(start, ir.SetOf) for x in conjuncts(start.where)]
-    texts = [get_text(model, x.span) for x in tests if x.span and _has_quantifier(model, x)]
-    return [Pattern(f"({text})") for text in texts]
+def _is_shallow(model: Model, expr: ir.Expr) -> bool:
+    """Has it few quantifiers, and none over quorums, which quorums.py has anyway?"""
+    domains = [x.domain for x in walk_with_definitions(model, expr) if isinstance(x, ir.Quant)]
+    has_quorum = any(getattr(x, "name", "") in model.quorums for x in domains)
+    return len(domains) <= MAX_NESTED and not has_quorum
 
 
-def _has_quantifier(model: Model, expr: ir.Expr) -> bool:
-    return any(isinstance(node, BINDERS) for node in walk_with_definitions(model, expr))
+def list_phrases(model: Model) -> list[Expression]:
+    """Returns calls of all definitions, and the shortest of the other phrases."""
+    bodies = {id(x.body) for x in model.defs.values() if not x.process}
+    found = [
+        (part, process)
+        for condition, process in find_conditions(model)
+        for part in (condition, *filter(_is_computed, parts(condition)))
+        if _is_new(model, part) and id(part) not in bodies and _is_shallow(model, part)
+    ]
+    patterns = dict.fromkeys(filter(None, (to_pattern(model, *x) for x in found)))
+    patterns |= dict.fromkeys(x for pattern in patterns for x in _open_variable(model, pattern))
+    usable = sorted((x for x in patterns if len(x.slots) <= MAX_SLOTS), key=lambda x: len(x.text))
+    given = *_list_calls(model), *find_constant_conditions(model), *_list_byzantine(model)
+    given += tuple(_list_keys(model))
+    return type_check(model, list(dict.fromkeys([*given, *usable[:MAX_PHRASES]])))
 
 
-def find_conditions(model: Model) -> Iterator[tuple[ir.Expr, str | None]]:
-    """Yields the tests and quantifiers of a spec, each with the process that it is in."""
-    for expr, process in _expressions(model):
-        yield from ((condition, process) for condition in _conditions(expr))
+def _list_calls(model: Model) -> Iterator[Pattern]:
+    """Yields a call of each definition, with slots for its parameters."""
+    for name, definition in model.defs.items():
+        slots = tuple(slot_text(t) or "" for _, t in definition.params)
+        if slots and all(slots) and not definition.process:
+            yield Pattern(f"{name}({', '.join(f'${i}' for i in range(len(slots)))})", slots)
+        elif not (slots or definition.process or name in model.quorums):
+            yield Pattern(name)
 
 
-def find_operands(model: Model) -> Iterator[tuple[ir.Expr, str | None]]:
-    """Yields the numbers that a spec tests or defines, each with the process that it is in."""
-    for expr, process in _expressions(model):
-        tested = (part for condition in _conditions(expr) for part in _children(condition))
-        yield from ((x, process) for x in (expr, *tested) if isinstance(x.type, types.Int))
-
-
-def _expressions(model: Model) -> Iterator[tuple[ir.Expr, str | None]]:
-    """Yields properties, definitions and conditions, each with the process that it is in."""
-    for prop in model.properties:
-        expr = prop.expr
-        while isinstance(expr, ir.Quant) and expr.kind == "forall":
-            expr = expr.body
-        yield from ((part, None) for part in _children(expr))
-    for definition in model.defs.values():
-        yield definition.body, definition.process
-    for action in model.actions:
-        for statement in statements(action.body):
-            if isinstance(statement, ir.Require | ir.IfStmt):
-                yield statement.cond, action.process
-            elif isinstance(statement, ir.Choose):
-                yield statement.where, action.process
-            elif isinstance(statement, ir.Assign | ir.LetStmt):
-                yield from ((test, action.process) for test in _conditions(statement.value))
-
-
-def _children(expr: ir.Expr) -> tuple[ir.Expr, ...]:
-    return expr.args if isinstance(expr, ir.Call) else parts(expr)
-
-
-def _conditions(expr: ir.Expr) -> Iterator[ir.Expr]:
-    """Yields the quantifiers and tests in an expression."""
-    is_test = isinstance(expr, ir.Apply) and expr.op != "not"
-    if isinstance(expr.type, types.Bool) and (is_test or isinstance(expr, ir.Quant | ir.Sent)):
-        yield expr
-    for part in _children(expr):
-        yield from _conditions(part)
-
-
-def to_pattern(
-    model: Model, condition: ir.Expr, process: str | None, elements: Mapping[types.Type, str] = {}
-) -> Pattern | None:
-    """Returns a condition with slots for its free names; None if a lemma cannot quantify over them.
-
-    process: the process in which the condition is written, if any.
-    elements: for a type of elements, the type of a slot that ranges only over those which a
-    variable stores, such as "in messages" (elements.py).
-    """
-    used = _free(condition, frozenset())
-    # This maps each free name, as it is spelled in the source, to the type of its slot as text.
-    # That is None if no slot can have the type.
-    free = {ir.base_name(x.name): elements.get(x.type) or _kind(x.type) for x in used}
-    if condition.span is None or None in free.values() or len(free) > MAX_SLOTS:
-        return None
-    text = get_text(model, condition.span)
-    # A lemma is about one state, so it has no primes. The text must also be an expression on its
-    # own.
-    if "'" in text or any(
-        text.count(left) != text.count(right) for left, right in ("()", "[]", "{}")
-    ):
-        return None
-
-    replacements = {name: f"${i}" for i, name in enumerate(free)}
-    # Within a process P, its variable is written `x`. A lemma needs `P.x[$0]`, if $0 stands for
-    # `self`.
-    for var in model.vars.values():
-        if process is not None and var.process == process:
-            cell = f"[{replacements['self']}]" if "self" in free else ""
-            replacements[var.name.rsplit(".", 1)[-1]] = var.name + cell
-    text = NAME.sub(lambda name: replacements.get(name[0], name[0]), text)
-    # A free name may be absent from the source text, and its slot would then be unused.
-    if any(f"${i}" not in text for i in range(len(free))):
-        return None
-    if isinstance(condition, ir.Quant) and not text.startswith("("):
-        text = f"({text})"
-    guards = dict.fromkeys(_list_assumed_records(model, condition, replacements))
-    # The 2 is the pattern's cost, by which the search prefers simpler atoms; the default is 1. The
-    # guards are the condition under which the text has a value.
-    return Pattern(text, tuple(kind for kind in free.values() if kind), 2, "".join(guards))
-
-
-def _list_assumed_records(model: Model, expr: ir.Expr, slots: dict[str, str]) -> Iterator[str]:
-    """Yields a guard for each slot of which a field is read that only some records have.
-
-    If m has the type `Vote or Ack`, and only Vote has a `term`, then `m.term` needs
-    `$0 in Vote and `. `slots` maps names to their slots. The operator "project" takes a value of a
-    union as one of its records, and "shape_field" reads the field `attr` of such a value.
-    """
-    for node in walk_with_definitions(model, expr):
+def _list_keys(model: Model) -> Iterator[Pattern]:
+    """Yields the key of `fork[(n + 1) % nodes]`, and all of `pc[0]` or `pc[Worker(n)]`."""
+    for node in walk_with_definitions(model, *model.actions, *model.properties):
         match node:
-            case ir.Apply(op="project", type=types.Record(record), args=(ir.Local(name=name),)):
-                if slot := slots.get(ir.base_name(name)):
-                    yield f"{slot} in {record} and "
-            case ir.Apply(op="shape_field", args=(ir.Local(types.Union(records), name),)):
-                owners = [x.name for x in records if node.attr in dict(x.fields)]
-                if len(owners) == 1 and (slot := slots.get(ir.base_name(name))):
-                    yield f"{slot} in {owners[0]} and "
+            case ir.Apply(op="index", args=(ir.Read(types.MapOf()), key)) if not reads(key):
+                is_optional = isinstance(key.type, types.Option)  # as with a single process in `pc`
+                key = key.value if isinstance(key, ir.Fit) else key
+                is_computed = isinstance(key, ir.If) or getattr(key, "op", "") in NEIGHBOURING
+                is_named = isinstance(key.type, types.Enum) and types.card(key.type) <= MAX_NAMED
+                is_known = (is_named or isinstance(key, ir.Local)) and not is_optional
+                pattern = to_pattern(model, key if is_computed else node, None)
+                if pattern and len(pattern.slots) <= 1 and not is_known:
+                    yield pattern
 
 
-def _kind(t: types.Type) -> str | None:
-    """Returns the type of a slot for values of t, as text; None if there can be no such slot."""
-    return slot_text(t) if is_collection(types.show(t)) else type_text(t)
+def _list_byzantine(model: Model) -> Iterator[Pattern]:
+    faults = (fault for decl in model.instances.values() for fault in decl.faults)
+    return (Pattern(f"byzantine({x.target})") for x in faults if x.kind == "byzantine")
 
 
-def _free(expr: ir.Expr, bound: frozenset[str]) -> Iterator[ir.Local]:
-    """Yields the uses of names that an expression does not bind itself."""
-    if isinstance(expr, ir.Local) and expr.name not in bound:
-        yield expr
-    if isinstance(expr, BINDERS):
-        bound |= {expr.name}
-    for part in _children(expr):
-        yield from _free(part, bound)
+def _is_computed(e: ir.Expr) -> bool:
+    return isinstance(e, ir.Call | ir.Fold | ir.SetOf) or getattr(e, "op", "") in COMPUTING
 
 
-def get_text(model: Model, span: Span) -> str:
-    """The source text of a span, as one line."""
-    lines = [model.source.line(n) for n in range(span.line, span.end_line + 1)]
-    lines[-1] = lines[-1][: span.end_column - 1]
-    lines[0] = lines[0][span.column - 1 :]
-    return " ".join(line.partition("#")[0].strip() for line in lines)
+def _open_variable(model: Model, pattern: Pattern) -> Iterator[Pattern]:
+    """Yields the pattern with a slot for a number that it reads, as in `sum(log[:$0])`."""
+    for name, var in model.vars.items():
+        read = rf"(?<![.\w]){re.escape(name)}(\[\$\d\])?(?![\w\[])"
+        text = re.sub(read, f"${len(pattern.slots)}", pattern.text)
+        if (
+            text != pattern.text
+            and isinstance(var.cell, types.Int)
+            and (kind := type_text(var.cell))
+        ):
+            kinds = *pattern.slots, kind
+            used = [i for i in range(len(kinds)) if f"${i}" in text]
+            names = (f"${bisect_left(used, i)}" for i in range(len(kinds)))
+            yield Pattern(Pattern(text).fill(names), tuple(kinds[i] for i in used))
+
+
+def _is_new(model: Model, condition: ir.Expr) -> bool:
+    """Does an expression count, compute or quantify, other than over messages in transit?"""
+    is_new = False
+    for node in walk_with_definitions(model, condition):
+        match node:
+            case ir.Sent() if model.network.kind != "set":
+                return False
+            case ir.InFlight() | ir.Enabled():
+                return False
+            case (
+                ir.Quant()
+                | ir.Fold()
+                | ir.Call()
+                | ir.Size()
+                | ir.Apply(op="all" | "mod" | "mul" | "div" | "slice" | "elems")
+                | ir.SetOf()
+                | ir.Apply(op="len", args=(ir.Expr(types.Set()),))
+                | ir.Apply(op="add" | "sub", args=(_, ir.Read() | ir.Local() | ir.Apply()))
+            ):
+                is_new = True
+    return is_new
+
+
+def compile_phrase(phrase: Expression, instances: Sequence[Instance]) -> tuple[Operator, list[str]]:
+    """Returns an operator, and the entries of a snapshot that it takes after the phrase's slots."""
+    bound = []
+    for instance in instances:
+        binder = Binder(instance.model, instance.sizes)
+        slots = {name: binder.type(t) for name, t in phrase.slots}
+        bound.append(bind_expression(instance, phrase.expr, slots))
+    nodes = walk_with_definitions(instances[0].model, phrase.expr)
+    sent = (x for x in nodes if isinstance(x, ir.Sent | ir.SentCount | ir.SentCopies))
+    entries = [INSTANCE, *sorted({name_entry(x.message) for x in sent}.union(*map(reads, bound)))]
+    names = [*dict(phrase.slots), *entries]
+    lower = cache(lambda number: Lowering(instances[number]).total(bound[number]))
+    compiled = cache(lambda number: _compile(instances[number], phrase, bound[number]))
+
+    def compute(*args: Value) -> Value:
+        env = dict(zip(names, args, strict=True))
+        try:
+            return compiled(env[INSTANCE])(env, None, None)
+        except (EvaluationError, LookupError):  # an argument may be outside the range of its slot
+            return UNDEFINED
+
+    def encode(*args: Sym) -> Sym:
+        env = dict(zip(names, args, strict=True))
+        return FiniteExpressions(env).value(lower(env[INSTANCE]), env)
+
+    text = phrase.pattern.text
+    is_loose = isinstance(phrase.expr, ir.If) and not text.startswith("(")
+    escaped = (f"({text})" if is_loose else text).replace("{", "{{").replace("}", "}}")
+    return Operator(re.sub(r"\$(\d+)", r"{\1}", escaped), compute, encode), entries
+
+
+def _compile(instance: Instance, phrase: Expression, expr: ir.Expr) -> Callable[..., Value]:
+    """Returns a function of a state that has the slots as further variables."""
+    binder = Binder(instance.model, instance.sizes)
+    for name, t in phrase.slots:
+        expr = ir.Let(expr.type, name, ir.Read(binder.type(t), name), expr)
+    code = CompiledInstance(replace(instance, actions=(), properties=(), bound=expr))
+    assert code.bound
+    return code.bound.holds

@@ -1,6 +1,7 @@
 """Adds found lemmas to the spec as text, and hands that to the prover of written lemmas.
 
-Every result of a search passes through here, so nothing in the search has to be trusted.
+Every result of a search passes through here, so nothing in the search has to be trusted. A clause
+becomes a line such as `lemma Found1: 0 <= free`, and the whole spec is then read again.
 """
 
 from __future__ import annotations
@@ -9,7 +10,6 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from itertools import count
 
-from spectrace.core.interface.errors import STOPS
 from spectrace.core.interface.runtime import (
     TimeLimitExceeded,
     enforce_deadline,
@@ -19,13 +19,13 @@ from spectrace.core.interface.search import Verdict, capacities_of
 from spectrace.core.interface.spec import Instance, Model, bind
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.induction import Attempt
-from spectrace.proofs.lemmas.atoms import load_with_lemma_lines, load_with_lines
-from spectrace.proofs.lemmas.integers import without_stand_in
 from spectrace.proofs.lemmas.patterns import (
     declared_names,
-    with_stand_in,
+    load_with_lemma_lines,
+    load_with_lines,
 )
 from spectrace.proofs.lemmas.result import FoundLemmas
+from spectrace.proofs.lemmas.status import Status
 from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Answered
@@ -79,6 +79,7 @@ class LemmaProver:
     unbounded: bool
     seconds: float = SECONDS
     result: FoundLemmas = field(default_factory=FoundLemmas)
+    status: Status = field(default_factory=Status)
 
     def __post_init__(self) -> None:
         self.started = perf_counter()
@@ -95,7 +96,7 @@ class LemmaProver:
         taken = declared_names(self.model)
         names = (name for number in count(1) if (name := f"Found{number}") not in taken)
         self.result.lemmas = [f"lemma {next(names)}: {text}" for text in texts]
-        self.result.needs_lemma_file = needs_lemma_file
+        self.result.needs_lemma_file = needs_lemma_file or bool(self.model.source.lemmas)
 
     def _prove(self, settings: Settings) -> Proof:
         return self._complete(make_attempt(self._instance_with_lemmas(), settings, self.unbounded))
@@ -130,7 +131,7 @@ class LemmaProver:
                         return attempt
                     named = zip(result.names, result.lemmas, strict=True)
                     result.lemmas = [text for name, text in named if name not in failed]
-        except STOPS:
+        except BaseException:
             result.lemmas = []
             raise
 
@@ -142,16 +143,10 @@ class LemmaProver:
         """Returns the model with the found lemmas, as they are read from their text.
 
         The reloaded spec lacks the injected faults and the capacities of this run, so these stay.
-        The type checker rejects a quantifier over `int` or `seq[T]`, so these get a finite
-        *stand-in* size for loading, which is then removed.
         """
         load = load_with_lemma_lines if self.result.needs_lemma_file else load_with_lines
-        loaded = load(self.model, list(map(with_stand_in, self.result.lemmas)))
-        lemmas = [
-            replace(prop, expr=without_stand_in(prop.expr))
-            for prop in loaded.properties
-            if prop.name in self.result.names
-        ]
+        loaded = load(self.model, self.result.lemmas)
+        lemmas = [prop for prop in loaded.properties if prop.name in self.result.names]
         model = replace(self.model, source=loaded.source)
         if self.result.needs_lemma_file:  # the ghosts change the variables and steps too
             model = replace(loaded, instances=model.instances, capacities=model.capacities)

@@ -15,10 +15,6 @@ MAX_GAPS = 4
 NEXT_STEP = "add a lemma or a `def` that excludes the first state above, and search again"
 MORE_TIME = "the search may succeed with more time, or with some of the lemmas written by hand"
 NOT_SAMPLED = "no instance was sampled; sizes such as `0..n` and `seq[T, n]` make that cheaper"
-NOT_WRITTEN = (
-    "they cannot be added to the spec, which cannot quantify over `int` or `seq[T]`; "
-    "to keep them, give these a size in messages and collections, as in `0..n` or `seq[T, n]`"
-)
 
 
 def format_report(search: FoundLemmas, verbose: bool) -> text.Lines:
@@ -37,7 +33,7 @@ def format_report(search: FoundLemmas, verbose: bool) -> text.Lines:
     ]
     if search.statistics.states:
         lines.append(Text(f"  tried: {_format_statistics(search)}"))
-    elif not search.is_final:
+    elif search.is_too_large:
         lines.append(Text(f"  {NOT_SAMPLED}"))
     lines += [Text(f"  open: {obligation}") for obligation in search.open[:MAX_OPEN]]
     if len(search.open) > MAX_OPEN:
@@ -52,14 +48,19 @@ def format_report(search: FoundLemmas, verbose: bool) -> text.Lines:
         if search.are_assumed:
             heading += ", which the result above assumes"
         lines += [Text(""), *_format_lemmas(search, heading)]
-    return lines
+    return lines + format_candidates(search.unproved)
+
+
+def format_candidates(conditions: list[str]) -> text.Lines:
+    count = format_count(len(conditions), "candidate")
+    heading = Text(f"{count} for lemmas, true in all sampled states but not proved:", text.BOLD)
+    listed = [Text(f"  {condition}") for condition in conditions]
+    return [Text(""), heading, Text(""), *listed] if conditions else []
 
 
 def _format_lemmas(search: FoundLemmas, heading: str) -> text.Lines:
     place = "the spec's lemma file" if search.needs_lemma_file else "the spec"
     advice = f"added to {search.written_to}" if search.written_to else f"add to {place}"
-    if not search.can_be_written:
-        advice = NOT_WRITTEN
     return [
         Text.assemble((f"{heading}; {advice}", text.BOLD), ":"),
         Text(""),
@@ -72,11 +73,7 @@ def _format_statistics(search: FoundLemmas) -> str:
     states = format_count(statistics.states, "reachable state")
     if search.sizes:
         states += f" of instances near {search.sizes}"
-    parts = [
-        states,
-        format_count(statistics.atoms, "atom"),
-        format_count(statistics.counterexamples, "counterexample"),
-    ]
+    parts = [states, f"{format_count(statistics.counterexamples, 'counterexample')} to induction"]
     if statistics.banned:
         parts.append(f"{format_count(statistics.banned, 'lemma')} discarded")
     return ", ".join(parts)
@@ -88,6 +85,7 @@ def to_json(search: FoundLemmas) -> dict[str, Any]:
     return {
         "found_lemmas": search.lemmas if search.proof else [],
         "partial_lemmas": [] if search.proof else search.lemmas,
+        "candidate_lemmas": search.unproved,
         "open": search.open,
         "suspects": search.suspects,
         "cannot_express": search.gaps,

@@ -6,24 +6,38 @@ from dataclasses import dataclass, field
 from operator import attrgetter
 
 from spectrace.core.interface.spec import SpecReport
-from spectrace.proofs.lemmas.backward import Statistics
-from spectrace.proofs.lemmas.patterns import (
-    with_stand_in,
-)
 from spectrace.proofs.proof import Proof
 
 # The reasons why a search ends without a proof, as the report states them.
 INTERRUPTED = "interrupted"
 OUT_OF_TIME = "time limit reached"
 OUT_OF_MEMORY = "memory limit reached"
+BUG = "an internal error has ended the search"
 VIOLATED = "a property is violated"
 ARTEFACT = "no lemma can help, for the reason given above"
 NO_INSTANCE = "no small instance has an initial state, and fits into the solver in time"
-OVERFITTED = "the lemmas that were found suffice only for small sizes and numbers"
 UNPROVED = "small instances need no further lemma, but the proof for any size fails"
 LARGE_NUMBERS = "the numbers in the spec are too large to search, and smaller ones break it"
+MISLED = "the numbers in the spec are too large to search, and smaller ones need other lemmas"
+UNENCODABLE = "the solver cannot represent one of the lemmas that were tried"
 SWAMPED = "each lemma that was tried needs further ones"
 INEXPRESSIBLE = "there is a counterexample to induction that no such lemma excludes"
+
+
+@dataclass
+class Statistics:
+    """Counts the work of a search, for its report."""
+
+    states: int = 0
+    """How many reachable states were sampled."""
+    atoms: int = 0
+    counterexamples: int = 0
+    banned: int = 0
+    """How many clauses were given up."""
+    variables: int = 0
+    """The most variables of a clause that was searched for."""
+    literals: int = 0
+    """The most literals of such a clause."""
 
 
 @dataclass
@@ -50,6 +64,8 @@ class FoundLemmas:
     """A counterexample from an initial state, in one of the small instances."""
     written_to: str | None = None
     """The file to which the lemmas were added."""
+    candidates: list[str] = field(default_factory=list, kw_only=True)
+    """The conditions that a stopped search was working on. They hold in all sampled states."""
     needs_lemma_file: bool = field(default=False, kw_only=True)
     """Do the lemmas name channel ghosts, which a spec cannot do?"""
     are_assumed: bool = True
@@ -65,13 +81,28 @@ class FoundLemmas:
         return [text.removeprefix("lemma ").partition(":")[0] for text in self.lemmas]
 
     @property
+    def conditions(self) -> list[str]:
+        """The lemmas without their names."""
+        return [text.partition(": ")[2] for text in self.lemmas]
+
+    @property
+    def unproved(self) -> list[str]:
+        """The candidates that are not among the lemmas, unless there is a verdict."""
+        return [] if self.is_final else [x for x in self.candidates if x not in self.conditions]
+
+    @property
     def is_final(self) -> bool:
-        """Has the search ended in a proof or a violation, so that no other search is of use?"""
+        """Has the search ended in a proof or a violation?"""
         return not self.failure or self.failure.startswith(VIOLATED)
 
     @property
     def is_out_of_time(self) -> bool:
         return self.failure == OUT_OF_TIME
+
+    @property
+    def is_too_large(self) -> bool:
+        """Might smaller instances have helped?"""
+        return self.failure in (NO_INSTANCE, OUT_OF_TIME, OUT_OF_MEMORY)
 
     @property
     def is_exhausted(self) -> bool:
@@ -80,8 +111,8 @@ class FoundLemmas:
 
     @property
     def can_be_written(self) -> bool:
-        """False if a lemma quantifies over `int` or `seq[T]`, which a spec cannot do."""
-        return all(lemma == with_stand_in(lemma) for lemma in self.lemmas)
+        """Always true: found lemmas quantify only over what a spec can."""
+        return True
 
     # Former names.
     tried = property(attrgetter("statistics"))

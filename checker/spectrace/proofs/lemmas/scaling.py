@@ -17,9 +17,18 @@ from itertools import accumulate, pairwise
 from math import gcd
 
 from spectrace.core.interface.errors import BindError, SpecErrors
-from spectrace.core.interface.spec import Instance, Model, bind, load_model, types
-from spectrace.proofs.lemmas.quantities import list_literals
-from spectrace.proofs.lemmas.sizes import MAGNITUDE, MAX_MAGNITUDE
+from spectrace.core.interface.spec import (
+    Instance,
+    Model,
+    bind,
+    ir,
+    load_model,
+    statements,
+    types,
+    walk_with_definitions,
+    without_assignments,
+)
+from spectrace.proofs.lemmas.sizes import MAGNITUDE, MAX_MAGNITUDE, SizeChooser, list_literals
 
 MAX_GAP = 2  # between the small numbers
 LARGE = 12  # a spec with a larger number is searched in a copy first
@@ -27,27 +36,55 @@ LARGE = 12  # a spec with a larger number is searched in a copy first
 Copy = tuple[Instance, dict[int, int]]  # with the real number for each small one
 
 
-def list_copies(given: Instance, needs_high_limits: bool) -> Iterator[Copy]:
+def list_copies(given: Instance) -> Iterator[Copy]:
     """Yields the specs to search, the quickest first.
 
     The real one comes last, unless there is a copy and its numbers are too large for the solver.
-
-    needs_high_limits: whether small parameters would disable an action. Then a copy is made even
-        if no number exceeds LARGE.
     """
     model = given.model
     numbers = list_literals(model) | _list_ends_of_ranges(model)
     large = sorted(number for number in numbers if number > MAGNITUDE)
     copies: list[Copy] = []
-    if large and (needs_high_limits or large[-1] > LARGE):
+    if large and large[-1] > LARGE:
         # The largest number that stays as it is. The images must be above it.
         taken = max([1, *numbers.difference(large)])
         for images in _keep_order(large, taken), _keep_ratios(large, taken):
             if max(images.values()) < min(large[-1], MAX_MAGNITUDE):
                 copies += _replace_in(given, images)
-    yield from copies
     if not copies or large[-1] <= MAX_MAGNITUDE:
-        yield given, {}
+        copies.append((given, {}))
+    first, real_numbers = copies[0]
+    if SizeChooser(first).wide and (smaller := _drop_history(first)) is not first:
+        yield smaller, real_numbers
+    yield from copies
+
+
+def _drop_history(given: Instance) -> Instance:
+    """Returns the instance without the variables that only record history, or else unchanged."""
+    model = given.model
+    decl = model.instances.get(given.name)
+    steps = [step for action in model.actions for step in statements(action.body)]
+    # A variable is used if a root reads it. The roots are all that can affect a verdict directly,
+    # and then the assignments to used variables.
+    roots: list[ir.Node | None] = [*model.properties, *model.defs.values(), model.terminal]
+    # An assignment is no root yet. Of an `if` or a loop, which may contain assignments, only the
+    # condition or the domain is one.
+    roots += [x for x in steps if not isinstance(x, ir.Assign | ir.IfStmt | ir.ForAll)]
+    roots += [getattr(x, part, None) for x in steps for part in ("cond", "domain")]
+    roots += [decl.bound, decl.steps] if decl else []
+    used: set[str] = set()
+    while roots:
+        nodes = walk_with_definitions(model, *filter(None, roots))
+        new = {node.var for node in nodes if isinstance(node, ir.Read)} - used
+        used |= new
+        roots = [x for x in steps if isinstance(x, ir.Assign) and x.var in new]
+        roots += [model.vars[name].init for name in new]
+    unused = model.vars.keys() - used
+    if not unused or model.processes or model.temporal or model.refinements or model.scenarios:
+        return given
+    kept = {name: var for name, var in model.vars.items() if name in used}
+    actions = tuple(replace(x, body=without_assignments(x.body, unused)) for x in model.actions)
+    return bind(replace(model, vars=kept, actions=actions), given.name, given.sizes)
 
 
 def _keep_order(large: list[int], taken: int) -> dict[int, int]:

@@ -8,35 +8,28 @@ votes makes `leaders` and `votes` suspects, though each of the two values is rea
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
 from itertools import combinations
 
-import numpy as np
-
 from spectrace.core.interface.errors import STOPS, recording_bugs
 from spectrace.core.interface.runtime import enforce_deadline, perf_counter, seconds_left
 from spectrace.core.interface.spec import (
-    EvaluationScope,
     Instance,
     State,
     ir,
-    messages_in_network,
     walk_with_definitions,
 )
-from spectrace.proofs.lemmas.circuit import Circuit, Flags, slice_states, unslice_states
-from spectrace.proofs.lemmas.instances import SmallInstance
-from spectrace.proofs.lemmas.queries import InstanceQueries
-from spectrace.proofs.lemmas.search import MAX_STATES
+from spectrace.proofs.lemmas.samples import Walker
+from spectrace.proofs.lemmas.terms import Snapshot
+from spectrace.proofs.lemmas.variables import POSITION, name_entry
 from spectrace.proofs.proof import Proof
-from spectrace.proofs.smt.always import list_variants
-from spectrace.proofs.smt.bits import Bit, both
 from spectrace.proofs.smt.cti import find_property
-from spectrace.proofs.smt.induction import Induction
 from spectrace.proofs.smt.plan import Query
-from spectrace.proofs.smt.terms import FiniteMap, SlotList, Sym, is_value
 
 MAX_SUSPECTS = 3  # larger groups are not tried, except for all relevant variables together
+ROUNDS = 3  # of sampling; with fewer states, reachable values would be suspected
 SECONDS = 10.0  # for sampling
 
 
@@ -52,7 +45,7 @@ def add_suspects(proof: Proof) -> None:
             return
         end = perf_counter() + min(SECONDS, seconds_left(proof.settings.end))
         with enforce_deadline(end):
-            proof.suspects = find_suspects(instance, proof.cti.trace.initial, proof.relevant, end)
+            proof.suspects = find_suspects(instance, proof.cti.trace.initial, proof.relevant)
 
 
 def _list_relevant(instance: Instance, query: Query) -> list[str]:
@@ -87,49 +80,20 @@ def _flatten_branches(block: tuple[ir.Stmt, ...]) -> Iterator[ir.Node]:
             yield statement
 
 
-def find_suspects(instance: Instance, state: State, names: list[str], end: float) -> list[str]:
+def find_suspects(instance: Instance, state: State, names: list[str]) -> list[str]:
     """The fewest of these names whose values in a state no sampled state has together."""
-    small = SmallInstance(Induction(instance, deadlock=False), {}, end)
-    initial = InstanceQueries(small).sample_initial_states()
-    if not len(initial):
-        return []
-    samples = small.walker.sample(initial, MAX_STATES).states
-    is_same = samples == small.to_bits(state)
-    agrees = {name: is_same[:, span].all(axis=1) for name, span in small.template.pre.spans.items()}
 
-    for name in set(names) & set(instance.messages):
-        variable = instance.messages[name].var
-        is_shared = instance.network != "set"  # by all kinds of message
-        agrees[name] = _agree_on(small, name, state, samples) if is_shared else agrees[variable]
-    names = [name for name in names if name in agrees]
-    for count in (*range(1, MAX_SUSPECTS + 1), len(names)):
+    def read(snapshot: Snapshot, name: str) -> object:
+        if name in instance.messages:
+            return Counter(x[:POSITION] for x in snapshot[name_entry(name)])
+        return snapshot[name]
+
+    walker = Walker(instance, 0, repeats_faults=False, checks=False)
+    samples = [x for _ in range(ROUNDS) for x in walker.sample()]
+    given = {name: read(walker.make_snapshot(state), name) for name in names}
+    agreeing = {frozenset(name for name in names if read(x, name) == given[name]) for x in samples}
+    for count in (*range(1, MAX_SUSPECTS + 1), len(names)) if samples else ():
         for chosen in combinations(names, count):
-            if not np.all([agrees[name] for name in chosen], axis=0).any():
-                return [name for name in names if any(agrees[name] is agrees[x] for x in chosen)]
+            if not any(x.issuperset(chosen) for x in agreeing):
+                return list(chosen)
     return []
-
-
-def _agree_on(small: SmallInstance, kind: str, state: State, samples: Flags) -> Flags:
-    """Tells which samples have the same messages of one kind in transit as a state."""
-    row = small.template.pre
-    slots = list(_list_slots(row.state[small.instance.messages[kind].var], kind))
-    states = np.concatenate([small.to_bits(state), samples])
-    messages = messages_in_network(EvaluationScope(small.instance, state), kind)
-    # The number of all such messages must agree, and that of the copies of each.
-    counted = [[both(bit, is_value(record, m)) for bit, record in slots] for m in messages]
-    agrees = np.ones(len(samples), np.uint8)
-    for bits in ([bit for bit, _ in slots], *counted):
-        counts = unslice_states(Circuit(row.bits, bits).evaluate(slice_states(states))).sum(axis=1)
-        agrees &= counts[1 : len(states)] == counts[0]
-    return agrees
-
-
-def _list_slots(network: Sym, kind: str) -> Iterator[tuple[Bit, Sym]]:
-    """Yields each place in a bag or in channels: whether it has such a message, and which."""
-    if isinstance(network, FiniteMap):
-        for cell in network.cells.values():
-            yield from _list_slots(cell, kind)
-        return
-    for i, item in enumerate(network.items):
-        is_used, message = item if isinstance(network, SlotList) else (network.longer(i), item)
-        yield from ((both(is_used, tag), x) for tag, x in list_variants(message) if x.name == kind)

@@ -132,10 +132,10 @@ def find_cti(
     states = [template.state(model, i) for i in range(length + 1)]
     actions = [template.action_taken(model, i) for i in range(length)]
     trace = replay_steps(induction.instance, states, actions)
-    return _confirm(induction.instance, Cti(query, trace, minimal))
+    return confirm_cti(induction.instance, Cti(query, trace, minimal))
 
 
-def _confirm(instance: Instance, cti: Cti) -> Cti:
+def confirm_cti(instance: Instance, cti: Cti) -> Cti:
     """Checks a counterexample with the reference interpreter, and adds its error, if it has one.
 
     Raises Disagreement.

@@ -259,7 +259,7 @@ class Attempt:
             # Small capacities: lemmas were found with those, and the solver is slow on large bags.
             if options.unbounded and (request.lemmas or self.translation.has_bags):
                 given = bind(self.model, "configured", {})
-                options = replace(options, spec=SizeChooser(given, True).narrow(given).model)
+                options = replace(options, spec=SizeChooser(given).narrow(given).model)
             translated = prover(options, self._report if request.progress else None)
         except BindError as error:
             is_initial = isinstance(error, NoInitialValue | InitialOverflowError)
@@ -600,6 +600,9 @@ class Attempt:
                 f"a lemma is left out, as the configuration refutes it: {refuted}"
             )
         result.found_lemmas = lemma_module.name_lemmas(module, formulas)
+        for condition in search.unproved if search else ():
+            with suppress(Unprintable, SpecErrors):
+                result.candidates.append(print_lemma(self.bridge, f"lemma Candidate: {condition}"))
 
     def keep_lemmas(self, result: TlaProof, prover: Prover) -> None:
         """With --write, stores the found lemmas, unless their text fails to repeat the proof.

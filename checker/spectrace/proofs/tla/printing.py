@@ -510,6 +510,14 @@ class _Printer:
                 return self._print_type(t.set_of(read(type.elem)))
             case s.Collection(kind="seq"):
                 return self._print_type(t.seq_of(read(type.elem)))
+            case s.TupleType():
+                return self._print_type(t.product_of(dict(enumerate(map(read, type.elems), 1))))
+            case s.OptionType():  # the module's types tell which value stands for `none`
+                inner = read(type.elem)
+                known = (x for x in self.meanings.values() if isinstance(x, frozenset))
+                options = {x for x in known if x > inner and x - inner == {layout_of(x).none}}
+                if len(options) == 1:
+                    return self._print_type(options.pop())
             case s.MapType():
                 return self._print_type(t.Function(read(type.key), read(type.val)).type)
         raise Unprintable

@@ -47,6 +47,7 @@ from spectrace.core.interface.reports import (
 from spectrace.core.interface.search import Result, Trace, Verdict
 from spectrace.core.interface.tla import ShownBehaviour, TlaReport, with_wide_integers
 from spectrace.proofs import report as typed_report
+from spectrace.proofs.lemmas.report import format_candidates
 from spectrace.proofs.lemmas.result import VIOLATED, FoundLemmas
 from spectrace.proofs.result import Bounded, Inductive
 from spectrace.proofs.smt.plan import PRESERVED, STEP
@@ -100,6 +101,8 @@ class TlaProof(CommandResult):
     """What the module must assume for the proof to be valid."""
     found_lemmas: dict[str, str] = field(default_factory=dict)
     """The formulas of the found lemmas in TLA+, by name."""
+    candidates: list[str] = field(default_factory=list, kw_only=True)
+    """Likewise those that a stopped search has not proved."""
     lemma_file: str | None = None
     """The module whose lemmas were used."""
     written_to: str | None = None
@@ -327,7 +330,7 @@ class TlaProof(CommandResult):
                 advice += "; the state above need not satisfy them"
             lines += paragraph([Text(f"{found}{' so far' * bool(failure)}; {advice}:", text.BOLD)])
             lines += paragraph(list(map(Text, self._list_definitions())))
-        return lines
+        return lines + format_candidates(self.candidates)
 
     def _list_definitions(self) -> list[str]:
         return [f"{name} == {formula}" for name, formula in self.found_lemmas.items()]
@@ -371,6 +374,7 @@ class TlaProof(CommandResult):
             "missing_assumptions": self.missing_assumptions,
             "found_lemmas": [] if is_partial else self._list_definitions(),
             "partial_lemmas": self._list_definitions() if is_partial else [],
+            "candidate_lemmas": self.candidates,
             "lemma_file": self.lemma_file,
             "written_to": self.written_to,
             "not_written": self.not_written,

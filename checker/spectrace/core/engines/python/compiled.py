@@ -210,6 +210,27 @@ class CompiledInstance:
                     result = error
                 yield named, message, result
 
+    def run_with(
+        self,
+        step: CompiledAction,
+        state: State,
+        params: tuple[Value, ...],
+        message: Rec | None,
+        reorder: Callable[[Iterable[Value]], Iterator[Value]],
+    ) -> Iterable[Any]:
+        """Returns the results of `run_all` for given parameters and a deliverable message.
+
+        reorder: gives the options of each choice in the order in which to try them.
+        """
+        before, fields, sender = self._receive(step.action, state, message)
+        if step.chooses:
+            run = partial(step.run, before, params, fields, sender)
+            return (result for _, result in ChoiceEnumerator(run, None, reorder))
+        try:
+            return [step.run(before, params, fields, sender, None)]
+        except EvaluationError as error:
+            return [error]
+
     def _enumerate_choices(
         self, run: Callable[[Pick], Any], known: Mapping[str, Value]
     ) -> Iterator[tuple[NamedValues, Any]]:

@@ -49,7 +49,6 @@ from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import build, elem, fit, keep_errors
 from spectrace.core.spec.typed.capacities import (
     CapacityExceeded,
-    ListedSize,
     OpenSize,
     capacity_for_set,
     get_capacity,
@@ -153,10 +152,7 @@ class Binder:
         None.
         """
         if isinstance(bound, OpenSize):
-            # A `ListedSize` limits the `forall n: int` of an inferred lemma. That range has to be
-            # enumerated, so `int` removes the mark of a guess.
-            capacity = get_capacity(self.model.capacities, bound.name)
-            return int(capacity) if isinstance(bound, ListedSize) else capacity
+            return get_capacity(self.model.capacities, bound.name)
         if bound is None or isinstance(bound, int):
             return bound
         return int(self.evaluate_constant(bound))

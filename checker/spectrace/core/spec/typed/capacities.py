@@ -51,16 +51,6 @@ class OpenSize(ir.Param):
     left_out = True  # see types.show
 
 
-@dataclass(frozen=True)
-class ListedSize(OpenSize):
-    """A lower or upper limit of `int` in the `forall n: int` of an inferred lemma.
-
-    No spec can write that quantifier. A proof for any size has no such limit. An instance, which
-    then only gives that proof hints and counterexamples to induction, lists the numbers up to the
-    capacity.
-    """
-
-
 class Capacity(int):
     """The value of an `OpenSize` in an instance, with the same `name`."""
 

@@ -1,0 +1,189 @@
+"""Alternates between the search for clauses in small instances and the real proof.
+
+Clauses that are inductive with three nodes may fail with four. So each *round* ends with a proof
+of the spec with the clauses as lemmas. A query that the prover cannot answer at once is usually
+false, so the search looks at it again, also in larger instances. If that brings nothing and the
+prover fails with more time too, the clause is banned.
+
+A *run* consists of such rounds, for one `Setup` (instances.py) and one `Effort` (search.py). All
+setups are tried with a small effort, before any gets a larger one.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from itertools import product
+
+from spectrace.core.interface.errors import SpecErrors
+from spectrace.core.interface.reports import format_count
+from spectrace.core.interface.runtime import perf_counter
+from spectrace.core.interface.spec import DomainTooLarge, Instance, bind, ir
+from spectrace.proofs.abstraction import find_artefact
+from spectrace.proofs.any_size import UnboundedAttempt
+from spectrace.proofs.induction import FIRST_TIMEOUT
+from spectrace.proofs.lemmas import result as reasons
+from spectrace.proofs.lemmas.instances import Setup, list_setups, start_search
+from spectrace.proofs.lemmas.phrases import UNBINDABLE
+from spectrace.proofs.lemmas.proving import LemmaProver
+from spectrace.proofs.lemmas.samples import Violated
+from spectrace.proofs.lemmas.scaling import replace_numbers
+from spectrace.proofs.lemmas.search import EFFORTS, Strengthening
+from spectrace.proofs.lemmas.solver import Target
+from spectrace.proofs.lemmas.steps import name_goal
+from spectrace.proofs.lemmas.terms import Clause
+from spectrace.proofs.lemmas.writing import write_lemmas
+from spectrace.proofs.proof import Proof
+from spectrace.proofs.reachability import search_counterexample
+from spectrace.proofs.sizes import format_sizes, open_sizes
+from spectrace.proofs.smt import plan as p
+from spectrace.proofs.smt.plan import Query
+from spectrace.proofs.smt.terms import TooLarge
+from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
+
+MAX_ROUNDS = 8  # of one run; with counters, more clauses can always fit one more instance
+# True queries are mostly proved at once, so the prover's limits begin low and grow with each round.
+ROUND_TIMEOUT = 0.4  # seconds for an attempt at a query
+ROUND_SECONDS = 4.0  # for all open queries, times the root of their number
+RECHECK_SECONDS = 3.0  # for trying these in larger instances
+HARD_SECONDS = 5.0  # of searching count as a round, since hard lemmas have hard proofs
+MAX_RECHECKED = 12  # open queries at which the search looks again; one failure is enough
+IN_A_WALK = ", in a random walk without a bound or a limit on faults, as the proof has none"
+UNSUPPORTED = (TooLarge, DomainTooLarge, NotEncodable, SpecErrors, *UNBINDABLE)
+
+
+class LemmaSearch(LemmaProver):
+    """One search for lemmas, for an instance or (unbounded) for any size."""
+
+    setup: Setup  # that of `search`
+
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        self.search: Strengthening | None = None
+        self.settled: set[str] = set()  # claims that small instances need not prove again
+        self.artefact: str | None = None  # the result of `find_artefact`, once it was asked
+
+    def _search(self) -> str:
+        """Returns the reason why there is no proof, or "" if one was found."""
+        setups = list(list_setups(self.instance, self.unbounded, self.settings))
+        searches: dict[Setup, Strengthening | None] = {}
+        failure = reasons.NO_INSTANCE
+        for effort, setup in product(EFFORTS, setups):
+            try:
+                if setup not in searches:
+                    self.status.update("sampling reachable states")
+                    searches[setup] = start_search(setup, self.result.statistics, self.end)
+                if search := searches[setup]:
+                    self.setup, self.search = setup, search
+                    search.settled = self.settled
+                    search.restart(effort)
+                    if not (failure := self._run(search)):
+                        return ""
+                    if failure == reasons.MISLED:
+                        searches[setup] = None
+            except UNSUPPORTED:
+                failure = reasons.UNENCODABLE if searches.get(setup) else failure
+                searches[setup] = None
+            except Violated as violated:
+                searches[setup] = None
+                failure = reasons.LARGE_NUMBERS if setup.real_numbers else reasons.INEXPRESSIBLE
+                if setup.has_real_steps:
+                    is_real = self._explore(violated.instance) or setup.is_single
+                    return _describe_violation(violated.instance) + ("" if is_real else IN_A_WALK)
+            if effort is EFFORTS[0] and setup is setups[-1]:
+                # The claim may simply be false, in a state that the samples have missed.
+                if self._explore(self.instance):
+                    return _describe_violation(self.instance)
+                if self.unbounded and not setup.is_ordered:
+                    self.artefact = find_artefact(self.instance, self.settings)
+                if self.artefact:
+                    break
+        return failure
+
+    def _explore(self, sized: Instance) -> bool:
+        """Records a counterexample at these sizes, if the search of `check` finds one."""
+        instance = bind(self.model, self.instance.name, sized.sizes)
+        report = search_counterexample(instance, self.settings)
+        if not report or (self.unbounded and report.result.error_kind is ir.ErrorKind.NETWORK_FULL):
+            return False
+        # None stands for an evaluation error or deadlock. Temporal properties are not proved.
+        if report.result.property in {None, *(x.name for x in self.model.properties)}:
+            self.result.violation = report
+        return self.result.violation is not None
+
+    def _run(self, search: Strengthening) -> str:
+        """Returns the reason why this run has found no proof, or ""."""
+        self.result.sizes = format_sizes(open_sizes(search.solvers[0].step.instance))
+        doubted: set[Target] = set()
+        for number in range(1, MAX_ROUNDS + 1):
+            while search.advance():
+                count = format_count(len(search.list_current()), "lemma")
+                self.status.update(f"{count} so far; still open: {search.name_open_claim()}")
+            if search.failure:
+                return search.failure
+            self.status.update("leaving out the lemmas that are not needed")
+            self._write(search.minimise())
+            self.status.update(f"proving {format_count(len(self.result.lemmas), 'lemma')}")
+            proof = self._try_proof(
+                search, max(number, (perf_counter() - self.started) / HARD_SECONDS)
+            )
+            if self.result.proof:
+                return ""
+            if proof is None:
+                continue
+            failed = [x.query for x in (*proof.status("refuted"), *proof.status("unknown"))]
+            if not (steps := self._list_steps(proof, failed)):
+                break
+            targets = [target for target, _ in steps]
+            # Large instances take long to encode, and the prover may only need more time.
+            end = self.end if proof.status("refuted") else perf_counter() + RECHECK_SECONDS * number
+            if search.recheck(steps, is_thorough=True, end=end) or search.add_balances(targets[0]):
+                continue
+            if search.avoid_counting(targets) or search.undo_minimising():
+                continue
+            if self.setup.real_numbers and not search.blame(targets[0]):
+                return reasons.MISLED
+            if proof.status("refuted") and not search.blame(targets[0]):
+                break  # a further round would be the same
+            if targets[0] in doubted or proof.status("refuted"):
+                search.ban(search.blame(targets[0]))
+            doubted.update(targets)
+        return reasons.UNPROVED
+
+    def _try_proof(self, search: Strengthening, number: float) -> Proof | None:
+        """Returns None if the search refutes a query before the prover has tried hard."""
+        if not self.unbounded:
+            proof = self._prove(self.settings)
+            steps = self._list_steps(proof, [x.query for x in proof.status("refuted")])
+            return None if steps and search.recheck(steps, is_thorough=False) else proof
+        timeout = min(self.settings.timeout or FIRST_TIMEOUT, ROUND_TIMEOUT * number)
+        settings = replace(self.settings, timeout=timeout)
+        attempt = UnboundedAttempt(self._instance_with_lemmas(), settings)
+        attempt.encode_once()
+        started = perf_counter()
+        queries = attempt.ask_briefly()
+        attempt.proof.seconds["solve"] += perf_counter() - started
+        if queries and search.recheck(self._list_steps(attempt.proof, queries), is_thorough=False):
+            return None
+        seconds = ROUND_SECONDS * number * (1 + len(queries)) ** 0.5
+        attempt.settings = replace(settings, end=min(self.end, perf_counter() + seconds))
+        return self._complete(attempt)
+
+    def _write(self, clauses: list[Clause]) -> None:
+        lemmas = write_lemmas(self.model, clauses)
+        texts = (replace_numbers(x.text, self.setup.real_numbers) for x in lemmas)
+        self._set_lemmas(texts, any(x.needs_lemma_file for x in lemmas))
+        self._clauses = dict(zip(self.result.names, (x.clause for x in lemmas), strict=True))
+
+    def _list_steps(self, proof: Proof, queries: list[Query]) -> list[tuple[Target, str]]:
+        """Returns the targets and actions of the first queries."""
+        steps: list[tuple[Target, str]] = []
+        for query in (x for x in queries if x.kind != p.IMPLIED):
+            action = "" if query.action is None else proof.actions[query.action]
+            if target := self._clauses.get(query.target or "") or name_goal(query):
+                steps.append((target, action.rpartition(": ")[2]))
+        return steps[:MAX_RECHECKED]
+
+
+def _describe_violation(instance: Instance) -> str:
+    sizes = format_sizes(open_sizes(instance))
+    return f"{reasons.VIOLATED} at {sizes}" if sizes else reasons.VIOLATED

@@ -1,0 +1,251 @@
+"""Finds the *balances* in the samples: relations between sums, such as that no money is lost.
+
+    takings == revenue + sum(m.amount for m in copies(sent Credit))
+
+A *quantity* is a number of the spec, or a count or sum over messages, elements or keys, which may
+have a condition. Its values in the samples are a vector, and linear.py relates these vectors.
+Relations that hold only in some phase, such as before a decision, are atoms too: the search adds
+the premise.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Sequence
+from functools import reduce
+from itertools import combinations, product
+
+import numpy as np
+
+from spectrace.core.interface.spec import types
+from spectrace.proofs.lemmas import terms as t
+from spectrace.proofs.lemmas.building import TermBuilder, has_all, is_like
+from spectrace.proofs.lemmas.comparisons import Comparisons
+from spectrace.proofs.lemmas.linear import MAX_BOUNDED, Factors, find_bounded_sums, find_equations
+from spectrace.proofs.lemmas.tables import Column
+from spectrace.proofs.lemmas.terms import Scope, Term
+
+MAX_QUANTITIES = 150  # the simplest; the work grows with their square
+MAX_VALUE = 10_000  # of a quantity, so that floating point is exact enough
+MAX_PHASES = 8  # conditions under which further equations are looked for
+# Sums are hard to prove, so a balance is cheap only where the spec itself adds or takes away.
+COUNTER_COST = 7  # for numbers that only grow, as versions do
+SIZE_COST = 2  # instead, if the spec compares such a number with the size of something
+ELEMENTS_COST = 4  # for counting the items of a collection, which needs induction over it
+PHASE_COST = 1  # for holding only in some phase
+AMOUNTS_COST = 1  # of an inequality between amounts
+SLACK_COST = 5  # of one between counters, since many of these hold by chance
+
+
+class Balances:
+    """The relations in a scope that is empty, or has one key."""
+
+    def __init__(self, builder: Comparisons, scope: Scope) -> None:
+        self.builder = builder
+        self.table = builder.few_samples.get_table(scope)
+        parts = dict.fromkeys([scope, ()])
+        self.numbers = [x for part in parts for x in _list_numbers(builder, part) if not x.guards]
+        self.phases = [x for x in builder.get_tests(scope) if not x.guards][:MAX_PHASES]
+        self.literals = {
+            x for n in self.numbers if n.kind for x in n.kind.constants | n.kind.offsets
+        }
+        limits = [x for x in builder.model.params if x in self.literals]
+        self.sorts = list(map(builder.read, builder.model.sorts))
+        self.one = builder.make_constant(types.INT, 1)
+        self.plain = [self.one, *map(builder.read, limits), *self.sorts, *self.numbers]
+        sums = _list_sums(builder, scope) if self.numbers else ()
+        self.vectors: dict[Term, Column] = {}
+        for x in [*self.plain, *sorted(sums, key=_count_conditions)][:MAX_QUANTITIES]:
+            if 0 < abs(vector := self.table.read_numbers(x)).max(initial=0) < MAX_VALUE:
+                self.vectors[x] = vector
+
+    def list_atoms(self) -> Iterator[Term]:
+        if not self.numbers:
+            return
+        yield from self._list_equations(self.vectors, 0)
+        for phase in self.phases:
+            rows = self.table.evaluate(phase) == 1
+            part = {x: v[rows] for x, v in self.vectors.items() if _count_conditions(x) <= 1}
+            varying = {x: v for x, v in part.items() if x is self.one or len(np.unique(v)) > 1}
+            yield from self._list_equations(varying, PHASE_COST) if rows.any() else ()
+        yield from self._list_bounds()
+        yield from self._list_congruences()
+
+    def _list_equations(self, vectors: dict[Term, Column], cost: int) -> Iterator[Term]:
+        for factors in find_equations(vectors):
+            sizes = {abs(n) for x, n in factors.items() if x is not self.one}
+            has_number = any(x in self.numbers and not (cost and _is_length(x)) for x in factors)
+            is_new = not cost or np.any(sum(n * self.vectors[x] for x, n in factors.items()))
+            if (
+                has_number
+                and is_new
+                and sizes <= {1, *self.literals}
+                and not _is_case_split(factors)
+            ):
+                factors = self._merge_phases(factors)
+                left, right = (
+                    self._add([self._scale(x, abs(n)) for x, n in factors.items() if n * side > 0])
+                    for side in (1, -1)
+                )
+                yield self.builder.test(t.EQUAL, left, right, cost=cost + self._price(factors))
+
+    def _merge_phases(self, factors: Factors) -> Factors:
+        """Makes one count for `phase[n] in {a, b}` out of two, since that is easier to prove."""
+        groups: dict[tuple[object, ...], dict[str, t.Count]] = defaultdict(dict)
+        for x in (x for x in factors if isinstance(x, t.Count) and x.conditions):
+            if test := t.split_enum_test(x.conditions[-1]):
+                groups[test[0], x.weight, x.conditions[:-1], factors[x]][test[1]] = x
+        for (phase, *_), counts in groups.items():
+            first, *others = counts.values()
+            if others and isinstance(phase, Term):
+                conditions = *first.conditions[:-1], self.builder.test_members(phase, list(counts))
+                merged = self.builder.count(first.bound, *conditions, weight=first.weight)
+                factors = {
+                    merged if x is first else x: n for x, n in factors.items() if x not in others
+                }
+        return factors
+
+    def _price(self, summands: Collection[Term]) -> int:
+        numbers = [x for x in summands if x in self.numbers]
+        cost = COUNTER_COST
+        if any(x.kind and (x.kind.is_summed or x.kind.is_lowered) for x in numbers):
+            cost = 0
+        elif any(x.kind and x.kind.is_size and not _is_length(x) for x in numbers):
+            cost = SIZE_COST
+        cost += any(x in self.sorts for x in summands)
+        cost += max(0, sum(isinstance(x, t.Count) and not x.kind for x in summands) - 1)
+        return cost + ELEMENTS_COST * any(map(_counts_elements, summands))
+
+    def _list_bounds(self) -> Iterator[Term]:
+        """Yields that a sum exceeds a limit, which never happens in the samples."""
+        vectors, test = self.vectors, self.builder.test
+        limits = [x for x in self.plain[1:] if x in vectors]
+        for limit in limits:
+            name = getattr(limit, "name", None)
+            amounts = (x for x in vectors if x is not limit and _is_amount(x))
+            alike = [
+                x for x in amounts if x.kind and (x.kind is limit.kind or name in x.kind.constants)
+            ]
+            for parts in find_bounded_sums(vectors, limit, alike, limits):
+                if not _is_case_split(parts):
+                    yield test(t.LESS, limit, self._add(parts), cost=AMOUNTS_COST)
+        # What is left of a stock, plus what was taken from it, is at most what it has been given.
+        stocks = [x for x in limits if x.kind and x.kind.is_lowered]
+        taken = [x for x in vectors if x.reads and not _is_case_split([x])][:MAX_BOUNDED]
+        given = [*combinations(limits, 1), *(x for x in combinations(limits, 2) if not x[0].reads)]
+        for stock, part, whole in product(stocks, taken, given):
+            if len({stock, part, *whole}) == 2 + len(whole):
+                slack = sum(vectors[x] for x in whole) - vectors[stock] - vectors[part]
+                is_tight = ((slack == 0) & (vectors[part] > 1) & (vectors[stock] > 0)).any()
+                if is_tight and slack.min() == 0 < slack.max():
+                    yield test(t.LESS, self._add(whole), self._add([stock, part]), cost=SLACK_COST)
+
+    def _list_congruences(self) -> Iterator[Term]:
+        """Yields equations that wrap around, as in `(head + used) % size == tail`."""
+        b = self.builder
+        for total in self.numbers:
+            moduli = sorted(total.kind.moduli, key=str) if total.kind else ()
+            others = combinations((x for x in self.numbers if x is not total), 2)
+            for modulus, pair in product(moduli, others):
+                args = self._add(pair), b.make_constant(types.INT, modulus)
+                atom = b.test(t.EQUAL, b.apply(t.REMAINDER_OF_SUM, args, types.INT, None), total)
+                if (self.table.evaluate(atom) == 1).all():
+                    yield atom
+
+    def _scale(self, quantity: Term, factor: int) -> Term:
+        number = self.builder.make_constant(types.INT, factor)
+        if quantity is self.one or factor == 1:
+            return number if quantity is self.one else quantity
+        return self.builder.apply(t.TIMES, (number, quantity), types.INT, None)
+
+    def _add(self, terms: Sequence[Term]) -> Term:
+        return reduce(lambda a, b: self.builder.apply(t.PLUS, (a, b), types.INT, None), terms)
+
+
+def _is_length(term: Term) -> bool:
+    return getattr(term, "operator", None) is t.LENGTH
+
+
+def _is_amount(term: Term) -> bool:
+    return bool(term.kind and term.kind.is_summed)
+
+
+def _list_numbers(builder: TermBuilder, scope: Scope) -> Iterator[Term]:
+    """Yields the plain terms over the last variable that the spec computes with."""
+    for x in builder.get_terms(scope):
+        if isinstance(x.type, types.Int) and not x.cost and set(scope[-1:]) <= set(x.variables):
+            is_key = isinstance(x, t.Part) and x.variables[0].is_key
+            if x.kind and (x.kind.is_summed or x.kind.offsets or _is_length(x)) and not is_key:
+                yield x
+
+
+def _list_sums(builder: Comparisons, scope: Scope) -> Iterator[Term]:
+    one = builder.make_constant(types.INT, 1)
+    for x in builder.get_terms(scope):
+        if isinstance(x.type, types.Set) and not (x.cost or x.guards) and has_all(scope, x):
+            yield builder.apply(t.LENGTH, (x,), types.INT, None)
+    for bound in builder.bound:
+        if bound.message and builder.model.network.kind == "set":
+            continue
+        inner = *scope, bound
+        weights = [x for x in _list_numbers(builder, inner) if _is_amount(x) or bound.is_key]
+        tests: list[tuple[Term, ...]] = [(), *((x,) for x in builder.get_tests(inner))]
+        if bound.is_key and any(map(_is_amount, weights)):
+            tests += [(x,) for x in _list_waits(builder, bound.parts[0])]
+        if bound.last.type is types.INT and not bound.message:  # the items from a position on
+            cursors = (
+                x
+                for x in builder.get_terms(scope)
+                if x.kind is bound.last.kind and bound.source not in x.reads
+            )
+            for x in (x for x in cursors if not (x.cost or x.guards) and is_like(x, types.INT)):
+                tests.append((builder.test(t.NOT, builder.test(t.LESS, bound.last, x)),))
+        owners: list[tuple[Term, ...]] = [()]
+        for key, x in product((x.parts[0] for x in scope), builder.get_terms((bound,))):
+            is_own = x.variables and not x.cost and bool(x.reads) >= bound.is_key
+            if is_own and x.kind is key.kind and is_like(x, key.type):
+                owners.append((builder.test(t.EQUAL, x, key),))
+        for weight, owner, test in product([one, *weights], owners, tests):
+            parts = weight, *owner, *test
+            conditions = dict.fromkeys([*(g for x in parts for g in x.guards), *owner, *test])
+            total = builder.count(bound, *conditions, weight=weight)
+            if has_all(scope, total) and not (bound.message and any(x.reads for x in parts)):
+                yield total
+    amounts = [x for x in _list_numbers(builder, scope) if _is_amount(x)]
+    for pair in product([one, *amounts], builder.get_tests(scope)):
+        if not any(x.guards for x in pair):
+            yield builder.apply(t.WHEN, pair, types.INT, pair[0].kind)
+
+
+def _list_waits(builder: TermBuilder, key: Term) -> Iterator[Term]:
+    """Yields conditions such as `sent Reply(true) to key`, under which an amount is under way."""
+    for message in (x for x in builder.bound if x.message):
+        parts = message.parts.values()
+        outcomes = [
+            [builder.test(t.EQUAL, x, builder.make_constant(x.type, value))]
+            for x in parts
+            if isinstance(x.type, types.Bool | types.Enum)
+            for value in types.values(x.type)
+        ]
+        for part, outcome in product(parts, [[], *outcomes]):
+            if part.kind is key.kind and is_like(part, key.type):
+                count = builder.count(message, builder.test(t.EQUAL, part, key), *outcome)
+                yield builder.test(t.SOME, count)
+
+
+def _is_case_split(summands: Collection[Term]) -> bool:
+    """Would a clause with a premise say the same more plainly?"""
+    has_cases = any(getattr(x, "operator", None) is t.WHEN for x in summands)
+    return has_cases and not any(isinstance(x, t.Count) for x in summands)
+
+
+def _counts_elements(quantity: Term) -> bool:
+    return isinstance(quantity, t.Count) and not (
+        quantity.bound.message or quantity.bound.is_key or quantity.kind
+    )
+
+
+def _count_conditions(quantity: Term) -> int:
+    if isinstance(quantity, t.Count):
+        return len(quantity.conditions)
+    return 2 * (getattr(quantity, "operator", None) is t.WHEN)
