@@ -102,3 +102,9 @@ def test_what_a_proof_never_covers_takes_one_line() -> None:
     assert format_not_checked(entries) == [f"not checked: {names}; use `spectrace check`"]
     assert len(format_not_checked(entries, verbose=True)) == 3
     assert all(entry.intended for entry in mark_intended(entries, [names]))
+
+
+def test_the_summary_says_which_actions_never_ran() -> None:
+    reasons = {"Vote": "never taken", "Reset": "in `skip`"}
+    entries = [NotChecked(Unchecked.ACTION, x, reasons[x], "", intended=True) for x in reasons]
+    assert "action Reset; action Vote never ran" in format_not_checked(entries)[0]

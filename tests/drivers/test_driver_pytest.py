@@ -94,7 +94,9 @@ def test_the_outline_fits_its_spec_and_fails_until_it_is_filled_in(name):
     exec(spectrace.new(driver=name).text, names)
     (driver,) = (x for n, x in names.items() if n.endswith("Driver") and n != "Driver")
     DriverMethods(driver, DrivenSpec(spectrace.bind(name)))
-    assert "NotImplementedError" in spectrace.drive(driver, saved=False).failure.text
+    result = spectrace.drive(driver, saved=False)
+    assert "NotImplementedError" in result.failure.text
+    assert result.lines()[1].endswith("runs code that is not implemented yet")
 
 
 def test_the_outline_overwrites_nothing(tmp_path):

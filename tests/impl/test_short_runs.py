@@ -65,6 +65,17 @@ def test_by_default_a_rare_order_is_found_shrunk_and_repeated(
     assert str(spectrace.run(spec, explore=run.data()["exploration"]["runs"])) == str(run)
 
 
+def test_an_invariant_on_an_unwritten_ghost_is_not_listed_as_checked(tmp_path: Path) -> None:
+    spec = write_till(tmp_path, "not left", items="quits = false")
+    text = spec.read_text().replace("require not gave_up", "require quits\n        left := true")
+    spec.write_text(
+        text.replace("message Pay", "param quits: bool\nghost left: bool = false\nmessage Pay")
+    )
+    run = explore(spec, explore=0, strict=True)
+    assert run.exit == 0 and "properties checked" not in str(run)
+    assert "switched off" in {x.subject: x.reason for x in run.not_checked}["Claim"]
+
+
 def test_what_only_a_short_run_leaves_out_is_listed(tmp_path: Path) -> None:
     total = "sum(n for n in range(10000000 * (got[0] - 1)))"
     spec = write_till(tmp_path, f"len(got) < 2 or sent Pay(1) or {total} >= 0")
@@ -228,3 +239,9 @@ def test_the_queue_of_zab_is_lifted_only_where_there_is_one() -> None:
     run = spectrace.run("zab", "in_order", clients=3, faults=FAULTS, duration=2, explore=10)
     assert run.verdict == "nothing_found"
     assert spectrace.run("zab", duration=0.01).plan.nodes.instance.sizes["queue"] == 0
+
+
+def test_an_accepted_record_names_the_properties_that_held(tmp_path: Path) -> None:
+    spec, record = write_till(tmp_path, ONCE), tmp_path / "run.ndjson"
+    explore(spec, explore=0, record=record)
+    assert "properties that held in this run: Claim" in str(spectrace.validate(spec, record))

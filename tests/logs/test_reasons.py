@@ -170,3 +170,13 @@ def test_the_postponed_line_is_reported(run_validate: Any, at: int, lazy: str) -
     answer = run_validate(lines, ORDER + lazy)
     assert answer.exit == 14 and answer.diagnosis.place.endswith(f":{at + 1}")
     assert answer.lines()[1] == f"REJECT: votes does not allow event {at + 1}"
+
+
+def test_a_rejection_hints_at_deliveries_that_the_binding_lacks(
+    run_validate: Any, tmp_path: Path
+) -> None:
+    assert "omits deliveries" not in str(run_validate([start("a"), start("b", round=2)]))
+    binding = BINDING.replace('[receive]\nwhen = "has(msg)"\nfrom = "src"\n', "")
+    spec = spectrace.load(str(tmp_path / "votes.spec"))
+    result = validate(spec, [str(tmp_path / "log.ndjson")], parse_binding(binding, "binding.toml"))
+    assert result.exit == 14 and "if the log omits deliveries, add [[silent]]" in str(result)

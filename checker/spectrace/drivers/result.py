@@ -268,6 +268,8 @@ class DriveResult(CommandResult):
         length += sum(step.endswith(REFUSED_SUFFIX) for step in self.inputs)
         if self.verdict == "reject":
             where = f"after {format_count(length, 'step')}" if length else "from the start"
+            if self.failure and isinstance(self.failure.error, NotImplementedError):
+                return f"REJECT: {self.driver} runs code that is not implemented yet"
             return f"REJECT: {self.driver} differs from the spec {where}"
         if self.verdict == "violated":
             what = "deadlocks" if self.violation == "deadlock" else f"violates {self.violation}"
@@ -389,11 +391,8 @@ class DriveResult(CommandResult):
         if self.report and self.inputs not in ([], self.report.labels):
             lines += ["", "the steps of the test:", *(f"    {step}" for step in self.inputs)]
         if self.scenario:
-            lines += [
-                "",
-                "as a scenario, to paste into the spec:",
-                *self.scenario.splitlines(),
-            ]
+            title = "as a scenario to paste into the spec (it tests the spec, not the code):"
+            lines += ["", title, *self.scenario.splitlines()]
         return lines
 
     def data(self) -> dict[str, Any]:

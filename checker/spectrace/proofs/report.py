@@ -163,6 +163,8 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
     """What the verdict is about, and what it depends on."""
     if proof.verdict is Verdict.HOLDS:
         yield _format_proved(proof, verbose)
+    if proof.verdict is Verdict.NOT_INDUCTIVE:
+        yield "this need not be a bug: induction also starts from unreachable states"
     if proof.interrupted:
         yield "stopped by Ctrl-C"
     if proof.assumed:

@@ -164,6 +164,10 @@ class RecordAnswer(Validated):
         steps = format_count(recorded.steps - recorded.starts, "step")
         steps += f" of {format_count(recorded.starts, 'node')}"
         details.append(f"a record of `spectrace run`; {steps}, {format_seconds(self.seconds)}")
+        omitted = {x.subject for x in self.not_checked}
+        safety = [x.name for x in recorded.instance.properties if x.kind != "reachable"]
+        if self.verdict == "accept" and (held := [x for x in safety if x not in omitted]):
+            details += wrap(f"properties that held in this run: {', '.join(held)}", MAX_WIDTH - 2)
         details += wrap(self._describe_instance(), MAX_WIDTH - 2)
         details += [self.audit.describe()] if self.audit else []
         spec = recorded.instance.model.name

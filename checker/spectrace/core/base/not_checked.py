@@ -34,7 +34,7 @@ UNCOUNTABLE = ("audit", "configuration", "io", "states")
 UNNAMED = {"event": "some events", "states": "some states", "switch": "some thread switches"}
 # These subjects are no names of the user's, so their titles would be misread.
 PLAIN_TITLES = {
-    "property vacuity": "whether a property holds vacuously",
+    "property vacuity": "whether a property is trivially true",
     "configuration network": "network capacity",
     "action refused": "inputs that the spec refuses",
 }
@@ -284,10 +284,10 @@ def _summarise_intended(entries: list[NotChecked]) -> str:
     with_reasons = "; ".join(format_groups(entries)) + covered
     if len(with_reasons) <= LINE_WIDTH:
         return with_reasons
-    names = [
-        UNNAMED.get(group[0].kind) or _format_names(group, MAX_SUBJECTS)
-        for group in _group_by_kind(entries)
-    ]
+    untaken = [x for x in entries if x.kind is Unchecked.ACTION and "never taken" in x.reason]
+    groups = _group_by_kind([x for x in entries if x not in untaken])
+    names = [UNNAMED.get(group[0].kind) or _format_names(group, MAX_SUBJECTS) for group in groups]
+    names += [f"{_format_names(untaken, MAX_SUBJECTS)} never ran"] if untaken else []
     return one_line(f"{INTENDED}: {'; '.join(names)}{covered} (see -v)")
 
 

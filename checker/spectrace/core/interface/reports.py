@@ -27,6 +27,7 @@ if TYPE_CHECKING:
         intend,
         list_dropped_properties,
         list_omitted_properties,
+        list_unwritten,
     )
     from spectrace.core.report.document import (
         InterruptedFiles,

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from spectrace.core.spec.typed.instance import Instance
     from spectrace.core.spec.typed.model import Model
 
-ASKED_ELSEWHERE = "left to the instances that ask for it"
+ASKED_ELSEWHERE = "checked only in other instances (-i)"
 MAY_SKIP = "skipped where the bound cuts a step in which a value does not fit its variable"
 USE_CHECK = "use `spectrace check`"
 NOT_IN_WALKS = "not evaluated by random walks"

@@ -22,7 +22,7 @@ def suggest_next_step(instance: Instance, result: Result) -> str | None:
             return "`terminal` is false here; extend it if the protocol may stop in this state"
         case Verdict.SPEC_FAULT if result.error_kind is ErrorKind.NETWORK_FULL:
             line = f" (line {model.network.span.line})" if model.network.span else ""
-            return f"raise the capacity{line}, or limit the instance with `bound EXPR`"
+            return f"a property may still fail: raise the capacity{line}, or add `bound EXPR`"
         case Verdict.SPEC_FAULT if instance.bound and " does not fit" in (result.message or ""):
             return (
                 "widen that type: the bound excuses only a value that is assigned to a variable, "

@@ -281,6 +281,9 @@ class LogReport(Validated):
             places = ", from ".join(dict.fromkeys([d.place, stopped.event.origin]))
             rows = [f"--> {places}", json_text(d.line), f"reads as {d.reads_as}"]
             body = section("the event:", rows) + _explain(d)
+            handlers = {x.name for x in stopped.search.machine.actions if x.kind == "handler"}
+            if not d.property and handlers - {x.action.name for x in self.result.rules.calls()}:
+                body += ["", "hint: if the log omits deliveries, add [[silent]] to the binding"]
         spec = self.result.validation.name
         details = self._list_details(verbose)
         files = ", ".join(self.traces)
