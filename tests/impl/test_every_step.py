@@ -170,3 +170,25 @@ def test_the_work_for_paxos_is_linear(simulate: Any) -> None:
         assert not cluster.shadow.sampled
         rates.append(cluster.shadow.work["DecidedByMajority"] / outcome.steps)
     assert rates[1] < 1.2 * rates[0]
+
+
+@pytest.mark.parametrize(("limit", "verdict"), [(3, "violated"), (10**6, "nothing_found")])
+def test_a_step_property_over_stored_records_is_checked_until_it_is_costly(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, limit: int, verdict: str
+) -> None:
+    monkeypatch.setattr("spectrace_impl.records.follower.FREE_WORK", 200)
+    monkeypatch.setattr("spectrace_impl.records.follower.WORK_PER_STEP", 0)
+    spec = tmp_path / "tickets.spec"
+    spec.write_text(f"""protocol tickets
+type Number = 0..1000000000
+record Ticket(number: Number)
+single process Desk
+    var latest: Ticket = Ticket(70)
+    action Draw
+        latest := Ticket(latest.number + 1)
+def is_early() = latest.number < 70 + {limit}
+step Early: forall n: Number. (latest'.number == n) == (latest'.number == n and is_early())
+""")
+    run = spectrace.run(spec, duration=1, timers={"Draw": 0.01})
+    assert run.verdict == verdict
+    assert run.failed_at == 4 if run.exit else "checked in only some states" in str(run)

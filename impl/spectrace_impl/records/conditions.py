@@ -15,7 +15,8 @@ for a huge range of numbers, if the variable is only looked up or compared for e
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
 from itertools import chain, filterfalse, islice
 from typing import Any
 
@@ -27,6 +28,7 @@ from spectrace.core.engines.python.module import DomainTooLarge, GeneratedModule
 from spectrace.core.interface.spec import (
     Id,
     Instance,
+    Rec,
     Sparse,
     State,
     Value,
@@ -135,17 +137,31 @@ class Evaluator:
         if self.log and condition.asks:
             for log in filter(None, (self.log, self.log.after)):
                 values += [x for x in self.charge(log.all) if x.name in condition.asks]
-        stored = set()
-        while values:
-            value = values.pop()
-            if type(value) is int or isinstance(value, Id):
-                stored.add(value)
-                continue
-            if isinstance(value, Collection) and not isinstance(value, str):
-                values += self.charge(value.items() if isinstance(value, Mapping) else value)
+        return _collect_scalars(values, self.charge)
+
+
+def _collect_scalars(values: list[Value], charge: Callable[[Any], Iterable[Value]]) -> set[Value]:
+    scalars: set[Value] = set()
+    while values:
+        value = values.pop()
+        if isinstance(value, int):
+            scalars.add(int(value))  # also of a Boolean, which the cache cannot tell from a number
+        elif isinstance(value, Id):
+            scalars.add(value)
+        elif isinstance(value, Rec):
+            scalars.update(charge(_collect_from_record(value)))
+        elif isinstance(value, Mapping):
+            values += charge([*value.keys(), *value.values()])
             if isinstance(value, Sparse):
                 values.append(value.rest)
-        return stored
+        elif isinstance(value, Collection) and not isinstance(value, str):
+            values += charge(value)
+    return scalars
+
+
+@lru_cache(maxsize=8192)  # a step changes only a few of the stored records
+def _collect_from_record(record: Rec) -> set[Value]:
+    return _collect_scalars(list(record.values), iter)
 
 
 class _CountingDomains(DomainWriter):

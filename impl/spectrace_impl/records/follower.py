@@ -519,7 +519,8 @@ class Follower:
                 return finding
         for prop in self.step_properties if written is not None else ():
             # Even a step that changes nothing can violate it, as it does `x' > x`.
-            is_due = prop.whole.rounds < COSTLY_ROUNDS or self._can_afford(prop)
+            is_small = prop.whole.rounds < COSTLY_ROUNDS and not prop.whole.huge_loops
+            is_due = is_small or self._can_afford(prop)
             if is_due and (finding := self._evaluate(prop, before, None)):
                 return finding
         # Without a state before, `breach` checks the state as it would an initial one.
