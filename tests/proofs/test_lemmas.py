@@ -384,7 +384,7 @@ def test_write_needs_a_search_and_a_file_of_the_user() -> None:
 
 
 BENCHMARKS = Path(__file__).parents[2] / "benchmarks" / "lemmas"
-ALWAYS = ("consensus_epr", "paxos_epr", "voting_by_len", "byzantine_echo", "fast_round")
+ALWAYS = ("consensus_epr", "paxos_epr", "voting_by_len", "byzantine_echo", "fast_round", "client_server")
 LONG = (
     "sharded_kv_resend",
     "client_server_db",
@@ -399,7 +399,7 @@ LONG = (
 
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("name", [*ALWAYS, *map(long, LONG)])
-@pytest.mark.long_except("consensus_epr", "byzantine_echo")
+@pytest.mark.long_except("consensus_epr", "byzantine_echo", "client_server")
 def test_benchmarks_are_proved_with_few_lemmas(name: str) -> None:
     _, search = find_lemmas(read(str(BENCHMARKS / f"{name}.spec")), None, True, 600)
     assert search.proof is not None, search.failure

@@ -18,7 +18,7 @@ from __future__ import annotations
 
 import gc
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from itertools import islice
 from types import FrameType
@@ -86,8 +86,6 @@ class BlockLimits:
     """Bytes, for the whole process."""
     owner: FrameType | None
     """The frame of the function that has the `with` block. See `_is_protected`."""
-    is_over: Callable[[], bool] | None = None
-    """Is polled, and ends the time early."""
     deferred: TimeLimitExceeded | MemoryLimitExceeded | None = None
     """An error that could not be raised yet."""
 
@@ -128,18 +126,16 @@ def limit_loading(seconds: float | None) -> AbstractContextManager[None]:
 
 
 @contextmanager
-def enforce_limits(
-    end: float | None, memory: int | None, is_over: Callable[[], bool] | None = None
-) -> Iterator[None]:
+def enforce_limits(end: float | None, memory: int | None) -> Iterator[None]:
     """Interrupts the block at the time `end`, or when the process uses more than `memory` bytes.
 
-    The time also ends once `is_over` returns True. Raises TimeLimitExceeded, MemoryLimitExceeded.
+    Raises TimeLimitExceeded, MemoryLimitExceeded.
     """
     seconds_left(end)  # raises if the time is already up
-    if (end is None and memory is None and not is_over) or not signals.is_main_thread():
+    if (end is None and memory is None) or not signals.is_main_thread():
         yield
         return
-    limits = BlockLimits(end, memory, _owner_of_block(), is_over)
+    limits = BlockLimits(end, memory, _owner_of_block())
     with _handling_alarms():
         ACTIVE_LIMITS.append(limits)
         try:
@@ -205,7 +201,7 @@ def _set_timer() -> None:
             remaining = limits.end - perf_counter()
             # A delay of 0 would cancel the timer, so a tiny one must not be rounded to that.
             waits.append(max(remaining, 0.0001) if remaining > 0 else RETRY_SECONDS)
-        if limits.memory is not None or limits.is_over:
+        if limits.memory is not None:
             waits.append(MEMORY_INTERVAL)
     if DEFERRED_INTERRUPTS or any(limits.deferred for limits in ACTIVE_LIMITS):
         waits.append(DEFER_SECONDS)
@@ -277,8 +273,6 @@ def _on_alarm(_: int, frame: FrameType | None) -> None:
 
 def _limit_error(limits: BlockLimits) -> TimeLimitExceeded | MemoryLimitExceeded | None:
     if limits.end is not None and limits.end <= perf_counter():
-        return TimeLimitExceeded()
-    if limits.is_over and limits.is_over():
         return TimeLimitExceeded()
     if limits.memory is not None and memory_in_use() > limits.memory:
         return MemoryLimitExceeded()

@@ -15,7 +15,6 @@ from typing import TypeVar
 
 from spectrace.core.base.threads import WAKE_SECONDS, OwnThread, start_thread
 from spectrace.core.system import IS_MACOS, IS_WINDOWS
-from spectrace.core.system.files import wait_for_pipes
 from spectrace.core.system.forks import kill_fork, start_fork
 
 T = TypeVar("T")
@@ -35,11 +34,10 @@ def can_fork() -> bool:
 
 
 @contextmanager
-def start_side_task(task: Callable[[], R]) -> Iterator[Callable[..., R | None]]:
+def start_side_task(task: Callable[[], R]) -> Iterator[Callable[[], R | None]]:
     """Yields a function that waits for the result. The fork is killed at the end of the block.
 
-    The result is None if the task has raised, or if no fork could run it. With `block=False`, the
-    function also returns None if the task has not ended yet.
+    The result is None if the task has raised, or if no fork could run it.
     """
     parent = os.getpid()
 
@@ -54,11 +52,10 @@ def start_side_task(task: Callable[[], R]) -> Iterator[Callable[..., R | None]]:
         pickle.dump(task(), writer)
         writer.flush()
 
-    def wait(block: bool = True) -> R | None:
+    def wait() -> R | None:
         result: R | None = None
         with suppress(EOFError, pickle.UnpicklingError):
-            if block or wait_for_pipes([ends[0]], 0):
-                result = pickle.load(reader)
+            result = pickle.load(reader)
         return result
 
     ends = os.pipe()

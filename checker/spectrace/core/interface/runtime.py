@@ -31,7 +31,6 @@ if TYPE_CHECKING:
     from spectrace.core.base.meter import Meter, WorkLimitExceeded, active_meter
     from spectrace.core.base.python_code import without_syntax_warnings
     from spectrace.core.base.python_process import python_command
-    from spectrace.core.base.side_task import start_side_task
     from spectrace.core.base.thread_stack import with_deep_stack
     from spectrace.core.base.threads import start_thread
     from spectrace.core.base.workers import NoResult, can_fork, run_in_workers

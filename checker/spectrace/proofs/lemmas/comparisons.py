@@ -11,9 +11,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import chain, combinations, islice, product
 
-from spectrace.core.interface.spec import (
-    types,
-)
+from spectrace.core.interface.spec import types
 from spectrace.proofs.lemmas import terms as t
 from spectrace.proofs.lemmas.building import (
     MAX_TERM_COST,

@@ -25,10 +25,7 @@ from spectrace.core.interface.spec import (
     types,
     walk_with_definitions,
 )
-from spectrace.proofs.lemmas.patterns import (
-    Pattern,
-    slot_text,
-)
+from spectrace.proofs.lemmas.patterns import Pattern, slot_text
 
 BINDERS = (ir.Quant, ir.SetOf, ir.Fold, ir.Mapping, ir.Let, ir.Reduce)
 NAME = re.compile(r"(?<![.\w])[^\W\d]\w*")  # an identifier, unless it follows a dot as a field does

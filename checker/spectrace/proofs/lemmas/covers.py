@@ -14,13 +14,7 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 from functools import reduce
-from itertools import (
-    combinations,
-    compress,
-    filterfalse,
-    groupby,
-    islice,
-)
+from itertools import combinations, compress, filterfalse, groupby, islice
 from operator import and_
 
 from spectrace.proofs.lemmas import terms

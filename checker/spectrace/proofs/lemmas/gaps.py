@@ -9,12 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 
-from spectrace.core.interface.spec import (
-    Model,
-    ir,
-    statements,
-    walk_with_definitions,
-)
+from spectrace.core.interface.spec import Model, ir, statements, walk_with_definitions
 from spectrace.proofs.account import describe_recursion
 from spectrace.proofs.lemmas.covers import MAX_LITERALS
 

@@ -24,24 +24,14 @@ from spectrace.core.interface.spec import (
     walk_with_definitions,
 )
 from spectrace.proofs.lemmas import terms as t
-from spectrace.proofs.lemmas.building import (
-    MAX_CHOICES,
-    can_equal,
-    has_all,
-    is_like,
-)
+from spectrace.proofs.lemmas.building import MAX_CHOICES, can_equal, has_all, is_like
 from spectrace.proofs.lemmas.comparisons import ByClass, Comparisons
 from spectrace.proofs.lemmas.flows import ITEM
 from spectrace.proofs.lemmas.quorums import QuorumAtoms
 from spectrace.proofs.lemmas.sums import Balances
 from spectrace.proofs.lemmas.tables import Samples
 from spectrace.proofs.lemmas.terms import Application, Term, Variable
-from spectrace.proofs.lemmas.variables import (
-    POSITION,
-    RECEIVER,
-    SENDER,
-    find_channel,
-)
+from spectrace.proofs.lemmas.variables import POSITION, RECEIVER, SENDER, find_channel
 
 # Beside LITERAL_COST (costs.py), which is 2. So -1 makes two messages as cheap to mention as one.
 EXCHANGE_COST = -1

@@ -32,13 +32,7 @@ from spectrace.core.interface.spec import (
     walk_with_definitions,
 )
 from spectrace.proofs.lemmas.conditions import find_conditions, find_constant_conditions, to_pattern
-from spectrace.proofs.lemmas.patterns import (
-    Expression,
-    Pattern,
-    slot_text,
-    type_check,
-    type_text,
-)
+from spectrace.proofs.lemmas.patterns import Expression, Pattern, slot_text, type_check, type_text
 from spectrace.proofs.lemmas.terms import INSTANCE, UNDEFINED, Operator
 from spectrace.proofs.lemmas.variables import name_entry
 from spectrace.proofs.smt.expr import FiniteExpressions

@@ -9,11 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import cache, partial, reduce
-from itertools import (
-    combinations_with_replacement,
-    count,
-    islice,
-)
+from itertools import combinations_with_replacement, count, islice
 from operator import and_, getitem
 from typing import NamedTuple
 
@@ -26,14 +22,7 @@ from spectrace.proofs.lemmas.costs import (
     SCOPE_COSTS,
     Costs,
 )
-from spectrace.proofs.lemmas.covers import (
-    ALL,
-    ALONE,
-    CHEAP,
-    FIRST_ROWS,
-    BadRow,
-    Truths,
-)
+from spectrace.proofs.lemmas.covers import ALL, ALONE, CHEAP, FIRST_ROWS, BadRow, Truths
 from spectrace.proofs.lemmas.grammar import Grammar
 from spectrace.proofs.lemmas.solver import Counterexample
 from spectrace.proofs.lemmas.tables import Samples

@@ -10,20 +10,12 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from itertools import count
 
-from spectrace.core.interface.runtime import (
-    TimeLimitExceeded,
-    enforce_deadline,
-    perf_counter,
-)
+from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline, perf_counter
 from spectrace.core.interface.search import Verdict, capacities_of
 from spectrace.core.interface.spec import Instance, Model, bind
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.induction import Attempt
-from spectrace.proofs.lemmas.patterns import (
-    declared_names,
-    load_with_lemma_lines,
-    load_with_lines,
-)
+from spectrace.proofs.lemmas.patterns import declared_names, load_with_lemma_lines, load_with_lines
 from spectrace.proofs.lemmas.result import FoundLemmas
 from spectrace.proofs.lemmas.status import Status
 from spectrace.proofs.proof import Proof, Settings

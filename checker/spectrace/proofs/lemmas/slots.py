@@ -14,37 +14,15 @@ from dataclasses import replace
 from functools import cache
 from itertools import pairwise, product
 
-from spectrace.core.interface.spec import (
-    Instance,
-    Lowering,
-    Program,
-    Transition,
-    ir,
-    lower,
-    types,
-)
+from spectrace.core.interface.spec import Instance, Lowering, Program, Transition, ir, lower, types
 from spectrace.proofs.lemmas.states import SymbolicState
 from spectrace.proofs.lemmas.steps import Step, select
-from spectrace.proofs.lemmas.terms import (
-    OPERATIONS,
-)
+from spectrace.proofs.lemmas.terms import OPERATIONS
 from spectrace.proofs.lemmas.variables import find_channel, name_entry
-from spectrace.proofs.smt.bits import (
-    Bit,
-    all_of,
-    any_of,
-    both,
-    either,
-    negation,
-)
+from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, either, negation
 from spectrace.proofs.smt.expr import FiniteExpressions
 from spectrace.proofs.smt.rules import ExecutionPath
-from spectrace.proofs.smt.terms import (
-    Product,
-    SlotList,
-    Sym,
-    equal,
-)
+from spectrace.proofs.smt.terms import Product, SlotList, Sym, equal
 
 Slot = tuple[Bit, Sym, int]  # whether a message is there, its record, and the number of its slot
 NETWORK_FAULTS = ("loss", "duplication")

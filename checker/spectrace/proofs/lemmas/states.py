@@ -11,13 +11,7 @@ from functools import partial, reduce
 
 import z3
 
-from spectrace.core.interface.spec import (
-    Binder,
-    Instance,
-    Rec,
-    Value,
-    types,
-)
+from spectrace.core.interface.spec import Binder, Instance, Rec, Value, types
 from spectrace.proofs.lemmas.samples import flatten
 from spectrace.proofs.lemmas.terms import (
     INSTANCE,
@@ -37,21 +31,8 @@ from spectrace.proofs.lemmas.terms import (
 )
 from spectrace.proofs.lemmas.variables import name_entry
 from spectrace.proofs.smt.always import list_variants
-from spectrace.proofs.smt.bits import (
-    Bit,
-    all_of,
-    any_of,
-    both,
-    either,
-    is_true_in,
-    negation,
-)
-from spectrace.proofs.smt.terms import (
-    Mask,
-    OneHot,
-    Sym,
-    plain,
-)
+from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, either, is_true_in, negation
+from spectrace.proofs.smt.terms import Mask, OneHot, Sym, plain
 
 Message = tuple[Bit, Sym, Sym]  # whether it is there, its record, and its position in its channel
 

@@ -12,39 +12,19 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import count
 
-from spectrace.core.interface.spec import (
-    Instance,
-    Program,
-    ir,
-    lower,
-    types,
-    walk_with_definitions,
-)
+from spectrace.core.interface.spec import Instance, Program, ir, lower, types, walk_with_definitions
 from spectrace.proofs.lemmas.conditions import list_unwritten
 from spectrace.proofs.lemmas.states import SymbolicState, list_elements
-from spectrace.proofs.lemmas.terms import (
-    INSTANCE,
-)
+from spectrace.proofs.lemmas.terms import INSTANCE
 from spectrace.proofs.lemmas.variables import name_entry
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.always import list_builtin_invariants
-from spectrace.proofs.smt.bits import (
-    Bit,
-    all_of,
-    any_of,
-    both,
-    either,
-    exactly_one,
-    negation,
-)
+from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, either, exactly_one, negation
 from spectrace.proofs.smt.cells import declare_row
 from spectrace.proofs.smt.expr import FiniteExpressions, SharedQuantifiers
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS
 from spectrace.proofs.smt.rules import ExecutionPath, RuleBuilder, build_rules
-from spectrace.proofs.smt.terms import (
-    Sym,
-    merge,
-)
+from spectrace.proofs.smt.terms import Sym, merge
 
 # The goals beside the spec's properties, by the names that a line of progress gives them.
 ERRORS = "that no step has an evaluation error"

@@ -15,12 +15,7 @@ from itertools import combinations
 
 from spectrace.core.interface.errors import STOPS, recording_bugs
 from spectrace.core.interface.runtime import enforce_deadline, perf_counter, seconds_left
-from spectrace.core.interface.spec import (
-    Instance,
-    State,
-    ir,
-    walk_with_definitions,
-)
+from spectrace.core.interface.spec import Instance, State, ir, walk_with_definitions
 from spectrace.proofs.lemmas.samples import Walker
 from spectrace.proofs.lemmas.terms import Snapshot
 from spectrace.proofs.lemmas.variables import POSITION, name_entry

@@ -22,14 +22,7 @@ from numpy.typing import NDArray
 from spectrace.core.interface.spec import Value, types
 from spectrace.proofs.lemmas import terms
 from spectrace.proofs.lemmas.samples import measure
-from spectrace.proofs.lemmas.terms import (
-    UNDEFINED,
-    Assignment,
-    Clause,
-    Snapshot,
-    Term,
-    Variable,
-)
+from spectrace.proofs.lemmas.terms import UNDEFINED, Assignment, Clause, Snapshot, Term, Variable
 from spectrace.proofs.smt.terms import TooLarge
 
 Column = NDArray[Any]  # of integers

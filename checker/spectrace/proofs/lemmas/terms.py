@@ -165,9 +165,9 @@ def walk(terms: Iterable[Term]) -> Iterator[Term]:
 def split_enum_test(atom: Term) -> tuple[Term, str] | None:
     """Returns both sides of an atom such as `phase[n] == idle`."""
     match atom:
-        case Application(
-            args=(Term(types.Enum()) as term, Application(args=()) as member),
-        ) if atom.operator is EQUAL:
+        case Application(args=(Term(types.Enum()) as term, Application(args=()) as member)) if (
+            atom.operator is EQUAL
+        ):
             return term, member.operator.form
     return None
 
