@@ -308,7 +308,11 @@ def test_lemmas_may_still_take_the_log_for_all_that_was_sent(fault):
     )
     harmless = SPEC.replace("not gap[p]", "count[p] >= 0")
     result = spectrace.prove(load(harmless, lemmas), fault, unbounded=True, jobs=1)
-    assert result.verdict == "holds" and "keeps lost messages" in str(result.data()["warnings"])
+    assert result.verdict == "holds" and "channel_log is all that was sent" in str(result)
+    assert not result.data()["warnings"]
+    harder = load(SPEC.replace("not gap[p]", "got[p][p] <= count[p]"), lemmas)
+    options = {"unbounded": True, "find_lemmas": True, "jobs": 1, "audit": False}
+    assert spectrace.prove(harder, fault, time_limit=600, **options).verdict == "holds"
     assert spectrace.prove(load(), fault, unbounded=True, jobs=1).verdict == "violated"
 
 

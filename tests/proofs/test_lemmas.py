@@ -384,7 +384,14 @@ def test_write_needs_a_search_and_a_file_of_the_user() -> None:
 
 
 BENCHMARKS = Path(__file__).parents[2] / "benchmarks" / "lemmas"
-ALWAYS = ("consensus_epr", "paxos_epr", "voting_by_len", "byzantine_echo", "fast_round", "client_server")
+ALWAYS = (
+    "consensus_epr",
+    "paxos_epr",
+    "voting_by_len",
+    "byzantine_echo",
+    "fast_round",
+    "client_server",
+)
 LONG = (
     "sharded_kv_resend",
     "client_server_db",

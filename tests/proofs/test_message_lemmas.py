@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
+from random import Random
 from unittest.mock import Mock
 
 import pytest
@@ -242,3 +243,42 @@ def test_each_lemma_of_an_instance_is_needed(seed, folder):
     for lemma in lemmas:
         others = load_with_lemmas(folder, text, [x for x in lemmas if x != lemma])
         assert spectrace.prove(others, max_states=1, **options).verdict == "not_inductive"
+
+
+# A collection of numbers: its type, its empty value, one with `top`, and the test for `n`.
+COLLECTIONS = [
+    ("set[Number]", "{}", "{top}", "n in X"),
+    ("seq[Number, 1]", "[]", "[top]", "n in X"),
+    ("bag[Number, 3]", "{}", "add(shelf, top)", "n in X"),
+    ("set[Number]?", "none", "{top}", "X != none and n in the(X)"),
+    ("map Number -> bool", "{k: false for k in Number}", "{k: k == top for k in Number}", "X[n]"),
+]
+
+
+@for_seeds(range(5), 40)
+def test_a_lemma_can_look_into_any_collection(seed, folder):
+    rng = Random(seed)
+    kind, empty, filled, test = COLLECTIONS[seed % len(COLLECTIONS)]
+    is_sent = rng.random() < 0.5 and not kind.startswith("bag")
+    text = f"""protocol parcels
+type Number = 0..3
+message Parcel(items: {kind if is_sent else "bool"})
+single process Depot
+    var top: Number = 0
+    var taken: Number = 0
+    var shelf: {kind} = {empty}
+    action Pack
+        require top < 3
+        top += 1
+        shelf := {empty if is_sent else filled}
+        send Parcel({filled if is_sent else "true"})
+    on Parcel(items)
+        choose n in Number where {test.replace("X", "items" if is_sent else "shelf")}
+        taken := n
+invariant Packed: taken <= top
+terminal: true
+"""
+    options = {"unbounded": rng.random() < 0.5, "find_lemmas": True, "jobs": 1, "audit": False}
+    result = spectrace.prove(load_with_lemmas(folder, text, []), time_limit=600, **options)
+    assert result.verdict == "holds"
+    assert explore(load_with_lemmas(folder, text, result.data()["found_lemmas"])) == "holds"

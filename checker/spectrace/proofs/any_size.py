@@ -30,7 +30,6 @@ from itertools import islice
 from pathlib import Path
 
 from spectrace.core.interface.runtime import Meter, cap_timeout, perf_counter, suspend_limits
-from spectrace.core.interface.search import Verdict
 from spectrace.core.interface.spec import (
     Instance,
     InstanceDecl,
@@ -72,7 +71,6 @@ from spectrace.proofs.smt.unbounded.concrete import Concrete
 from spectrace.proofs.smt.unbounded.encoding import ANY_ORDER, initial_value_name
 from spectrace.proofs.smt.unbounded.induction import Unbounded, encode
 from spectrace.proofs.smt.unbounded.small import Small
-from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 from spectrace.proofs.smt.unbounded.theories.defaults import assume_default_thresholds, assume_sizes
 
 TIMEOUT = 10.0  # seconds for one attempt at a query
@@ -86,9 +84,6 @@ BRIEF_LIMIT = 120.0  # seconds after which a worker is killed in the round of sh
 STATES_WITH_LOGS = 10_000
 WALK_UNITS = 30_000  # the interpreter's work in the search for enabled actions
 START_INSTANCES = 40  # how many small instances are searched for an error in an initial value
-WHOLE_LOGS = (
-    "the lemmas are proved with a `channel_log` that keeps lost messages and has no duplicates"
-)
 
 
 class _Refuted(Exception):
@@ -305,23 +300,6 @@ def prove_any(instance: Instance, settings: Settings) -> Proof:
     if settings.end is not None and attempt.ask(SOLVER_SHARE):
         attempt.secure_counterexample(settings.end)
     return attempt.finish(settings.end)
-
-
-def prove_with_whole_logs(instance: Instance, settings: Settings) -> Proof | None:
-    """Returns a successful proof in which faults leave the logs of channels alone, if there is one.
-
-    Lemma files for version 0.9 may rely on that, as in `len(channel_log[p][q]) == produced[p]`.
-    The logs are then ordinary ghosts, which say nothing about the order of delivery.
-    """
-    is_faulty = any(action.kind in ("loss", "duplication") for action in instance.actions)
-    if not (is_faulty and instance.model.has_channel_ghosts):
-        return None
-    model = replace(instance.model, has_channel_ghosts=False)
-    attempt = UnboundedAttempt(bind(model, instance.name, instance.sizes), settings)
-    with suppress(NotEncodable):
-        if attempt.ask() and attempt.proof.verdict is Verdict.HOLDS:
-            return attempt.proof
-    return None
 
 
 def search_unencoded(proof: Proof) -> None:

@@ -272,7 +272,12 @@ def instance_of(options: ProveArguments) -> Instance:
     from spectrace.proofs.induction import encoding_in_time
 
     with encoding_in_time(settings_of(options)):
-        return _bind_instance(options)
+        instance = _bind_instance(options)
+        if not instance.model.has_channel_ghosts:
+            return instance
+        from spectrace.proofs.whole_logs import choose_logs
+
+        return choose_logs(instance)
 
 
 def _bind_instance(options: ProveArguments) -> Instance:
@@ -451,22 +456,12 @@ def _prove_finite(
 def _prove_any_size(
     options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
 ) -> Inductive:
-    from spectrace.proofs.any_size import (
-        WHOLE_LOGS,
-        prove_any,
-        prove_with_whole_logs,
-        search_unencoded,
-    )
-    from spectrace.proofs.lemmas.result import FoundLemmas
+    from spectrace.proofs.any_size import prove_any, search_unencoded
 
     if options.find_lemmas:
         result = _prove_with_lemma_search(options, instance, settings_of(options), progress)
     else:
         result = Inductive(options, prove_any(instance, settings_of(options)))
-    is_failed = result.verdict is not Verdict.HOLDS and not result.proof.interrupted
-    if is_failed and (proof := prove_with_whole_logs(instance, settings_of(options))):
-        options = replace(options, warnings=(*options.warnings, WHOLE_LOGS))
-        result = Inductive(options, proof, result.lemma_search and FoundLemmas(proof=proof))
     if result.verdict is Verdict.HOLDS:
         # The proof leaves out expressions that it cannot encode. If one of them can have an error,
         # this explores the instance, and may add a counterexample to the proof.
@@ -608,11 +603,6 @@ def _claim_of_proof(result: Inductive, requested: Instance) -> Claim | None:
     if result.lemma_search:
         queries += result.lemma_search.statistics.counterexamples
     if result.is_general:
-        if (
-            requested.model.has_channel_ghosts
-            and not result.proof.instance.model.has_channel_ghosts
-        ):
-            requested = result.proof.instance  # see `prove_with_whole_logs`
         assumes = result.proof.instance.model.assumes
         requested = replace(requested, model=replace(requested.model, assumes=assumes))
         return Claim(

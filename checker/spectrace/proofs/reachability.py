@@ -145,7 +145,7 @@ def _search_for_cti(
         with explore_with(instance, _limits(settings), settings.deadlock) as (search, result):
             # A search with larger capacities may not have begun, though a smaller one has states.
             if result.stopped_by and (search.search is None or not result.distinct_states):
-                return Reachability(None, why_not="the time or memory limit was reached"), None
+                return Reachability(None, why_not="a limit or Ctrl-C stopped the search"), None
             trace = search.trace_through(cti.trace.states)
             reachable = None
             if trace is not None:

@@ -58,6 +58,7 @@ class TermBuilder:
         self.first, self.second, self.third, self.bound = (
             list(declare_variables(self.flows, instances, is_ordered)) for _ in range(4)
         )
+        self.bound = [x for x in self.bound if not x.is_wide]
         self._terms: dict[tuple[object, ...], Application] = {}
         self.read = cache(self._make_entry)
         self.count = cache(self._make_count)

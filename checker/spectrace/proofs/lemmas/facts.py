@@ -37,7 +37,7 @@ def list_facts(grammar: Grammar) -> list[Clause]:
     """Where messages are consumed, few of these facts are inductive, other than about votes."""
     if grammar.model.network.kind != "set" and not grammar.quorums.families:
         return []
-    keys = [x for x in grammar.first if x.is_key and not x.is_record_key]
+    keys = [x for x in grammar.first if x.is_key and not (x.is_record_key or x.is_wide)]
     scopes: list[Scope] = [(), *combinations(keys, 1), *combinations(keys, 2)]
     found: list[Clause] = []
     for a, b in zip(grammar.first, grammar.second, strict=True):

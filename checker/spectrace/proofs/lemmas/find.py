@@ -5,7 +5,7 @@ rounds.py searches for them, and hands them to the prover of written lemmas.
 
 If there is no proof in the end, the user should still get something to go on with: the lemmas that
 are inductive so far, and a counterexample to induction (*CTI*) in spite of them. So parts of the
-time limit are held back for these.
+time limit are held back for these. Of two minutes, the search gets at most 105 seconds.
 
 A proof consists of *queries* to the solver, such as "does this action preserve that invariant?",
 where the invariant is the query's `target`. Each ends as "proved", "refuted" or "unknown". An
@@ -22,7 +22,7 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import replace
 
-from spectrace.core.interface.errors import STOPS, recording_bugs
+from spectrace.core.interface.errors import recording_bugs
 from spectrace.core.interface.runtime import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
@@ -55,10 +55,13 @@ from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Query
 
-FIRST_PROOF_SHARE = 0.4  # of the time, at most, for a proof without new lemmas
-EXPLAIN_SECONDS = 15.0  # kept for showing what is missing after a failure
-EXPLAIN_SHARE = 0.1  # of the time, if that is more
-CTI_SHARE = 0.35  # of that, at least, for a counterexample after the lemmas are proved
+SETBACKS = (TimeLimitExceeded, MemoryLimitExceeded, *UNSUPPORTED)  # end only one part of the report
+# The proof without new lemmas stops at its first failure, so it seldom uses this share of the time.
+FIRST_PROOF_SHARE = 0.4
+EXPLAIN_SECONDS = 15.0  # kept for a failure, since the spec then has to be encoded twice more
+EXPLAIN_SHARE = 0.1  # of the time, if that is more: a long limit suggests a large spec
+MAX_EXPLAIN_SHARE = 1 / 3  # so that most of a short limit is still for the search
+CTI_SHARE = 0.35  # of that, for a counterexample; proving the lemmas may take several rounds
 MAX_ANNOUNCED = 2  # the most gaps (`FoundLemmas.gaps`) that are announced before the search
 INTERRUPTED_SECONDS = 5.0  # after Ctrl-C, for sorting out the lemmas, and again for their proof
 
@@ -90,7 +93,7 @@ def prove_with_search(
 
     # Search, but keep some time for explaining a failure.
     remaining = end - perf_counter()
-    reserved = max(min(EXPLAIN_SECONDS, remaining / 3), remaining * EXPLAIN_SHARE)
+    reserved = max(min(EXPLAIN_SECONDS, remaining * MAX_EXPLAIN_SHARE), remaining * EXPLAIN_SHARE)
     finder = Finder(instance, settings, unbounded, remaining - reserved, status=status)
     if gaps := describe_gaps(instance.model, ())[:MAX_ANNOUNCED]:
         status.announce(f"searching for lemmas, which cannot express {'; '.join(gaps)}")
@@ -220,9 +223,9 @@ class Finder(LemmaSearch):
         try:
             attempt = self._keep_proved(end - (end - perf_counter()) * CTI_SHARE)
             attempt.settings = replace(attempt.settings, end=end)
-            if not attempt.ask(1 / 2):
+            if not attempt.ask(1 / 2):  # a false query would use up the time for its CTI
                 return None
-        except (TimeLimitExceeded, MemoryLimitExceeded, *UNSUPPORTED):
+        except SETBACKS:
             return None
         except KeyboardInterrupt:
             self.result.failure = INTERRUPTED
@@ -250,11 +253,15 @@ class Finder(LemmaSearch):
             return
         if not (search and search.obstacle) or self.setup.real_numbers:
             return
-        if not proof.cti or self.result.failure == INEXPRESSIBLE:
-            with suppress(*STOPS, *UNSUPPORTED), enforce_deadline(end):
-                show_smallest(proof, search.obstacle, search.clauses, end)
-        if not proof.cti and self.setup.given is self.instance:
-            self.result.are_assumed &= not show_as_met(proof, search.obstacle)
+        try:
+            if not proof.cti or self.result.failure == INEXPRESSIBLE:
+                with suppress(*SETBACKS), enforce_deadline(end):
+                    show_smallest(proof, search.obstacle, search.clauses, end)
+            if not proof.cti and self.setup.given is self.instance:
+                with suppress(*SETBACKS):
+                    self.result.are_assumed &= not show_as_met(proof, search.obstacle)
+        except KeyboardInterrupt:
+            proof.interrupted = True
 
     def _salvage(self) -> None:
         """Selects the lemmas that seem inductive. The prover decides, in `_keep_proved`."""
@@ -262,8 +269,7 @@ class Finder(LemmaSearch):
         if self.search is None or self.result.failure.startswith((VIOLATED, BUG)):
             return
         self.search.solvers[0].end = self.last_end
-        stops = TimeLimitExceeded, MemoryLimitExceeded, *UNSUPPORTED
-        with suppress(*stops):
+        with suppress(*SETBACKS):
             if self.result.failure in (INTERRUPTED, OUT_OF_TIME, OUT_OF_MEMORY):
                 self._write(self.search.list_current())
                 self.result.candidates = self.result.conditions

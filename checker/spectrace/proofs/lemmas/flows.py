@@ -77,6 +77,7 @@ class Flows:
     def __init__(self, model: Model) -> None:
         self.model = model
         self._named: dict[tuple[str, str], ValueClass] = defaultdict(ValueClass)
+        self._keys = [x.type.key for x in model.vars.values() if isinstance(x.type, types.MapOf)]
         for message in model.messages.values():
             self.of_type(message.payload)
         for var in model.vars.values():
@@ -112,6 +113,8 @@ class Flows:
     def of_type(self, t: types.Type) -> ValueClass:
         """Returns a new class, unless the type has a name."""
         name = getattr(t, "name", None)
+        if isinstance(t, types.Tuple | types.Union) and t in self._keys:
+            name = types.show(t)  # maps with the same keys are related, even if no key meets both
         found = self._named["type", name] if name else ValueClass()
         if isinstance(t, types.Record | types.Union):
             found.root.shape = {t.name if isinstance(t, types.Record) else UNION}

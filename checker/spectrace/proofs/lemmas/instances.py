@@ -54,12 +54,15 @@ from spectrace.proofs.smt.terms import TooLarge
 from spectrace.proofs.trial_sizes import with_wide_numbers
 
 # Sizes are given as (identities of each kind, ends of ranges, other numbers).
+# The rows give a middle size, long ranges, the least of all, uneven numbers, deep runs of one
+# process, and a crowd.
 SAMPLED = ((3, 4, 2), (2, 7, 7), (1, 1, 1), (2, 7, 2), (1, 4, 3), (5, 2, 3))  # beside the user's
 # With quorums, a ballot takes many steps. Few voters get through several, and five are needed for
 # two majorities that overlap no more than they must.
 VOTING = ((3, 3, 2), (2, 4, 3), (1, 4, 2), (5, 2, 2))
 # For the solver: the sizes, the messages in a counterexample to induction, and the conflicts after
-# which a query counts as proved.
+# which a query counts as proved. Each later row enlarges another dimension, since all together
+# would take too long, and has fewer conflicts, since each costs more.
 SOLVED = (
     ((2, 2, 2), 3, 1000),
     ((3, 3, 2), 4, 500),
@@ -70,14 +73,14 @@ SOLVED = (
 )
 MAX_ELEMENTS = 5  # of a sequence, which otherwise grows with the ranges
 SCALED_STEP = 3  # the small images of large numbers are close together (scaling.py)
-MAX_GIVEN = 8  # larger sizes of the user's instance are reduced to this
+MAX_GIVEN = 8  # the user's sizes are reduced to this, as a walk would hardly reach their ends
 FAULTS = 3  # the budget of each kind, which walks refill
 MAX_CHOICES = 5000  # values of one parameter, in a sampled instance
 MAX_SAMPLES = 12  # how often each instance is sampled, since all states stay in memory
 RARE_WEIGHT = 4  # so much likelier is the first state of an outline to come early
 EXACT_CONFLICTS = 2000  # in a proof of one instance, which has no other solver to ask
 FIRST_ROWS = 16_000  # states times their messages and elements, in which all atoms are evaluated
-MAX_MESSAGES = 400  # possible ones, if each is to have a bit of its own
+MAX_MESSAGES = 400  # possible ones, if each has a bit; a clause about two is encoded for each pair
 
 
 @dataclass(eq=False)

@@ -124,6 +124,8 @@ def slot_text(t: types.Type) -> str | None:
             return types.show(t)
         case types.Option():
             return f"{parts[0]}?" if parts[0].isidentifier() else f"({parts[0]})?"
+        case types.Union():
+            return " or ".join(parts)
         case types.Tuple():
             return f"({', '.join(parts)})"
         case types.MapOf():

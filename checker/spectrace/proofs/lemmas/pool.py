@@ -61,6 +61,8 @@ class Pool:
                 if any(chosen.count(i) > len(copies) for i in chosen):
                     continue
                 scope = tuple(copies[chosen[:n].count(i)][i] for n, i in enumerate(chosen))
+                if size > 1 and any(x.is_wide for x in scope):
+                    continue
                 # All records of a type are many, and messages or elements usually supply them.
                 if any(x.is_record_key for x in scope) and not all(x.is_key for x in scope):
                     continue

@@ -124,6 +124,7 @@ class LemmaProver:
                     named = zip(result.names, result.lemmas, strict=True)
                     result.lemmas = [text for name, text in named if name not in failed]
         except BaseException:
+            result.candidates = result.candidates or result.conditions
             result.lemmas = []
             raise
 
@@ -142,4 +143,5 @@ class LemmaProver:
         model = replace(self.model, source=loaded.source)
         if self.result.needs_lemma_file:  # the ghosts change the variables and steps too
             model = replace(loaded, instances=model.instances, capacities=model.capacities)
+            model = replace(model, has_whole_logs=self.model.has_whole_logs)
         return replace(model, properties=(*self.model.properties, *lemmas))

@@ -1,4 +1,11 @@
-"""The report of a lemma search, as text that can be pasted into the spec, and as JSON."""
+"""The report of a lemma search, as text that can be pasted into the spec, and as JSON.
+
+    1 lemma found in 0.4 s; add to the spec:
+
+    lemma Found1: 0 <= free
+
+A failure begins with its reason instead, and says what to try next.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +17,8 @@ from spectrace.proofs.lemmas.saving import format_lemmas
 if TYPE_CHECKING:  # importing it creates Z3 terms, and a report is written without the lock on Z3
     from spectrace.proofs.lemmas.result import FoundLemmas
 
-MAX_OPEN = 5  # obligations that are named
+# These keep the report of a failure within one screen.
+MAX_OPEN = 5
 MAX_GAPS = 4
 NEXT_STEP = "add a lemma or a `def` that excludes the first state above, and search again"
 MORE_TIME = "the search may succeed with more time, or with some of the lemmas written by hand"

@@ -1,4 +1,8 @@
-"""The result of a lemma search."""
+"""The result of a lemma search: a proof, or else whatever helps the user to go on.
+
+A success has `lemmas`, such as ["lemma Found1: 0 <= free"], and their `proof`. A failure has its
+reason in `failure`, the lemmas so far, and what is still `open`, such as "Take preserves Safe".
+"""
 
 from __future__ import annotations
 

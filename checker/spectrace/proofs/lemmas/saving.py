@@ -1,4 +1,8 @@
-"""Adds found lemmas to a spec's file, or to its lemma file if it has one."""
+"""Adds found lemmas to a spec's file, or to its lemma file if it has one.
+
+The file is the user's, so its text stays as it is, and the new lines follow its style: a spec in
+UTF-16 with Windows line ends gets `lemma Found1: 0 <= free` in the same form.
+"""
 
 from __future__ import annotations
 

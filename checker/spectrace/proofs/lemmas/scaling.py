@@ -30,8 +30,8 @@ from spectrace.core.interface.spec import (
 )
 from spectrace.proofs.lemmas.sizes import MAGNITUDE, MAX_MAGNITUDE, SizeChooser, list_literals
 
-MAX_GAP = 2  # between the small numbers
-LARGE = 12  # a spec with a larger number is searched in a copy first
+MAX_GAP = 2  # between the small numbers, so that one value lies strictly between two
+LARGE = 12  # walks seldom count further, so a spec with a larger number is searched in a copy first
 
 Copy = tuple[Instance, dict[int, int]]  # with the real number for each small one
 

@@ -31,7 +31,7 @@ from spectrace.proofs.lemmas.terms import (
 )
 from spectrace.proofs.lemmas.variables import name_entry
 from spectrace.proofs.smt.always import list_variants
-from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, either, is_true_in, negation
+from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, either, is_true_in, negation, same
 from spectrace.proofs.smt.terms import Mask, OneHot, Sym, plain
 
 Message = tuple[Bit, Sym, Sym]  # whether it is there, its record, and its position in its channel
@@ -55,6 +55,7 @@ class SymbolicState(Evaluator):
         self.messages = messages or [
             x for name, t in self.networks.items() for x in _list_messages(t, variables[name])
         ]
+        self._failures: dict[tuple[object, ...], Bit] = {}  # each recurs for many assignments
         self._exists: dict[Variable, list[Bit]] = {}
 
     def test(self, atom: Term, at: Assignment) -> Bit:
@@ -73,7 +74,10 @@ class SymbolicState(Evaluator):
     def _list_failures(self, clause: Clause, at: Assignment) -> Iterator[Bit]:
         yield from (self._exists[variable][i] for variable, i in at.items())
         for atom, sign in clause.literals:
-            yield negation(self.test(atom, at)) if sign else self.test(atom, at)
+            key = atom, sign, *map(at.get, atom.variables)
+            if key not in self._failures:
+                self._failures[key] = same(self.test(atom, at), not sign)
+            yield self._failures[key]
 
     def decode(self, model: z3.ModelRef) -> Evaluator:
         holds = partial(is_true_in, model)

@@ -52,6 +52,7 @@ class Variable:
     list_values: Callable[[Value], list[tuple[Value, ...]]]
     message: str = ""
     variant: str = ""  # in a set of several kinds of record, the kind over which it ranges
+    is_wide: bool = False  # has it too many values to be combined with another variable?
     parts: dict[int, Term] = field(default_factory=dict)
 
     @property

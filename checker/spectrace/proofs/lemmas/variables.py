@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import lru_cache, partial
-from itertools import islice
+from itertools import chain, islice, starmap
 from typing import TypeGuard
 
 from spectrace.core.interface.spec import (
@@ -29,6 +29,7 @@ from spectrace.proofs.lemmas.terms import INSTANCE, Application, Part, Term, Var
 
 RECEIVER, SENDER, POSITION = -3, -2, -1  # the last parts of a message
 MAX_KEYS = 70  # values of a type over which a variable ranges; enough for pairs of eight
+MAX_LONE_KEYS = 1000  # if a clause has no other variable, since the rows then do not multiply
 
 spell = lru_cache(1 << 14)(repr)  # for an order that does not depend on Python's hash seed
 Typed = tuple[types.Type, ValueClass | None]
@@ -46,7 +47,7 @@ def find_channel(model: Model, message: str) -> tuple[str, ...]:
 
 def list_stored(model: Model) -> list[str]:
     """Returns the variables other than channel ghosts, for which messages have positions."""
-    kinds = model.handlers if model.has_channel_ghosts else ()
+    kinds = model.handlers if model.has_channel_ghosts and not model.has_whole_logs else ()
     ghosts = {name for kind in kinds for name in find_channel(model, kind)}
     return [name for name in model.vars if name not in ghosts]
 
@@ -108,10 +109,34 @@ def declare_variables(
         elif not (is_set and types.is_scalar(t.elem) and _can_list(t.elem)):
             last = (t.elem, kind[ITEM]) if is_set else (types.INT, kind[KEY])
             yield _add_parts(Variable(name, _list_elements), dict(enumerate([*path, last])))
+    wholes = [(x.payload, flows.of_type(x.payload)) for x in model.messages.values()]
+    wholes += [(model.vars[x].type, flows.of_variable(x)) for x in list_stored(model)]
+    for t, kind in chain.from_iterable(starmap(_list_inner_keys, wholes)):
+        if _can_list(t):
+            keys.setdefault(kind, t)
     for kind, t in keys.items():
         finite = [Binder(x.model, x.sizes).type(t) for x in instances]
-        if max(map(types.card, finite)) <= MAX_KEYS:
-            yield _add_parts(Variable(INSTANCE, partial(_list_keys, finite)), {0: (t, kind)})
+        size = max(map(types.card, finite))
+        if size <= (MAX_LONE_KEYS if types.is_scalar(t) else MAX_KEYS):
+            variable = Variable(INSTANCE, partial(_list_keys, finite), is_wide=size > MAX_KEYS)
+            yield _add_parts(variable, {0: (t, kind)})
+
+
+def _list_inner_keys(t: types.Type, kind: ValueClass) -> Iterator[tuple[types.Type, ValueClass]]:
+    """Yields the keys and plain elements of all collections in a value, such as a message."""
+    match t:
+        case types.Option():
+            yield from _list_inner_keys(t.elem, kind)
+        case types.Record() | types.Tuple():
+            for i, part in enumerate(types.children(t)):
+                yield from _list_inner_keys(part, kind[i])
+        case types.MapOf():
+            yield t.key, kind[KEY]
+            yield from _list_inner_keys(t.val, kind[ITEM])
+        case types.Set() | types.Seq() | types.BagOf():
+            if types.is_scalar(t.elem) or isinstance(t, types.BagOf):
+                yield t.elem, kind[ITEM]
+            yield from _list_inner_keys(t.elem, kind[ITEM])
 
 
 def _declare_message(flows: Flows, name: str) -> Variable:

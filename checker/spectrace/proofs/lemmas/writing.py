@@ -9,11 +9,18 @@ from __future__ import annotations
 
 import re
 from collections.abc import Container, Iterable, Iterator
+from dataclasses import replace
 
 from spectrace.core.interface.spec import Model, types
 from spectrace.proofs.lemmas import terms as t
 from spectrace.proofs.lemmas.conditions import NAME
-from spectrace.proofs.lemmas.patterns import declared_names, fresh_name, slot_text
+from spectrace.proofs.lemmas.patterns import (
+    ANY_INT,
+    declared_names,
+    fresh_name,
+    slot_text,
+    type_text,
+)
 from spectrace.proofs.lemmas.terms import Application, Clause, Count, Term, Variable, walk
 from spectrace.proofs.lemmas.variables import (
     POSITION,
@@ -34,20 +41,19 @@ def _list_numbered(clauses: Iterable[Clause]) -> Iterator[str]:
             yield x.variables[0].message
 
 
-def _is_named(term: Term) -> bool:
-    """Is it a key, sender or receiver, each of which is written as a variable of its own?"""
-    return isinstance(term, t.Part) and (
-        term.variables[0].is_key or term.index in (SENDER, RECEIVER)
-    )
+def _is_relation(element: types.Type) -> bool:
+    """Is it a tuple over whose parts a spec can quantify?"""
+    is_listed = all(type_text(x) not in (None, ANY_INT) for x in types.children(element))
+    return isinstance(element, types.Tuple) and is_listed
 
 
 def _list_equal(atom: Term) -> list[tuple[Term, ...]]:
-    """Returns the pairs of keys or addresses that are equal if the atom holds."""
+    """Returns the pairs of terms that are equal if the atom holds."""
     if is_order(atom):
         return list(zip(atom.args[2::2], atom.args[3::2], strict=True))
     match atom:
         case Application(operator=t.EQUAL, args=(a, b)) if a.type == b.type:
-            return [(a, b)] if _is_named(a) and _is_named(b) else []
+            return [(a, b)]
     return []
 
 
@@ -155,13 +161,12 @@ class Writer:
 
     def _is_trivial(self, atom: Term) -> bool:
         """Is it an equation whose sides have got the same name?"""
-        return not is_order(atom) and any(
-            self._texts[a] == self._texts[b] for a, b in _list_equal(atom)
-        )
+        named = (x for x in _list_equal(atom) if set(x) <= self._texts.keys())
+        return not is_order(atom) and any(self._texts[a] == self._texts[b] for a, b in named)
 
     def _declare(self, part: Term, heads: list[str]) -> str:
         others = (x for pair in self._equal if part in pair for x in pair if x in self._texts)
-        if other := next(others, None):
+        if other := next((x for x in others if self._texts[x].isidentifier()), None):
             self._texts[part] = self._texts[other]
         else:
             kind = slot_text(part.type) or ""
@@ -209,11 +214,23 @@ class Writer:
             for key in keys:
                 text += f"[{self._declare(key, heads)}]"
                 stored = types.children(stored)[-1]
+            if variable in self.clause.variables and _is_relation(last.type):
+                premises.append(f"{self._declare_tuple(last, heads)} in {text}")
+                return
             is_sequence = isinstance(stored, types.Seq)
             name = self._texts[last] = self._name("i" if is_sequence else variable.source)
             heads.append(f"{name} in indices({text})" if is_sequence else f"{name} in {text}")
             if variable.variant:
                 premises.append(f"{name} in {variable.variant}")
+
+    def _declare_tuple(self, element: Term, heads: list[str]) -> str:
+        """Returns `(n, r)`, which reads better than `e[0]` and `e[1]`."""
+        applied = (x for x in self._used if isinstance(x, Application) and x.args == (element,))
+        fields = {x.operator.field: x for x in applied}
+        kinds = enumerate(types.children(element.type))
+        parts = (fields.get(i) or replace(element, type=kind) for i, kind in kinds)
+        self._texts[element] = f"({', '.join(self._declare(x, heads) for x in parts)})"
+        return self._texts[element]
 
     def _bind_message(self, variable: Variable, heads: list[str], premises: list[str]) -> None:
         parts = variable.parts
@@ -369,7 +386,7 @@ class Writer:
                 )
             case Application(operator=t.NOT):
                 return self._deny(term.args[0])
-            case Application():
+            case Application() if term not in self._texts:
                 return self._fill(term, term.operator.form)
         return self._texts[term]
 

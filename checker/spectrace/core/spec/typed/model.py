@@ -408,6 +408,8 @@ class Model:
     0.8.0, and 2 of 0.9.0. ANY_VARIABLE also excuses those that the bound does not read."""
     is_symbolic: bool = False
     """Is it TLA+ that is translated for a bounded check? Then large values are never built."""
+    has_whole_logs: bool = False
+    """Do losses and duplications leave the channel ghosts alone (proofs/whole_logs.py)?"""
 
     def is_in_lemma_file(self, node: Node) -> bool:
         lemmas = self.source.lemmas
