@@ -176,7 +176,7 @@ def test_a_failure_beyond_the_instance_fails_and_says_so(tmp_path: Path, seed: i
     if spectrace.check(spec, engine="python").verdict != "holds":
         assert run.exit
     elif run.exit:
-        assert not run.outcome.exploration.has_failed
+        assert not run.outcome.exploration.has_failed or not (crashing or overflows)
         assert ("`bound`" if overflows else "--not-checked 'crash Till'") in str(run)
     else:
         assert "crash Till" in [x.subject for x in run.not_checked]

@@ -156,9 +156,9 @@ def run(
         "faults": injected,
         "clients": clients,
         "workload": WORKLOADS[workload],
+        "spared": (spared := find_spared(plan, not_checked)),
     }
-    spared = find_spared(plan, not_checked)
-    make_cluster = partial(simulator, plan, seed, spared=spared, **common)
+    make_cluster = partial(simulator, plan, seed, **common)
     explorer = None
     if explore != 0 and (check or clients):
         from spectrace_impl.runtime.simulation.exploration import Explorer  # slow to import

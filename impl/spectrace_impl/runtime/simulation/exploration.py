@@ -27,6 +27,7 @@ from spectrace.drivers.leading.walks import PacedWalker, Topology, draw_walker
 from spectrace.drivers.strategies import RARITY_POWER
 from spectrace_impl.records.account import USE_CHECK, describe_gaps
 from spectrace_impl.records.faults import read_budgets
+from spectrace_impl.runtime.account import describe_extra_crashes
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.simulation.shadow import Shadow
@@ -118,8 +119,9 @@ class Explorer:
         if not ((obligations := shadow.obligations) and run.is_dead()):
             return
         obligations.end_faults(shadow.state, shadow.log)
+        has_extra_crashes = describe_extra_crashes(run.plan, run.outcome.counts)
         for name in filter(obligations.open.get, obligations.open):
-            if not obligations.find_lifted(name, run.plan.protocol.sizes):
+            if not (has_extra_crashes or obligations.find_lifted(name, run.plan.protocol.sizes)):
                 gaps.setdefault(name, f"{where} gets stuck for good without satisfying it")
 
     def _begin(self, recorder: Recorder | None = None) -> ShortRun:

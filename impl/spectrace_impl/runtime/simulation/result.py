@@ -150,7 +150,8 @@ class Run(CommandResult):
             yield f"  also explored: {runs} with {format_count(short.steps, 'step')}{limit}"
             if self.outcome.has_failed:
                 return
-            if self.outcome.counts["crash"] and (names := list_uncrashable(self.plan)):
+            names = list_uncrashable(self.plan)
+            if self.outcome.counts["crash"] and 0 < len(names) < len(self.plan.nodes.processes):
                 yield f"  to crash {', '.join(names)} in short runs too, declare `fault crash`"
             may_repeat = self.plan.nodes.instance.messages and not self.plan.reliable
             if may_repeat and not self.outcome.all_counts["duplicated"]:

@@ -46,6 +46,7 @@ MAX_DELAYS = 10  # a timely message takes at most so many times the mean, as in 
 MAX_WAY = 40  # steps to a feature; to repeat more would cost more than a new run
 MAX_REPEATS = 6  # of a kind of step, up to which each further one is a new feature
 MAX_COMMANDS = (1, 1, 2, 8)  # for one leader; a run draws one of these
+MAX_CRASHES = (0, 0, 1, 3, 10)  # likewise, if the instance has no budget for them
 MAX_WAITED_STEPS = 30  # while a choice waits for its time; then the walker chooses again
 
 Feature = tuple[Hashable, Hashable]  # the case of a step, and a context
@@ -98,6 +99,7 @@ class ShortRun(Simulator):
         # Each run leaves some things out, which would crowd out the rest (swarm testing).
         draw = self.rng.choice
         self._max_commands = draw(MAX_COMMANDS)
+        self._max_crashes = sum(self.crashes.values()) or draw(MAX_CRASHES)
         self._is_focused = draw((False, True, True))
         self._play(0.0)
 
@@ -192,8 +194,10 @@ class ShortRun(Simulator):
             yield _make_event("request", "command", process)
 
     def _may_crash(self, node: SimulatedNode) -> bool:
+        if self.outcome.counts["crash"] >= self._max_crashes or node.address.process in self.spared:
+            return False
         is_wanted = self.faults.crash or (self.faults.leader and self.leads(node))
-        return bool(is_wanted and self._find_budget(node))
+        return bool(is_wanted and (not self.crashes or self._find_budget(node)))
 
     def _find_budget(self, node: SimulatedNode) -> FaultDecl | None:
         left = (fault for fault, count in self.crashes.items() if count)
