@@ -135,8 +135,10 @@ process Client
 single process Store
     var log: seq[Either] = []
     var tags: set[(Client, bool)] = {}
+    var lows: bag[Low] = {}
     on Put(x, t)
         log += [x]
+        lows := add(lows, a)
         if t != none
             tags += {t}
 instance small: Client = 2

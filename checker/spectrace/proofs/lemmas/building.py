@@ -17,7 +17,7 @@ import numpy as np
 
 from spectrace.core.interface.spec import Instance, Model, Value, ir, types
 from spectrace.proofs.lemmas import terms as t
-from spectrace.proofs.lemmas.flows import ITEM, KEY, Flows, ValueClass
+from spectrace.proofs.lemmas.flows import COPIES, ITEM, KEY, Flows, ValueClass
 from spectrace.proofs.lemmas.patterns import type_text
 from spectrace.proofs.lemmas.phrases import MAX_NAMED, UNBINDABLE, compile_phrase, list_phrases
 from spectrace.proofs.lemmas.tables import NO_VALUE, Samples
@@ -142,6 +142,8 @@ class TermBuilder:
             for a, b in chain(product([term], done), product(done, [term])):
                 if isinstance(a.type, types.MapOf | types.Seq) and a.kind and a.kind[KEY] is b.kind:
                     new += self._look_up(a, b)
+                elif isinstance(a.type, types.BagOf) and a.kind and b.type == a.type.elem:
+                    new.append(self.apply(t.OCCURRENCES, (a, b), types.INT, a.kind[COPIES]))
             done.append(term)
             todo += [x for x in new if x.cost <= MAX_TERM_COST]
             todo.sort(key=attrgetter("cost"))
@@ -204,8 +206,8 @@ class TermBuilder:
             case types.MapOf(types.Enum(_, members) as keys, inner) if len(members) <= MAX_NAMED:
                 for key in (self.make_constant(keys, x) for x in members):
                     yield self.apply(t.INDEX, (term, key), inner, kind[ITEM], 1)
-            case types.Seq() | types.Set() if (
-                isinstance(term.type, types.Seq) or kind[KEY].is_ordered
+            case types.Seq() | types.BagOf() | types.Set() if (
+                not isinstance(term.type, types.Set) or kind[KEY].is_ordered
             ):
                 yield self.apply(t.LENGTH, (term,), types.INT, kind[KEY])
 

@@ -16,6 +16,7 @@ ITEM = "#item"  # of any collection
 UNION = "#union"
 
 _numbers = count()
+COPIES = "copies"  # the part of a bag's class for how often an item occurs
 
 
 class ValueClass:
@@ -123,6 +124,7 @@ class Flows:
                 return self.of_type(t.elem)
             case types.Set() | types.Seq() | types.BagOf():
                 unify(found[ITEM], self.of_type(t.elem))
+                found[COPIES].constants.add(1)
             case types.MapOf():
                 unify(found[KEY], self.of_type(t.key))
                 unify(found[ITEM], self.of_type(t.val))
@@ -216,6 +218,11 @@ class Flows:
                 unify(result, *inner).is_ordered = True
             case "union" | "inter" | "diff" | "concat" | "the", _:
                 unify(result, *inner)
+            case "bag_add" | "bag_remove", _:
+                unify(unify(result, inner[0])[ITEM], inner[1])
+            case "count", _:
+                unify(inner[0][ITEM], inner[1])
+                unify(result, inner[0][COPIES])
             case "member" | "in_set", _:
                 unify(inner[0], inner[1][ITEM])
             case "set" | "seq" | "range" | "span", _:

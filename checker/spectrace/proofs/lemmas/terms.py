@@ -333,6 +333,11 @@ PRESENT = Operator("{} != none", lambda x: x is not None, lambda x: x.present, "
 THE = Operator("the({})", lambda x: UNDEFINED if x is None else x, OPERATIONS.payload)
 INDEX = Operator("{}[{}]", _look_up, OPERATIONS.index)
 LENGTH = Operator("len({})", len, OPERATIONS.length)
+OCCURRENCES = Operator(
+    "count({}, {})",
+    lambda bag, x: bag.get(x, 0),
+    lambda bag, x: symbolic.count(both(there, symbolic.equal(x, y)) for there, y in bag.items),
+)
 MEMBER = Operator("{} in {}", lambda x, items: x in items, _encode_member, "{} not in {}")
 PREFIX = Operator("starts_with({}, {})", lambda a, b: a[: len(b)] == b, _encode_prefix)
 EMPTY = Operator(
