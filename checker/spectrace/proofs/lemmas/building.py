@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from functools import cache
+from functools import cache, lru_cache
 from itertools import chain, islice, product
 from operator import attrgetter
 
@@ -253,6 +253,7 @@ def is_like(term: Term, other: types.Type) -> bool:
     return term.type is other or outline_type(term.type) == outline_type(other)
 
 
+@lru_cache(maxsize=1024)
 def outline_type(whole: types.Type) -> list[object]:
     named = types.Sort | types.Enum | types.Record
     return [x.name if isinstance(x, named) else type(x) for x in types.walk_type(whole)]
@@ -269,6 +270,7 @@ def _is_own_index(sequence: Term, index: Term) -> bool:
     )
 
 
+@lru_cache(maxsize=1024)
 def can_equal(a: types.Type, b: types.Type) -> bool:
     """Sets and maps are compared by their elements instead."""
     a, b = (x.elem if isinstance(x, types.Option) else x for x in (a, b))

@@ -52,7 +52,7 @@ class Comparisons(TermBuilder):
         """Beside channel ghosts, the name of a message means its record, and no waiting step."""
         return not (self.is_ordered and member in self.model.messages)
 
-    def list_comparisons(self, variables: tuple[Variable, ...]) -> list[Term]:
+    def list_comparisons(self, variables: t.Scope, max_cost: int = MAX_TERM_COST) -> list[Term]:
         """Returns the atoms that test or compare terms, and have all of these variables."""
         terms = self.get_terms(variables)
         by_class: ByClass = defaultdict(list)
@@ -60,7 +60,7 @@ class Comparisons(TermBuilder):
             by_class[term.kind].append(term)
         atoms = [x for term in terms if has_all(variables, term) for x in self._examine(term)]
         for a, b in (pair for group in by_class.values() for pair in combinations(group, 2)):
-            if has_all(variables, a, b) and a.cost + b.cost <= MAX_TERM_COST:
+            if a.cost + b.cost <= max_cost and has_all(variables, a, b):
                 atoms += self._compare(a, b)
         atoms += self._find_members(terms)
         atoms = [x for x in dict.fromkeys(atoms) if has_all(variables, x)]

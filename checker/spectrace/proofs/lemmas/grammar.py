@@ -47,7 +47,7 @@ class Grammar(Comparisons):
     ) -> None:
         super().__init__(model, instances, samples, is_ordered)
         self._is_consumed = model.network.kind != "set"  # is a message gone once it is received?
-        self.quorums = QuorumAtoms(self, instances, self.list_comparisons)
+        self.quorums = QuorumAtoms(self, instances)
         # A further message makes no state safer, unless the spec looks for it or it blocks others.
         claims = (x.expr for x in model.properties if x.kind != "reachable")
         nodes = list(walk_with_definitions(model, *claims, *model.actions))

@@ -10,13 +10,14 @@ ever becomes true, the second only false, and the whole never becomes true again
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from functools import cache, cached_property
 from itertools import combinations, islice, product
 
 from spectrace.core.interface.spec import Instance, types
 from spectrace.proofs.lemmas import terms as t
-from spectrace.proofs.lemmas.building import TermBuilder, can_equal, has_all, is_like
+from spectrace.proofs.lemmas.building import can_equal, has_all, is_like
+from spectrace.proofs.lemmas.comparisons import Comparisons
 from spectrace.proofs.lemmas.families import list_families
 from spectrace.proofs.lemmas.patterns import slot_text, type_check
 from spectrace.proofs.lemmas.phrases import compile_phrase
@@ -24,6 +25,7 @@ from spectrace.proofs.lemmas.tables import Samples
 from spectrace.proofs.lemmas.terms import Scope, Term, Variable
 
 QUORUM_COST = 2  # as much as a further literal, for its quantifiers
+MAX_TEST_COST = 1  # of a condition on a voter, since pairs of these are tried
 MAX_VOTES = 4  # patterns for one kind of message, the most specific first
 MAX_DISJUNCTIONS = 6  # in one scope; further ones mostly say the same with other words
 
@@ -31,16 +33,8 @@ Rows = tuple[int, int]  # in which a literal holds before and after a step, as b
 
 
 class QuorumAtoms:
-    """list_comparisons: returns the plain atoms that have all of some variables."""
-
-    def __init__(
-        self,
-        builder: TermBuilder,
-        instances: Sequence[Instance],
-        list_comparisons: Callable[[Scope], list[Term]],
-    ) -> None:
+    def __init__(self, builder: Comparisons, instances: Sequence[Instance]) -> None:
         self.builder = builder
-        self.list_comparisons = list_comparisons
         sorts = list_families(builder.model)
         self.families = [
             (compile_phrase(test, instances)[0], voter)
@@ -49,6 +43,7 @@ class QuorumAtoms:
             if voter.is_key and slot_text(voter.last.type) == sorts[test.pattern]
         ]
         self.get_atoms = cache(lambda scope: list(self._list_atoms(scope)))
+        self._get_tests = cache(self._list_tests)
         self._get_conditions = cache(self._list_conditions)
 
     def _list_atoms(self, scope: Scope) -> Iterator[Term]:
@@ -60,13 +55,15 @@ class QuorumAtoms:
                 head = types.Set(voter.last.type), None, QUORUM_COST, scope, test.reads, ()
                 yield self.builder.test(operator, t.Members(*head, voter, (test,), None), instance)
 
+    def _list_tests(self, scope: Scope, voter: Variable) -> list[Term]:
+        tests = self.builder.list_comparisons((*scope, voter), MAX_TEST_COST)
+        return [x for x in tests if x.reads and x.cost <= MAX_TEST_COST and _is_about(x, voter)]
+
     def _list_conditions(self, scope: Scope, voter: Variable) -> list[Term]:
         """Returns conditions on a voter that have all variables of the scope."""
         inner = *scope, voter
         subsets = (x for n in range(len(scope) + 1) for x in combinations(scope, n))
-        tests = [x for subset in subsets for x in self.list_comparisons((*subset, voter))]
-        tests = [x for x in tests if x.reads and x.cost <= 1]
-        tests = [x for x in tests if _is_about(x, voter)]
+        tests = [x for subset in subsets for x in self._get_tests(subset, voter)]
         tests.sort(key=lambda x: (x.cost, len(x.guards)))
         votes = list(self._list_votes(scope, voter))
         tests += votes

@@ -174,7 +174,7 @@ class Table:
         match term.operator:
             case terms.EQUAL:
                 truth = columns[0] == columns[1]
-            case terms.LESS:
+            case terms.LESS | terms.LESS_OR_NONE:
                 truth = self.read_numbers(term.args[0]) < self.read_numbers(term.args[1])
             case terms.NOT:
                 truth = columns[0] == 0
@@ -234,6 +234,7 @@ class Table:
         if term not in self._numbers:
             codes, inverse = self._get_distinct(term)
             numbers = [0 if x == NO_VALUE else self.samples.values[x] for x in codes.tolist()]
+            numbers = [-np.inf if x is None else x for x in numbers]
             self._numbers[term] = np.array(numbers, float).take(inverse)
         return self._numbers[term]
 
