@@ -476,6 +476,21 @@ def test_progress_is_repeated_while_the_solver_is_busy(monkeypatch):
 
 
 @pytest.mark.slow(drafts=True)
+def test_ctrl_c_stores_the_lemmas_of_a_finished_claim(tmp_path, monkeypatch):
+    def interrupt(progress):
+        if "1 lemma so far; still open: NotSeven" in progress.note:
+            raise KeyboardInterrupt
+
+    monkeypatch.setattr(status, "REPORT_SECONDS", 0)
+    monkeypatch.setattr(status, "POLL_SECONDS", 600)
+    monkeypatch.setattr("spectrace.proofs.lemmas.find.INTERRUPTED_SECONDS", 600)
+    path = tmp_path / "half.spec"
+    path.write_text(HALF)
+    result = spectrace.prove(path, find_lemmas=True, write=True, jobs=1, progress=interrupt)
+    assert result.exit == 130 and "n in done implies n in told" in path.read_text()
+
+
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("has_time", [True, False])
 def test_ctrl_c_keeps_the_lemmas_and_the_counterexample(tmp_path, monkeypatch, has_time):
     def interrupt(progress):

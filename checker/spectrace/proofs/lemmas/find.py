@@ -63,7 +63,7 @@ EXPLAIN_SHARE = 0.1  # of the time, if that is more: a long limit suggests a lar
 MAX_EXPLAIN_SHARE = 1 / 3  # so that most of a short limit is still for the search
 CTI_SHARE = 0.35  # of that, for a counterexample; proving the lemmas may take several rounds
 MAX_ANNOUNCED = 2  # the most gaps (`FoundLemmas.gaps`) that are announced before the search
-INTERRUPTED_SECONDS = 5.0  # after Ctrl-C, for sorting out the lemmas, and again for their proof
+INTERRUPTED_SECONDS = 10.0  # after Ctrl-C, to sort out the lemmas, and again to prove them
 
 
 def prove_with_search(
@@ -257,7 +257,8 @@ class Finder(LemmaSearch):
             if not proof.cti or self.result.failure == INEXPRESSIBLE:
                 with suppress(*SETBACKS), enforce_deadline(end):
                     show_smallest(proof, search.obstacle, search.clauses, end)
-            if not proof.cti and self.setup.given is self.instance:
+            is_explained = proof.cti or proof.is_inductive_as_configured
+            if not is_explained and self.setup.given is self.instance:
                 with suppress(*SETBACKS):
                     self.result.are_assumed &= not show_as_met(proof, search.obstacle)
         except KeyboardInterrupt:
@@ -273,6 +274,10 @@ class Finder(LemmaSearch):
             if self.result.failure in (INTERRUPTED, OUT_OF_TIME, OUT_OF_MEMORY):
                 self._write(self.search.list_current())
                 self.result.candidates = self.result.conditions
+                # Time is short, and one false guess would keep the prover from confirming any.
+                if finished := self.search.list_finished():
+                    self._write(finished)
+                    return
             self._write(self.search.list_simplest())  # in case the time does not suffice
             with enforce_deadline(self.last_end):
                 self._write(self.search.list_inductive())

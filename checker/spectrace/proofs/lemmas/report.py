@@ -52,6 +52,8 @@ def format_report(search: FoundLemmas, verbose: bool) -> text.Lines:
         heading = f"{count} found so far"
         if search.are_assumed:
             heading += ", which the result above assumes"
+        elif search.open:
+            heading += ", which the state above need not satisfy"
         lines += [Text(""), *_format_lemmas(search, heading)]
     return lines + format_candidates(search.unproved)
 

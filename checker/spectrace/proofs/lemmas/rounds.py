@@ -169,7 +169,7 @@ class LemmaSearch(LemmaProver):
         return self._complete(attempt)
 
     def _write(self, clauses: list[Clause]) -> None:
-        lemmas = write_lemmas(self.model, clauses)
+        lemmas = {x.text: x for x in write_lemmas(self.model, clauses)}.values()
         texts = (replace_numbers(x.text, self.setup.real_numbers) for x in lemmas)
         self._set_lemmas(texts, any(x.needs_lemma_file for x in lemmas))
         self._clauses = dict(zip(self.result.names, (x.clause for x in lemmas), strict=True))

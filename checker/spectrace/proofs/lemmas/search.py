@@ -127,8 +127,15 @@ class Strengthening:
 
     def name_open_claim(self) -> str:
         """Returns the first claim whose proof is missing, or uses a clause that has none yet."""
-        goals = (x for x in self._goals if {x, *self.list_needed(x)} - self._cores.keys())
+        goals = filterfalse(self._is_finished, self._goals)
         return next((x for x in goals if isinstance(x, str)), "the lemmas")
+
+    def _is_finished(self, target: Target) -> bool:
+        return {target, *self.list_needed(target)} <= self._cores.keys()
+
+    def list_finished(self) -> list[Clause]:
+        """Returns the needed clauses whose proofs rest on no open one."""
+        return list(filter(self._is_finished, self.list_needed()))
 
     def list_current(self) -> list[Clause]:
         """Returns the needed clauses, and those of the proof that is under way."""
@@ -152,9 +159,9 @@ class Strengthening:
         kept = sorted(_costliest_first(self.clauses), key=needed.__contains__)[-MAX_TRIED:]
         while None in (cores := {x: solver.prove(x, kept) for x in kept}).values():
             kept = [x for x in kept if cores[x] is not None]
-        chosen = kept[-MAX_KEPT:]
+        chosen = list(dict.fromkeys([*self.list_finished(), *kept[-MAX_KEPT:]]))
         for clause in chosen:
-            chosen += [x for x in cores[clause] or () if x not in chosen]
+            chosen += [x for x in cores.get(clause) or () if x not in chosen]
         return chosen
 
     def recheck(self, steps: list[tuple[Target, str]], is_thorough: bool, end: float = inf) -> bool:

@@ -379,6 +379,8 @@ class _Printer:
             same = _compare_partial(left, right)
             return same if sign == "=" else _negate(same)
         if sign in ("<", "<=", ">", ">="):
+            if all(x.sign == "-" and x.text.endswith(" - 1") for x in (left, right)):  # positions
+                left, right = (replace(x, text=x.text.removesuffix(" - 1")) for x in (left, right))
             return self._compare_options(sign, left, right)
         if sign in ("+", "-") and t.name_kinds(left.type) == {"set"}:
             sign = "\\cup" if sign == "+" else "\\"
