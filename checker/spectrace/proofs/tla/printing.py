@@ -373,6 +373,11 @@ class _Printer:
                 positions = f"DOMAIN {self.print(e.right.args[0]).within()}"
                 return _infix(sign, Printed(self._print_position(e.left)), Printed(positions))
             right = self._print_elements(e.right)
+            if isinstance(e.right, s.SetOf) and t.ABSENT in self.types.items_of(right.type):
+                # No value stands for an absent key, but an equation can say that it is.
+                cases = (self._print_binary(replace(e, op="==", right=x)) for x in e.right.items)
+                either = _infix("\\/", *cases)
+                return either if e.op == "in" else _negate(either)
             return _infix(sign, self.print(e.left, self.types.items_of(right.type)), right)
         left, right = self._print_pair(e.left, e.right, NOTHING)
         if sign in ("=", "#") and t.ABSENT in left.type | right.type:
@@ -512,6 +517,8 @@ class _Printer:
                 return self._print_type(t.set_of(read(type.elem)))
             case s.Collection(kind="seq"):
                 return self._print_type(t.seq_of(read(type.elem)))
+            case s.Either():
+                return self._print_type(self.types.join(*map(read, type.variants)))
             case s.TupleType():
                 return self._print_type(t.product_of(dict(enumerate(map(read, type.elems), 1))))
             case s.OptionType():  # the module's types tell which value stands for `none`
