@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from itertools import product
 from pathlib import Path
-from random import Random
 from unittest.mock import Mock
 
 import pytest
@@ -220,30 +218,13 @@ def test_lemmas_are_written_if_the_second_proof_is_stopped(prove, monkeypatch, s
 
 
 @pytest.mark.slow
-def test_a_determined_variable_is_removed_and_the_meaning_is_kept(prove):
-    """Random lemmas are compared with their copies over a range, which keep all variables."""
-    module = r"""CONSTANT Nil VARIABLES ids, row, last Safe == TRUE
-        Init == ids \in SUBSET {0, 1, 3} /\ row \in {<<>>, <<1, 2>>} /\ last \in {Nil, 1, 2}
-        Next == \E n \in ids : ids' = {n + 1} /\ row' = Append(row, n) /\ last' = n"""
-    prove(module, "CONSTANT Nil = Nil", audit=False)
-    request = open_request(TlaOptions("M.tla"), (), ProveArguments("M.tla", unbounded=True))
-    bridge = translate(request).bridge
-    ids, row, last = re.findall(r"var (\w+)", bridge.translation.text)
-    equations = ["j + 1 == i", "i == j - 2", "i + 1 == j", f"{last} == j"]
-    equations.append(f"(i in indices({row}) and {row}[i] == j)")
-    tests = [f"j in {ids}", "j > i", "j != 1", f"(j in indices({row}) and {row}[j] > i)"]
-    shapes = [
-        "forall i, j: int. {0} and {1} and {2} implies {3}",
-        "forall j, i: int. {2} and {1} and {0} implies {3} or i > 2",
-        "forall i, j: int. {0} and {2} implies not ({1})",
-        "exists i, j: int. {2} and {0} and {1}",
-    ]
-    evaluator = request.opened.evaluator
-    states = list(evaluator.initial_states())
-    random = Random(0)
-    for shape, equation in product(shapes, equations):
-        lemma = "lemma L: " + shape.format(f"i in {ids}", equation, *random.sample(tests, 2))
-        texts = [print_lemma(bridge, lemma.replace(": int", x)) for x in (": int", " in (-2..6)")]
-        assert "Int" not in texts[0]
-        short, listed = map(request.opened.parse, texts)
-        assert all(evaluator.holds(short, x) == evaluator.holds(listed, x) for x in states), texts
+def test_a_lemma_ranges_over_pairs_and_optional_keys(prove):
+    module = r"""CONSTANTS Client, Nil VARIABLES a, b, c
+        Key == Client \X (Client \cup {Nil})
+        Init == a = [k \in Key |-> FALSE] /\ b = a /\ c = a
+        Next == \E k \in Key : \/ a' = [a EXCEPT ![k] = TRUE] /\ UNCHANGED <<b, c>>
+                               \/ a[k] /\ b' = [b EXCEPT ![k] = TRUE] /\ UNCHANGED <<a, c>>
+                               \/ b[k] /\ c' = [c EXCEPT ![k] = TRUE] /\ UNCHANGED <<a, b>>
+        Safe == \A k \in Key : c[k] => a[k]"""
+    found = prove(module, CLIENTS, find_lemmas=True, write=True, audit=False)
+    assert (found.verdict, found.written_to, found.warnings) == ("holds", "M_lemmas.tla", [])

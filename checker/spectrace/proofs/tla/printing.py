@@ -14,8 +14,8 @@ because the way back depends on it. A type is a set of alternatives, its *cases*
 - A function with infinitely many possible keys (a *table*) was translated as a set of pairs, and
   is printed as that set.
 - A record (`Variant`) gets back its constant fields, such as the type of a message.
-- TLC cannot quantify over an infinite type. So such a variable is eliminated (equations.py), or
-  ranges over a finite set that the body implies, where that is possible.
+- TLC cannot quantify over an infinite type. So such a variable ranges over a finite set that the
+  body implies (premises.py), where that is possible.
 
 A *literal* is a case with one value, such as a string or `Nil`. A *sort* is a constant that stands
 for any finite set, such as `Node`. The *configuration* is the module's `.cfg` file. Two helpers
@@ -26,7 +26,6 @@ recur: `layout_of(type).none` is the literal that `none` stands for in a type, i
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from copy import copy
 from dataclasses import dataclass, replace
 from itertools import chain, count
 
@@ -34,13 +33,8 @@ from spectrace.core.interface.files import Source
 from spectrace.core.interface.spec import parse_expression
 from spectrace.core.interface.spec import syntax as s
 from spectrace.core.interface.tla import ModelValue, Term, Value, show
-from spectrace.proofs.tla.equations import (
-    list_conditions,
-    list_names,
-    range_over_items,
-    remove_determined,
-)
 from spectrace.proofs.tla.instances import Bridge
+from spectrace.proofs.tla.premises import list_conditions, list_names
 from spectrace.proofs.tla.translation import types as t
 from spectrace.proofs.tla.translation.bounds import GREATEST, TOP
 from spectrace.proofs.tla.translation.declarations import Member, Variant, layout_of, list_tags
@@ -452,8 +446,7 @@ class _Printer:
     def _print_quantifier(self, e: s.Quantified) -> Printed:
         """Writes `forall` or `exists`, with finite sets for its names where possible.
 
-        For a name of an infinite type there are three attempts. `_simplify` may remove it, and the
-        result is printed instead. Or `_find_sources` finds a finite set for it in the body.
+        For a name of an infinite type, `_find_sources` looks for a finite set in the body.
         Otherwise it ranges over the infinite set, which TLC cannot list.
         """
         sign = "\\A" if e.kind == "forall" else "\\E"
@@ -462,8 +455,6 @@ class _Printer:
         pairs = [(name.name, binder) for binder in e.binders for name in binder.names]
         types = {name: self._print_domain(x.type) for name, x in pairs if not x.domain}
         infinite = [name for name, domain in types.items() if not t.is_finite(domain.type)]
-        if infinite and (simpler := self._simplify(e, infinite, types)):
-            return self.print(simpler)
         text = ""
         # Names of finite types come first, since the sets of the others may depend on them. A set
         # that does so needs a quantifier of its own.
@@ -484,23 +475,6 @@ class _Printer:
         body = self.print(e.body)
         self.bound = outer
         return Printed(f"{text} : {body.text}", BOOL, sign)
-
-    def _simplify(
-        self, e: s.Quantified, infinite: list[str], types: dict[str, Printed]
-    ) -> s.Expr | None:
-        """The quantifier without one of its infinite variables, if something determines one."""
-        # A copy of the printer finds the types of subexpressions, so that no names are used up.
-        inner = copy(self)
-        inner.taken, inner.bound = set(self.taken), dict(self.bound)
-        for x in e.binders:
-            for name in (ident.name for ident in x.names):
-                inner._bind(name, inner._print_elements(x.domain) if x.domain else types[name])
-
-        def type_of(part: s.Expr) -> Type:
-            return inner.print(part).type
-
-        simpler = remove_determined(e, infinite, type_of)
-        return simpler or range_over_items(e, infinite, type_of, self.meanings)
 
     def _print_domain(self, type: s.TypeExpr | None) -> Printed:
         """Writes a type expression of the lemma as the set of its values."""
