@@ -116,7 +116,7 @@ GROUPS: list[Values] = [
     {f"{CODE}.llvm.iteration_bounds.INTERRUPTIBLE": 1},
     {"engines.smt.terms.MASK_DOMAIN": 1},
     {"engines.smt.cells.MAX_CASES": 2},
-    {"proving.lemmas.search.MAX_STATES": 1, "proving.lemmas.pool.FIRST_ROWS": 64},
+    {"proving.lemmas.samples.MAX_STATES": 1, "proving.lemmas.instances.FIRST_ROWS": 64},
     DIVIDED_AUDIT,
     {"engines.reduction.explore.FEW_STATES": 1},
 ]

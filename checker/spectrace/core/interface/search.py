@@ -17,7 +17,6 @@ if TYPE_CHECKING:
     from spectrace.core.checking.walk_options import parse_weights
 
     # Machine code
-    from spectrace.core.engines.native.kernels.kernel_code import KernelModule
     from spectrace.core.engines.native.run import Exploration
     from spectrace.core.engines.native.searching.memory import choose_budget
 
