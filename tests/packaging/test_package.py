@@ -100,7 +100,7 @@ for file in Path(spectrace.__file__).parent.rglob("generated/*.ll"):
     print(file.stem)
 """
     process = run_in([python, "-c", program], tmp_path, SPECTRACE_CACHE_DIR=str(tmp_path / "cache"))
-    assert process.returncode == 0 and {"bfs", "covers"} < {*process.stdout.split()}, process.stderr
+    assert process.returncode == 0 and {"bfs", "serial"} < {*process.stdout.split()}, process.stderr
     assert (tmp_path / "cache").exists() == (find_host_target() is None)
 
 
