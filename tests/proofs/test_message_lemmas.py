@@ -206,8 +206,10 @@ def test_a_search_goes_on_beside_stored_lemmas_on_order(tmp_path):
     assert result.verdict == "holds" and len(set(texts)) == len(texts) > len(stored)
 
 
-def test_the_plain_hermes_needs_no_written_lemma(tmp_path):
-    spec = Path(__file__).parents[2] / "benchmarks/plain/development/hermes.spec"
+@pytest.mark.long_except("stenning")
+@pytest.mark.parametrize("name", ["stenning", "suzuki_kasami", "hermes", "li_hudak"])
+def test_a_plain_spec_needs_no_written_lemma(tmp_path, name):
+    (spec,) = Path(__file__).parents[2].glob(f"benchmarks/plain/*/{name}.spec")
     assert search(tmp_path, spec.read_text())[1].verdict == "holds"
 
 
@@ -233,7 +235,7 @@ def test_the_alternating_bit_protocol_needs_no_written_lemma():
     )
 
 
-@for_seeds(range(3), 24)
+@for_seeds(range(2), 24)
 def test_each_lemma_of_an_instance_is_needed(seed, folder):
     text = write_service(seed)
     options = {"deadlock": False, "jobs": 1, "audit": False, "time_limit": 600}

@@ -109,8 +109,8 @@ def declare_variables(
         elif not (is_set and types.is_scalar(t.elem) and _can_list(t.elem)):
             last = (t.elem, kind[ITEM]) if is_set else (types.INT, kind[KEY])
             yield _add_parts(Variable(name, _list_elements), dict(enumerate([*path, last])))
-    wholes = [(x.payload, flows.of_type(x.payload)) for x in model.messages.values()]
-    wholes += [(model.vars[x].type, flows.of_variable(x)) for x in list_stored(model)]
+    wholes = [(model.vars[x].type, flows.of_variable(x)) for x in list_stored(model)]
+    wholes += [(x.payload, flows.of_type(x.payload)) for x in model.messages.values()]
     for t, kind in chain.from_iterable(starmap(_list_inner_keys, wholes)):
         if _can_list(t):
             keys.setdefault(kind, t)
