@@ -262,7 +262,8 @@ def test_a_proof_with_faulty_channels_agrees_with_the_search(chunk):
         _, encoded = prepare(instance, Settings())
         steps = [x for x in events(instance) if (x.action or "").startswith(("los", "dup"))]
         assert not any(excluded(encoded, x) for x in rng.sample(steps, 2)), (faults, claim)
-    assert (False, True) not in outcomes and {(True, True), (False, False)} <= outcomes
+    assert (False, True) not in outcomes and (True, True) in outcomes
+    assert chunk or (False, False) in outcomes  # a later chunk may draw only harmless faults
 
 
 PEERS = """protocol peers
