@@ -248,7 +248,9 @@ CLAIMS = [  # each holds with reliable channels
 def test_a_proof_with_faulty_channels_agrees_with_the_search(chunk):
     rng = random.Random(chunk)
     outcomes = set()
-    for claim in CLAIMS:
+    for number, claim in enumerate(CLAIMS * 3):
+        if number >= len(CLAIMS) and (False, False) in outcomes:
+            break  # further rounds are for chunks that have drawn only harmless faults
         kind, key = rng.choice([("process Node", "[p]"), ("single process Source", "")])
         ghost = f"{kind.split()[-1]}_Sink{key}"
         words = {"Q": f"channel_log_{ghost}", "H": f"channel_head_{ghost}", "C": f"count{key}"}
@@ -262,8 +264,7 @@ def test_a_proof_with_faulty_channels_agrees_with_the_search(chunk):
         _, encoded = prepare(instance, Settings())
         steps = [x for x in events(instance) if (x.action or "").startswith(("los", "dup"))]
         assert not any(excluded(encoded, x) for x in rng.sample(steps, 2)), (faults, claim)
-    assert (False, True) not in outcomes and (True, True) in outcomes
-    assert chunk or (False, False) in outcomes  # a later chunk may draw only harmless faults
+    assert (False, True) not in outcomes and {(True, True), (False, False)} <= outcomes
 
 
 PEERS = """protocol peers

@@ -284,3 +284,25 @@ terminal: true
     result = spectrace.prove(load_with_lemmas(folder, text, []), time_limit=600, **options)
     assert result.verdict == "holds"
     assert explore(load_with_lemmas(folder, text, result.data()["found_lemmas"])) == "holds"
+
+
+@pytest.mark.parametrize(("keys", "unbounded"), [("Left or Right", True), ("0..71", False)])
+def test_a_lemma_ranges_over_unions_and_many_keys(tmp_path, keys, unbounded):
+    text = f"""protocol marks
+record Left(is_up: bool)
+record Right(is_on: bool)
+type Key = {keys}
+var known: set[Key] = {{}}
+var is_marked: map Key -> bool = {{k: false for k in Key}}
+var chosen: Key? = none
+action Mark(k: Key)
+    known += {{k}}
+    is_marked[k] := true
+action Choose(k: Key)
+    require is_marked[k]
+    chosen := k
+invariant Known: chosen == none or the(chosen) in known
+"""
+    options = {"unbounded": unbounded, "find_lemmas": True, "jobs": 1, "audit": False}
+    result = spectrace.prove(load_with_lemmas(tmp_path, text, []), time_limit=600, **options)
+    assert result.verdict == "holds" and len(result.data()["found_lemmas"]) == 1

@@ -252,6 +252,7 @@ def settings_of(options: ProveArguments) -> Settings:
         end=options.end,
         memory=options.max_memory,
         finds_dead_actions=options.finds_dead_actions,
+        is_translated=not options.finds_dead_actions,
         uses_cache=True,
         narrow=_narrow_capacities,
     )

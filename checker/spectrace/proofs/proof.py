@@ -48,6 +48,8 @@ class Settings:
     """Whether the encoding for any size is used for one instance (large_instance.py)."""
     max_terms: int | None = None
     """If the Boolean encoding needs more, it raises WorkLimitExceeded."""
+    is_translated: bool = False
+    """Whether the spec stands for a TLA+ module, in whose language found lemmas are written."""
     uses_cache: bool = False
     """Whether a proof for any size starts with the strategies of earlier runs."""
     narrow: Callable[[Instance], Instance] | None = None
