@@ -93,7 +93,10 @@ def test_a_client_loses_a_write(spec, instance):
     run = spectrace.run(spec, **options)
     assert "a write is lost" in run.data()["lost_write"]
     assert spectrace.validate(spec, "run.ndjson").found.rejected.property == run.property
-    assert spectrace.run(spec, **options, check=False).property == "Linearizable"
+    assert run.data()["within_instance"]
+    longer = spectrace.run(spec, **options, check=False)
+    assert longer.property == "Linearizable"
+    assert longer.data()["within_instance"] is False  # the reads outgrow the instance's log
 
 
 def test_clients_make_the_requests_of_a_walk():

@@ -247,6 +247,7 @@ class Replay(Simulator):
 
     def read_back(self, isolated: str | None) -> str | None:
         """Lets the other clients read, and describes a write that is lost."""
+        self.traced_sizes = None  # beyond the trace, only the sizes of the settings limit the run
         if isolated:
             self.set_sides({name: int(name == isolated) for name in self.nodes})
         for client in self._idle:
