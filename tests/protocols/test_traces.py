@@ -83,6 +83,15 @@ def test_rejected(path: Path, snapshot: Any) -> None:
     assert re.sub(r": line \d+: ", ": line N: ", report) == snapshot
 
 
+@pytest.mark.slow
+def test_the_instance_of_a_record_is_one_line_for_the_terminal_to_wrap(tmp_path: Path) -> None:
+    record = tmp_path / "run.ndjson"
+    spectrace.run("raft", duration=0.3, explore=0, record=record)
+    [line] = [x for x in spectrace.validate("raft", record).verbose() if "instance small" in x]
+    assert "batch = 64" in line
+    assert line.endswith("Value = unbounded; network set, which allows loss and duplication")
+
+
 def test_the_diagnosis_as_json() -> None:
     data = answer(TRACES / "paxos/rejected/promise_lost.ndjson").data()
     (difference,) = data["diagnosis"]["different"]

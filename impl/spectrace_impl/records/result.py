@@ -7,7 +7,6 @@ same interface (`Validated`) as the result for any other log.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from textwrap import wrap
 from typing import Any
 
 from spectrace.core.interface.diagrams import Diagram
@@ -21,7 +20,7 @@ from spectrace.core.interface.reports import (
 )
 from spectrace.core.interface.runtime import Budget, perf_counter
 from spectrace.core.interface.spec import Model, SpecCoverage
-from spectrace.logs.api.text import MAX_WIDTH, Report, all_of, section
+from spectrace.logs.api.text import Report, all_of, section
 from spectrace.logs.api.validation_results import Validated
 from spectrace.logs.files.lines import Log, json_text
 from spectrace.logs.spec.instance import describe_instance
@@ -172,14 +171,15 @@ class RecordAnswer(Validated):
         omitted = {x.subject for x in self.not_checked}
         safety = [x.name for x in recorded.instance.properties if x.kind != "reachable"]
         if self.verdict == "accept" and (held := [x for x in safety if x not in omitted]):
-            details += wrap(f"properties that held in this run: {', '.join(held)}", MAX_WIDTH - 2)
-        details += wrap(self._describe_instance(verbose), MAX_WIDTH - 2)
+            details.append(f"properties that held in this run: {', '.join(held)}")
+        details.append(self._describe_instance(verbose))
         details += [self.audit.describe()] if self.audit else []
         spec = recorded.instance.model.name
         files = ", ".join(self.traces)
         body += self._explain()
         report = Report(spec, files, self.verdict, claim, details, (), body, self.place)
         report.not_checked = self.format_not_checked(verbose)
+        report.truncates_details = False
         return report
 
     def _describe_instance(self, verbose: bool) -> str:

@@ -27,6 +27,7 @@ class Report:
     body: list[str] = field(default_factory=list)
     place: str | None = None  # file:line of a rejection
     not_checked: Sequence[str] = ()  # as lines of text
+    truncates_details: bool = True  # since they may quote values of any length
 
     @property
     def headline(self) -> Text:
@@ -46,7 +47,8 @@ class Report:
 
     def lines(self) -> list[str]:
         lines: list[Text | str] = [text.make_title(self.spec, self.files, ""), self.headline]
-        lines += [truncate(line, MAX_WIDTH) for line in indent(self.details)]
+        for line in indent(self.details):
+            lines.append(truncate(line, MAX_WIDTH) if self.truncates_details else line)
         lines += indent([*self.not_checked])  # in full, since it may be text to paste
         lines += text.format_warnings(truncate(warning, MAX_WIDTH) for warning in self.warnings)
         lines += [truncate(line, MAX_WIDTH) for line in self.body]
