@@ -3,10 +3,14 @@
 from __future__ import annotations
 
 import random
+import time
+from itertools import count
 
 import pytest
 import z3
 
+from spectrace.core.interface.runtime import perf_counter
+from spectrace.proofs.smt.timeouts import counting_work
 from spectrace.proofs.smt.unbounded.solving.grounding import is_unsatisfiable
 from spectrace.proofs.smt.unbounded.terms.formula import fresh_const
 
@@ -67,3 +71,20 @@ def test_functions_and_numbers_are_left_to_the_solver() -> None:
     x = z3.Int("x")
     assert not is_unsatisfiable([z3.ForAll([x], x > 0)], 1, None)
     assert is_unsatisfiable([x > 0, x < 0], 20, None)
+
+
+@pytest.mark.parametrize("tick", [0, 1000])
+def test_where_work_is_counted_the_clock_does_not_matter(monkeypatch, tick) -> None:
+    monkeypatch.setattr(time, "process_time", count(0, tick).__next__)
+    x, y, z = z3.Consts("x y z", NODE)
+    edge = RELATIONS[0]
+    endless = [
+        z3.ForAll([x], z3.Exists([y], edge(x, y))),
+        z3.ForAll([x], z3.Not(edge(x, x))),
+        z3.ForAll([x, y, z], z3.Implies(z3.And(edge(x, y), edge(y, z)), edge(x, z))),
+    ]
+    symmetric = z3.ForAll([x, y], edge(x, y) == edge(y, x))
+    end = perf_counter() + 600
+    with counting_work(end):
+        assert not is_unsatisfiable(endless, 0.01, end)
+        assert is_unsatisfiable([*endless, symmetric], 1, end)

@@ -44,7 +44,7 @@ from spectrace.proofs.smt.induction import Induction
 from spectrace.proofs.smt.initial import check_initial_values
 from spectrace.proofs.smt.plan import Answered, Query
 from spectrace.proofs.smt.solve import answer_all
-from spectrace.proofs.smt.timeouts import MAX_FACTOR, count_resources
+from spectrace.proofs.smt.timeouts import MAX_FACTOR
 
 Ask = Callable[[Query, float | None], Answered]  # answers a query within a time-out
 
@@ -292,8 +292,6 @@ def ask_all(
         todo = list_unanswered(proof)
         # A query that takes longer than this in all has its worker killed.
         limit = None if seconds is None else seconds * attempts * MAX_FACTOR
-        if count_resources(seconds):
-            limit = None
         undecided = []
         for answer in answer_all(
             todo, ask_now, settings.jobs, limit, settings.end, settings.memory

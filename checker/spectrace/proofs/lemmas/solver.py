@@ -25,7 +25,7 @@ from spectrace.proofs.smt import direct
 from spectrace.proofs.smt.bits import Bit, all_of, any_of, either, is_true_in, negation, term
 from spectrace.proofs.smt.interrupts import run_solver
 from spectrace.proofs.smt.terms import TooLarge, at_most
-from spectrace.proofs.smt.timeouts import NO_TIMEOUT, why_stopped
+from spectrace.proofs.smt.timeouts import NO_TIMEOUT, read_resources, why_stopped
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
 PATIENCE = 10  # times the usual conflicts, once the prover has left a query open
@@ -84,7 +84,7 @@ class StepSolver:
     @property
     def work(self) -> int:
         """That of all solvers so far."""
-        return int(self._shared.statistics().get_key_value("rlimit count"))
+        return read_resources(self._shared)
 
     def prove(self, target: Target, given: Collection[Clause]) -> list[Clause] | None:
         """Returns the given clauses that the proof has used; None if there is a counterexample."""

@@ -23,6 +23,7 @@ from spectrace.core.interface.runtime import (
     suspend_limits,
 )
 from spectrace.proofs.smt.plan import Answered, Query
+from spectrace.proofs.smt.timeouts import is_counting_work
 
 Ask = Callable[[Query], Answered]
 POLL_SECONDS = 0.1  # seconds between two checks of the memory
@@ -39,7 +40,8 @@ def answer_all(
 ) -> Iterator[Answered]:
     """Yields the answers as they arrive.
 
-    timeout: seconds after which a child is killed; `ask` should give up before.
+    timeout: seconds after which a child is killed, unless work is counted. `ask` should give up
+        before.
     end: the overall deadline, by `perf_counter`.
     memory: additional bytes for all children together.
     """
@@ -47,7 +49,7 @@ def answer_all(
     if jobs < 2 or not can_fork():
         yield from map(ask, queries)
         return
-    seconds = math.inf if timeout is None else timeout + GRACE
+    seconds = math.inf if timeout is None or is_counting_work() else timeout + GRACE
     share = None if memory is None else memory // jobs
     answers = run_in_workers(ask, queries, jobs, timeout=lambda _: seconds, end=end, memory=share)
     with suspend_limits(), closing(answers):

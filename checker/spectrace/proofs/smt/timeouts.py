@@ -43,9 +43,18 @@ def counting_work(end: float) -> Iterator[None]:
         _COUNTED_UNTIL.reset(token)
 
 
+def is_counting_work() -> bool:
+    return _COUNTED_UNTIL.get() is not None
+
+
+def read_resources(solver: z3.Solver) -> int:
+    """Returns the resources that all solvers have used so far."""
+    return int(solver.statistics().get_key_value("rlimit count"))
+
+
 def count_resources(seconds: float | None) -> int | None:
     """Returns the resources for which a time-out stands; None if it is a time."""
-    if seconds is None or _COUNTED_UNTIL.get() is None:
+    if seconds is None or not is_counting_work():
         return None
     return 1 + int(min(seconds * RESOURCES_PER_SECOND, NO_TIMEOUT - 1))
 

@@ -16,7 +16,9 @@ import z3
 
 from spectrace.core.interface.errors import BindError
 from spectrace.core.interface.runtime import (
+    Meter,
     TimeLimitExceeded,
+    WorkLimitExceeded,
     cap_timeout,
     enforce_deadline,
     perf_counter,
@@ -25,9 +27,9 @@ from spectrace.core.interface.runtime import (
 from spectrace.core.interface.spec import Instance, TypeMismatch, bind, has_capacities, types
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
-from spectrace.proofs.smt.interrupts import run_solver
 from spectrace.proofs.smt.plan import Query
 from spectrace.proofs.smt.terms import TooLarge
+from spectrace.proofs.smt.timeouts import check, is_counting_work
 from spectrace.proofs.smt.unbounded.paths import SymbolicStep
 from spectrace.proofs.smt.unbounded.theories.defaults import tied_parameters
 
@@ -36,6 +38,7 @@ MAX_SORT_SIZE = 3
 MAX_PARAMETER = 2
 ENCODING_SHARE = 0.5  # of the remaining time
 ENCODING_SECONDS = 20.0
+ENCODING_TERMS = 400_000  # instead of both, where work is counted
 SECONDS = 2.0  # for a query
 
 
@@ -73,12 +76,15 @@ class Small:
 
     def encode_by(self, end: float | None) -> bool:
         """Returns whether it was encoded in time. A choice among subsets can take minutes."""
-        with suppress(TimeLimitExceeded), enforce_deadline(end):
+        with suppress(TimeLimitExceeded, WorkLimitExceeded), enforce_deadline(end):
             return self.induction is not None
         vars(self)["induction"] = None  # so that no later query tries again
         return False
 
     def _encode_in_time(self) -> bool:
+        if is_counting_work():
+            with Meter(ENCODING_TERMS).running():
+                return self.encode_by(self.end)
         seconds = min(ENCODING_SECONDS, ENCODING_SHARE * seconds_left(self.end))
         return "induction" in vars(self) or self.encode_by(perf_counter() + seconds)
 
@@ -103,11 +109,10 @@ class Small:
         hypotheses = query.given or (*self.induction.plan.lemmas, *self.induction.plan.invariants)
         solver = self.induction.make_solver()
         use = {n: z3.Bool(f"use {n}") for n in hypotheses}
-        milliseconds = 1 + int(1000 * min(SECONDS, seconds_left(self.end)))
         solver.add(self.induction.bare_condition(small))
         solver.add([z3.Implies(use[n], self.induction.holds(n)) for n in hypotheses])
         ordered = sorted(hypotheses, key=lambda n: -self.weight[n])
-        return run_solver(solver, milliseconds, lambda: _minimal_core(solver, use, ordered))
+        return _minimal_core(solver, use, ordered, self.end)
 
 
 def encode_small(instance: Instance, narrow: Callable[[Instance], Instance] | None) -> Induction:
@@ -131,17 +136,22 @@ def translate_query(query: Query, steps: list[SymbolicStep], instance: Instance)
 
 
 def _minimal_core(
-    solver: z3.Solver, use: dict[str, z3.BoolRef], names: list[str]
+    solver: z3.Solver, use: dict[str, z3.BoolRef], names: list[str], end: float | None
 ) -> tuple[str, ...] | None:
     """A minimal unsat core among `names`; None if the solver does not answer unsat."""
-    if solver.check([use[n] for n in names]) != z3.unsat:
+
+    def suffice(some: list[str]) -> bool:
+        assumed = (use[name] for name in some)
+        return bool(check(solver, cap_timeout(end, SECONDS), *assumed, end=end) == z3.unsat)
+
+    if not suffice(names):
         return None
     kept = names
     for n in names:
         if n not in kept:
             continue
         fewer = [m for m in kept if m != n]
-        if solver.check([use[m] for m in fewer]) == z3.unsat:
+        if suffice(fewer):
             core = {x.decl().name() for x in solver.unsat_core()}
             kept = [m for m in fewer if use[m].decl().name() in core]
     return tuple(kept)

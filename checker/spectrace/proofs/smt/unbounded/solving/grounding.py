@@ -37,7 +37,7 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
-from math import prod
+from math import inf, prod
 from typing import Any
 
 import numpy as np
@@ -48,7 +48,7 @@ from z3 import z3core
 from spectrace.core.interface.runtime import cap_timeout
 from spectrace.proofs.smt.bits import Bit, all_of, any_of, either, negation, term
 from spectrace.proofs.smt.direct import CONTEXT, TRUE_ADDRESS, assume
-from spectrace.proofs.smt.timeouts import check
+from spectrace.proofs.smt.timeouts import check, count_resources, read_resources
 from spectrace.proofs.smt.unbounded.solving.normal_form import (
     Junction,
     NotRelational,
@@ -63,6 +63,10 @@ from spectrace.proofs.smt.unbounded.terms.formula import fresh_const
 MAX_INSTANCES = 24  # of one quantifier in one round
 MAX_WITNESSES = 1  # replaces MAX_INSTANCES for a quantifier whose instances have new constants
 MAX_CELLS = 1 << 23  # assignments at which a formula is evaluated at once
+# The work of Python, in Z3's resources.
+ATOM_RESOURCES = 20  # for reading an atom from a model
+TREE_RESOURCES = 20  # for evaluating one node of a formula, beside its cells
+CELLS_PER_RESOURCE = 500
 
 UNUSED = -1  # in place of a constant, for a variable that a formula does not use
 
@@ -76,12 +80,14 @@ class _TooManyElements(Exception):
 def is_unsatisfiable(formulas: Sequence[Any], seconds: float | None, end: float | None) -> bool:
     """Do instances refute the formulas within `seconds` of processor time?
 
-    Raises TimeLimitExceeded at `end`.
+    Within `counting_work`, these stand for resources. Raises TimeLimitExceeded at `end`.
     """
-    started = time.process_time()
+    resources = count_resources(seconds)
     try:
         grounder = _Grounder(formulas)
-        while seconds is None or time.process_time() - started < seconds:
+        measure = grounder.count_work if resources else time.process_time
+        limit = measure() + (resources or seconds or inf)
+        while measure() < limit:
             answer = check(grounder.solver, cap_timeout(end, seconds), end=end)
             if answer != z3.sat or not grounder.refine():
                 return bool(answer == z3.unsat)
@@ -114,6 +120,7 @@ class _Grounder:
         self.ages: dict[int, int] = {}  # by constant: how many witnesses have led to it
         # The switch of each quantifier, by the id() of its tree and the values of outer variables.
         self._switches: dict[tuple[int, Constants], Bit] = {}
+        self._work = 0  # that of Python
 
         # An equivalent formula without the variables that an equation defines has smaller tables.
         eliminate = z3.Tactic("qe-light")
@@ -123,6 +130,9 @@ class _Grounder:
             if index not in self.signature.constant_sorts:  # no sort is empty
                 self.signature.add_constant(fresh_const(sort), index)
         assume(self.solver, [term(self._ground(tree, ())) for tree in trees])
+
+    def count_work(self) -> int:
+        return self._work + read_resources(self.solver)
 
     def _ground(self, tree: Tree, values: Constants) -> Bit:
         """Returns the tree with `values` for its variables, and switches for its quantifiers."""
@@ -198,6 +208,7 @@ class _Grounder:
             universal.instances.add(values)
             instance = self._ground(universal.tree.body, universal.outer + values)
             self._require(universal.switch, instance)
+        self._work += model.work
         return bool(violated)
 
     def _violated(
@@ -217,6 +228,7 @@ class _Candidate:
 
     def __init__(self, grounder: _Grounder, model: z3.ModelRef) -> None:
         self._model = model
+        self.work = ATOM_RESOURCES * len(grounder.atoms)
         # This is the output parameter of `Z3_model_eval`, which `is_true` calls through Z3's C API.
         self._result = (z3.Ast * 1)()
         signature = grounder.signature
@@ -295,6 +307,7 @@ class _Candidate:
         values: for each variable, an element, or an array of all elements along an axis of its own.
         axes: the lengths of these axes, in the order of the variables. NumPy's order is reversed.
         """
+        self.work += TREE_RESOURCES + prod(axes) // CELLS_PER_RESOURCE
         match tree:
             case Relation(relation, terms, sign):
                 at = tuple(values[t] if t >= 0 else self._element_of[~t] for t in terms)
