@@ -6,7 +6,13 @@ import pytest
 
 import spectrace
 from spectrace.core.interface.runtime import TimeLimitExceeded
+from spectrace.core.interface.spec import bind
+from spectrace.proofs.any_size import prepare
 from spectrace.proofs.lemmas import rounds
+from spectrace.proofs.proof import Settings
+from spectrace.proofs.reachability import search_counterexample
+from spectrace.proofs.report import list_causes
+from spectrace.proofs.walks import blame_parameter
 
 pytestmark = pytest.mark.slow(drafts=True)
 OPTIONS = {"unbounded": True, "jobs": 1, "audit": False, "time_limit": 600}
@@ -58,6 +64,32 @@ def test_a_negative_parameter_asks_for_an_assumption(tmp_path, find_lemmas):
     assert result.verdict == "violated" and "`assume fee >= 0`" in result.lines()[2]
     repaired = write(tmp_path, FEES + "assume fee >= 0\n")
     assert spectrace.prove(repaired, **OPTIONS).verdict == "holds"
+
+
+@pytest.mark.parametrize(
+    ("claim", "advice"),
+    [
+        ("paid implies income > 0", ["assume fee >= 1"]),
+        ("income + bonus >= 0", ["assume fee >= 0"]),
+        ("paid implies len(Node) != 2", []),
+    ],
+)
+def test_only_a_parameter_that_causes_the_violation_is_blamed(tmp_path, claim, advice):
+    further = "sort Node\nparam bonus: int = 1\nparam age: int = 1\ninstance small: Node = 3\n"
+    model = spectrace.load(write(tmp_path, FEES.replace("income >= 0", claim) + further))
+    proof, _ = prepare(spectrace.bind(model), Settings())
+    failing = bind(model, "small", {"Node": 2, "age": -1, "fee": -1, "bonus": 0})
+    proof.counterexample = search_counterexample(failing, proof.settings)
+    blame_parameter(proof, proof.settings)
+    assert proof.verdict == "violated"
+    assert [line.split("`")[1] for line in list_causes(proof)] == advice
+
+
+def test_a_lemma_file_is_named_only_once_it_exists(tmp_path):
+    path = write(tmp_path, (RELEASED / "pipe.spec").read_text())
+    result = spectrace.prove(path, find_lemmas=True, **OPTIONS)
+    assert result.verdict == "holds" and result.lemma_search.needs_lemma_file
+    assert result.data()["lemma_file"] is None and "a.lemmas" not in str(result)
 
 
 def test_a_search_that_could_use_the_order_does_not_blame_it(tmp_path, monkeypatch):

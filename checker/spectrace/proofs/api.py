@@ -311,7 +311,7 @@ def _run_and_refute(
     options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
 ) -> Inductive | Bounded | EprReport:
     from spectrace.proofs.violation import confirm_violation
-    from spectrace.proofs.walks import refute
+    from spectrace.proofs.walks import blame_parameter, refute
 
     result = _run_method(options, instance, progress)
     if isinstance(result, Inductive):
@@ -320,6 +320,7 @@ def _run_and_refute(
         if not result.lemma_search or result.proof.settings.fixes_sizes:
             refute(result.proof, instance, settings_of(options))
         confirm_violation(result.proof)
+        blame_parameter(result.proof, settings_of(options))
     return result
 
 
@@ -514,6 +515,8 @@ def _keep_lemmas(
             destination = destination.with_suffix(".lemmas")
         saving.append_lemmas(destination, search.lemmas)
         search.written_to = str(destination)
+    else:
+        proof.is_lemma_file_new = not instance.model.source.lemmas
     return Inductive(options, proof, search)
 
 

@@ -131,6 +131,10 @@ class Proof:
 
     artefact: str = ""
     """What the encoding for any size allows, unlike the instance, that breaks the spec."""
+    lower_limit: tuple[str, int] | None = None
+    """A parameter that is too low in `counterexample`, and its least value that seems safe."""
+    is_lemma_file_new: bool = False
+    """Whether a search has added the lemma file of `instance`, and has not written it."""
 
     # The names that these attributes had in earlier releases.
     found = property(attrgetter("counterexample"))

@@ -52,7 +52,7 @@ from spectrace.core.interface.spec import (
 from spectrace.proofs.abstraction import OF_BOUND
 from spectrace.proofs.account import describe_recursion
 from spectrace.proofs.proof import Proof, Reachability
-from spectrace.proofs.sizes import format_sizes, open_sizes
+from spectrace.proofs.sizes import format_sizes
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Answered, Query
 from spectrace.proofs.undecided import ADVICE, find_obstacle, list_inductive_sizes
@@ -100,7 +100,7 @@ def format_report(
 
 def _lemma_file(proof: Proof) -> str | None:
     lemmas = proof.instance.model.source.lemmas
-    return lemmas.name if lemmas else None
+    return lemmas.name if lemmas and not proof.is_lemma_file_new else None
 
 
 def _format_heading(proof: Proof, verbose: bool) -> text.Lines:
@@ -163,9 +163,10 @@ def _format_sizes(prefix: str, proof: Proof, instance: Instance) -> str:
 def list_causes(proof: Proof, keyword: str = "assume") -> Iterator[str]:
     """Yields what the user has to add for a proof, or else where it is stuck."""
     if proof.counterexample:
-        for name, size in open_sizes(proof.counterexample.instance).items():
-            if size < 0 <= proof.instance.sizes[name]:
-                yield f"if {name} cannot be negative, add `{keyword} {name} >= 0`"
+        if proof.lower_limit:
+            name, least = proof.lower_limit
+            what = f"is always at least {least}" if least else "cannot be negative"
+            yield f"if {name} {what}, add `{keyword} {name} >= {least}`"
     elif proof.cti and not proof.artefact:
         query = proof.cti.query
         actions = p.name_actions(proof.cti_instance.actions)
