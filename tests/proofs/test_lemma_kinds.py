@@ -1,15 +1,23 @@
 """Lemmas about relations, queues and clocks, and what the search does where a solver gives up."""
 
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 import z3
+from kind_specs import KINDS, write_design
+from oracle import verdicts as oracle
+from tiers import for_seeds
 
 import spectrace
 from spectrace.core.interface.runtime import perf_counter
+from spectrace.proofs.any_size import prepare
+from spectrace.proofs.induction import list_unanswered
 from spectrace.proofs.lemmas import proving, states
+from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt import timeouts
 from spectrace.proofs.smt.terms import TooLarge
+from spectrace.proofs.smt.unbounded import small
 
 pytestmark = pytest.mark.slow(drafts=True)
 FOLDER = Path(__file__).parent / "kinds"
@@ -24,6 +32,17 @@ OPTIONS = {"unbounded": True, "find_lemmas": True, "jobs": 1, "audit": False, "t
         ("twoqueues.spec", "made + i + 1"),
         ("inboxes.spec", "tray[r][i] =="),
         ("grace.spec", "+ lag"),
+        ("waves.spec", "belt[i2].items"),
+        ("suffix_buffer.spec", "- len(recent)"),
+        ("ring_mod.spec", "% size"),
+        ("double_buffer.spec", "shown"),
+        ("bag_stock.spec", "count(carts"),
+        ("chunks.spec", "the(left"),
+        ("countdown_lease.spec", "timer[c] + now"),
+        ("fees.spec", ".gross"),
+        ("forgot_round.spec", "exists r"),
+        ("rw_quorum.spec", " or k in "),
+        ("Keys.tla", "Lag + Ttl"),
         ("Seats.tla", "held"),
         ("Deltas.tla", "i2"),
         pytest.param("Matrix.tla", "p3", marks=pytest.mark.long),
@@ -34,12 +53,35 @@ def test_each_kind_of_lemma_is_found(name, part):
     assert result.verdict == "holds" and part in " ".join(result.data()["found_lemmas"])
 
 
+def explore(path):
+    """Returns the oracle's verdict and property. It checks the lemmas too."""
+    return oracle.check(oracle.load(path), max_states=50_000, deadlock=False).verdicts
+
+
+@for_seeds(range(len(KINDS)), 70)
+def test_a_drawn_design_is_proved_by_lemmas_that_the_oracle_confirms(seed, folder):
+    path = folder / "design.spec"
+    path.write_text(write_design(seed))
+    result = spectrace.prove(path, unbounded=True, find_lemmas=True, write=True, time_limit=600)
+    assert result.verdict == "holds" and result.data()["found_lemmas"]
+    assert explore(Path(result.data()["written_to"])) == {("holds", None)}
+
+
+@for_seeds(range(len(KINDS)), 70)
+def test_a_drawn_flaw_is_shown(seed, folder):
+    path = folder / "design.spec"
+    path.write_text(write_design(seed, is_flawed=True))
+    result = spectrace.prove(path, **OPTIONS)
+    assert explore(path) == {(result.verdict, result.data()["property"])} == {("violated", "Safe")}
+
+
 @pytest.mark.parametrize(
     "name",
     [
         pytest.param("kinds/Snaps.tla", id="recheck"),
         pytest.param("counting/inbox_dedupe.spec", id="add_balances"),
         pytest.param("counting/outbox_records.spec", id="avoid_counting"),
+        pytest.param("kinds/Register.tla", id="ban"),
     ],
 )
 def test_a_remedy_completes_a_proof_that_has_failed_for_any_size(name):
@@ -94,3 +136,19 @@ def test_in_a_search_resources_end_a_query_and_seconds_do_not(monkeypatch):
 
     assert ask(100, rate=1) == z3.unknown
     assert ask(1e-6, rate=10**15) == z3.unsat
+
+
+@pytest.mark.parametrize(("terms", "is_encoded"), [(1, False), (10**6, True)])
+def test_in_a_search_a_small_instance_is_limited_by_work(tmp_path, monkeypatch, terms, is_encoded):
+    monkeypatch.setattr(small, "ENCODING_SECONDS", 0)
+    monkeypatch.setattr(small, "ENCODING_TERMS", terms)
+    solve = Mock(wraps=timeouts.run_solver)
+    monkeypatch.setattr(timeouts, "run_solver", solve)
+    (tmp_path / "twins.spec").write_text(TWINS + "lemma Passed: b implies a\n")
+    proof, encoded = prepare(spectrace.bind(spectrace.load(tmp_path / "twins.spec")), Settings())
+    *_, finish = (x for x in list_unanswered(proof) if x.target == "Started" and x.action)
+    with timeouts.counting_work(perf_counter() + 100_000):
+        assert not encoded.small.refutes(finish)
+        assert encoded.small.needed(finish) == (("Passed",) if is_encoded else None)
+    milliseconds = [call.args[1] for call in solve.call_args_list]
+    assert (len(milliseconds) > 1) == is_encoded and all(x > 10**7 for x in milliseconds)

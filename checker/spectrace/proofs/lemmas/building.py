@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from functools import cache, lru_cache
+from functools import cache, cached_property, lru_cache
 from itertools import chain, islice, product
 from operator import attrgetter
 
@@ -61,12 +61,19 @@ class TermBuilder:
             [x for x in variables if not x.is_spare] for variables in declared
         )
         self.bound = [x for x in self.bound if not x.is_wide]
+        self.bound_keys = [x for x in declared[-1] if x.is_key and not x.is_wide]  # also spare ones
+        self.is_extended = False  # are the rarer atoms wanted too?
         self._terms: dict[tuple[object, ...], Application] = {}
         self.read = cache(self._make_entry)
         self.count = cache(self._make_count)
         self._is_defined = cache(self._test_definedness)
         self.get_terms = cache(self._list_terms)
         self.identities = set(map(self.flows.of_type, list_identities(model)))
+
+    @cached_property
+    def earlier_samples(self) -> Samples:
+        """The state before each of `few_samples`."""
+        return self.few_samples.step_back([*self.first, *self.second, *self.third])
 
     def apply(
         self,

@@ -210,8 +210,11 @@ class Flows:
                 unify(result, *(self.of_type(x)[x.index(e.attr)] for x in owners))
             case "eq" | "ne" | "subset" | "starts_with", _:
                 unify(*inner)
-            case "lt" | "le" | "gt" | "ge", _:
+            case "lt" | "le" | "gt" | "ge", operands:
                 unify(*inner).is_ordered = True
+                match operands:  # `a - b < 2` says `a < b + 2`
+                    case ir.Apply(op="sub"), ir.Const(_, offset) | ir.Param(_, offset) if offset:
+                        inner[0].root.offsets.add(offset)
             case "add" | "sub", _:
                 unify(result, *inner).is_summed = True
             case "min2" | "max2", _:

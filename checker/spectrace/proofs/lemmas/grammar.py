@@ -1,6 +1,6 @@
 """Builds the atoms over some variables, each with a cost that says how far-fetched it is.
 
-Beside plain comparisons (comparisons.py), quorums (quorums.py) and sums (sums.py), these are:
+Beside those of comparisons.py, quorums.py, joins.py and sums.py, these are:
 
     a match      sent Put(m.key, _) to n                     some message or element fits
     an exchange  len(sent Get from c) + len(sent Got to c) > 1
@@ -27,8 +27,9 @@ from spectrace.proofs.lemmas import terms as t
 from spectrace.proofs.lemmas.building import MAX_CHOICES, can_equal, has_all, is_like
 from spectrace.proofs.lemmas.comparisons import ByClass, Comparisons
 from spectrace.proofs.lemmas.flows import ITEM
+from spectrace.proofs.lemmas.joins import list_joins
 from spectrace.proofs.lemmas.quorums import QuorumAtoms
-from spectrace.proofs.lemmas.sums import Balances
+from spectrace.proofs.lemmas.sums import Balances, has_balances, is_length
 from spectrace.proofs.lemmas.tables import Samples
 from spectrace.proofs.lemmas.terms import Application, Term, Variable
 from spectrace.proofs.lemmas.variables import POSITION, RECEIVER, SENDER, find_channel, is_index
@@ -59,6 +60,11 @@ class Grammar(Comparisons):
         self.balances: dict[tuple[Variable, ...], list[Term]] = {}  # of the scopes so far
         self._get_atoms = cache(self._list_own_atoms)
 
+    def extend(self) -> None:
+        self.is_extended = True
+        self.quorums.forget_atoms()
+        self._get_atoms.cache_clear()
+
     def list_atoms(self, variables: tuple[Variable, ...]) -> list[Term]:
         subsets = (x for n in range(len(variables) + 1) for x in combinations(variables, n))
         return [atom for subset in subsets for atom in self._get_atoms(subset)]
@@ -76,11 +82,12 @@ class Grammar(Comparisons):
         if len(variables) <= 1 or (len(variables) == 2 and variables[1].is_key):
             for bound in self.bound:
                 atoms += self._match(bound, variables, plain)
+        atoms += *list_joins(self, variables, 1), *list_joins(self, variables, 2)
         if not variables:
             atoms += [x for bound in self.bound for x in self._scan(bound, plain)]
         if len(variables) <= 1 and self._is_consumed:
             atoms += self._count_exchanges(variables)
-        if len(variables) <= 1 and all(x.is_key for x in variables):
+        if has_balances(self, variables):
             self.balances[variables] = [*Balances(self, variables).list_atoms()]
             atoms += self.balances[variables]
         if len(variables) == 2 and variables[0].source == variables[1].source:
@@ -262,7 +269,11 @@ class Grammar(Comparisons):
             plus, fields = t.PLUS, [x for x in stored if x.variables and item.source in x.reads]
         else:
             return
-        for counter in (x for x in stored if isinstance(x.type, types.Int)):
+        counters = [x for x in stored if isinstance(x.type, types.Int)]
+        for a, b in permutations(filter(is_length, counters), 2):  # a queue may be the end of a log
+            if item.source in b.reads and a.kind is b.kind:
+                counters.append(self.apply(t.MINUS, (a, b), types.INT, a.kind))
+        for counter in counters:
             number = self.apply(plus, (item.last, counter), types.INT, counter.kind)
             values = [number, self.shift(t.PLUS, number, 1)]
             for log in (x for x in stored if isinstance(x.type, types.Seq)):

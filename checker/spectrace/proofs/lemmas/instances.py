@@ -183,10 +183,26 @@ def _list_edges(chooser: SizeChooser) -> Iterator[Sizes]:
     """
     given = chooser.given
     fixed = _list_counts(given.model) | find_range_bounds(given.model)
-    short = _choose_sizes(given, *EDGE)
+    short = _choose_short(given)
+    least = {}
     for name in (x for x in short if x not in fixed):
         tried = ((n, x) for n in (-1, 0, 1) for x in chooser.nearest(short | {name: n}))
-        yield from islice((open_sizes(x) for n, x in tried if x.sizes[name] == n), 1)
+        for edge in islice((open_sizes(x) for n, x in tried if x.sizes[name] == n), 1):
+            least[name] = edge[name]
+            yield edge
+    if durations := _list_durations(given.model):
+        # A sum of durations may be 0, and each of them may exceed the sum of the others.
+        shortest = short | {name: least[name] for name in least if name in durations}
+        yield shortest
+        yield from (shortest | {name: EDGE[1]} for name in least if name in durations)
+
+
+def _choose_short(given: Instance) -> Sizes:
+    """Returns sizes with short durations. Beside these, another number may be the end of time."""
+    if not (durations := _list_durations(given.model)):
+        return _choose_sizes(given, *EDGE)
+    long = _choose_sizes(given, EDGE[0], EDGE[1], EDGE[1])
+    return long | {name: n for name, n in _choose_sizes(given, *EDGE).items() if name in durations}
 
 
 def _list_solved(chooser: SizeChooser, model: Model) -> Iterator[tuple[Instance, int, int]]:
@@ -209,9 +225,9 @@ def _list_solved(chooser: SizeChooser, model: Model) -> Iterator[tuple[Instance,
             uneven = dict.fromkeys(numbers, 1) | {name: MAX_ELEMENTS}
             rows.insert(FIRST_SOLVERS + 1, (smallest | uneven, *SOLVED[0]))
     edges = [(x, *SOLVED[0]) for x in _list_edges(chooser)]
-    if _has_durations(model):
+    if _list_durations(model):
         rows[FIRST_SOLVERS:FIRST_SOLVERS] = edges
-        rows.insert(0, (_choose_sizes(given, *EDGE), *SOLVED[0]))
+        rows.insert(0, (_choose_short(given), *SOLVED[0]))
     else:
         rows += edges
     for wanted, sizes, slots, conflicts in rows:
@@ -225,11 +241,12 @@ def _list_solved(chooser: SizeChooser, model: Model) -> Iterator[tuple[Instance,
                 yield instance, room, conflicts
 
 
-def _has_durations(model: Model) -> bool:
-    """Are several parameters added to numbers, as a lease and a margin are to a clock?"""
+def _list_durations(model: Model) -> set[str]:
+    """Returns the parameters that are added to numbers, if several are, like a lease and a skew."""
     nodes = walk_with_definitions(model, *model.actions, *model.properties)
     added = (x.args[1] for x in nodes if isinstance(x, ir.Apply) and x.op in ("add", "sub"))
-    return len({x.name for x in added if isinstance(x, ir.Param)}) > 1
+    names = {x.name for x in added if isinstance(x, ir.Param)}
+    return names if len(names) > 1 else set()
 
 
 def _can_use_slots(instance: Instance, has_quorums: bool) -> bool:

@@ -17,6 +17,7 @@ from spectrace.proofs.lemmas.terms import Count, Term
 
 MAX_SUMMANDS = 6  # in an equation; a longer one is an accident of the samples
 MAX_BOUNDED = 12  # quantities, of which up to three are added in an inequality
+MAX_FALLING = 5  # quantities in a sum that never grows, beside its limit
 TOLERANCE = 1e-3  # far above errors of rounding, and below what one differing state contributes
 
 Factors = dict[Term, int]  # the quantities times these add up to 0
@@ -80,3 +81,21 @@ def find_bounded_sums(
         if (total <= vectors[limit]).all() and not any((total <= x).all() for x in found):
             found.append(total)
             yield parts
+
+
+def find_falling_sums(changes: dict[Term, Column]) -> Iterator[tuple[tuple[Term, ...], list[Term]]]:
+    """Yields sums that no step raises by more than their *source*, the longest first.
+
+    changes: of each quantity in each step. The source is a list of at most one of them.
+    """
+    terms = list(changes)
+    steps = np.unique(np.array(list(changes.values())), axis=1)
+    sources = [([], 0), *(([x], row) for x, row in zip(terms, steps, strict=True))]
+    for size in range(min(len(terms), MAX_FALLING), 1, -1):
+        chosen = np.array(list(combinations(range(len(terms)), size)))
+        totals = steps[chosen].sum(axis=1)
+        for source, inflow in sources:
+            for indices in chosen[(totals <= inflow).all(axis=1)]:
+                parts = tuple(terms[i] for i in indices)
+                if set(source).isdisjoint(parts):
+                    yield parts, source

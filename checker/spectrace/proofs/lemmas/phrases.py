@@ -40,6 +40,7 @@ from spectrace.proofs.smt.terms import Sym
 
 MAX_PHRASES = 24  # each is evaluated in Python for every distinct sample
 MAX_SLOTS = 2  # of a condition; a definition may have more, since the user has chosen them
+MAX_QUANTIFIED_SLOTS = 4  # as in `exists z: Zone. (a, b, c, d, z) in table`
 MAX_NESTED = 2  # quantifiers in a condition; with more, a proof tends to need finite sizes
 MAX_NAMED = 3  # members of an enum, if each is to be a key, as in `rows[west]`
 NEIGHBOURING = ("mod", "add", "sub")
@@ -65,10 +66,15 @@ def list_phrases(model: Model) -> list[Expression]:
     ]
     patterns = dict.fromkeys(filter(None, (to_pattern(model, *x) for x in found)))
     patterns |= dict.fromkeys(x for pattern in patterns for x in _open_variable(model, pattern))
-    usable = sorted((x for x in patterns if len(x.slots) <= MAX_SLOTS), key=lambda x: len(x.text))
+    usable = sorted(filter(_has_few_slots, patterns), key=lambda x: len(x.text))
     given = *_list_calls(model), *find_constant_conditions(model), *_list_byzantine(model)
     given += tuple(_list_keys(model))
     return type_check(model, list(dict.fromkeys([*given, *usable[:MAX_PHRASES]])))
+
+
+def _has_few_slots(pattern: Pattern) -> bool:
+    is_quantified = pattern.text.startswith(("(exists ", "(forall "))
+    return len(pattern.slots) <= (MAX_QUANTIFIED_SLOTS if is_quantified else MAX_SLOTS)
 
 
 def _list_calls(model: Model) -> Iterator[Pattern]:

@@ -2,8 +2,8 @@
 
 A *scope* is a choice of up to three variables. A budget grows by one at a time, and each scope is
 searched for the clauses within it (covers.py, costs.py). So `0 <= free` (3) is tried before
-`forall m in sent Fill. m.token <= issued` (4), and most scopes are never evaluated. If a claim
-is left without a clause, or one is banned, the next run has scopes of up to five variables.
+`forall m in sent Fill. m.token <= issued` (4), and most scopes are never evaluated. If a run fails
+for want of a clause, the next one has scopes of up to five variables, and further atoms.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from spectrace.proofs.lemmas.covers import ALL, ALONE, CHEAP, FIRST_ROWS, BadRow
 from spectrace.proofs.lemmas.grammar import Grammar
 from spectrace.proofs.lemmas.solver import Counterexample
 from spectrace.proofs.lemmas.tables import Samples
-from spectrace.proofs.lemmas.terms import Clause, Evaluator, Scope, Term, Variable
+from spectrace.proofs.lemmas.terms import Clause, Evaluator, Scope, Term
 from spectrace.proofs.lemmas.variables import RECEIVER, SENDER
 
 USUAL_VARIABLES = 3
@@ -60,7 +60,11 @@ class Pool:
         self._scopes = list(filter(_is_usual, self._list_scopes(USUAL_VARIABLES)))
 
     def extend(self) -> None:
-        """Adds the larger scopes, which most proofs would only be slowed down by."""
+        """Adds the larger scopes and rarer atoms, which would only slow most proofs down."""
+        if self.grammar.is_extended:
+            return
+        self.grammar.extend()
+        self.truths = {}
         scopes = self._list_scopes(len(SCOPE_COSTS) - 1)
         further = (x for x in scopes if _is_relational(x) and not _is_usual(x))
         self._scopes = [*filter(_is_usual, self._scopes), *islice(further, MAX_FURTHER)]
@@ -173,7 +177,7 @@ def _is_usual(scope: Scope) -> bool:
         return False
     if len(scope) < USUAL_VARIABLES or scope[1].is_key:
         return True
-    return scope[2].is_key and any(map(_has_collection, scope))
+    return scope[2].is_key and any(x.has_collection for x in scope)
 
 
 def _is_relational(scope: Scope) -> bool:
@@ -215,10 +219,6 @@ def _rate(literals: list[tuple[Term, bool]], cost: int, truths: Truths) -> _Cand
     # A clause with fewer hidden premises says more.
     guards = sum(len(atom.guards) for atom, sign in literals if not sign)
     return _Candidate(clause, truths, (guards, addresses, len(literals), -evidence))
-
-
-def _has_collection(variable: Variable) -> bool:
-    return any(isinstance(x.type, types.Set | types.MapOf) for x in variable.parts.values())
 
 
 def _choose_level(scope: Scope, budget: int, for_literals: int) -> int:

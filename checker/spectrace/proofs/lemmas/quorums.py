@@ -11,7 +11,7 @@ ever becomes true, the second only false, and the whole never becomes true again
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from functools import cache, cached_property
+from functools import cache
 from itertools import combinations, islice, product
 
 from spectrace.core.interface.spec import Instance, types
@@ -19,9 +19,9 @@ from spectrace.proofs.lemmas import terms as t
 from spectrace.proofs.lemmas.building import can_equal, has_all, is_like
 from spectrace.proofs.lemmas.comparisons import Comparisons
 from spectrace.proofs.lemmas.families import list_families
+from spectrace.proofs.lemmas.joins import list_joins
 from spectrace.proofs.lemmas.patterns import slot_text, type_check
 from spectrace.proofs.lemmas.phrases import compile_phrase
-from spectrace.proofs.lemmas.tables import Samples
 from spectrace.proofs.lemmas.terms import Scope, Term, Variable
 from spectrace.proofs.lemmas.variables import RECEIVER
 
@@ -31,6 +31,10 @@ MAX_VOTES = 4  # patterns for one kind of message, the most specific first
 MAX_DISJUNCTIONS = 6  # in one scope; further ones mostly say the same with other words
 
 Rows = tuple[int, int]  # in which a literal holds before and after a step, as bit sets
+
+
+class _Choosable(t.Either):
+    """A voter has voted, or still can."""
 
 
 class QuorumAtoms:
@@ -43,8 +47,11 @@ class QuorumAtoms:
             for voter in builder.bound
             if voter.is_key and slot_text(voter.last.type) == sorts[test.pattern]
         ]
-        self.get_atoms = cache(lambda scope: list(self._list_atoms(scope)))
         self._get_tests = cache(self._list_tests)
+        self.forget_atoms()
+
+    def forget_atoms(self) -> None:
+        self.get_atoms = cache(lambda scope: list(self._list_atoms(scope)))
         self._get_conditions = cache(self._list_conditions)
 
     def _list_atoms(self, scope: Scope) -> Iterator[Term]:
@@ -66,10 +73,10 @@ class QuorumAtoms:
         subsets = (x for n in range(len(scope) + 1) for x in combinations(scope, n))
         tests = [x for subset in subsets for x in self._get_tests(subset, voter)]
         tests.sort(key=lambda x: (x.cost, len(x.guards)))
-        votes = list(self._list_votes(scope, voter))
+        votes = [*self._list_votes(scope, voter), *list_joins(self.builder, inner, 1)]
         tests += votes
         now = self.builder.few_samples.get_table(inner)
-        earlier = self._earlier.get_table(inner)
+        earlier = self.builder.earlier_samples.get_table(inner)
         everywhere = (1 << len(now.states)) - 1
         # Of the literals with the same rows, the simplest is kept.
         literals: dict[Rows, tuple[Term, bool]] = {}
@@ -84,6 +91,8 @@ class QuorumAtoms:
             for rows, (x, sign) in literals.items()
             if has_all(inner, x) and (rows in rising or (_is_plain(x, sign) and x not in votes))
         ]
+        if self.builder.is_extended:
+            singles += _list_rare(inner, literals)
         pairs: dict[Term, Term] = {}
         # The rarest disjunction says most about which votes can still be cast.
         for done, possible in sorted(product(rising, falling), key=_count_rows):
@@ -92,13 +101,10 @@ class QuorumAtoms:
             vote, sign = literals[done]
             is_vote = sign and getattr(vote, "operator", None) in (t.SOME, t.MEMBER, t.INDEX)
             if is_vote and is_new and not after & ~before and has_all(inner, vote):
-                pairs.setdefault(vote, _join(inner, literals[done], literals[possible]))
+                pairs.setdefault(
+                    vote, _join(inner, literals[done], literals[possible], kind=_Choosable)
+                )
         return [*singles, *islice(pairs.values(), MAX_DISJUNCTIONS)]
-
-    @cached_property
-    def _earlier(self) -> Samples:
-        b = self.builder
-        return b.few_samples.step_back([*b.first, *b.second, *b.third])
 
     def _list_votes(self, scope: Scope, voter: Variable) -> Iterator[Term]:
         """Yields conditions that a message or record has the voter, and terms of the scope."""
@@ -129,6 +135,16 @@ class QuorumAtoms:
         return [self.builder.test(t.EQUAL, field, x) for x in islice(alike, MAX_VOTES)]
 
 
+def _list_rare(scope: Scope, literals: dict[Rows, tuple[Term, bool]]) -> Iterator[Term]:
+    """Yields what no quorum may satisfy, as `version[n] < stable`, and `k in cache[n] or …`."""
+    plain = {rows: x for rows, x in literals.items() if has_all(scope, x[0]) and _is_plain(*x)}
+    yield from (_join(scope, (atom, not sign)) for atom, sign in plain.values())
+    for a, b in combinations(plain, 2):
+        before, after = a[0] | b[0], a[1] | b[1]
+        if before != after and not before & ~after and after not in (a[1], b[1]):
+            yield _join(scope, plain[a], plain[b])
+
+
 def _count_rows(pair: tuple[Rows, Rows]) -> int:
     return (pair[0][1] | pair[1][1]).bit_count()
 
@@ -149,11 +165,11 @@ def _is_about(atom: Term, voter: Variable) -> bool:
     return all(variable.is_key for x in others for variable in x.variables)
 
 
-def _join(scope: Scope, *literals: tuple[Term, bool]) -> Term:
+def _join(scope: Scope, *literals: tuple[Term, bool], kind: type[t.Either] = t.Either) -> Term:
     atoms, signs = zip(*literals, strict=True)
     reads = frozenset[str]().union(*(x.reads for x in atoms))
-    return t.Either(types.BOOL, None, 0, scope, reads, (), atoms, signs)
+    return kind(types.BOOL, None, 0, scope, reads, (), atoms, signs)
 
 
 def is_choosable(atom: Term) -> bool:
-    return any(isinstance(x, t.Either) and len(x.args) > 1 for x in t.walk([atom]))
+    return any(isinstance(x, _Choosable) for x in t.walk([atom]))

@@ -2,8 +2,8 @@
 
 Clauses that are inductive with three nodes may fail with four. So each *round* ends with a proof
 of the spec with the clauses as lemmas. A query that the prover cannot answer at once is usually
-false, so the search looks at it again, also in larger instances. If that brings nothing and the
-prover fails with more time too, the run has failed.
+false, so the search looks at it again, also in larger instances. If that brings nothing, a lemma
+that the prover refutes is banned. If the prover fails with more time too, the run has failed.
 
 A *run* consists of such rounds, for one `Setup` (instances.py) and one `Effort` (search.py). All
 setups are tried with a small effort, before any gets a larger one.
@@ -169,8 +169,12 @@ class LemmaSearch(LemmaProver):
             if self.setup.real_numbers and not search.involves_clauses(targets[0]):
                 return reasons.MISLED
             if proof.status("refuted"):
-                break  # a further round would be the same
-        return reasons.UNPROVED
+                if not isinstance(targets[0], Clause):
+                    break  # a further round would be the same
+                # It is false where no sample is, such as in a module without any quorum.
+                search.ban([targets[0]])
+                search.pool.extend()
+        return reasons.NOT_GENERAL if self.result.lemmas else reasons.UNPROVED
 
     def _try_proof(self, search: Strengthening, number: float) -> Proof | None:
         """Returns None if the search refutes a query before the prover has tried hard."""

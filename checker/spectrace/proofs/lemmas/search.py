@@ -104,7 +104,9 @@ class Strengthening:
 
     def restart(self, effort: Effort) -> None:
         """Begins another run, with only the simplest clauses of the one before."""
-        if self.failure == INEXPRESSIBLE or self.pool.banned:
+        # A run that was swamped may only need higher limits, so it gets these first.
+        was_swamped = self.failure == SWAMPED and not self.pool.banned
+        if effort is EFFORTS[-1] or not (effort is EFFORTS[0] or was_swamped):
             self.pool.extend()
         self.effort = effort
         self.failure = ""

@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from functools import reduce
-from itertools import combinations, product
+from itertools import combinations, islice, product
 
 import numpy as np
 
@@ -21,31 +21,51 @@ from spectrace.core.interface.spec import types
 from spectrace.proofs.lemmas import terms as t
 from spectrace.proofs.lemmas.building import TermBuilder, has_all, is_like
 from spectrace.proofs.lemmas.comparisons import Comparisons
-from spectrace.proofs.lemmas.linear import MAX_BOUNDED, Factors, find_bounded_sums, find_equations
+from spectrace.proofs.lemmas.linear import (
+    MAX_BOUNDED,
+    Factors,
+    find_bounded_sums,
+    find_equations,
+    find_falling_sums,
+)
 from spectrace.proofs.lemmas.tables import Column
 from spectrace.proofs.lemmas.terms import Scope, Term
 
 MAX_QUANTITIES = 150  # the simplest; the work grows with their square
 MAX_VALUE = 10_000  # of a quantity, so that floating point is exact enough
+MAX_LEAKS = 8  # sums that only fall, in one scope
 MAX_PHASES = 8  # conditions under which further equations are looked for
 # Sums are hard to prove, so a balance is cheap only where the spec itself adds or takes away.
 COUNTER_COST = 7  # for numbers that only grow, as versions do
 SIZE_COST = 2  # instead, if the spec compares such a number with the size of something
 ELEMENTS_COST = 4  # for counting the items of a collection, which needs induction over it
+FLAG_COST = 9  # for counting all processes beside a flag, which is a hard way to say "at most one"
 PHASE_COST = 1  # for holding only in some phase
 AMOUNTS_COST = 1  # of an inequality between amounts
+LEAK_COST = 2  # of one that every sampled step preserves by itself
 SLACK_COST = 5  # of one between counters, since many of these hold by chance
 
 
+def has_balances(builder: Comparisons, scope: Scope) -> bool:
+    if not all(x.is_key for x in scope):
+        return builder.is_extended and len(scope) == 1
+    return len(scope) <= 1 or any(has_all(scope, x) for x in _list_numbers(builder, scope))
+
+
 class Balances:
-    """The relations in a scope that is empty, or has one key."""
+    """The relations in a scope. They have sums only if that is empty, or has one key."""
 
     def __init__(self, builder: Comparisons, scope: Scope) -> None:
         self.builder = builder
+        self.scope = scope
         self.table = builder.few_samples.get_table(scope)
-        parts = dict.fromkeys([scope, ()])
-        self.numbers = [x for part in parts for x in _list_numbers(builder, part) if not x.guards]
+        parts = (scope[:n] for n in range(len(scope), -1, -1))
+        numbers = (x for part in parts for x in _list_numbers(builder, part))
+        self.numbers = [x for x in numbers if builder.is_extended or not x.guards]
         self.phases = [x for x in builder.get_tests(scope) if not x.guards][:MAX_PHASES]
+        if builder.is_extended:  # a timer is running while it is positive
+            zero = builder.make_constant(types.INT, 0)
+            self.phases += [builder.test(t.LESS, zero, x) for x in self.numbers[:MAX_PHASES]]
         self.literals = {
             x for n in self.numbers if n.kind for x in n.kind.constants | n.kind.offsets
         }
@@ -53,7 +73,8 @@ class Balances:
         self.sorts = list(map(builder.read, builder.model.sorts))
         self.one = builder.make_constant(types.INT, 1)
         self.plain = [self.one, *map(builder.read, limits), *self.sorts, *self.numbers]
-        sums = _list_sums(builder, scope) if self.numbers else ()
+        has_sums = self.numbers and len(scope) <= 1 and all(x.is_key for x in scope)
+        sums = _list_sums(builder, scope) if has_sums else ()
         self.vectors: dict[Term, Column] = {}
         for x in [*self.plain, *sorted(sums, key=_count_conditions)][:MAX_QUANTITIES]:
             if 0 < abs(vector := self.table.read_numbers(x)).max(initial=0) < MAX_VALUE:
@@ -69,6 +90,7 @@ class Balances:
             varying = {x: v for x, v in part.items() if x is self.one or len(np.unique(v)) > 1}
             yield from self._list_equations(varying, PHASE_COST) if rows.any() else ()
         yield from self._list_bounds()
+        yield from islice(self._list_leaks(), MAX_LEAKS)
         yield from self._list_congruences()
 
     def _list_equations(self, vectors: dict[Term, Column], cost: int) -> Iterator[Term]:
@@ -115,7 +137,8 @@ class Balances:
             cost = 0
         elif any(x.kind and x.kind.is_size and not is_length(x) for x in numbers):
             cost = SIZE_COST
-        cost += any(x in self.sorts for x in summands)
+        if any(x in self.sorts for x in summands):
+            cost += FLAG_COST if any(map(_is_conditional, summands)) else 1
         cost += max(0, sum(isinstance(x, t.Count) and not x.kind for x in summands) - 1)
         return cost + ELEMENTS_COST * any(map(_counts_elements, summands))
 
@@ -143,14 +166,41 @@ class Balances:
                 if is_tight and slack.min() == 0 < slack.max():
                     yield test(t.LESS, self._add(whole), self._add([stock, part]), cost=SLACK_COST)
 
+    def _list_leaks(self) -> Iterator[Term]:
+        """Yields that a sum exceeds its first value, although steps only move or lose its parts.
+
+        An example is `window < credit + len(sent Job) + backlog`, if jobs can get lost.
+        """
+        vectors = self.vectors
+        earlier = self.builder.earlier_samples.get_table(self.scope)
+        distinct: dict[bytes, Term] = {}
+        for x in (x for x in vectors if x.reads and not (x.guards or _is_negated(x))):
+            distinct.setdefault(vectors[x].tobytes(), x)
+        quantities = islice(distinct.values(), MAX_BOUNDED)
+        changes = {x: vectors[x] - earlier.read_numbers(x) for x in quantities}
+        starts = [[], *([x] for x in self.plain if x in vectors and not x.reads)]
+        found: dict[tuple[Term, ...], list[set[Term]]] = defaultdict(list)
+        for (parts, source), start in product(
+            find_falling_sums(changes) if changes else (), starts
+        ):
+            whole = *start, *source
+            if not whole or any(x.issuperset(parts) for x in found[whole]):
+                continue
+            slack = sum(vectors[x] for x in whole) - np.sum([vectors[x] for x in parts], axis=0)
+            if slack.min() == 0 and all(vectors[x][slack == 0].any() for x in parts):
+                found[whole].append(set(parts))
+                if slack.any() and not set(parts).isdisjoint(self.numbers):
+                    sides = self._add(whole), self._add(parts)
+                    yield self.builder.test(t.LESS, *sides, cost=LEAK_COST)
+
     def _list_congruences(self) -> Iterator[Term]:
         """Yields equations that wrap around, as in `(head + used) % size == tail`."""
         b = self.builder
         for total in self.numbers:
             moduli = sorted(total.kind.moduli, key=str) if total.kind else ()
-            others = combinations((x for x in self.numbers if x is not total), 2)
-            for modulus, pair in product(moduli, others):
-                args = self._add(pair), b.make_constant(types.INT, modulus)
+            others = [x for x in self.numbers if x is not total]
+            for modulus, parts in product(moduli, [*zip(others), *combinations(others, 2)]):
+                args = self._add(parts), b.make_constant(types.INT, modulus)
                 atom = b.test(t.EQUAL, b.apply(t.REMAINDER_OF_SUM, args, types.INT, None), total)
                 if (self.table.evaluate(atom) == 1).all():
                     yield atom
@@ -166,7 +216,15 @@ class Balances:
 
 
 def is_length(term: Term) -> bool:
-    return getattr(term, "operator", None) is t.LENGTH
+    return getattr(term, "operator", None) in (t.LENGTH, t.OCCURRENCES)
+
+
+def _is_conditional(term: Term) -> bool:
+    return getattr(term, "operator", None) is t.WHEN
+
+
+def _is_negated(term: Term) -> bool:
+    return any(getattr(x, "operator", None) is t.NOT for x in t.walk([term]))
 
 
 def _is_amount(term: Term) -> bool:
@@ -238,7 +296,7 @@ def _list_waits(builder: TermBuilder, key: Term) -> Iterator[Term]:
 
 def _is_case_split(summands: Collection[Term]) -> bool:
     """Would a clause with a premise say the same more plainly?"""
-    has_cases = any(getattr(x, "operator", None) is t.WHEN for x in summands)
+    has_cases = any(map(_is_conditional, summands))
     return has_cases and not any(isinstance(x, t.Count) for x in summands)
 
 
@@ -251,4 +309,4 @@ def _counts_elements(quantity: Term) -> bool:
 def _count_conditions(quantity: Term) -> int:
     if isinstance(quantity, t.Count):
         return len(quantity.conditions)
-    return 2 * (getattr(quantity, "operator", None) is t.WHEN)
+    return 2 * _is_conditional(quantity)

@@ -54,6 +54,7 @@ class Variable:
     variant: str = ""  # in a set of several kinds of record, the kind over which it ranges
     is_wide: bool = False  # has it too many values to be combined with another variable?
     is_spare: bool = False  # is it left out until the others have failed (`Pool.extend`)?
+    has_collection: bool = False  # has its message or item a set or map, into which a key may look?
     parts: dict[int, Term] = field(default_factory=dict)
 
     @property

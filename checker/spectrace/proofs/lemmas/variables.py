@@ -113,7 +113,9 @@ def declare_variables(
                 yield _add_parts(variable, dict(enumerate(parts)))
         elif not (is_set and types.is_scalar(t.elem) and _can_list(t.elem)):
             last = (t.elem, kind[ITEM]) if is_set else (types.INT, kind[KEY])
-            yield _add_parts(Variable(name, _list_elements), dict(enumerate([*path, last])))
+            is_nested = not is_set and any(map(_is_collection, types.walk_type(t.elem)))
+            variable = Variable(name, _list_elements, has_collection=is_nested)
+            yield _add_parts(variable, dict(enumerate([*path, last])))
     wholes = [(model.vars[x].type, flows.of_variable(x)) for x in list_stored(model)]
     wholes += [(x.payload, flows.of_type(x.payload)) for x in model.messages.values()]
     for t, kind in chain.from_iterable(starmap(_list_inner_keys, wholes)):
@@ -182,7 +184,12 @@ def _declare_message(flows: Flows, name: str) -> Variable:
 def _add_parts(variable: Variable, parts: dict[int, Typed]) -> Variable:
     for index, (t, kind) in parts.items():
         variable.parts[index] = Part(t, kind, 0, (variable,), frozenset(), (), index)
+        variable.has_collection |= _is_collection(t)
     return variable
+
+
+def _is_collection(t: types.Type) -> bool:
+    return isinstance(t, types.Set | types.MapOf)
 
 
 def _can_list(t: types.Type) -> bool:
