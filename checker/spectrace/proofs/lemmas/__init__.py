@@ -26,7 +26,8 @@ What a clause can say:
 - variables.py and terms.py define its parts, and flows.py tells which are worth comparing.
 - building.py builds the terms, and comparisons.py and grammar.py the conditions on them, the
   *atoms*. Further ones are about quorums (quorums.py, families.py), joins (joins.py) and sums
-  (sums.py, linear.py), or are copied from the spec (phrases.py, conditions.py, patterns.py).
+  (sums.py, quantities.py, linear.py), or are copied from the spec (phrases.py, conditions.py,
+  patterns.py).
 
 Where states come from:
 - instances.py chooses the small instances, with sizes.py and scaling.py.

@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from functools import cache, cached_property, partial, reduce
-from itertools import chain, combinations, permutations, product, starmap
+from itertools import chain, combinations, islice, permutations, product, starmap
 
 from spectrace.core.interface.spec import (
     Instance,
@@ -28,15 +28,17 @@ from spectrace.proofs.lemmas.building import MAX_CHOICES, can_equal, has_all, is
 from spectrace.proofs.lemmas.comparisons import ByClass, Comparisons
 from spectrace.proofs.lemmas.flows import ITEM
 from spectrace.proofs.lemmas.joins import list_joins
+from spectrace.proofs.lemmas.quantities import is_length
 from spectrace.proofs.lemmas.quorums import QuorumAtoms
-from spectrace.proofs.lemmas.sums import Balances, has_balances, is_length
-from spectrace.proofs.lemmas.tables import Samples
+from spectrace.proofs.lemmas.sums import Balances, has_balances
+from spectrace.proofs.lemmas.tables import Samples, Table
 from spectrace.proofs.lemmas.terms import Application, Term, Variable
 from spectrace.proofs.lemmas.variables import POSITION, RECEIVER, SENDER, find_channel, is_index
 
 # Beside LITERAL_COST (costs.py), which is 2. So -1 makes two messages as cheap to mention as one.
 EXCHANGE_COST = -1
 AHEAD_COST = 2  # for "some other message is ahead", which hides a second variable
+MAX_ORDERS = 100  # in which parts of a log are tried; only empty parts fit in many
 MAX_MATCHED = 3  # fields that an `exists` gives of a message; an element gets one less, a key two
 
 
@@ -97,7 +99,9 @@ class Grammar(Comparisons):
         if len(variables) <= 1:
             table = self.few_samples.get_table(variables)
             stored = [x for group in plain.values() for x in group if x.reads]
-            copies = chain(self._concatenate(stored), *(self._number(x, stored) for x in variables))
+            copies = chain(
+                self._concatenate(stored, table), *(self._number(x, stored) for x in variables)
+            )
             for x in copies:
                 if has_all(variables, x) and (table.evaluate(x) == 1).all():
                     x.cost = 0  # it holds in every sample, so MAX_ATOMS must not cut it off
@@ -250,16 +254,19 @@ class Grammar(Comparisons):
         if is_index(a, a.last) and a.last.kind and 1 not in a.last.kind.offsets:
             yield self.test(t.IS_NEXT, a.last, b.last, cost=1)
 
-    def _concatenate(self, stored: list[Term]) -> Iterator[Term]:
+    def _concatenate(self, stored: list[Term], table: Table) -> Iterator[Term]:
         """Yields atoms that say that a log consists of others, as in `all == done + queue`."""
         logs = [x for x in stored if isinstance(x.type, types.Seq)]
         for whole in logs:
             alike = [x for x in logs if x is not whole and x.kind is whole.kind]
-            join = partial(self.apply, t.CONCATENATE, result=whole.type, kind=whole.kind)
-            for first, *rest in (*permutations(alike, 2), *permutations(alike, 3)):
-                for part in rest:
-                    first = join((first, part))
-                yield self.test(t.EQUAL, whole, first)
+            orders = [[x] for x in alike]
+            for parts in islice(orders, MAX_ORDERS):
+                start = reduce(
+                    lambda a, b: self.apply(t.CONCATENATE, (a, b), a.type, a.kind), parts
+                )
+                if (table.evaluate(self.test(t.PREFIX, whole, start)) == 1).all():
+                    orders += [[*parts, x] for x in alike if x not in parts]
+                    yield from [self.test(t.EQUAL, whole, start)] if parts[1:] else ()
 
     def _number(self, item: Variable, stored: list[Term]) -> Iterator[Term]:
         """Yields atoms that say that a channel or queue has the next numbers or items of a log."""
@@ -273,9 +280,10 @@ class Grammar(Comparisons):
         for a, b in permutations(filter(is_length, counters), 2):  # a queue may be the end of a log
             if item.source in b.reads and a.kind is b.kind:
                 counters.append(self.apply(t.MINUS, (a, b), types.INT, a.kind))
-        for counter in counters:
-            number = self.apply(plus, (item.last, counter), types.INT, counter.kind)
-            values = [number, self.shift(t.PLUS, number, 1)]
+        numbers = [x for x in fields if x in counters]  # an item may name its place in the log
+        numbers += [self.apply(plus, (item.last, x), types.INT, x.kind) for x in counters]
+        for number in numbers:
+            values = [] if number in fields else [number, self.shift(t.PLUS, number, 1)]
             for log in (x for x in stored if isinstance(x.type, types.Seq)):
                 values += self._look_up(log, number)
             for field, value in product(fields, values):

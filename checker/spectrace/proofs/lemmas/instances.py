@@ -38,8 +38,10 @@ from spectrace.proofs.lemmas.scaling import list_copies
 from spectrace.proofs.lemmas.search import FIRST_SOLVERS, Strengthening
 from spectrace.proofs.lemmas.sizes import (
     ELEMENTS,
+    MAX_MAGNITUDE,
     MAX_STEP,
     SizeChooser,
+    list_literals,
 )
 from spectrace.proofs.lemmas.slots import SlotStep
 from spectrace.proofs.lemmas.solver import StepSolver
@@ -259,7 +261,10 @@ def _can_use_slots(instance: Instance, has_quorums: bool) -> bool:
 
 
 def _reduce_sizes(given: Instance) -> Sizes:
-    return {name: min(size, MAX_GIVEN) for name, size in open_sizes(given).items()}
+    """A limit on amounts stays above the spec's own numbers, or some steps could not happen."""
+    fixed = _list_counts(given.model) | find_range_bounds(given.model)
+    most = max(MAX_GIVEN, min(MAX_MAGNITUDE, 2 * max(list_literals(given.model), default=0)))
+    return {x: min(n, MAX_GIVEN if x in fixed else most) for x, n in open_sizes(given).items()}
 
 
 def _list_counts(model: Model) -> set[str]:

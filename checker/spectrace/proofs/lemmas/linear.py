@@ -1,4 +1,4 @@
-"""Finds linear relations between quantities (sums.py), given the value of each in many states.
+"""Finds linear relations between quantities, given the value of each in many states.
 
 If `free` is (2, 1, 0), `len(holders)` is (0, 1, 2) and `limit` is (2, 2, 2), then the second vector
 is a combination of the others, which gives `free + len(holders) == limit`. The quantities come in
@@ -16,7 +16,7 @@ from spectrace.proofs.lemmas.tables import Column
 from spectrace.proofs.lemmas.terms import Count, Term
 
 MAX_SUMMANDS = 6  # in an equation; a longer one is an accident of the samples
-MAX_BOUNDED = 12  # quantities, of which up to three are added in an inequality
+MAX_BOUNDED = 12  # quantities, of which a few are added in an inequality
 MAX_FALLING = 5  # quantities in a sum that never grows, beside its limit
 TOLERANCE = 1e-3  # far above errors of rounding, and below what one differing state contributes
 
@@ -70,13 +70,13 @@ def _has_more_conditions(a: Term, b: Term) -> bool:
 
 
 def find_bounded_sums(
-    vectors: dict[Term, Column], limit: Term, summands: list[Term], plain: list[Term]
+    vectors: dict[Term, Column], limit: Term, summands: list[Term], plain: list[Term], most: int
 ) -> Iterator[tuple[Term, ...]]:
     """Yields the largest sums that never exceed a limit, other than a single `plain` quantity."""
     smaller = (x for x in summands if (vectors[x] <= vectors[limit]).all())
     candidates = list(islice(smaller, MAX_BOUNDED))
     found = [vectors[x] for x in candidates if x in plain]
-    for parts in (x for size in (3, 2, 1) for x in combinations(candidates, size)):
+    for parts in (x for size in range(most, 0, -1) for x in combinations(candidates, size)):
         total = np.sum([vectors[x] for x in parts], axis=0)
         if (total <= vectors[limit]).all() and not any((total <= x).all() for x in found):
             found.append(total)

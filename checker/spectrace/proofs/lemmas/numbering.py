@@ -17,7 +17,8 @@ from spectrace.proofs.lemmas import terms as t
 from spectrace.proofs.lemmas.building import TermBuilder, has_all
 from spectrace.proofs.lemmas.linear import Factors, find_equations
 from spectrace.proofs.lemmas.mining import FACT_COST
-from spectrace.proofs.lemmas.sums import MAX_VALUE, is_length
+from spectrace.proofs.lemmas.quantities import is_length
+from spectrace.proofs.lemmas.sums import MAX_VALUE
 from spectrace.proofs.lemmas.terms import Clause, Scope, Term
 from spectrace.proofs.lemmas.variables import is_index
 

@@ -16,18 +16,16 @@ from itertools import combinations, islice, product
 
 from spectrace.core.interface.spec import Instance, types
 from spectrace.proofs.lemmas import terms as t
-from spectrace.proofs.lemmas.building import can_equal, has_all, is_like
+from spectrace.proofs.lemmas.building import has_all
 from spectrace.proofs.lemmas.comparisons import Comparisons
 from spectrace.proofs.lemmas.families import list_families
-from spectrace.proofs.lemmas.joins import list_joins
+from spectrace.proofs.lemmas.joins import list_joins, list_votes
 from spectrace.proofs.lemmas.patterns import slot_text, type_check
 from spectrace.proofs.lemmas.phrases import compile_phrase
 from spectrace.proofs.lemmas.terms import Scope, Term, Variable
-from spectrace.proofs.lemmas.variables import RECEIVER
 
 QUORUM_COST = 2  # as much as a further literal, for its quantifiers
 MAX_TEST_COST = 1  # of a condition on a voter, since pairs of these are tried
-MAX_VOTES = 4  # patterns for one kind of message, the most specific first
 MAX_DISJUNCTIONS = 6  # in one scope; further ones mostly say the same with other words
 
 Rows = tuple[int, int]  # in which a literal holds before and after a step, as bit sets
@@ -73,7 +71,7 @@ class QuorumAtoms:
         subsets = (x for n in range(len(scope) + 1) for x in combinations(scope, n))
         tests = [x for subset in subsets for x in self._get_tests(subset, voter)]
         tests.sort(key=lambda x: (x.cost, len(x.guards)))
-        votes = [*self._list_votes(scope, voter), *list_joins(self.builder, inner, 1)]
+        votes = [*list_votes(self.builder, scope, voter), *list_joins(self.builder, inner, 1)]
         tests += votes
         now = self.builder.few_samples.get_table(inner)
         earlier = self.builder.earlier_samples.get_table(inner)
@@ -105,34 +103,6 @@ class QuorumAtoms:
                     vote, _join(inner, literals[done], literals[possible], kind=_Choosable)
                 )
         return [*singles, *islice(pairs.values(), MAX_DISJUNCTIONS)]
-
-    def _list_votes(self, scope: Scope, voter: Variable) -> Iterator[Term]:
-        """Yields conditions that a message or record has the voter, and terms of the scope."""
-        b = self.builder
-        terms = [x for x in b.get_terms(scope) if not (x.cost or x.guards)]
-        if not all(x.is_key for x in scope):  # a certificate is about what the message itself says
-            terms = [x for x in terms if not x.reads]
-        is_kept = b.model.network.kind == "set"
-        for vote in (x for x in b.bound if x.is_record or (x.message and is_kept)):
-            fields = b.list_fields(vote)
-            names = (x for x in fields if x is not vote.parts.get(RECEIVER))  # that is no vote
-            for name in (x for x in names if is_like(x, voter.last.type)):
-                choices = [
-                    [*self._match(field, terms), None] for field in fields if field is not name
-                ]
-                patterns = sorted(product(*choices), key=lambda x: x.count(None))
-                is_own = b.test(t.EQUAL, name, voter.last)
-                counts = (b.count(vote, is_own, *filter(None, x)) for x in patterns)
-                complete = (x for x in counts if has_all((*scope, voter), x))
-                yield from (b.test(t.SOME, x) for x in islice(complete, MAX_VOTES))
-
-    def _match(self, field: Term, terms: list[Term]) -> list[Term]:
-        if isinstance(field.type, types.Bool):
-            terms = [self.builder.make_constant(types.BOOL, True)]
-        elif isinstance(field.type, types.Option):  # it reports a vote, and is none itself
-            terms = []
-        alike = (x for x in terms if x.kind in (field.kind, None) and can_equal(x.type, field.type))
-        return [self.builder.test(t.EQUAL, field, x) for x in islice(alike, MAX_VOTES)]
 
 
 def _list_rare(scope: Scope, literals: dict[Rows, tuple[Term, bool]]) -> Iterator[Term]:

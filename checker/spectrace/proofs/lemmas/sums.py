@@ -2,8 +2,7 @@
 
     takings == revenue + sum(m.amount for m in copies(sent Credit))
 
-A *quantity* is a number of the spec, or a count or sum over messages, elements or keys, which may
-have a condition. Its values in the samples are a vector, and linear.py relates these vectors.
+The values of a quantity (quantities.py) in the samples are a vector, and linear.py relates these.
 Relations that hold only in some phase, such as before a decision, are atoms too: the search adds
 the premise.
 """
@@ -19,20 +18,33 @@ import numpy as np
 
 from spectrace.core.interface.spec import types
 from spectrace.proofs.lemmas import terms as t
-from spectrace.proofs.lemmas.building import TermBuilder, has_all, is_like
+from spectrace.proofs.lemmas.building import has_all
 from spectrace.proofs.lemmas.comparisons import Comparisons
 from spectrace.proofs.lemmas.linear import (
     MAX_BOUNDED,
+    MAX_FALLING,
     Factors,
     find_bounded_sums,
     find_equations,
     find_falling_sums,
+)
+from spectrace.proofs.lemmas.quantities import (
+    count_conditions,
+    counts_elements,
+    is_amount,
+    is_case_split,
+    is_conditional,
+    is_length,
+    is_negated,
+    list_numbers,
+    list_sums,
 )
 from spectrace.proofs.lemmas.tables import Column
 from spectrace.proofs.lemmas.terms import Scope, Term
 
 MAX_QUANTITIES = 150  # the simplest; the work grows with their square
 MAX_VALUE = 10_000  # of a quantity, so that floating point is exact enough
+MAX_AMOUNTS = 3  # in a sum that stays below a limit
 MAX_LEAKS = 8  # sums that only fall, in one scope
 MAX_PHASES = 8  # conditions under which further equations are looked for
 # Sums are hard to prove, so a balance is cheap only where the spec itself adds or takes away.
@@ -49,7 +61,7 @@ SLACK_COST = 5  # of one between counters, since many of these hold by chance
 def has_balances(builder: Comparisons, scope: Scope) -> bool:
     if not all(x.is_key for x in scope):
         return builder.is_extended and len(scope) == 1
-    return len(scope) <= 1 or any(has_all(scope, x) for x in _list_numbers(builder, scope))
+    return len(scope) <= 1 or any(has_all(scope, x) for x in list_numbers(builder, scope))
 
 
 class Balances:
@@ -60,12 +72,13 @@ class Balances:
         self.scope = scope
         self.table = builder.few_samples.get_table(scope)
         parts = (scope[:n] for n in range(len(scope), -1, -1))
-        numbers = (x for part in parts for x in _list_numbers(builder, part))
+        numbers = (x for part in parts for x in list_numbers(builder, part))
         self.numbers = [x for x in numbers if builder.is_extended or not x.guards]
         self.phases = [x for x in builder.get_tests(scope) if not x.guards][:MAX_PHASES]
-        if builder.is_extended:  # a timer is running while it is positive
+        if builder.is_extended:  # 0 may mean that a timer is off, or that a slot is empty
             zero = builder.make_constant(types.INT, 0)
-            self.phases += [builder.test(t.LESS, zero, x) for x in self.numbers[:MAX_PHASES]]
+            tests = product((t.LESS, t.EQUAL), self.numbers[:MAX_PHASES])
+            self.phases += [builder.test(operator, zero, x) for operator, x in tests]
         self.literals = {
             x for n in self.numbers if n.kind for x in n.kind.constants | n.kind.offsets
         }
@@ -74,9 +87,9 @@ class Balances:
         self.one = builder.make_constant(types.INT, 1)
         self.plain = [self.one, *map(builder.read, limits), *self.sorts, *self.numbers]
         has_sums = self.numbers and len(scope) <= 1 and all(x.is_key for x in scope)
-        sums = _list_sums(builder, scope) if has_sums else ()
+        sums = list_sums(builder, scope) if has_sums else ()
         self.vectors: dict[Term, Column] = {}
-        for x in [*self.plain, *sorted(sums, key=_count_conditions)][:MAX_QUANTITIES]:
+        for x in [*self.plain, *sorted(sums, key=count_conditions)][:MAX_QUANTITIES]:
             if 0 < abs(vector := self.table.read_numbers(x)).max(initial=0) < MAX_VALUE:
                 self.vectors[x] = vector
 
@@ -86,7 +99,7 @@ class Balances:
         yield from self._list_equations(self.vectors, 0)
         for phase in self.phases:
             rows = self.table.evaluate(phase) == 1
-            part = {x: v[rows] for x, v in self.vectors.items() if _count_conditions(x) <= 1}
+            part = {x: v[rows] for x, v in self.vectors.items() if count_conditions(x) <= 1}
             varying = {x: v for x, v in part.items() if x is self.one or len(np.unique(v)) > 1}
             yield from self._list_equations(varying, PHASE_COST) if rows.any() else ()
         yield from self._list_bounds()
@@ -102,7 +115,7 @@ class Balances:
                 has_number
                 and is_new
                 and sizes <= {1, *self.literals}
-                and not _is_case_split(factors)
+                and not is_case_split(factors)
             ):
                 factors = self._merge_phases(factors)
                 # In one phase, several counts of processes only say "at most one" in a hard way.
@@ -138,9 +151,11 @@ class Balances:
         elif any(x.kind and x.kind.is_size and not is_length(x) for x in numbers):
             cost = SIZE_COST
         if any(x in self.sorts for x in summands):
-            cost += FLAG_COST if any(map(_is_conditional, summands)) else 1
+            cost += FLAG_COST if any(map(is_conditional, summands)) else 1
         cost += max(0, sum(isinstance(x, t.Count) and not x.kind for x in summands) - 1)
-        return cost + ELEMENTS_COST * any(map(_counts_elements, summands))
+        if not any(isinstance(x, t.Count) for x in summands):
+            cost += sum(map(is_conditional, summands))
+        return cost + ELEMENTS_COST * any(map(counts_elements, summands))
 
     def _list_bounds(self) -> Iterator[Term]:
         """Yields that a sum exceeds a limit, which never happens in the samples."""
@@ -148,16 +163,19 @@ class Balances:
         limits = [x for x in self.plain[1:] if x in vectors]
         for limit in limits:
             name = getattr(limit, "name", None)
-            amounts = (x for x in vectors if x is not limit and _is_amount(x))
+            amounts = (x for x in vectors if x is not limit and is_amount(x))
             alike = [
                 x for x in amounts if x.kind and (x.kind is limit.kind or name in x.kind.constants)
             ]
-            for parts in find_bounded_sums(vectors, limit, alike, limits):
-                if not _is_case_split(parts):
+            most = MAX_AMOUNTS
+            if self.builder.is_extended and not (alike or limit.reads):  # as with a daily quota
+                alike, most = self._list_distinct(), MAX_FALLING
+            for parts in find_bounded_sums(vectors, limit, alike, limits, most):
+                if not is_case_split(parts):
                     yield test(t.LESS, limit, self._add(parts), cost=AMOUNTS_COST)
         # What is left of a stock, plus what was taken from it, is at most what it has been given.
         stocks = [x for x in limits if x.kind and x.kind.is_lowered]
-        taken = [x for x in vectors if x.reads and not _is_case_split([x])][:MAX_BOUNDED]
+        taken = [x for x in vectors if x.reads and not is_case_split([x])][:MAX_BOUNDED]
         given = [*combinations(limits, 1), *(x for x in combinations(limits, 2) if not x[0].reads)]
         for stock, part, whole in product(stocks, taken, given):
             if len({stock, part, *whole}) == 2 + len(whole):
@@ -173,30 +191,39 @@ class Balances:
         """
         vectors = self.vectors
         earlier = self.builder.earlier_samples.get_table(self.scope)
-        distinct: dict[bytes, Term] = {}
-        for x in (x for x in vectors if x.reads and not (x.guards or _is_negated(x))):
-            distinct.setdefault(vectors[x].tobytes(), x)
-        quantities = islice(distinct.values(), MAX_BOUNDED)
-        changes = {x: vectors[x] - earlier.read_numbers(x) for x in quantities}
-        starts = [[], *([x] for x in self.plain if x in vectors and not x.reads)]
+        changes = {x: vectors[x] - earlier.read_numbers(x) for x in self._list_distinct()}
+        if not changes:
+            return
+        numbers = sorted(x for x in self.literals if isinstance(x, int) and x > 1)
+        constants = [x for x in self.plain if x in vectors and not x.reads]
+        constants += [self.builder.make_constant(types.INT, x) for x in numbers]
         found: dict[tuple[Term, ...], list[set[Term]]] = defaultdict(list)
-        for (parts, source), start in product(
-            find_falling_sums(changes) if changes else (), starts
-        ):
+        for (parts, source), start in product(find_falling_sums(changes), [(), *zip(constants)]):
             whole = *start, *source
             if not whole or any(x.issuperset(parts) for x in found[whole]):
                 continue
-            slack = sum(vectors[x] for x in whole) - np.sum([vectors[x] for x in parts], axis=0)
+            slack = self._measure(whole) - self._measure(parts)
             if slack.min() == 0 and all(vectors[x][slack == 0].any() for x in parts):
                 found[whole].append(set(parts))
                 if slack.any() and not set(parts).isdisjoint(self.numbers):
                     sides = self._add(whole), self._add(parts)
                     yield self.builder.test(t.LESS, *sides, cost=LEAK_COST)
 
+    def _list_distinct(self) -> list[Term]:
+        """Returns the simplest quantities that can hold a part of something, without twins."""
+        distinct: dict[bytes, Term] = {}
+        for x, vector in self.vectors.items():
+            if x.reads and not (x.guards or is_negated(x)):
+                distinct.setdefault(vector.tobytes(), x)
+        return list(distinct.values())[:MAX_BOUNDED]
+
+    def _measure(self, summands: Sequence[Term]) -> Column:
+        return reduce(np.add, map(self.table.read_numbers, summands))
+
     def _list_congruences(self) -> Iterator[Term]:
         """Yields equations that wrap around, as in `(head + used) % size == tail`."""
         b = self.builder
-        for total in self.numbers:
+        for total in (x for x in self.numbers if x in self.vectors):
             moduli = sorted(total.kind.moduli, key=str) if total.kind else ()
             others = [x for x in self.numbers if x is not total]
             for modulus, parts in product(moduli, [*zip(others), *combinations(others, 2)]):
@@ -213,100 +240,3 @@ class Balances:
 
     def _add(self, terms: Sequence[Term]) -> Term:
         return reduce(lambda a, b: self.builder.apply(t.PLUS, (a, b), types.INT, None), terms)
-
-
-def is_length(term: Term) -> bool:
-    return getattr(term, "operator", None) in (t.LENGTH, t.OCCURRENCES)
-
-
-def _is_conditional(term: Term) -> bool:
-    return getattr(term, "operator", None) is t.WHEN
-
-
-def _is_negated(term: Term) -> bool:
-    return any(getattr(x, "operator", None) is t.NOT for x in t.walk([term]))
-
-
-def _is_amount(term: Term) -> bool:
-    return bool(term.kind and term.kind.is_summed)
-
-
-def _list_numbers(builder: TermBuilder, scope: Scope) -> Iterator[Term]:
-    """Yields the plain terms over the last variable that the spec computes with."""
-    for x in builder.get_terms(scope):
-        if isinstance(x.type, types.Int) and not x.cost and set(scope[-1:]) <= set(x.variables):
-            is_key = isinstance(x, t.Part) and x.variables[0].is_key
-            if x.kind and (x.kind.is_summed or x.kind.offsets or is_length(x)) and not is_key:
-                yield x
-
-
-def _list_sums(builder: Comparisons, scope: Scope) -> Iterator[Term]:
-    one = builder.make_constant(types.INT, 1)
-    for x in builder.get_terms(scope):
-        if isinstance(x.type, types.Set) and not (x.cost or x.guards) and has_all(scope, x):
-            yield builder.apply(t.LENGTH, (x,), types.INT, None)
-    for bound in builder.bound:
-        if bound.message and builder.model.network.kind == "set":
-            continue
-        inner = *scope, bound
-        weights = [x for x in _list_numbers(builder, inner) if _is_amount(x) or bound.is_key]
-        tests: list[tuple[Term, ...]] = [(), *((x,) for x in builder.get_tests(inner))]
-        if bound.is_key and any(map(_is_amount, weights)):
-            tests += [(x,) for x in _list_waits(builder, bound.parts[0])]
-        if bound.last.type is types.INT and not bound.message:  # the items from a position on
-            cursors = (
-                x
-                for x in builder.get_terms(scope)
-                if x.kind is bound.last.kind and bound.source not in x.reads
-            )
-            for x in (x for x in cursors if not (x.cost or x.guards) and is_like(x, types.INT)):
-                tests.append((builder.test(t.NOT, builder.test(t.LESS, bound.last, x)),))
-        owners: list[tuple[Term, ...]] = [()]
-        for key, x in product((x.parts[0] for x in scope), builder.get_terms((bound,))):
-            is_own = x.variables and not x.cost and bool(x.reads) >= bound.is_key
-            if is_own and x.kind is key.kind and is_like(x, key.type):
-                owners.append((builder.test(t.EQUAL, x, key),))
-        for weight, owner, test in product([one, *weights], owners, tests):
-            parts = weight, *owner, *test
-            conditions = dict.fromkeys([*(g for x in parts for g in x.guards), *owner, *test])
-            total = builder.count(bound, *conditions, weight=weight)
-            if has_all(scope, total) and not (bound.message and any(x.reads for x in parts)):
-                yield total
-    amounts = [x for x in _list_numbers(builder, scope) if _is_amount(x)]
-    for pair in product([one, *amounts], builder.get_tests(scope)):
-        if not any(x.guards for x in pair):
-            yield builder.apply(t.WHEN, pair, types.INT, pair[0].kind)
-
-
-def _list_waits(builder: TermBuilder, key: Term) -> Iterator[Term]:
-    """Yields conditions such as `sent Reply(true) to key`, under which an amount is under way."""
-    for message in (x for x in builder.bound if x.message):
-        parts = message.parts.values()
-        outcomes = [
-            [builder.test(t.EQUAL, x, builder.make_constant(x.type, value))]
-            for x in parts
-            if isinstance(x.type, types.Bool | types.Enum)
-            for value in types.values(x.type)
-        ]
-        for part, outcome in product(parts, [[], *outcomes]):
-            if part.kind is key.kind and is_like(part, key.type):
-                count = builder.count(message, builder.test(t.EQUAL, part, key), *outcome)
-                yield builder.test(t.SOME, count)
-
-
-def _is_case_split(summands: Collection[Term]) -> bool:
-    """Would a clause with a premise say the same more plainly?"""
-    has_cases = any(map(_is_conditional, summands))
-    return has_cases and not any(isinstance(x, t.Count) for x in summands)
-
-
-def _counts_elements(quantity: Term) -> bool:
-    return isinstance(quantity, t.Count) and not (
-        quantity.bound.message or quantity.bound.is_key or quantity.kind
-    )
-
-
-def _count_conditions(quantity: Term) -> int:
-    if isinstance(quantity, t.Count):
-        return len(quantity.conditions)
-    return 2 * _is_conditional(quantity)
