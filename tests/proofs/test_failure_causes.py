@@ -9,10 +9,10 @@ from spectrace.core.interface.runtime import TimeLimitExceeded
 from spectrace.core.interface.spec import bind
 from spectrace.proofs.any_size import prepare
 from spectrace.proofs.lemmas import rounds
+from spectrace.proofs.lemmas.parameters import blame_parameter
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.reachability import search_counterexample
 from spectrace.proofs.report import list_causes
-from spectrace.proofs.walks import blame_parameter
 
 pytestmark = pytest.mark.slow(drafts=True)
 OPTIONS = {"unbounded": True, "jobs": 1, "audit": False, "time_limit": 600}
@@ -83,6 +83,13 @@ def test_only_a_parameter_that_causes_the_violation_is_blamed(tmp_path, claim, a
     blame_parameter(proof, proof.settings)
     assert proof.verdict == "violated"
     assert [line.split("`")[1] for line in list_causes(proof)] == advice
+
+
+@pytest.mark.parametrize("find_lemmas", [False, True])
+def test_a_missing_lemma_does_not_hide_a_missing_assumption(tmp_path, find_lemmas):
+    text = FEES.replace("income >= 0", "paid implies income > 0") + "assume fee >= 0\n"
+    result = spectrace.prove(write(tmp_path, text), find_lemmas=find_lemmas, **OPTIONS)
+    assert result.verdict == "violated" and "`assume fee >= 1`" in result.lines()[2]
 
 
 def test_a_lemma_file_is_named_only_once_it_exists(tmp_path):

@@ -126,7 +126,7 @@ def test_k_induction_is_unknown_if_there_was_no_time_for_its_base(
         raise TimeLimitExceeded
 
     monkeypatch.setattr(induction, "bmc", run_out_of_time)
-    monkeypatch.setattr("spectrace.proofs.walks.find_violation", lambda *_: None)
+    monkeypatch.setattr("spectrace.proofs.lemmas.parameters.find_violation", lambda *_: None)
     assert prove(path, method="k-induction", time_limit=600).verdict == "unknown"
 
 
@@ -138,7 +138,7 @@ def test_k_induction_is_unknown_if_its_base_case_is_unfinished(
     text = "var x: 0..2 = 0\naction Up\n    require x == 0\n    x := 1\ninvariant Never: x != 1\n"
     stopped = Result(Verdict.UNKNOWN, stopped_by=limit, seconds={"total": 0.0})
     monkeypatch.setattr(induction, "bmc", lambda *_: stopped)
-    monkeypatch.setattr("spectrace.proofs.walks.find_violation", lambda *_: None)
+    monkeypatch.setattr("spectrace.proofs.lemmas.parameters.find_violation", lambda *_: None)
     result = prove(write(tmp_path, text), method="k-induction")
     assert (result.verdict, result.exit) == ("unknown", 20)
     assert [answer.query.kind for answer in result.proof.status("unknown")] == ["initially"]

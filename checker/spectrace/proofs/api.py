@@ -311,11 +311,13 @@ def _run_and_refute(
     options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
 ) -> Inductive | Bounded | EprReport:
     from spectrace.proofs.violation import confirm_violation
-    from spectrace.proofs.walks import blame_parameter, refute
 
     result = _run_method(options, instance, progress)
     if isinstance(result, Inductive):
         result.proof.withdraw_overflow()
+    if isinstance(result, Inductive) and result.proof.verdict is not Verdict.HOLDS:
+        from spectrace.proofs.lemmas.parameters import blame_parameter, refute
+
         # A search for lemmas has begun with these walks, unless the instance is large.
         if not result.lemma_search or result.proof.settings.fixes_sizes:
             refute(result.proof, instance, settings_of(options))

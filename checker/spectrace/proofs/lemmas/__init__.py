@@ -17,7 +17,7 @@ A clause has one variable for a whole message or stored record, however many fie
 
 The loop:
 - find.py runs the command, status.py shows its progress, and report.py and saving.py its result.
-  obstacles.py, suspects.py and gaps.py explain a failure.
+  obstacles.py, suspects.py, parameters.py and gaps.py explain a failure.
 - rounds.py alternates between search.py, which is the loop above, and the prover (proving.py).
 - facts.py, elections.py and numbering.py have the clauses to begin with (mining.py). pool.py finds
   the cheapest other one against a counterexample (covers.py, costs.py), and writing.py writes them.

@@ -11,6 +11,7 @@ setups are tried with a small effort, before any gets a larger one.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 from itertools import product
 from math import inf
@@ -23,6 +24,7 @@ from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.induction import FIRST_TIMEOUT
 from spectrace.proofs.lemmas import result as reasons
 from spectrace.proofs.lemmas.instances import Setup, list_setups, start_search
+from spectrace.proofs.lemmas.parameters import fails_in_sample, list_lowered
 from spectrace.proofs.lemmas.proving import LemmaProver, make_attempt
 from spectrace.proofs.lemmas.samples import Violated
 from spectrace.proofs.lemmas.scaling import replace_numbers
@@ -91,13 +93,18 @@ class LemmaSearch(LemmaProver):
                     return _describe_violation(violated.instance) + ("" if is_real else IN_A_WALK)
             if effort is EFFORTS[0] and setup is setups[-1]:
                 # The claim may simply be false, in a state that the samples have missed.
-                if self._explore(self.instance):
-                    return _describe_violation(self.instance)
+                if violated_in := next(filter(self._explore, self._list_doubted()), None):
+                    return _describe_violation(violated_in)
                 if self.unbounded and not setup.is_ordered:
                     self.artefact = find_artefact(self.instance, self.settings)
                 if self.artefact:
                     break
         return failure
+
+    def _list_doubted(self) -> Iterator[Instance]:
+        yield self.instance
+        if self.unbounded and not self.settings.fixes_sizes:
+            yield from filter(fails_in_sample, list_lowered(self.instance))
 
     def _explore(self, sized: Instance) -> bool:
         """Records a counterexample at these sizes, if the search of `check` finds one."""

@@ -168,7 +168,7 @@ class Balances:
                 x for x in amounts if x.kind and (x.kind is limit.kind or name in x.kind.constants)
             ]
             most = MAX_AMOUNTS
-            if self.builder.is_extended and not (alike or limit.reads):  # as with a daily quota
+            if self.builder.is_extended and name in self.literals and not alike:  # a daily quota
                 alike, most = self._list_distinct(), MAX_FALLING
             for parts in find_bounded_sums(vectors, limit, alike, limits, most):
                 if not is_case_split(parts):
@@ -194,9 +194,9 @@ class Balances:
         changes = {x: vectors[x] - earlier.read_numbers(x) for x in self._list_distinct()}
         if not changes:
             return
-        numbers = sorted(x for x in self.literals if isinstance(x, int) and x > 1)
-        constants = [x for x in self.plain if x in vectors and not x.reads]
-        constants += [self.builder.make_constant(types.INT, x) for x in numbers]
+        # Only the spec's own numbers: many counts of processes stay below the size of their sort.
+        literals = sorted((self.literals | {1}) - {0}, key=str)
+        constants = [self.builder.make_constant(types.INT, x) for x in literals]
         found: dict[tuple[Term, ...], list[set[Term]]] = defaultdict(list)
         for (parts, source), start in product(find_falling_sums(changes), [(), *zip(constants)]):
             whole = *start, *source
@@ -206,14 +206,15 @@ class Balances:
             if slack.min() == 0 and all(vectors[x][slack == 0].any() for x in parts):
                 found[whole].append(set(parts))
                 if slack.any() and not set(parts).isdisjoint(self.numbers):
-                    sides = self._add(whole), self._add(parts)
+                    merged = self._merge_phases(dict.fromkeys(parts, 1))
+                    sides = self._add(whole), self._add(list(merged))
                     yield self.builder.test(t.LESS, *sides, cost=LEAK_COST)
 
     def _list_distinct(self) -> list[Term]:
         """Returns the simplest quantities that can hold a part of something, without twins."""
         distinct: dict[bytes, Term] = {}
         for x, vector in self.vectors.items():
-            if x.reads and not (x.guards or is_negated(x)):
+            if x.reads - {t.INSTANCE} and not (x.guards or is_negated(x)):
                 distinct.setdefault(vector.tobytes(), x)
         return list(distinct.values())[:MAX_BOUNDED]
 

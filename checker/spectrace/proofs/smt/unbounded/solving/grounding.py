@@ -86,7 +86,7 @@ def is_unsatisfiable(formulas: Sequence[Any], seconds: float | None, end: float 
     try:
         grounder = _Grounder(formulas)
         measure = grounder.count_work if resources else time.process_time
-        limit = measure() + (resources or seconds or inf)
+        limit = measure() + (inf if seconds is None else resources or seconds)
         while measure() < limit:
             answer = check(grounder.solver, cap_timeout(end, seconds), end=end)
             if answer != z3.sat or not grounder.refine():

@@ -1,0 +1,125 @@
+"""Tells a missing `assume` from a missing lemma.
+
+A proof for any size covers a fee of -1 or 0, which its small instances lack. So after a failure,
+each parameter is lowered in turn, to find a violation. And the low parameters of a violation are
+raised again, to find the one that causes it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+from itertools import islice
+
+from spectrace.core.interface.errors import BindError
+from spectrace.core.interface.runtime import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_deadline,
+    perf_counter,
+    seconds_left,
+)
+from spectrace.core.interface.search import Verdict
+from spectrace.core.interface.spec import DomainTooLarge, Instance, TypeMismatch, bind, types
+from spectrace.proofs.lemmas.samples import Violated, Walker
+from spectrace.proofs.proof import Proof, Settings
+from spectrace.proofs.reachability import search_counterexample
+from spectrace.proofs.sizes import find_range_bounds, open_sizes
+from spectrace.proofs.smt.terms import TooLarge
+from spectrace.proofs.smt.unbounded.theories.defaults import assume_default_thresholds
+from spectrace.proofs.trial_sizes import with_wide_numbers
+from spectrace.proofs.walks import find_violation
+
+# Counted work usually ends these searches long before. They cannot make a proof succeed.
+SAMPLE_SECONDS = 3.0
+HINT_SECONDS = 10.0
+MAX_STATES = 20_000  # of each search for a hint
+MAX_LIMIT = 2  # a parameter that has to be larger probably depends on another
+STOPS = (TimeLimitExceeded, MemoryLimitExceeded)
+
+
+def _vary(instance: Instance, name: str, values: range) -> Iterator[Instance]:
+    """Yields the instance with each value of a parameter that the assumptions allow."""
+    for value in values:
+        with suppress(BindError, TypeMismatch, types.Infinite):
+            yield bind(instance.model, instance.name, instance.sizes | {name: value})
+
+
+def list_lowered(given: Instance) -> Iterator[Instance]:
+    """Yields an instance for each parameter that can be lowered to -1, or else to 0."""
+    assumed = assume_default_thresholds(given)
+    extents = {*given.model.sorts, *find_range_bounds(given.model)}
+    for name, size in open_sizes(given).items():
+        if name not in extents:
+            yield from islice(_vary(assumed, name, range(-1, min(1, size))), 1)
+
+
+def fails_in_sample(instance: Instance) -> bool:
+    """Is a quick test, which compiles nothing."""
+    try:
+        with (
+            suppress(*STOPS, BindError, TooLarge, DomainTooLarge),
+            enforce_deadline(perf_counter() + SAMPLE_SECONDS),
+        ):
+            Walker(with_wide_numbers(instance), 0, repeats_faults=False).sample()
+    except Violated:
+        return True
+    return False
+
+
+def _list_walked(proof: Proof, given: Instance) -> Iterator[Instance]:
+    yield given
+    if proof.scope is not None and not proof.stopped:
+        # A lemma is the likelier cause of a counterexample to induction, and the user is waiting.
+        is_thorough = proof.verdict is Verdict.UNKNOWN
+        yield from (x for x in list_lowered(given) if is_thorough or fails_in_sample(x))
+
+
+def refute(proof: Proof, instance: Instance, settings: Settings) -> None:
+    """Gives a failed proof a real counterexample, if walks find one."""
+    is_searched = (
+        proof.scope is None and proof.reachability and proof.reachability.reachable is False
+    )
+    is_open = proof.verdict in (Verdict.NOT_INDUCTIVE, Verdict.UNKNOWN)
+    if is_open and not (is_searched or proof.interrupted or proof.vacuous):
+        try:
+            with suppress(TimeLimitExceeded), enforce_deadline(settings.end):
+                reports = (find_violation(x, settings) for x in _list_walked(proof, instance))
+                proof.counterexample = next(filter(None, reports), None)
+        except KeyboardInterrupt:
+            proof.interrupted = True
+
+
+def blame_parameter(proof: Proof, settings: Settings) -> None:
+    """Records the parameter whose low value has caused a violation, if there is one."""
+    if not proof.counterexample or proof.interrupted:
+        return
+    failing = proof.counterexample.instance
+    try:
+        with suppress(*STOPS):
+            end = perf_counter() + min(HINT_SECONDS, seconds_left(settings.end))
+            short = replace(settings, end=end, max_states=MAX_STATES, deadlock=False)
+            with enforce_deadline(end):
+                proof.lower_limit = _find_lower_limit(failing, proof.instance, short)
+    except KeyboardInterrupt:
+        proof.interrupted = True
+
+
+def _find_lower_limit(
+    failing: Instance, given: Instance, settings: Settings
+) -> tuple[str, int] | None:
+    """Raises the parameters that are not positive towards the given ones, the lowest first.
+
+    If a claim fails at `fee = -1` and at 0, but not at 1, the result is ("fee", 1). A parameter
+    that the violation survives is no cause, and stays raised.
+    """
+    for size, name in sorted((n, x) for x, n in open_sizes(failing).items() if n <= 0):
+        values = range(max(0, size + 1), min(MAX_LIMIT, given.sizes[name]) + 1)
+        for raised in _vary(failing, name, values):
+            safety = replace(raised, temporal=(), refinements=())
+            if not (search_counterexample(safety, settings) or find_violation(safety, settings)):
+                seconds_left(settings.end)  # a search that was cut short says nothing
+                return name, raised.sizes[name]
+            failing = raised
+    return None
