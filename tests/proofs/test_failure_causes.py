@@ -9,6 +9,7 @@ from spectrace.core.interface.runtime import TimeLimitExceeded
 from spectrace.core.interface.spec import bind
 from spectrace.proofs.any_size import prepare
 from spectrace.proofs.lemmas import rounds
+from spectrace.proofs.lemmas.find import Finder
 from spectrace.proofs.lemmas.parameters import blame_parameter
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.reachability import search_counterexample
@@ -40,6 +41,19 @@ process Node
         pass
 invariant Sent: forall n: Node. told[n] implies sent News
 instance two: Node = 2, fault byzantine(Node) <= 1
+"""
+BALLOT = """protocol ballot
+sort Node, Value
+quorum Majority of Node
+var votes: map Value -> set[Node] = {v: {} for v in Value}
+var has_cheated: bool = false
+action Vote(n: Node, v: Value)
+    let again = exists w: Value. n in votes[w]
+    require not (again and has_cheated)
+    has_cheated := has_cheated or again
+    votes[v] += {n}
+invariant One: forall v, w: Value. votes[v] in Majority and votes[w] in Majority implies v == w
+instance two: Node = 2, Value = 2
 """
 COVERS = r"""---- MODULE Covers ----
 EXTENDS Integers, FiniteSets
@@ -90,6 +104,12 @@ def test_a_missing_lemma_does_not_hide_a_missing_assumption(tmp_path, find_lemma
     text = FEES.replace("income >= 0", "paid implies income > 0") + "assume fee >= 0\n"
     result = spectrace.prove(write(tmp_path, text), find_lemmas=find_lemmas, **OPTIONS)
     assert result.verdict == "violated" and "`assume fee >= 1`" in result.lines()[2]
+
+
+def test_a_flaw_that_needs_three_voters_is_found_without_samples(tmp_path, monkeypatch):
+    monkeypatch.setattr(rounds, "start_search", lambda *_: None)
+    instance = spectrace.bind(spectrace.load(write(tmp_path, BALLOT)))
+    assert Finder(instance, Settings(), True, 600).run().violation.instance.sizes["Node"] == 3
 
 
 def test_a_lemma_file_is_named_only_once_it_exists(tmp_path):

@@ -13,7 +13,7 @@ import spectrace
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.proofs.any_size import prepare
 from spectrace.proofs.induction import list_unanswered
-from spectrace.proofs.lemmas import proving, states
+from spectrace.proofs.lemmas import find, proving, states
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt import timeouts
 from spectrace.proofs.smt.terms import TooLarge
@@ -46,6 +46,7 @@ OPTIONS = {"unbounded": True, "find_lemmas": True, "jobs": 1, "audit": False, "t
         ("pool_reclaim.spec", "<= cap"),
         ("retries.spec", "+ charged[c] <= 3"),
         ("signatures.spec", "trusted and sent Signed"),
+        ("pairs.spec", "2 * games"),
         ("Coins.tla", "%"),
         ("Payloads.tla", "ch[i].n"),
         ("Semaphores.tla", "THEN 1 ELSE 0"),
@@ -130,6 +131,15 @@ def test_a_candidate_that_cannot_be_encoded_is_dropped(place, tmp_path, monkeypa
     (tmp_path / "twins.spec").write_text(TWINS)
     result = spectrace.prove(tmp_path / "twins.spec", **OPTIONS)
     assert result.verdict == "holds" and result.data()["tried"]["given_up"]
+
+
+def test_an_inductive_claim_needs_no_walks(tmp_path, monkeypatch):
+    walk = Mock(return_value=None)
+    monkeypatch.setattr(find, "find_violation", walk)
+    for claim, walks in ("b implies a", 0), ("d implies a", 1):
+        (tmp_path / "twins.spec").write_text(TWINS.replace("d implies a", claim))
+        assert spectrace.prove(tmp_path / "twins.spec", **OPTIONS).verdict == "holds"
+        assert walk.call_count == walks
 
 
 def test_in_a_search_resources_end_a_query_and_seconds_do_not(monkeypatch):

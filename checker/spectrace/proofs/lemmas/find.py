@@ -33,7 +33,7 @@ from spectrace.core.interface.search import Verdict
 from spectrace.core.interface.spec import Instance
 from spectrace.proofs.abstraction import OF_ORDER
 from spectrace.proofs.any_size import UnboundedAttempt
-from spectrace.proofs.induction import Attempt
+from spectrace.proofs.induction import Attempt, list_unanswered
 from spectrace.proofs.lemmas.gaps import GENERAL_GAP, ORDER_GAP, describe_gaps
 from spectrace.proofs.lemmas.obstacles import show_as_met, show_smallest
 from spectrace.proofs.lemmas.proving import SECONDS, ask_until_unproved, make_attempt
@@ -65,6 +65,7 @@ EXPLAIN_SECONDS = 15.0  # kept for a failure, since the spec then has to be enco
 EXPLAIN_SHARE = 0.1  # of the time, if that is more: a long limit suggests a large spec
 MAX_EXPLAIN_SHARE = 1 / 3  # so that most of a short limit is still for the search
 CTI_SHARE = 0.35  # of that, for a counterexample; proving the lemmas may take several rounds
+MAX_TRIED = 60  # queries that are tried before the walks; the proof asks them again
 MAX_ANNOUNCED = 2  # the most gaps (`FoundLemmas.gaps`) that are announced before the search
 INTERRUPTED_SECONDS = 10.0  # after Ctrl-C, to sort out the lemmas, and again to prove them
 
@@ -86,8 +87,8 @@ def prove_with_search(
     first = make_attempt(
         instance, replace(settings, end=now + (end - now) * FIRST_PROOF_SHARE), unbounded
     )
-    violation = find_violation(instance, replace(settings, end=end))
-    if violation:
+    is_easy = unbounded and _is_proved_at_once(first)  # walks may take far longer to compile
+    if not is_easy and (violation := find_violation(instance, replace(settings, end=end))):
         first.encode_once()
         first.proof.counterexample = violation
         return first.proof, FoundLemmas(failure=VIOLATED, violation=violation)
@@ -113,6 +114,16 @@ def prove_with_search(
     proof = _choose_failed_proof(first, finder, end)
     _conclude(proof, finder)
     return proof, search
+
+
+def _is_proved_at_once(attempt: Attempt) -> bool:
+    """Does a short try prove each query of a small proof?"""
+    with suppress(TimeLimitExceeded), enforce_deadline(attempt.settings.end):
+        attempt.encode_once()
+        queries = [x for x in list_unanswered(attempt.proof) if x.kind not in (p.POSSIBLE, p.START)]
+        answers = (attempt.try_query(x).status for x in queries)
+        return len(queries) <= MAX_TRIED and all(x == "proved" for x in answers)
+    return False
 
 
 def _choose_failed_proof(first: Attempt, finder: Finder, end: float) -> Proof:

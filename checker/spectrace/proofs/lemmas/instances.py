@@ -122,6 +122,13 @@ def list_setups(given: Instance, unbounded: bool, settings: Settings) -> Iterato
             yield Setup(copy, numbers, is_ordered=True, has_real_steps=not numbers)
 
 
+def add_voters(given: Instance) -> Iterator[Instance]:
+    """Yields the instance with three voters, if it has fewer and so only one majority."""
+    least = VOTING[0][0]
+    few = {x for x in list_families(given.model).values() if given.sizes.get(x, least) < least}
+    yield from SizeChooser(given).nearest(dict.fromkeys(sorted(few), least)) if few else ()
+
+
 def _can_use_order(given: Instance) -> bool:
     model = given.model
     decl = model.instances.get(given.name, InstanceDecl(given.name))
@@ -174,6 +181,8 @@ def _list_sampled(chooser: SizeChooser) -> list[dict[str, Value]]:
     table = VOTING if list_families(given.model) else SAMPLED
     wanted += [_choose_sizes(given, *sizes, spread=(-1) ** i) for i, sizes in enumerate(table)]
     wanted += _list_edges(chooser)
+    if offsets := _list_offsets(given.model) & wanted[0].keys():  # many fees fit into one budget
+        wanted.append(_choose_sizes(given, *SAMPLED[1]) | dict.fromkeys(offsets, 1))
     found = filter(_has_few_choices, chain.from_iterable(map(chooser.nearest, wanted)))
     return list({str(x.sizes): x.sizes for x in found}.values())
 
@@ -244,11 +253,16 @@ def _list_solved(chooser: SizeChooser, model: Model) -> Iterator[tuple[Instance,
 
 
 def _list_durations(model: Model) -> set[str]:
-    """Returns the parameters that are added to numbers, if several are, like a lease and a skew."""
+    """Returns the offsets if there are several, such as a lease and a skew."""
+    offsets = _list_offsets(model)
+    return offsets if len(offsets) > 1 else set()
+
+
+def _list_offsets(model: Model) -> set[str]:
+    """Returns the parameters that are added to numbers, or subtracted."""
     nodes = walk_with_definitions(model, *model.actions, *model.properties)
     added = (x.args[1] for x in nodes if isinstance(x, ir.Apply) and x.op in ("add", "sub"))
-    names = {x.name for x in added if isinstance(x, ir.Param)}
-    return names if len(names) > 1 else set()
+    return {x.name for x in added if isinstance(x, ir.Param)}
 
 
 def _can_use_slots(instance: Instance, has_quorums: bool) -> bool:

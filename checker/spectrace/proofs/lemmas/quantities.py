@@ -107,6 +107,14 @@ def counts_elements(quantity: Term) -> bool:
     )
 
 
+def counts_distinct(quantity: Term) -> bool:
+    """Does it count the different items of a sequence?"""
+    match quantity:
+        case t.Count(conditions=(t.Application(operator=t.MEMBER, args=(_, Term(types.Seq()))),)):
+            return True
+    return False
+
+
 def count_conditions(quantity: Term) -> int:
     if isinstance(quantity, t.Count):
         return len(quantity.conditions)

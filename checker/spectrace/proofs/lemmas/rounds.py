@@ -23,7 +23,7 @@ from spectrace.proofs.abstraction import find_artefact
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.induction import FIRST_TIMEOUT
 from spectrace.proofs.lemmas import result as reasons
-from spectrace.proofs.lemmas.instances import Setup, list_setups, start_search
+from spectrace.proofs.lemmas.instances import Setup, add_voters, list_setups, start_search
 from spectrace.proofs.lemmas.parameters import fails_in_sample, list_lowered
 from spectrace.proofs.lemmas.proving import LemmaProver, make_attempt
 from spectrace.proofs.lemmas.samples import Violated
@@ -62,9 +62,13 @@ class LemmaSearch(LemmaProver):
         self.settled: set[str] = set()  # claims that small instances need not prove again
         self.artefact: str | None = None  # the result of `find_artefact`, once it was asked
         self.can_use_order = False  # may lemmas speak of the order in channels?
+        self._may_resize = self.unbounded and not self.settings.fixes_sizes
 
     def _search(self) -> str:
         """Returns the reason why there is no proof, or "" if one was found."""
+        if self._may_resize:  # samples seldom get through two elections
+            for larger in filter(self._explore, add_voters(self.instance)):
+                return _describe_violation(larger)
         setups = list(list_setups(self.instance, self.unbounded, self.settings))
         self.can_use_order = any(x.is_ordered for x in setups)
         searches: dict[Setup, Strengthening | None] = {}
@@ -103,7 +107,7 @@ class LemmaSearch(LemmaProver):
 
     def _list_doubted(self) -> Iterator[Instance]:
         yield self.instance
-        if self.unbounded and not self.settings.fixes_sizes:
+        if self._may_resize:
             yield from filter(fails_in_sample, list_lowered(self.instance))
 
     def _explore(self, sized: Instance) -> bool:

@@ -30,6 +30,7 @@ from spectrace.proofs.lemmas.linear import (
 )
 from spectrace.proofs.lemmas.quantities import (
     count_conditions,
+    counts_distinct,
     counts_elements,
     is_amount,
     is_case_split,
@@ -51,10 +52,10 @@ MAX_PHASES = 8  # conditions under which further equations are looked for
 COUNTER_COST = 7  # for numbers that only grow, as versions do
 SIZE_COST = 2  # instead, if the spec compares such a number with the size of something
 ELEMENTS_COST = 4  # for counting the items of a collection, which needs induction over it
-FLAG_COST = 9  # for counting all processes beside a flag, which is a hard way to say "at most one"
+INDIRECT_COST = 9  # for counts that say "at most one" or "none twice" in a hard way
 PHASE_COST = 1  # for holding only in some phase
 AMOUNTS_COST = 1  # of an inequality between amounts
-LEAK_COST = 2  # of one that every sampled step preserves by itself
+LEAK_COST = 2  # of one with a fixed limit, which every sampled step preserves by itself
 SLACK_COST = 5  # of one between counters, since many of these hold by chance
 
 
@@ -107,16 +108,12 @@ class Balances:
         yield from self._list_congruences()
 
     def _list_equations(self, vectors: dict[Term, Column], cost: int) -> Iterator[Term]:
+        allowed = {1, *self.literals} if cost else {1, 2, *self.literals}  # a step may serve a pair
         for factors in find_equations(vectors):
             sizes = {abs(n) for x, n in factors.items() if x is not self.one}
             has_number = any(x in self.numbers and not (cost and is_length(x)) for x in factors)
             is_new = not cost or np.any(sum(n * self.vectors[x] for x, n in factors.items()))
-            if (
-                has_number
-                and is_new
-                and sizes <= {1, *self.literals}
-                and not is_case_split(factors)
-            ):
+            if has_number and is_new and sizes <= allowed and not is_case_split(factors):
                 factors = self._merge_phases(factors)
                 # In one phase, several counts of processes only say "at most one" in a hard way.
                 if cost and sum(isinstance(x, t.Count) and x.bound.is_key for x in factors) > 1:
@@ -151,10 +148,11 @@ class Balances:
         elif any(x.kind and x.kind.is_size and not is_length(x) for x in numbers):
             cost = SIZE_COST
         if any(x in self.sorts for x in summands):
-            cost += FLAG_COST if any(map(is_conditional, summands)) else 1
+            cost += INDIRECT_COST if any(map(is_conditional, summands)) else 1
         cost += max(0, sum(isinstance(x, t.Count) and not x.kind for x in summands) - 1)
         if not any(isinstance(x, t.Count) for x in summands):
             cost += sum(map(is_conditional, summands))
+        cost += INDIRECT_COST * any(map(counts_distinct, summands))
         return cost + ELEMENTS_COST * any(map(counts_elements, summands))
 
     def _list_bounds(self) -> Iterator[Term]:
@@ -208,7 +206,9 @@ class Balances:
                 if slack.any() and not set(parts).isdisjoint(self.numbers):
                     merged = self._merge_phases(dict.fromkeys(parts, 1))
                     sides = self._add(whole), self._add(list(merged))
-                    yield self.builder.test(t.LESS, *sides, cost=LEAK_COST)
+                    yield self.builder.test(
+                        t.LESS, *sides, cost=COUNTER_COST if source else LEAK_COST
+                    )
 
     def _list_distinct(self) -> list[Term]:
         """Returns the simplest quantities that can hold a part of something, without twins."""
