@@ -47,6 +47,7 @@ OPTIONS = {"unbounded": True, "find_lemmas": True, "jobs": 1, "audit": False, "t
         ("retries.spec", "+ charged[c] <= 3"),
         ("signatures.spec", "trusted and sent Signed"),
         ("pairs.spec", "2 * games"),
+        ("Jitter.tla", "buf[i] < buf[i2]"),
         ("Coins.tla", "%"),
         ("Payloads.tla", "ch[i].n"),
         ("Semaphores.tla", "THEN 1 ELSE 0"),
