@@ -10,6 +10,7 @@ from pathlib import Path
 from random import Random
 
 import pytest
+from kind_specs import write_design
 from message_specs import write_message_spec
 from service_specs import write_service
 from tiers import for_seeds
@@ -23,6 +24,7 @@ from spectrace.core.spec.language.load import load_model
 from spectrace.proofs.lemmas import samples
 from spectrace.proofs.lemmas.facts import list_facts
 from spectrace.proofs.lemmas.instances import Setup, start_search
+from spectrace.proofs.lemmas.numbering import list_numberings
 from spectrace.proofs.lemmas.patterns import load_with_lemma_lines
 from spectrace.proofs.lemmas.result import Statistics
 from spectrace.proofs.lemmas.solver import StepSolver
@@ -84,7 +86,10 @@ def compare_meanings(model, seed):
     setup = Setup(spectrace.bind(model), is_ordered=model.network.kind == "fifo")
     search = start_search(setup, Statistics(), perf_counter() + 600)
     grammar = search.pool.grammar
+    if seed // 2 % 2:
+        grammar.extend()
     clauses = [*draw_clauses(grammar, Random(seed)), *list_facts(grammar)[seed % 3 :: 3]]
+    clauses += list_numberings(grammar)
     states = list(map(Evaluator, grammar.samples.snapshots))
     for clause in clauses:
         assert all(x.satisfies(clause) for x in states) != bool(grammar.samples.refute(clause))
@@ -148,6 +153,11 @@ instance small: Client = 2
 @for_seeds(range(2), 20)
 def test_so_does_one_about_unions_options_and_definitions(seed, _folder):
     compare_meanings(load_model(Source("a.spec", MIXED)), seed)
+
+
+@for_seeds(range(7), 56)
+def test_so_does_one_about_tables_queues_and_clocks(seed, _folder):
+    compare_meanings(load_model(Source("a.spec", write_design(seed))), seed)
 
 
 ROOT = Path(__file__).parents[2]

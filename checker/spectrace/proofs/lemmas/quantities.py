@@ -49,6 +49,8 @@ def list_sums(builder: Comparisons, scope: Scope) -> Iterator[Term]:
     for bound in builder.bound:
         if bound.message and builder.model.network.kind == "set":
             continue
+        if bound.is_key and isinstance(bound.last.type, types.Union):
+            continue  # `for x in A or B` cannot be written
         inner = *scope, bound
         weights = [x for x in list_numbers(builder, inner) if is_amount(x) or bound.is_key]
         tests: list[tuple[Term, ...]] = [(), *((x,) for x in builder.get_tests(inner))]
