@@ -57,6 +57,11 @@ def test_a_record_of_format_4_with_faults_of_a_bag_is_accepted() -> None:
     assert result.verdict == "accept"
 
 
+def test_a_record_with_sites_and_its_own_sizes_is_accepted() -> None:
+    result = validate(DATA.parent / "specs" / "echo.spec", DATA / "services" / "echo.ndjson.gz")
+    assert result.verdict == "accept"
+
+
 def test_a_tour_is_validated_and_replayed(tmp_path: Path) -> None:
     specs = DATA.parent / "specs"
     tour = DATA / "tours" / "tour_000001.itf.json"

@@ -1,6 +1,7 @@
 """Searches and sweeps that releases saved resume, with the results of their uninterrupted runs."""
 
 import json
+import shutil
 import sqlite3
 from contextlib import closing
 from pathlib import Path
@@ -161,3 +162,21 @@ def test_a_sweep_says_that_stored_simulations_are_biased(tmp_path):
     assert stored.ran == 0 and "a release before 0.11" in str(stored)
     repeated = spectrace.sweep(SPECS / "simulated.toml", store=store, jobs=1, retry=True)
     assert repeated.ran == 2 and "a release before 0.11" not in str(repeated)
+
+
+@pytest.mark.parametrize(
+    ("name", "folder"), [("networks", "."), ("networks_from_above", "study")], ids=["in", "above"]
+)
+def test_a_sweep_finds_its_runs_with_networks(name, folder, tmp_path, monkeypatch):
+    """0.11.0 stored the path of a network relative to the folder in which the sweep started."""
+    store = unpack("sweeps", f"{name}.sqlite", tmp_path)
+    (tmp_path / folder).mkdir(exist_ok=True)
+    for file in ("networks.toml", "oceans.toml", "echo.spec"):
+        shutil.copy(SPECS / file, tmp_path / folder)
+    monkeypatch.chdir(tmp_path)
+    result = spectrace.sweep(Path(folder, "networks.toml"), store=store, jobs=1)
+    assert result.ran == 0
+    assert [row["final.answers"] for row in result] == [3] * 6
+    over_oceans = [row["time_to.done"] for row in result if "oceans" in (row.get("network") or "")]
+    assert len(over_oceans) == 2
+    assert sum(over_oceans) / 2 == pytest.approx(0.377, abs=0.001)
