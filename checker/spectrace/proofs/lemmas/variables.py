@@ -118,7 +118,9 @@ def declare_variables(
             yield _add_parts(variable, dict(enumerate([*path, last])))
     wholes = [(model.vars[x].type, flows.of_variable(x)) for x in list_stored(model)]
     wholes += [(x.payload, flows.of_type(x.payload)) for x in model.messages.values()]
-    for t, kind in chain.from_iterable(starmap(_list_inner_keys, wholes)):
+    unions = (x for t, _ in wholes for x in types.walk_type(t) if isinstance(x, types.Union))
+    variants = [(x, flows.of_type(x)) for union in unions for x in union.variants]
+    for t, kind in chain.from_iterable(starmap(_list_inner_keys, wholes + variants)):
         if _can_list(t):
             keys.setdefault(kind, t)
     usual = set(keys)

@@ -32,6 +32,7 @@ from spectrace.proofs.smt.unbounded.solving.clauses import (
     field_links,
     is_ground,
     mark_identities,
+    mark_numbers,
     with_triggers,
 )
 from spectrace.proofs.smt.unbounded.solving.hints import QUICK, Attempt, Effort
@@ -164,6 +165,8 @@ class _ClauseCache:
                 self._clauses[name] = self._essential(self._hypotheses[name])
         clauses = [clause for name in names for clause in self._clauses[name]]
         problem = [*self._axioms, *clauses, *self._translate(formulas)]
+        if attempt.effort.marks_numbers:
+            problem += mark_numbers(problem)
         return problem + mark_identities(problem) if attempt.effort.marks_all else problem
 
     def _essential(self, formula: Any) -> list[Any]:

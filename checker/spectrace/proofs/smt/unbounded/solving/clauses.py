@@ -136,6 +136,18 @@ def mark_identities(formulas: list[Any]) -> list[Any]:
     return marks
 
 
+def mark_numbers(formulas: list[Any]) -> list[Any]:
+    """Returns markers for each integer constant, and for the value of each map at it.
+
+    Numbered nodes are integers, and any of them may be the node that a proof has to look at. With
+    `best: map Node -> Node` and a message's field `id`, this brings the terms `id` and `best(id)`.
+    """
+    numeric = [f for f in symbols(formulas) if f.range() == z3.IntSort()]
+    constants = [f() for f in numeric if not f.arity()]
+    maps = [f for f in numeric if _domain(f) == [z3.IntSort()]]
+    return [mark(x) for x in (*constants, *(f(c) for f, c in product(maps, constants)))]
+
+
 def _domain(function: Any) -> list[Any]:
     return [function.domain(i) for i in range(function.arity())]
 

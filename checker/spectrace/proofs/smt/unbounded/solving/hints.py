@@ -38,11 +38,13 @@ class Effort(NamedTuple):
     sums: int = DIFFERENCE  # the highest level of the axioms about sums
     is_costly: bool = False  # whether it has the axioms about three sets, and about products
     is_strict: bool = False  # whether Z3 must observe the depth; see matching.py
+    marks_numbers: bool = False  # whether the integer constants are tried as numbered nodes
 
 
 QUICK = Effort(3, 30_000, sums=0)
 SHALLOW = Effort(2, 400_000, sums=0)
 BROAD = Effort(6, 300_000, marks_all=True)
+NUMBERED = Effort(1, 300_000, sums=0, is_strict=True, marks_numbers=True)
 DEEP = (Effort(4, 1_000_000), Effort(9, 3_000_000))
 WHOLE = Effort(4, 400_000, fills_wildcards=True, sums=SINGLE)
 ORDERED = Effort(5, 1_000_000, fills_wildcards=True, sums=ORDER)
@@ -53,7 +55,7 @@ THOROUGH = Effort(8, 3_000_000, marks_all=True, fills_wildcards=True, sums=SINGL
 STRICT = tuple(
     Effort(depth, 600_000, fills_wildcards=True, sums=SINGLE, is_strict=True) for depth in (3, 4, 6)
 )
-EFFORTS = (QUICK, SHALLOW, BROAD, *DEEP, WHOLE, ORDERED, LONG, COSTLY, THOROUGH, *STRICT)
+EFFORTS = (QUICK, SHALLOW, BROAD, *DEEP, WHOLE, ORDERED, LONG, COSTLY, THOROUGH, *STRICT, NUMBERED)
 
 
 class Attempt(NamedTuple):
@@ -108,7 +110,7 @@ class Hints:
         efforts = (
             ()
             if query.kind == p.POSSIBLE
-            else (ORDERED, *STRICT, COSTLY, LONG, *DEEP, BROAD, THOROUGH)
+            else (ORDERED, NUMBERED, *STRICT, COSTLY, LONG, *DEEP, BROAD, THOROUGH)
         )
         return [self._attempt(query, effort, self.names) for effort in efforts]
 
