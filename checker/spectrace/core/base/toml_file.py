@@ -21,6 +21,7 @@ from spectrace.core.base.spec_files import load_bytes
 
 # Strings and comments are matched whole, so that the brackets in them do not count as nesting.
 _TOKEN = "|".join([r"'''[\s\S]*?'''", r'"""(?:[^\\]|\\[\s\S])*?"""', "'.*?'", "#.*", JSON_TOKEN])
+MAX_DIGITS = 250  # so that a number fits into a float, also if it is hexadecimal
 
 
 @dataclass
@@ -78,6 +79,7 @@ class TomlFile:
         """The content of the file. Raises UsageError."""
         try:
             limit_nesting(self.text, _TOKEN)
+            self._limit_digits()
             return tomllib.loads(self.text)
         except tomllib.TOMLDecodeError as why:
             at = re.search(r"\(at line (\d+), column \d+\)", str(why))
@@ -86,6 +88,12 @@ class TomlFile:
             ) from None
         except RecursionError as why:
             raise self.error(TOO_DEEP, getattr(why, "line", None)) from None
+
+    def _limit_digits(self) -> None:
+        for token in re.finditer(rf"{_TOKEN}|(?P<number>(?<![\w.])\d\w*)", self.text):
+            if token["number"] and len(token["number"]) > MAX_DIGITS:
+                line = self.text.count("\n", 0, token.start()) + 1
+                raise self.error(f"this number has more than {MAX_DIGITS} digits", line)
 
 
 def read_toml(path: str | Path) -> str:

@@ -21,6 +21,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
+from math import inf
 
 from spectrace.core.interface.errors import recording_bugs
 from spectrace.core.interface.runtime import (
@@ -66,6 +67,7 @@ EXPLAIN_SHARE = 0.1  # of the time, if that is more: a long limit suggests a lar
 MAX_EXPLAIN_SHARE = 1 / 3  # so that most of a short limit is still for the search
 CTI_SHARE = 0.35  # of that, for a counterexample; proving the lemmas may take several rounds
 MAX_TRIED = 60  # queries that are tried before the walks; the proof asks them again
+MIN_MEMORY_FOR_WALKS = 200 << 20  # bytes; compiling them takes about a quarter of that
 MAX_ANNOUNCED = 2  # the most gaps (`FoundLemmas.gaps`) that are announced before the search
 INTERRUPTED_SECONDS = 10.0  # after Ctrl-C, to sort out the lemmas, and again to prove them
 
@@ -88,7 +90,9 @@ def prove_with_search(
         instance, replace(settings, end=now + (end - now) * FIRST_PROOF_SHARE), unbounded
     )
     is_easy = unbounded and _is_proved_at_once(first)  # walks may take far longer to compile
-    if not is_easy and (violation := find_violation(instance, replace(settings, end=end))):
+    # The compiler never frees its memory, and the samples of the search find most violations too.
+    may_walk = not is_easy and (settings.memory or inf) >= MIN_MEMORY_FOR_WALKS
+    if may_walk and (violation := find_violation(instance, replace(settings, end=end))):
         first.encode_once()
         first.proof.counterexample = violation
         return first.proof, FoundLemmas(failure=VIOLATED, violation=violation)

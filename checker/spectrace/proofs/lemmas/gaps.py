@@ -1,8 +1,8 @@
 """Tells the user which parts of a spec the lemma search cannot talk about.
 
-Found lemmas consist of generated conditions (atoms), and no atom covers, say, a product or a
-quotient. If the proof needs such a *gap*, the lemma has to be written by hand. The texts
-appear in a note before the search, and after `cannot express:` in the report of a failed one.
+Found lemmas consist of generated conditions (atoms), and no atom covers, say, a quotient or a
+product of unknowns. If the proof needs such a *gap*, the lemma has to be written by hand. The
+texts appear in a note before the search, and after `cannot express:` in the report of a failed one.
 """
 
 from __future__ import annotations
@@ -36,17 +36,23 @@ def _of_arithmetic(model: Model) -> Iterator[tuple[str, str]]:
         for step in statements(action.body):
             if isinstance(step, ir.Assign):
                 for node in walk_with_definitions(model, step.value):
-                    if what := _name_operation(node):
+                    if what := _name_operation(model, node):
                         place = f" ({model.place(step)})" if step.span else ""
                         yield step.var, f"{what} in the value of `{step.var}`{place}"
 
 
-def _name_operation(node: ir.Node) -> str | None:
+def _name_operation(model: Model, node: ir.Node) -> str | None:
     match node:
         case ir.Apply(op="div", args=(_, divisor)) if getattr(divisor, "value", None) != 0:
             return "quotients"  # `1 // 0` stands for an undefined value of TLA+
-        case ir.Apply(op="mul"):
+        case ir.Apply(op="mul", args=factors) if not any(_is_literal(model, x) for x in factors):
             return "products"
         case ir.Fold(kind="sum"):
             return "sums of selected or computed numbers"
     return None
+
+
+def _is_literal(model: Model, factor: ir.Expr) -> bool:
+    """Does it consist of literal numbers, such as `2` or `60 * 1000`?"""
+    nodes = walk_with_definitions(model, factor)
+    return all(isinstance(x, ir.Const | ir.Apply | ir.Call | ir.Fit) for x in nodes)

@@ -10,7 +10,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
-from itertools import islice
 
 from spectrace.core.interface.errors import BindError
 from spectrace.core.interface.runtime import (
@@ -47,12 +46,12 @@ def _vary(instance: Instance, name: str, values: range) -> Iterator[Instance]:
 
 
 def list_lowered(given: Instance) -> Iterator[Instance]:
-    """Yields an instance for each parameter that can be lowered to -1, or else to 0."""
+    """Yields the instances with one parameter lowered to -1 or to 0. A divisor fails only at 0."""
     assumed = assume_default_thresholds(given)
     extents = {*given.model.sorts, *find_range_bounds(given.model)}
     for name, size in open_sizes(given).items():
         if name not in extents:
-            yield from islice(_vary(assumed, name, range(-1, min(1, size))), 1)
+            yield from _vary(assumed, name, range(-1, min(1, size)))
 
 
 def fails_in_sample(instance: Instance) -> bool:

@@ -66,9 +66,8 @@ class LemmaSearch(LemmaProver):
 
     def _search(self) -> str:
         """Returns the reason why there is no proof, or "" if one was found."""
-        if self._may_resize:  # samples seldom get through two elections
-            for larger in filter(self._explore, add_voters(self.instance)):
-                return _describe_violation(larger)
+        for violated_in in filter(self._explore, self._list_doubted()):
+            return _describe_violation(violated_in)
         setups = list(list_setups(self.instance, self.unbounded, self.settings))
         self.can_use_order = any(x.is_ordered for x in setups)
         searches: dict[Setup, Strengthening | None] = {}
@@ -97,8 +96,8 @@ class LemmaSearch(LemmaProver):
                     return _describe_violation(violated.instance) + ("" if is_real else IN_A_WALK)
             if effort is EFFORTS[0] and setup is setups[-1]:
                 # The claim may simply be false, in a state that the samples have missed.
-                if violated_in := next(filter(self._explore, self._list_doubted()), None):
-                    return _describe_violation(violated_in)
+                if self._explore(self.instance):
+                    return _describe_violation(self.instance)
                 if self.unbounded and not setup.is_ordered:
                     self.artefact = find_artefact(self.instance, self.settings)
                 if self.artefact:
@@ -106,8 +105,9 @@ class LemmaSearch(LemmaProver):
         return failure
 
     def _list_doubted(self) -> Iterator[Instance]:
-        yield self.instance
+        """Yields other sizes, at which the samples of the search could miss a violation."""
         if self._may_resize:
+            yield from add_voters(self.instance)  # samples seldom get through two elections
             yield from filter(fails_in_sample, list_lowered(self.instance))
 
     def _explore(self, sized: Instance) -> bool:

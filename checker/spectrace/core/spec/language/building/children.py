@@ -89,6 +89,7 @@ class Children:
 
     def __init__(self) -> None:
         self.problems: list[Problem] = []
+        self.losses: list[Problem] = []  # the problems for which a part of the text was dropped
         self.notes: list[Note] = []
 
     def ident(self, t: Token) -> s.Ident:
@@ -112,13 +113,18 @@ class Children:
         """Records a syntax error that the grammar lets pass."""
         self.problems.append(Problem("E103", message, span, expected, hint))
 
+    def drop(self, message: str, span: Span, expected: str | None, hint: str | None = None) -> None:
+        """Rejects a text whose node will not mean what the text says."""
+        self.reject(message, span, expected, hint)
+        self.losses.append(self.problems[-1])
+
     def message_fields(self, c: list[Any]) -> list[s.Expr] | None:
         """The bracketed arguments among the children, which must not be a generator."""
         for child in c:
             if isinstance(child, tuple):
                 args: list[s.Expr] = child[0]
                 if generator := child[1]:
-                    self.reject(
+                    self.drop(
                         "`for` is not allowed here", generator.span, "the fields of a message"
                     )
                 return args

@@ -151,7 +151,7 @@ class ExpressionRules(Children):
     def number(self, c: list[Any]) -> s.Expr:
         if len(c[0]) > MAX_DIGITS:
             at = span_of(c[0])
-            self.reject(f"a number of {len(c[0]):,} digits", at, f"at most {MAX_DIGITS:,} digits")
+            self.drop(f"a number of {len(c[0]):,} digits", at, f"at most {MAX_DIGITS:,} digits")
             return s.Number(at, 0)
         return s.Number(span_of(c[0]), int(c[0]))
 
@@ -171,7 +171,7 @@ class ExpressionRules(Children):
         name = ".".join(s.chain(member))
         if not name:
             name = member.name.name
-            self.reject("collections have no methods", member.name.span, None, no_method(name))
+            self.drop("collections have no methods", member.name.span, None, no_method(name))
         return s.Call(
             Span(*start_of(member), *end_of(end)), s.Ident(member.name.span, name), args, generators
         )

@@ -88,12 +88,18 @@ def read_once(source: Source) -> Parsed:
 
 
 def parse_expression(source: Source) -> s.Expr:
-    """One expression on its own. Raises SpecErrors."""
+    """One expression on its own. Raises SpecErrors.
+
+    Unlike a spec, it may have `0 < x < 9` or the field `step` of a log, whose meanings are clear.
+    """
     source = normalize(source)
-    tree = try_parse(source.text, "expr", Builder())
+    builder = Builder()
+    tree = try_parse(source.text, "expr", builder)
     if tree is None:
         from spectrace.core.spec.language.parsing.explain import parse_or_explain
 
         tree = parse_or_explain(source, "expr")
+    for code, text, span, expected, hint in builder.losses:
+        raise SpecErrors([Diagnostic(code, text, span, source, expected, hint)])
     assert isinstance(tree, s.Expr)
     return tree
