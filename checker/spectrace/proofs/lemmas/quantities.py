@@ -53,6 +53,8 @@ def list_sums(builder: Comparisons, scope: Scope) -> Iterator[Term]:
             continue  # `for x in A or B` cannot be written
         inner = *scope, bound
         weights = [x for x in list_numbers(builder, inner) if is_amount(x) or bound.is_key]
+        # A sum of the numbers of nodes means nothing, but may be right by accident.
+        weights = [x for x in weights if is_amount(x) or x.kind not in builder.identities]
         tests: list[tuple[Term, ...]] = [(), *((x,) for x in builder.get_tests(inner))]
         if bound.is_key and any(map(is_amount, weights)):
             tests += [(x,) for x in _list_waits(builder, bound.parts[0])]

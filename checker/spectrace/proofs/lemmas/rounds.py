@@ -3,7 +3,7 @@
 Clauses that are inductive with three nodes may fail with four. So each *round* ends with a proof
 of the spec with the clauses as lemmas. A query that the prover cannot answer at once is usually
 false, so the search looks at it again, also in larger instances. If that brings nothing, a lemma
-that the prover refutes is banned. If the prover fails with more time too, the run has failed.
+is banned if the prover refutes it, or leaves it open in several rounds with ever more time.
 
 A *run* consists of such rounds, for one `Setup` (instances.py) and one `Effort` (search.py). All
 setups are tried with a small effort, before any gets a larger one.
@@ -11,6 +11,7 @@ setups are tried with a small effort, before any gets a larger one.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
 from itertools import product
@@ -46,6 +47,7 @@ MAX_ROUNDS = 8  # of one run; with counters, more clauses can always fit one mor
 ROUND_TIMEOUT = 0.4  # for an attempt at a query, in the seconds of `counting_work`
 RECHECKED_INSTANCES = 4  # larger ones in which the open queries are tried
 HARD_COUNTEREXAMPLES = 16  # count as a round, since hard lemmas have hard proofs
+MAX_DOUBTS = 3  # rounds in which a clause stays open, until another is sought in its place
 MAX_DROPPED = 100  # clauses of one run that cannot be encoded
 MAX_RECHECKED = 12  # open queries at which the search looks again; one failure is enough
 IN_A_WALK = ", in a random walk without a bound or a limit on faults, as the proof has none"
@@ -146,6 +148,7 @@ class LemmaSearch(LemmaProver):
 
     def _run_rounds(self, search: Strengthening) -> str:
         self.result.sizes = format_sizes(open_sizes(search.solvers[0].step.instance))
+        doubts: Counter[Target] = Counter()
         for number in range(1, MAX_ROUNDS + 1):
             while search.advance():
                 count = format_count(len(search.list_current()), "lemma")
@@ -185,6 +188,10 @@ class LemmaSearch(LemmaProver):
                 # It is false where no sample is, such as in a module without any quorum.
                 search.ban([targets[0]])
                 search.pool.extend()
+            else:
+                doubts.update(set(targets))
+                if isinstance(targets[0], Clause) and doubts[targets[0]] >= MAX_DOUBTS:
+                    search.ban([targets[0]])
         return reasons.NOT_GENERAL if self.result.lemmas else reasons.UNPROVED
 
     def _try_proof(self, search: Strengthening, number: float) -> Proof | None:
