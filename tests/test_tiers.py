@@ -1,11 +1,13 @@
 """CI runs a case of every test function, and a case has the same tier however it is selected."""
 
+import ast
 import os
 import re
 import subprocess
 import sys
 from pathlib import Path
 
+import generate_costly
 import pytest
 import tiers
 
@@ -18,15 +20,60 @@ def test_it(name): pass
 
 
 def test_the_list_of_costly_cases_names_existing_tests():
-    for name in (name for tier in tiers.COSTLY.values() for name in tier):
+    """Their ids are checked as they are collected."""
+    for name in (*tiers.COSTLY["slow"], *tiers.COSTLY["long"]):
         file, *_, function = name.split("::")
         assert re.search(rf"\b{function}\b", (tiers.TESTS / file).read_text("utf-8")), name
+
+
+def test_the_script_has_written_that_list_and_it_keeps_the_promises():
+    text = generate_costly.FILE.read_text("utf-8")
+    listed, seconds = generate_costly.read_listing(text)
+    assert generate_costly.format_listing(listed, seconds) == text, "run generate_costly.py"
+    assert not any(map(generate_costly.is_promised, listed["long"]))
+
+
+TIMES = """=== slowest durations ===
+90.00s call     tests/test_docs.py::test_page[a]
+80.00s call     tests/test_docs.py::test_page[b]
+70.00s setup    tests/x.py::test_it[fixture]
+60.00s call     tests/x.py::test_it[a [b] c]
+50.00s call     tests/x.py::test_all[dear]
+40.00s call     tests/x.py::test_all[cheapest]
+3.00s call     tests/x.py::test_it[middle]
+0.10s call     tests/x.py::test_it[fixture]
+0.05s call     tests/x.py::test_quick
+"""
+
+
+def test_cases_move_by_their_times():
+    listed = {"slow": {"x.py::test_quick", "x.py::test_it[middle]"}, "long": {"y.py::test_it[1]"}}
+    times = generate_costly.read_times(TIMES)
+    generate_costly.move_cases(listed, "slow", times)
+    costly = {"x.py::test_it[a [b] c]": 60, "x.py::test_all[dear]": 50}
+    assert listed == {"slow": {"x.py::test_it[middle]"}, "long": {"y.py::test_it[1]", *costly}}
+    written = generate_costly.format_listing(listed, times)
+    assert generate_costly.read_listing(written) == (listed, costly | {"x.py::test_it[middle]": 3})
 
 
 def test_only_long_cases_get_new_seeds(monkeypatch):
     monkeypatch.setattr(tiers, "OFFSET", 7000)
     assert tiers.chunks(2) == [0, tiers.long(7001)]
     assert tiers.split_seeds(1, 10, 3) == [range(3), tiers.long(range(7000, 7010))]
+    dealt = [(*x.values, bool(x.marks)) for x in tiers.deal_seeds(range(10, 20), 2)]
+    assert dealt == [(range(10, 20, 2), False), (range(7011, 7020, 2), True)]
+    with pytest.raises(AssertionError, match="no seed"):
+        tiers.deal_seeds(range(3), 4)
+
+
+def test_no_range_of_seeds_becomes_empty_when_its_chunk_moves():
+    for file in tiers.TESTS.rglob("*.py"):
+        text = file.read_text("utf-8")
+        for node in ast.walk(ast.parse(text)) if re.search(r"range\(.*chunk", text) else ():
+            match node:
+                case ast.Call(ast.Name("range"), [start, stop, *_]):
+                    moves = ["chunk" in ast.unparse(x) for x in (start, stop)]
+                    assert moves != [True, False], f"{file}:{node.lineno}: use deal_seeds"
 
 
 @pytest.mark.slow
@@ -38,6 +85,7 @@ def test_only_long_cases_get_new_seeds(monkeypatch):
         ("slow", "raft zab", "CI runs no case of test_it"),
         ("slow", "zab", "1 deselected"),
         ("slow", "raft", "1 passed"),
+        ("slow", "paxos", "costly.toml lists ['paxos']"),
     ],
 )
 def test_cases_leave_ci_by_name(tmp_path, marker, costly, expected):

@@ -117,6 +117,7 @@ instance large: limit = 2000000000
 @pytest.mark.parametrize(
     ("limit", "why"),
     [(("--time-limit", "1s"), "time limit"), (("--max-memory", "20M"), "memory limit")],
+    ids=["time", "memory"],
 )
 @pytest.mark.parametrize("where", ["states", "initial values"])
 def test_limits_apply_to_each_instance(cli, tmp_path, limit, why, where):

@@ -245,7 +245,9 @@ def test_the_reference_search_takes_over_what_cannot_be_compiled() -> None:
 
 @pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize(
-    "limit", [("--max-states", 50), ("--max-depth", 5), ("--time-limit", "1s")]
+    "limit",
+    [("--max-states", 50), ("--max-depth", 5), ("--time-limit", "1s")],
+    ids=["states", "depth", "time"],
 )
 @pytest.mark.mostly_slow(every=6)
 def test_a_limit_gives_no_verdict(cli: Command, engine: str, limit: tuple[str, object]) -> None:

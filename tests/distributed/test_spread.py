@@ -151,7 +151,9 @@ def single_search(kernel: Kernel, **limits: Any) -> tuple[Any, ...]:
 
 
 @pytest.mark.slow(drafts=True)
-@pytest.mark.parametrize(("symmetry", "count", "losses"), [("", 3, (20, 9, 2)), ("refine", 2, ())])
+@pytest.mark.parametrize(
+    ("symmetry", "count", "losses"), [("", 3, (20, 9, 2)), ("refine", 2, ())], ids=str
+)
 @pytest.mark.usefixtures("narrow")
 def test_two_phase_commit(
     tmp_path: Path, symmetry: str, count: int, losses: tuple[int, ...]

@@ -95,6 +95,7 @@ def test_random_protocols(chunk: int) -> None:
         ("stenning.spec", {"messages": 3}),
         ("suzuki_kasami.spec", {"N": 2}),
     ],
+    ids=str,
 )
 def test_all_mutants(name: str, sizes: dict[str, int]) -> None:
     model = load_file(PLAIN / name, ()) if name.endswith(".spec") else load(name)

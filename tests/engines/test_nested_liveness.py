@@ -46,7 +46,9 @@ def strict_kernels(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(product, "PRODUCT_KERNELS", TypedKernels("liveness/product"))
 
 
-@pytest.mark.parametrize("numbers", [range(2), pytest.param(range(2, 16), marks=pytest.mark.slow)])
+@pytest.mark.parametrize(
+    "numbers", [range(2), pytest.param(range(2, 16), marks=pytest.mark.slow)], ids=str
+)
 def test_engines_agree_on_random_formulas(numbers: range) -> None:
     verdicts = set()
     for number in numbers:
@@ -57,7 +59,9 @@ def test_engines_agree_on_random_formulas(numbers: range) -> None:
     assert verdicts == {True, False}
 
 
-@pytest.mark.parametrize("numbers", [range(1), pytest.param(range(1, 12), marks=pytest.mark.slow)])
+@pytest.mark.parametrize(
+    "numbers", [range(1), pytest.param(range(1, 12), marks=pytest.mark.slow)], ids=str
+)
 def test_simple_forms_agree_with_the_tableau(numbers: range) -> None:
     compared = 0
     for number in numbers:

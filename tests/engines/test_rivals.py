@@ -214,9 +214,21 @@ def test_the_first_verdict_ends_a_check_in_a_terminal(
     assert ("searched on decision diagrams" in run.out) == has_won
 
 
-def test_the_share_of_the_rivals_shrinks():
-    assert all(plain_race.measure_share(x) < 0.5 * x for x in range(5, 180))
-    assert all(plain_race.measure_share(x) < 0.15 * x for x in range(180, 9000))
+def test_the_share_of_the_rivals_shrinks(monkeypatch):
+    """The rivals take all the time that the race allows them, in slices of a thousandth."""
+    race = plain_race.PlainRace(spectrace.bind(DIALS.format("")), SearchOptions(), None)
+    for searched, least, most in (
+        (5, 0.2, 0.5),
+        (60, 0.1, 0.5),
+        (180, 0.05, 0.15),
+        (9000, 0.05, 0.15),
+    ):
+        monkeypatch.setattr(plain_race.PlainRace, "searched", searched)
+        for each in race.rivals:
+            while race.may_run(each) and each.seconds < searched:
+                each.seconds += searched / 1000
+        assert all(each.seconds for each in race.rivals)
+        assert least < sum(each.seconds for each in race.rivals) / searched < most
 
 
 def test_the_largest_rival_leaves_when_all_exceed_the_memory():

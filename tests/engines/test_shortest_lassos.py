@@ -67,7 +67,9 @@ def has_counterexample(instance, length: int) -> bool:
 
 
 @pytest.mark.slow(drafts=True)
-@pytest.mark.parametrize(("engine", "seeds"), [("python", range(60)), ("native", range(3, 25, 5))])
+@pytest.mark.parametrize(
+    ("engine", "seeds"), [("python", range(60)), ("native", range(3, 25, 5))], ids=str
+)
 def test_no_lasso_is_shorter(engine, seeds):
     violated = 0
     for seed in seeds:

@@ -153,7 +153,9 @@ def compare(seed):
 
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize(
-    "seeds", [range(100), pytest.param(range(100, 800 * ROUNDS), marks=pytest.mark.slow)]
+    "seeds",
+    [range(100), pytest.param(range(100, 800 * ROUNDS), marks=pytest.mark.slow)],
+    ids=["few", "many"],
 )
 def test_finds_a_shortest_counterexample_if_there_is_one(seeds):
     assert {None, 0, 2} <= set(map(compare, seeds))

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from hypothesis.errors import UnsatisfiedAssumption
 from models import attempted
-from tiers import chunks
+from tiers import deal_seeds
 
 import spectrace
 from spectrace.core.base.errors import BindError
@@ -144,7 +144,7 @@ def test_some_behaviours() -> None:
 
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::hypothesis.errors.HypothesisDeprecationWarning")
-@pytest.mark.parametrize("chunk", chunks(8))
-def test_many_behaviours(chunk: int) -> None:
-    for seed in range(12 + chunk, 300, 8):
+@pytest.mark.parametrize("seeds", deal_seeds(range(12, 300), 8))
+def test_many_behaviours(seeds: range) -> None:
+    for seed in seeds:
         check_round_trip(seed)

@@ -15,7 +15,7 @@ import pytest
 from liveness_specs import agree, circling_text, passing_text, small
 from nested_liveness_specs import load, measure_lassos, nested_text
 from test_tla import run_tlc
-from tiers import chunks
+from tiers import deal_seeds
 from tlc import jar
 
 from spectrace.core.base.source import Source
@@ -23,18 +23,15 @@ from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.operators.table import apply
 
-SEED, SPECS = (
-    int(os.environ.get(f"SPECTRACE_{name}", default))
-    for name, default in (("SEED", 0), ("SPECS", 60))
-)
-CHUNKS = 4
+SEED = int(os.environ.get("SPECTRACE_SEED", "0"))
+SPECS = int(os.environ.get("SPECTRACE_SPECS", 60))
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(CHUNKS))
-def test_tlc_agrees_on_fairness(chunk: int, tmp_path: Path) -> None:
+@pytest.mark.parametrize("numbers", deal_seeds(range(SPECS), 4))
+def test_tlc_agrees_on_fairness(numbers: range, tmp_path: Path) -> None:
     jar()
-    for number in range(SEED * SPECS + chunk, (SEED + 1) * SPECS, CHUNKS):
+    for number in numbers:
         text = (circling_text, passing_text)[number // 2 % 2](number)
         verdicts = agree(text, 1 + number // 4 % 2)
         if verdicts is None:

@@ -11,24 +11,20 @@ from pathlib import Path
 import pytest
 from refinement_specs import load, pair
 from test_tla import run_tlc
-from tiers import chunks
+from tiers import deal_seeds
 from tlc import jar
 
 from spectrace.core.spec.semantics.refinement import find_fairness_violation, find_violation
 
-SEED, SPECS = (
-    int(os.environ.get(f"SPECTRACE_{name}", default))
-    for name, default in (("SEED", 0), ("SPECS", 24))
-)
-CHUNKS = 4
+SPECS = int(os.environ.get("SPECTRACE_SPECS", 24))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("fair", [False, True])
-@pytest.mark.parametrize("chunk", chunks(CHUNKS))
-def test_tlc_agrees_on_refinements(chunk: int, fair: bool, tmp_path: Path) -> None:
+@pytest.mark.parametrize("numbers", deal_seeds(range(SPECS), 4))
+def test_tlc_agrees_on_refinements(numbers: range, fair: bool, tmp_path: Path) -> None:
     jar()
-    for number in range(SEED * SPECS + chunk, (SEED + 1) * SPECS, CHUNKS):
+    for number in numbers:
         instance = load(tmp_path, *pair(number, fair))
         (r,) = instance.refinements
         expected = find_violation(instance, r)

@@ -62,7 +62,8 @@ SMALL: list[tuple[str, str | None, dict[str, Any], int, set[str] | None]] = [
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("name", "instance", "sizes", "classes", "never"), [x for x in SMALL if x[0] in shipped_specs()]
+    ("name", "instance", "sizes", "classes", "never"),
+    [pytest.param(*x, id=f"{x[0]}-{x[1]}-{x[2]}") for x in SMALL if x[0] in shipped_specs()],
 )
 def test_nodes_do_what_the_spec_does(
     name: str, instance: str | None, sizes: Any, classes: int, never: set[str] | None
@@ -88,7 +89,7 @@ LARGE = [
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("name", "instance", "sizes"), [x for x in LARGE if x[0] in shipped_specs()]
+    ("name", "instance", "sizes"), [x for x in LARGE if x[0] in shipped_specs()], ids=str
 )
 def test_nodes_do_what_large_instances_do(name: str, instance: str | None, sizes: Any) -> None:
     cover, _ = driven(load(name), instance, 60_000, **sizes)

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 from shipped import load
-from tiers import chunks
+from tiers import deal_seeds
 
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.source import Source
@@ -74,10 +74,12 @@ def test_records_are_accepted(simulate: Any, tmp_path: Path, name: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROTOCOLS)
-@pytest.mark.parametrize("chunk", chunks(4))
-def test_records_are_always_accepted(simulate: Any, tmp_path: Path, name: str, chunk: int) -> None:
-    end = 120 if name == "multi_paxos" else 140
-    assert_records_are_accepted(simulate, tmp_path, name, range(100 + chunk, end, 4))
+@pytest.mark.parametrize("seeds", deal_seeds(range(100, 140), 4))
+def test_records_are_always_accepted(
+    simulate: Any, tmp_path: Path, name: str, seeds: range
+) -> None:
+    count = 5 if name == "multi_paxos" else 10
+    assert_records_are_accepted(simulate, tmp_path, name, seeds[:count])
 
 
 @pytest.mark.slow

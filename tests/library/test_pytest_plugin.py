@@ -117,7 +117,9 @@ def test_projects_that_do_not_enable_it(project: pytest.Pytester) -> None:
 
 
 @pytest.mark.mostly_slow(every=2)
-@pytest.mark.parametrize("flags", [[], ["-p", "spectrace.tools.pytest_fixture"]])
+@pytest.mark.parametrize(
+    "flags", [[], ["-p", "spectrace.tools.pytest_fixture"]], ids=["unnamed", "named"]
+)
 def test_the_fixture_needs_no_setting_and_costs_little(project: pytest.Pytester, flags) -> None:
     project.makeini("[pytest]\n")
     project.makepyfile("""
@@ -224,7 +226,9 @@ def gaps(project: pytest.Pytester) -> pytest.Pytester:
     return project
 
 
-@pytest.mark.parametrize("flags", [[], pytest.param(["-n1"], marks=pytest.mark.slow)])
+@pytest.mark.parametrize(
+    "flags", [[], pytest.param(["-n1"], marks=pytest.mark.slow)], ids=["alone", "xdist"]
+)
 def test_the_summary_lists_what_was_not_checked(gaps: pytest.Pytester, flags: list[str]) -> None:
     outcome = gaps.runpytest("test_gaps.py", *flags)
     outcome.assert_outcomes(passed=6, failed=1, warnings=1)

@@ -177,7 +177,7 @@ def break_one_thing(rng, lines, layout):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("spec", LANGUAGES)
-@pytest.mark.parametrize("drawn", seeds(12, 60))
+@pytest.mark.parametrize("drawn", seeds(12, 60), ids=str)
 def test_a_broken_log_is_rejected_or_the_item_is_listed(spec, drawn):
     outcomes = set()
     for seed in drawn:
@@ -236,7 +236,7 @@ def draw_default_logs(rng):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("drawn", seeds(4, 20))
+@pytest.mark.parametrize("drawn", seeds(4, 20), ids=str)
 def test_adding_nothing_changes_no_verdict_for_tla(drawn):
     verdicts = set()
     for seed in drawn:
@@ -253,7 +253,7 @@ def test_adding_nothing_changes_no_verdict_for_tla(drawn):
     assert verdicts >= {"accept", "reject"}
 
 
-@pytest.mark.parametrize("drawn", seeds(8, 40))
+@pytest.mark.parametrize("drawn", seeds(8, 40), ids=str)
 def test_adding_nothing_changes_no_verdict_for_a_spec(drawn):
     for seed in drawn:
         rng = random.Random(seed)
@@ -265,7 +265,7 @@ def test_adding_nothing_changes_no_verdict_for_a_spec(drawn):
         assert validate("gate.spec", logs, layout.binding + nothing) == expected, seed
 
 
-@pytest.mark.parametrize("drawn", seeds(4, 20))
+@pytest.mark.parametrize("drawn", seeds(4, 20), ids=str)
 def test_a_draft_is_never_weaker_than_no_binding(drawn):
     for seed in drawn:
         logs = draw_default_logs(random.Random(seed))

@@ -187,6 +187,7 @@ def receive_all(formula, keys, messages):
         pytest.param(range(4, 80), marks=pytest.mark.slow),
         pytest.param(range(80, 600), marks=pytest.mark.long),
     ],
+    ids=str,
 )
 def test_random_invariants_about_messages_from_outside(seeds, monkeypatch):
     for seed in seeds:

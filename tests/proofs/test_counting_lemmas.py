@@ -170,12 +170,13 @@ sort Job
 var seen: set[Job] = {}
 var runs: map Job -> int = {j: 0 for j in Job}
 var position: 0..16 = 1
+var stride: 2..2 = 2
 action Run(j: Job)
     require j not in seen
     seen += {j}
     runs[j] += 1
 action Stride
-    position := position * 2 % 17
+    position := position * stride % 17
 invariant Once: forall j in seen. runs[j] == 1
 invariant NotFive: position != 5
 instance two: Job = 2
@@ -189,7 +190,7 @@ def test_a_failure_says_what_is_missing(tmp_path: Path) -> None:
     assert "cannot express products" in news[0].note
     data = result.data()
     assert result.verdict == "not_inductive" and data["suspects"] == ["position"]
-    assert data["cannot_express"] == [f"products in the value of `position` ({data['file']}:11)"]
+    assert data["cannot_express"] == [f"products in the value of `position` ({data['file']}:12)"]
     assert result.trace.initial["position"] == 11
     assert set(result.trace.initial["runs"].values()) == {0}
     text = "\n".join(result.lines())

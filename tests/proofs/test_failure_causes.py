@@ -10,6 +10,7 @@ from spectrace.core.interface.spec import bind
 from spectrace.proofs.any_size import prepare
 from spectrace.proofs.lemmas import rounds
 from spectrace.proofs.lemmas.find import Finder
+from spectrace.proofs.lemmas.gaps import describe_gaps
 from spectrace.proofs.lemmas.parameters import blame_parameter
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.reachability import search_counterexample
@@ -28,6 +29,21 @@ action Pay
     paid := true
     income += fee
 invariant Solvent: income >= 0
+"""
+HEIRS = """protocol heirs
+param heirs: int = 3
+var is_dead: bool = false
+var is_read: bool = false
+var share: int = 0
+action Die
+    is_dead := true
+action Read
+    require is_dead
+    is_read := true
+action Divide
+    require is_read
+    share := 12 // heirs
+invariant InOrder: share != 0 implies is_dead
 """
 RUMOUR = """protocol rumour
 sort Node
@@ -104,6 +120,22 @@ def test_a_missing_lemma_does_not_hide_a_missing_assumption(tmp_path, find_lemma
     text = FEES.replace("income >= 0", "paid implies income > 0") + "assume fee >= 0\n"
     result = spectrace.prove(write(tmp_path, text), find_lemmas=find_lemmas, **OPTIONS)
     assert result.verdict == "violated" and "`assume fee >= 1`" in result.lines()[2]
+
+
+@pytest.mark.parametrize("find_lemmas", [False, True])
+def test_a_missing_lemma_does_not_hide_a_divisor_of_zero(tmp_path, monkeypatch, find_lemmas):
+    monkeypatch.setattr(rounds, "start_search", None)  # it is found before any search
+    result = spectrace.prove(write(tmp_path, HEIRS), find_lemmas=find_lemmas, **OPTIONS)
+    assert result.verdict == "spec_fault" and "`assume heirs >= 1`" in result.lines()[2]
+
+
+@pytest.mark.parametrize(
+    ("value", "is_gap"),
+    [("2 * fee", False), ("income * -3", False), ("60 * 60 * fee", False), ("fee * income", True)],
+)
+def test_only_a_product_of_unknowns_is_announced(tmp_path, value, is_gap):
+    model = spectrace.load(write(tmp_path, FEES.replace("+= fee", f"+= {value}")))
+    assert bool(describe_gaps(model, ())) == is_gap
 
 
 def test_a_flaw_that_needs_three_voters_is_found_without_samples(tmp_path, monkeypatch):

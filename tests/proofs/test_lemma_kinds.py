@@ -1,5 +1,6 @@
 """Lemmas about relations, queues and clocks, and what the search does where a solver gives up."""
 
+from dataclasses import replace
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -13,11 +14,12 @@ import spectrace
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.proofs.any_size import prepare
 from spectrace.proofs.induction import list_unanswered
-from spectrace.proofs.lemmas import find, proving, states
+from spectrace.proofs.lemmas import find, proving, rounds, states
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt import timeouts
 from spectrace.proofs.smt.terms import TooLarge
 from spectrace.proofs.smt.unbounded import small
+from spectrace.proofs.smt.unbounded.induction import Unbounded
 
 pytestmark = pytest.mark.slow(drafts=True)
 FOLDER = Path(__file__).parent / "kinds"
@@ -47,6 +49,8 @@ OPTIONS = {"unbounded": True, "find_lemmas": True, "jobs": 1, "audit": False, "t
         ("retries.spec", "+ charged[c] <= 3"),
         ("signatures.spec", "trusted and sent Signed"),
         ("pairs.spec", "2 * games"),
+        ("ring_minimum.spec", "least[s] < least[s2]"),
+        ("Moves.tla", "table[d2]"),
         ("Jitter.tla", "buf[i] < buf[i2]"),
         ("Coins.tla", "%"),
         ("Payloads.tla", "ch[i].n"),
@@ -113,6 +117,25 @@ action Finish
     d := true
 invariant Started: d implies a
 """
+
+
+def test_a_lemma_that_the_prover_leaves_open_is_replaced(tmp_path, monkeypatch):
+    answer, write, written = Unbounded._answer, rounds.LemmaSearch._write, []
+
+    def note_lemmas(search, clauses):
+        write(search, clauses)
+        written.append(dict(zip(search.result.names, search.result.conditions, strict=True)))
+
+    def doubt_the_first(encoding, query, *rest):
+        is_doubted = written and written[-1].get(query.target) == written[0]["Found1"]
+        found = answer(encoding, query, *rest)
+        return replace(found, status="unknown") if is_doubted else found
+
+    monkeypatch.setattr(rounds.LemmaSearch, "_write", note_lemmas)
+    monkeypatch.setattr(Unbounded, "_answer", doubt_the_first)
+    (tmp_path / "twins.spec").write_text(TWINS)
+    assert spectrace.prove(tmp_path / "twins.spec", **OPTIONS).verdict == "holds"
+    assert written[0]["Found1"] not in written[-1].values()
 
 
 @pytest.mark.parametrize("place", ["search", "prover"])

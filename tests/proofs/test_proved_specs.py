@@ -11,6 +11,7 @@ from shipped_proofs import ShippedProof, shipped_proofs
 
 import spectrace
 from spectrace.core.base.spec_files import lemma_file, shipped_specs
+from spectrace.core.interface.runtime import perf_counter
 from spectrace.core.models.loading.api import load_with_lemmas
 from spectrace.core.models.loading.instances import with_faults
 from spectrace.core.spec.instantiate.bind import bind
@@ -22,7 +23,8 @@ from spectrace.proofs.any_size import prepare
 from spectrace.proofs.export_api import export_smt2
 from spectrace.proofs.loading import load_for_proof
 from spectrace.proofs.proof import Settings, find_switches
-from spectrace.proofs.smt.plan import POSSIBLE, Query
+from spectrace.proofs.smt.plan import POSSIBLE, PRESERVED, ProofPlan, Query
+from spectrace.proofs.smt.timeouts import counting_work
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 from spectrace.proofs.smt.unbounded.theories.defaults import (
     assume_default_thresholds,
@@ -146,3 +148,29 @@ def test_no_failing_variant_is_proved(spec):
         model, _ = load_for_proof(spec, name, None, unbounded=True)
         with suppress(NotEncodable):
             assert not is_proved(bind(model, name), bind(model)), name
+
+
+def ask_about_one_action(spec, instance, switches, action, claim):
+    proof, encoded = prepare(bind(load_with_lemmas(spec), instance, switches), Settings())
+    with counting_work(perf_counter() + 3600):
+        return encoded.ask_quickly(Query(PRESERVED, claim, proof.actions.index(action))).status
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("spec", "bug", "switch", "action", "claim"),
+    [
+        ("paxos", "free_value", "highest_vote", "Propose", "ProposalsAreSafe"),
+        ("multi_paxos", "fills_freely", "highest_vote", "on Promise", "FreeSlotsAreSafe"),
+        ("raft", "figure_8", "commit_only_own_term", "on AppendEntriesReply", "CommittedIsChosen"),
+        ("zab", "zk4394", "forget_queue", "on COMMIT", "CommitsMatch"),
+    ],
+    ids=["paxos", "multi_paxos", "raft", "zab"],
+)
+def test_a_known_bug_breaks_the_proof(spec, bug, switch, action, claim, monkeypatch):
+    """The same work proves the step once the bug is repaired, so the failure is no time-out."""
+    monkeypatch.setattr(ProofPlan, "rest", lambda *_: [])  # encoding all queries takes long
+    assert bug in failing_variants(spec)
+    repaired = {switch: spectrace.bind(spec).sizes[switch]}
+    assert ask_about_one_action(spec, bug, repaired, action, claim) == "proved"
+    assert ask_about_one_action(spec, bug, {}, action, claim) != "proved"

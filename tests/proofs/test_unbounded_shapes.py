@@ -7,7 +7,7 @@ import random
 
 import pytest
 from test_unbounded_collections import disagreements, model_of
-from tiers import chunks
+from tiers import deal_seeds
 
 import spectrace
 from spectrace.core.base.errors import SpecErrors
@@ -73,9 +73,8 @@ def instance(seed):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(10))
-def test_nothing_false_is_proved(chunk):
-    seeds = range(chunk, int(os.environ.get("SPECTRACE_SPECS", 30)), 10)
+@pytest.mark.parametrize("seeds", deal_seeds(range(int(os.environ.get("SPECTRACE_SPECS", 30))), 10))
+def test_nothing_false_is_proved(seeds):
     assert [i.model.source.text for i in map(instance, seeds) if disagreements(i)] == []
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import tomllib
 from collections.abc import Callable, Generator
 from pathlib import Path
@@ -12,6 +13,7 @@ import pytest
 SEEDS_PER_CASE = 50
 # The long cases add this to their seeds. The weekly workflow sets another one each time.
 OFFSET = 1000 * int(os.environ.get("SPECTRACE_SEED") or 0)
+HAS_OTHER_CASES = "SPECTRACE_TLA_SEEDS" in os.environ  # its seeds are the ids of cases
 TESTS = Path(__file__).parents[1]
 # tier → test function → the ids of its cases that cost too much for an earlier tier
 COSTLY = tomllib.loads((TESTS / "costly.toml").read_text(encoding="utf-8"))
@@ -23,8 +25,22 @@ def long(*values: object) -> object:
 
 
 def chunks(count: int, always: int = 1) -> list[object]:
-    """The cases `range(count)` of a seeded test; all but the first `always` are long."""
+    """The cases `range(count)` of a seeded test; all but the first `always` are long.
+
+    The long ones move by OFFSET. So both ends of a range of seeds must depend on the case.
+    """
     return [*range(always), *map(long, range(OFFSET + always, OFFSET + count))]
+
+
+def deal_seeds(seeds: range, count: int) -> list[object]:
+    """Deals the seeds to so many cases in turn; all but the first are long."""
+    moved = range(OFFSET + seeds.start, OFFSET + seeds.stop)
+    hands = [seeds[::count], *(moved[i::count] for i in range(1, count))]
+    assert all(hands), "a case would have no seed"
+    return [
+        pytest.param(hand, id=str(i), marks=[pytest.mark.long] if i else [])
+        for i, hand in enumerate(hands)
+    ]
 
 
 def split_seeds(count: int, size: int, in_ci: int) -> list[object]:
@@ -67,6 +83,21 @@ def _make_long(case: pytest.Function) -> None:
     case.add_marker(pytest.mark.long(**slow.kwargs) if slow else pytest.mark.long)
 
 
+def _find_listed(cases: list[pytest.Function], tier: str) -> list[pytest.Function]:
+    """Fails for an id that the function lacks, since a renamed case would return to CI unseen."""
+    function = cases[0].nodeid.removeprefix("tests/").partition("[")[0]
+    by_id = {case.nodeid.partition("[")[2][:-1]: case for case in cases}
+    listed = COSTLY[tier].get(function, ())
+    if (missing := [x for x in listed if x not in by_id]) and not HAS_OTHER_CASES:
+        pytest.fail(f"costly.toml lists {missing}, which {function} lacks", pytrace=False)
+    found = [by_id[x] for x in listed if x in by_id]
+    for case in (x for x in found if hasattr(x, "callspec")):
+        # Pytest calls a list `sizes3` by its position, which a new case would change.
+        if any(re.search(rf"\b{name}\d", case.callspec.id) for name in case.callspec.params):
+            pytest.fail(f"costly.toml lists {case.name} by position; give it `ids`", pytrace=False)
+    return found
+
+
 def assign_tiers(cases: list[pytest.Function]) -> None:
     test = cases[0].originalname
     if marker := cases[0].get_closest_marker("mostly_slow"):
@@ -74,12 +105,10 @@ def assign_tiers(cases: list[pytest.Function]) -> None:
         for i, case in enumerate(quick):
             if i % marker.kwargs["every"]:
                 case.add_marker(pytest.mark.slow(drafts=True))  # see engines/conftest.py
-    for case in cases:
-        function, _, rest = case.nodeid.removeprefix("tests/").partition("[")
-        if rest[:-1] in COSTLY["slow"].get(function, ()):
-            case.add_marker(pytest.mark.slow(drafts=True))
-        if rest[:-1] in COSTLY["long"].get(function, ()):
-            _make_long(case)
+    for case in _find_listed(cases, "slow"):
+        case.add_marker(pytest.mark.slow(drafts=True))
+    for case in _find_listed(cases, "long"):
+        _make_long(case)
     markers = [case.get_closest_marker("long") for case in cases]
     if all(markers) and "reason" not in markers[0].kwargs:
         pytest.fail(f"CI runs no case of {test}, and its marker gives no reason", pytrace=False)

@@ -108,7 +108,7 @@ def copy_modules(folder: Path, names: list[str]) -> Path:
     return write_modules(folder, {name: FILES[name] for name in names})
 
 
-@pytest.mark.parametrize("seeds", SEEDS)
+@pytest.mark.parametrize("seeds", SEEDS, ids=str)
 def test_unused_modules_their_order_and_their_files_change_nothing(seeds, tmp_path: Path) -> None:
     for seed in seeds:
         draw = random.Random(seed)
@@ -120,7 +120,7 @@ def test_unused_modules_their_order_and_their_files_change_nothing(seeds, tmp_pa
         assert list_values(folder, extends, call) == (expected, ()), seed
 
 
-@pytest.mark.parametrize("seeds", SEEDS)
+@pytest.mark.parametrize("seeds", SEEDS, ids=str)
 def test_the_first_of_two_definitions_is_used_and_named(seeds, tmp_path: Path) -> None:
     for seed in seeds:
         draw = random.Random(seed)

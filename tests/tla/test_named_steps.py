@@ -136,7 +136,7 @@ def compare_with_all_successors(folder: Path, seed: int) -> int:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", [range(8), range(8, 50)])
+@pytest.mark.parametrize("seeds", [range(8), range(8, 50)], ids=str)
 def test_named_steps_are_those_among_all_successors(seeds, tmp_path, monkeypatch) -> None:
     monkeypatch.setattr("spectrace.core.models.tla.solver.SMALL_SET", 2)
     assert sum(compare_with_all_successors(tmp_path, seed) for seed in seeds) > 5 * len(seeds)

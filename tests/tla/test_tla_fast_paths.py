@@ -212,7 +212,9 @@ def draw_shape(rng: random.Random, depth: int) -> str:
     return re.sub("%", lambda _: draw_shape(rng, 0), form)
 
 
-@pytest.mark.parametrize("seeds", [range(4), pytest.param(range(4, 40), marks=pytest.mark.slow)])
+@pytest.mark.parametrize(
+    "seeds", [range(4), pytest.param(range(4, 40), marks=pytest.mark.slow)], ids=str
+)
 def test_random_values_have_the_orbits_of_the_reference(seeds: range) -> None:
     """A view that hides a part shows whether the least permutation is that of TLC."""
     for rng in map(random.Random, seeds):

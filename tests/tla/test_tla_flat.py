@@ -382,7 +382,9 @@ Next == i <= 40 /\ i' = i + 1 /\ LET e == Lookups[i][1] S == Lookups[i][2] IN fo
 
 
 @pytest.mark.parametrize(
-    "seeds", [range(3), pytest.param(range(3, 20), marks=pytest.mark.slow), long(range(20, 60))]
+    "seeds",
+    [range(3), pytest.param(range(3, 20), marks=pytest.mark.slow), long(range(20, 60))],
+    ids=str,
 )
 def test_an_absent_value_that_cannot_be_compared_is_an_error(seeds: range) -> None:
     config = "CONSTANTS m = m t_1 = t_1 INIT Init NEXT Next CHECK_DEADLOCK FALSE"

@@ -112,6 +112,7 @@ def test_a_full_heap_changes_nothing(tmp_path: Path, monkeypatch: pytest.MonkeyP
         ({"depth": 2}, 3),  # while they look for new states
         ({"traces": 100_000}, -2),  # while a counterexample is minimised
     ],
+    ids=str,
 )
 def test_the_moment_at_which_the_heap_fills_changes_nothing(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, options: dict[str, int], call: int

@@ -51,7 +51,7 @@ def test_a_bag_whose_counts_do_not_matter_is_a_set(prove, bags):
 
 
 @slow
-@pytest.mark.parametrize("bags", [WITH_BAGS, BY_HAND])
+@pytest.mark.parametrize("bags", [WITH_BAGS, BY_HAND], ids=["module", "by hand"])
 def test_counts_are_kept_if_a_property_reads_them(prove, bags):
     result = prove(bags + CREDIT, NODES, invariants="Once")
     assert (result.verdict, result.theorem.abstracted_bags) == ("holds", [])
