@@ -123,9 +123,11 @@ def test_a_missing_lemma_does_not_hide_a_missing_assumption(tmp_path, find_lemma
 
 
 @pytest.mark.parametrize("find_lemmas", [False, True])
-def test_a_missing_lemma_does_not_hide_a_divisor_of_zero(tmp_path, monkeypatch, find_lemmas):
+@pytest.mark.parametrize("share", ["int", "0..12 + heirs"])
+def test_a_missing_lemma_does_not_hide_a_divisor_of_zero(tmp_path, monkeypatch, share, find_lemmas):
     monkeypatch.setattr(rounds, "start_search", None)  # it is found before any search
-    result = spectrace.prove(write(tmp_path, HEIRS), find_lemmas=find_lemmas, **OPTIONS)
+    spec = write(tmp_path, HEIRS.replace("share: int", f"share: {share}"))
+    result = spectrace.prove(spec, find_lemmas=find_lemmas, **OPTIONS)
     assert result.verdict == "spec_fault" and "`assume heirs >= 1`" in result.lines()[2]
 
 

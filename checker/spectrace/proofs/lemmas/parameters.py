@@ -48,10 +48,12 @@ def _vary(instance: Instance, name: str, values: range) -> Iterator[Instance]:
 def list_lowered(given: Instance) -> Iterator[Instance]:
     """Yields the instances with one parameter lowered to -1 or to 0. A divisor fails only at 0."""
     assumed = assume_default_thresholds(given)
-    extents = {*given.model.sorts, *find_range_bounds(given.model)}
+    ends = find_range_bounds(given.model)
     for name, size in open_sizes(given).items():
-        if name not in extents:
-            yield from _vary(assumed, name, range(-1, min(1, size)))
+        if name not in given.model.sorts:
+            lowered = _vary(assumed, name, range(-1, min(1, size)))
+            # A range with one value leaves few states, so it is not worth compiling walks.
+            yield from filter(fails_in_sample, lowered) if name in ends else lowered
 
 
 def fails_in_sample(instance: Instance) -> bool:
