@@ -105,11 +105,12 @@ def describe_deadlock(reason: str) -> NotChecked:
 
 
 def note_failure(entries: Iterable[NotChecked], failure: SpecReport | None) -> Iterator[NotChecked]:
-    """Says in the entry for deadlocks, or for the network, that the audit has met one."""
+    """Says in the entry for a property, deadlocks or the network that the instance fails there."""
     for entry in entries:
         if failure and failure.result.trace is not None:
             subject = NO_DEADLOCK if failure.result.error_kind is None else FULL_NETWORK
-            if entry.title == subject.title:
+            name = failure.result.property
+            if entry.title == (f"property {name}" if name else subject.title):
                 steps = format_count(len(failure.result.trace), "step")
                 found = f"the instance {failure.instance.name} fails in this way after {steps}"
                 entry = replace(entry, reason=f"{entry.reason}, and {found}", _out_of_scope=False)

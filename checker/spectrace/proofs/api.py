@@ -568,6 +568,7 @@ def _audit(
     from spectrace.core.interface.search import add_reproducer, instance_flags
     from spectrace.proofs.account import may_deadlock
     from spectrace.proofs.audit import audit_claim, find_unclaimed_failure
+    from spectrace.proofs.walks import find_hang
 
     options = result.options
     if isinstance(result, Bounded):
@@ -584,6 +585,10 @@ def _audit(
             settings = replace(settings_of(options), deadlock=deadlock)
             if failure := find_unclaimed_failure(claim, budget, settings):
                 result.add_failure(failure)
+        if isinstance(result, Inductive) and result.verdict is Verdict.HOLDS:
+            proof = result.proof
+            if requested.temporal and not (proof.instance_failure or has_large_start(requested)):
+                proof.instance_failure = find_hang(requested, settings_of(options))
         return audit
     except AuditError as error:
         flags = [*instance_flags(requested, options.sizes, faults), *options.flags()]

@@ -110,7 +110,7 @@ class Proof:
     unencoded: tuple[str, ...] = ()
     """In a proof for any size, the expressions that are not proved free of evaluation errors."""
     instance_failure: SpecReport | None = None
-    """A deadlock or a full network that the audit of a proof for any size has met."""
+    """A hang, a deadlock or a full network of the instance, which the proof says nothing about."""
     assumed: list[str] = field(default_factory=list)
     """Inferred capacities that are only assumed to suffice."""
     encoding: Any = field(default=None, repr=False, compare=False)

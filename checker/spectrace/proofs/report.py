@@ -76,13 +76,18 @@ def format_report(
     cost: Sequence[str],
     lemma_report: text.Lines | None,
     verbose: bool,
+    hang: SpecReport | None = None,
 ) -> text.Lines:
     """The report as text.
 
     cost: the lines about the time, the audit and what was not checked.
     lemma_report: that of the search for lemmas, if there was one.
+    hang: a deadlock or a violation of liveness, to show beside a proof of safety.
     """
     lines = _format_heading(proof, verbose)
+    if hang:
+        but = Text(f"but the instance {hang.instance.name} can hang: ", text.BAD)
+        lines.append(Text("  ") + but + Text(hang.format_claim()))
     details = *list_causes(proof), *_list_scope(proof, verbose), *cost
     lines += [Text(f"  {line}") for line in details]
     counterexample = proof.counterexample
@@ -95,7 +100,10 @@ def format_report(
     else:
         for answer in _list_undecided(proof)[: None if verbose else MAX_UNDECIDED]:
             lines += paragraph([Text(line) for line in _explain_undecided(proof, answer)])
-    return lines + (lemma_report or []) + _format_footer(proof)
+    lines += lemma_report or []
+    if hang:
+        lines += paragraph(hang.behaviour()) + hang.why() + hang.format_footer()
+    return lines + _format_footer(proof)
 
 
 def _lemma_file(proof: Proof) -> str | None:

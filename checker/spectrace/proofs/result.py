@@ -236,6 +236,17 @@ class Inductive(ProofResult):
     def _list_omissions(self) -> Iterator[NotChecked]:
         return account.note_failure(self._list_unproved(), self.proof.instance_failure)
 
+    @property
+    def _hang(self) -> SpecReport | None:
+        """A deadlock or a violation of liveness beside the proof, unless the user expects it."""
+        failure = self.proof.instance_failure
+        if not failure or failure.result.error_kind:
+            return None
+        subject = failure.result.property or "deadlock"
+        return (
+            None if any(x.subject == subject and x.intended for x in self.not_checked) else failure
+        )
+
     def _list_unproved(self) -> Iterator[NotChecked]:
         plan = self.proof.plan
         asked = (*plan.lemmas, *plan.invariants, *plan.steps)
@@ -285,15 +296,17 @@ class Inductive(ProofResult):
         cost[1:1] = self.confirmation.list_lines(verbose) if self.confirmation else ()
         search = self.lemma_search
         lemmas = lemma_report.format_report(search, verbose) if search else None
-        return report.format_report(proof, cost, lemmas, verbose)
+        return report.format_report(proof, cost, lemmas, verbose, self._hang)
 
     def data(self) -> dict[str, Any]:
         from spectrace.proofs import report
         from spectrace.proofs.lemmas import report as lemma_report
 
+        hang = self._hang
         return {
             **self._common_data(self.proof.instance),
             **report.to_json(self.proof, self.total, self.not_checked),
+            "hang": hang and {"property": hang.result.property, "trace": hang.data()["trace"]},
             "cvc5": self.confirmation and asdict(self.confirmation),
             **(lemma_report.to_json(self.lemma_search) if self.lemma_search else {}),
         }

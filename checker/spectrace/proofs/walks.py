@@ -1,7 +1,7 @@
 """Tries to refute a claim by the swarm walks of `simulate`, before a proof blames a missing lemma.
 
 Walks reach violations that lie too deep for the searches of a proof. Counted work ends them,
-unless they take too much of the proof's time.
+unless they take too much of the proof's time. After a proof of safety, they also look for a hang.
 """
 
 from __future__ import annotations
@@ -11,6 +11,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from spectrace.core.interface.errors import BindError, UnsupportedError
+from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
 from spectrace.core.interface.runtime import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
@@ -35,18 +36,37 @@ from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS
 
 WORK = 1_500_000  # about microseconds
+HANG_WORK = 600_000
 MAX_SECONDS = 30.0  # a huge instance may take longer to compile
 SHARE = 1 / 4  # of the proof's remaining time
 
 
 def find_violation(instance: Instance, settings: Settings) -> SpecReport | None:
     """Returns a violation, an evaluation error or a deadlock. Raises KeyboardInterrupt."""
+    return _walk(replace(instance, temporal=(), refinements=()), settings, WORK)
+
+
+def find_hang(instance: Instance, settings: Settings) -> SpecReport | None:
+    """Returns a violation of a liveness property that the instance does not declare unchecked."""
+    entries = [NotChecked(Unchecked.PROPERTY, x.name, "", "") for x in instance.temporal]
+    wanted = [x.subject for x in mark_intended(entries, instance.intended) if not x.intended]
+    temporal = tuple(x for x in instance.temporal if x.name in wanted)
+    if not temporal:
+        return None
+    live = replace(instance, temporal=temporal, refinements=())
+    report = _walk(live, settings, HANG_WORK)
+    is_hang = report and (
+        report.result.property in wanted or report.result.verdict is Verdict.DEADLOCK
+    )
+    return report if is_hang else None
+
+
+def _walk(instance: Instance, settings: Settings, work: int) -> SpecReport | None:
     from spectrace.core.interface.search import CountedSwarm
 
-    safety = replace(instance, temporal=(), refinements=())
     with suppress(BindError, UnsupportedError, TimeLimitExceeded, MemoryLimitExceeded):
         end = perf_counter() + min(MAX_SECONDS, SHARE * seconds_left(settings.end))
-        swarm = CountedSwarm(safety, 0, WORK, settings.deadlock, end)
+        swarm = CountedSwarm(instance, 0, work, settings.deadlock, end)
         result = swarm.run()
         if result.trace is not None:
             return SpecReport(swarm.instance, result, settings.deadlock).explain()

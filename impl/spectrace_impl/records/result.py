@@ -157,8 +157,12 @@ class RecordAnswer(Validated):
         claim = f"{all_of(recorded.lines, 'line')} explained"
         details = []
         body = []
-        if recorded.rejected:
+        if rejection := recorded.rejected:
             claim = "the spec does not allow this line"
+            if rejection.is_fault:
+                claim = "the spec has an evaluation error at this line"
+            elif rejection.property:
+                claim = f"{rejection.property} is violated at this line"
             body = section("the line:", [f"--> {recorded.place}", json_text(recorded.line)])
         elif recorded.counts["return"]:
             served = ": linearizable, in the order in which nodes executed it" * recorded.has_store

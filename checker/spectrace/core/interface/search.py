@@ -43,6 +43,9 @@ if TYPE_CHECKING:
         Verdict,
     )
 
+    # A trace file on another instance
+    from spectrace.core.models.spec.following import Obstacle, follow_actions
+
     # Searches that widen capacities
     from spectrace.core.sizing.exploring import explore_with
     from spectrace.core.sizing.widening import (

@@ -76,6 +76,7 @@ if TYPE_CHECKING:
         sort_elements,
         successors,
     )
+    from spectrace.core.spec.semantics.interpreter import replay as replay_action
 
     # The IR: nodes, types, declarations, traversals and values
     from spectrace.core.spec.typed import data, ir, types

@@ -57,20 +57,25 @@ def needed_sizes_data(instance: Instance, sizes: Sizes) -> dict[str, int | list[
 
 def unbounded_growth_hint(instance: Instance, growing: Sizes) -> str | None:
     """A hint for a search that did not finish while these sizes kept growing."""
-    names = list(dict.fromkeys(value.name for value in _values_with(instance, growing)))
+    owners = _find_owners(instance)
+    growing = {x: size for x, size in growing.items() if x in owners}
+    if instance.network == "set":  # it keeps all messages, so a bound would only cut runs short
+        growing = {x: size for x, size in growing.items() if IN_FLIGHT not in owners[x].bound}
+    names = list(dict.fromkeys(owners[capacity].name for capacity in growing))
     if not names:
         return None
-    owners = _find_owners(instance)
     # Suggest half of the size reached. The lower end of a range does not fit `<=`.
     examples = (
-        f"{owners[capacity].bound}{max(1, size // 2)}"
-        for capacity, size in growing.items()
-        if capacity in owners and owners[capacity].bound and not capacity.startswith(LOWER_PREFIX)
+        f"`bound {owners[x].bound}{max(1, size // 2)}`. That would leave out every behaviour "
+        f"that goes further, and any flaw in it; this search has reached {size:,}"
+        for x, size in growing.items()
+        if owners[x].bound and not x.startswith(LOWER_PREFIX)
     )
     verb = "was" if len(names) == 1 else "were"
+    example = next(examples, "`bound EXPR`. That would leave out every behaviour that breaks it")
     return (
         f"{', '.join(names)} {verb} still growing when the search stopped; only if that never ends "
-        f"does the instance need a limit, such as `bound {next(examples, 'EXPR')}`"
+        f"does the instance need a limit, such as {example}"
     )
 
 

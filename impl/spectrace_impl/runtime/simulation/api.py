@@ -193,7 +193,7 @@ def run(
     player = Player(plan, simulator, seed, clients, check, bool(path), whole_state)
     rounds = math.ceil(ROUNDS_PER_SECOND * min(seconds, DEFAULT_SECONDS))
     declared = [*not_checked, *local.intended]
-    may_hang = mark_intended([describe_stall(plan.protocol.may_block)], declared)[0].intended
+    may_hang = mark_intended([describe_stall(None)], declared)[0].intended
     explorer = None
     if explore != 0 and (check or clients) and not itf:
         from spectrace_impl.runtime.simulation.exploration import Explorer  # slow to import
@@ -205,7 +205,7 @@ def run(
         with open_replacement(path) if path else nullcontext() as file:
             played = explorer.find_failure() if explorer else None
             played = player.replay_file(str(replay), itf, given) if itf else played
-            hung = explorer.hung if explorer and not may_hang else None
+            hung = explorer.hung if explorer and not (may_hang or explorer.is_excused) else None
             if not (cluster := played):
                 recorder = Recorder(plan, file.write, whole_state) if file else None
                 if file and (hung or is_itf):
@@ -277,7 +277,7 @@ def run(
         outcome.omissions = [x for x in outcome.omissions if x.subject != "--duration"]
     intended = list(not_checked)
     if itf:  # a trace is not meant to cover the spec
-        intended += ["action", *model.locate_behavioural()]
+        intended += ["action", *(model.locate_behavioural().keys() - {outcome.exploration.lasting})]
     checker = shadow if check or (played and outcome.has_failed) else None
     shown = cluster.plan if outcome.has_failed else plan
     result = result_of(

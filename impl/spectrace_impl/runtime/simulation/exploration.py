@@ -5,6 +5,9 @@ steps. The compiled walks of `simulate --swarm` try a million steps in the time 
 walk the instance, and then a copy with what the settings and `--faults` change in it. A
 counterexample counts once it keeps the stated timers (timing.py), and fails on the nodes too.
 
+The walks tend to the same short counterexample, so one that is dismissed could hide another. They
+are therefore repeated without its cause (`_search`).
+
 Work is counted, in *rounds*, so a seed gives the same verdict on every machine.
 """
 
@@ -14,6 +17,7 @@ import random
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -27,10 +31,12 @@ from spectrace.core.interface.runtime import (
 )
 from spectrace.core.interface.search import CountedSwarm, Result, Trace, Verdict
 from spectrace.core.interface.spec import (
+    TRUE,
     Fairness,
     FaultDecl,
     Instance,
     SpecReport,
+    Temporal,
     Value,
     bind,
     find_declaration,
@@ -40,14 +46,15 @@ from spectrace.core.interface.spec import (
 from spectrace_impl.records.account import USE_CHECK, describe_gaps
 from spectrace_impl.records.faults import read_budgets
 from spectrace_impl.runtime.account import list_uncrashable
-from spectrace_impl.runtime.goals import compute_patience
 from spectrace_impl.runtime.protocol import UNBOUNDED
 from spectrace_impl.runtime.simulation.player import Player
+from spectrace_impl.runtime.simulation.recovery import list_stated
 from spectrace_impl.runtime.simulation.replay import Replay
+from spectrace_impl.runtime.simulation.result import BY_TIMERS
 from spectrace_impl.runtime.simulation.short_run import ShortRun
 from spectrace_impl.runtime.simulation.simulator import Exploration, Simulator
 from spectrace_impl.runtime.simulation.timing import Schedule, Timing
-from spectrace_impl.runtime.simulation.traces import add_failing_step, judge_end
+from spectrace_impl.runtime.simulation.traces import add_failing_step, has_fault, judge_end
 
 # What one round may do:
 WALK_WORK = 10_000  # about microseconds, in the instance itself
@@ -60,6 +67,8 @@ MIN_ROUNDS = 15  # for short runs; fewer would pay for only one or two
 SHORT_LENGTHS = (50, 120, 200)  # steps
 TRY_WORK = 150_000  # to shorten and replay a counterexample
 MAX_DISMISSED = 6  # counterexamples to one property; then the walks go on without it
+SELDOM = 0.001  # the weight of a time-out that is meant to happen when nothing else can
+UNFITTED = "was neither fitted to the stated timers nor ruled out by them"
 MAX_NODES = 16  # more take too long to compile
 LIFTED = 64  # walks keep the instance's size in place of so large a one of the settings
 EXTRA_CRASHES = ir.Const(types.INT, 2)  # of a process for which the instance has none
@@ -84,9 +93,14 @@ class Explorer:
     ) -> None:
         self.summary = Exploration(rounds)
         self.hung: Simulator | None = None  # the cluster that has replayed `summary.hang`
+        self.is_excused = False  # by `may_block`
+        self._rank = (False, False, False)  # of that hang: see `_keep_hang`
+        self._delayed: set[str] = set()  # the actions that had to wait in a dismissed trace
+        self._escaped: set[str] = set()  # the properties with a hang that did not last
         self._player = player
         self._plan = player.plan
         self._sizes = dict(sizes)
+        self._own_sizes: Mapping[str, Value] = {}  # all those of the instance
         self._keywords = keywords
         self._timing = timing
         self._declared = declared
@@ -98,7 +112,7 @@ class Explorer:
         failed = None
         try:
             for number, (instance, may_hang) in enumerate(self._list_instances()):
-                if failed := self._walk(instance, COPY_WORK if number else WALK_WORK, may_hang):
+                if failed := self._search(instance, COPY_WORK if number else WALK_WORK, may_hang):
                     break
         except (BindError, UnsupportedError) as why:
             self._omit(f"short runs replace the checker's walks: {why.text}", is_intended=True)
@@ -130,43 +144,84 @@ class Explorer:
             )
         faults = [fault for fault in read_budgets(local) if fault.kind != "byzantine"]
 
-        def bind_with(sizes: dict[str, Value]) -> Instance:
+        def bind_with(sizes: dict[str, Value], faults: Sequence[FaultDecl] = faults) -> Instance:
             changed = replace(decl, faults=tuple(faults), view=(), hidden=(), expect=None)
             instances = local.model.instances | {decl.name: changed}
             model = replace(local.model, instances=instances, capacities={})
-            return replace(bind(model, decl.name, sizes), refinements=(), scenarios=())
+            bound = bind(model, decl.name, self._sizes | sizes)
+            return replace(bound, refinements=(), scenarios=())
 
-        declared = bind_with(self._sizes)
-        names = [*plan.protocol.sizes.keys() & local.sizes.keys()]
-        settings = {x: local.sizes[x] for x in sorted(names) if not _is_lifted(local.sizes[x])}
+        declared = bind_with({})
+        self._own_sizes = declared.sizes
+        names = sorted(plan.protocol.sizes.keys() & local.sizes.keys())
+        settings = {x: local.sizes[x] for x in names if not _is_lifted(local.sizes[x])}
         is_changed = not settings.items() <= declared.sizes.items()
         yield (replace(declared, temporal=()) if is_changed else declared), True
         wanted = list_uncrashable(plan) if self._keywords["faults"].crash else []
         crashing = [name for name in wanted if name not in self._keywords["spared"]]
         if is_changed and (declared.temporal or not crashing):
-            yield bind_with(self._sizes | settings), True
+            yield bind_with(settings), True
+        if is_changed and self.hung and declared.temporal:  # the instance may have that hang too
+            yield declared, True
+        if self.is_excused:  # another hang may need no fault
+            yield bind_with({}, ()), True
+        # `check` has covered the instance's sizes, and the run goes beyond them.
+        lifted = {x: declared.sizes[x] for x in names if x not in settings}
+        if larger := {x: 2 * n + 1 for x, n in lifted.items() if not _is_lifted(n)}:
+            with suppress(BindError):  # an assumption may tie them to other sizes
+                yield bind_with(settings | larger), not self.hung
         if crashing:
-            faults += [FaultDecl("crash", name, EXTRA_CRASHES) for name in crashing]
-            yield bind_with(self._sizes | settings), False
+            extra = [FaultDecl("crash", name, EXTRA_CRASHES) for name in crashing]
+            yield bind_with(settings, faults + extra), False
 
-    def _walk(self, instance: Instance, work: int, may_hang: bool) -> Simulator | None:
+    def _search(self, instance: Instance, work: int, may_hang: bool) -> Simulator | None:
+        """Walks an instance, and again wherever a dismissed counterexample may hide another."""
+        self._delayed, self._escaped = set(), set()
+        failed = self._walk(instance, work, may_hang)
+        if self._delayed and not failed:
+            failed = self._walk(instance, work, may_hang, dict.fromkeys(self._delayed, SELDOM))
+        # Nodes deliver their messages and keep their timers, as if these steps were fair.
+        timed = list_stated(self._plan.protocol, instance)
+        actions = tuple(
+            replace(x, fair=(*x.fair, Fairness())) if x.receive or x.name in timed else x
+            for x in instance.actions
+        )
+        for convert in (lambda prop: prop, _as_recoverable):
+            temporal = tuple(convert(x) for x in instance.temporal if x.name in self._escaped)
+            if temporal and not (failed or all(self._rank)):
+                self._escaped = set()
+                fairer = replace(instance, actions=actions, temporal=temporal)
+                failed = self._walk(fairer, COPY_WORK, may_hang)
+        return failed
+
+    def _walk(
+        self, instance: Instance, work: int, may_hang: bool, weights: dict[str, float] | None = None
+    ) -> Simulator | None:
+        """weights: those of the time-outs that could not happen; any that fails again gets 0."""
         summary = self.summary
-        may_hang &= not self.hung
+        may_hang &= not all(self._rank)
         entries = [NotChecked(Unchecked.PROPERTY, x.name, "", "") for x in instance.temporal]
         for entry in mark_intended(entries, self._declared):
             if entry.intended or not may_hang:
                 instance = instance.without(entry.subject)
         swarm = CountedSwarm(instance, self._player.seed, work * summary.runs, may_hang, self._end)
+        switched_off = dict.fromkeys(self._timing.list_switched_off(), 0.0)
+        if weights:
+            swarm.set_weights(weights | switched_off)
         failed = None
+        hung = self.hung
         tries = Counter[str | None]()
         while not failed and (result := swarm.run()).trace is not None:
             failed = self._try(swarm.instance, result)
             tries[result.property] += 1
             swarm.work -= min(TRY_WORK, swarm.work // 8)
-            swarm.avoid(self._timing.list_switched_off())
-            if self.hung:
+            is_often = tries[result.property] >= MAX_DISMISSED
+            if weights and is_often and any(weights.get(x, 1) for x in self._delayed):
+                weights, is_often = dict.fromkeys(self._delayed, 0.0), False
+            swarm.set_weights((weights or {}) | switched_off)
+            if self.hung is not hung and summary.lasting:
                 swarm.ignore(None)
-            if tries[result.property] >= MAX_DISMISSED:
+            if is_often or result.property in self._escaped:
                 if result.verdict is Verdict.SPEC_FAULT:
                     break
                 swarm.ignore(result.property)
@@ -174,8 +229,7 @@ class Explorer:
         summary.steps += swarm.hunt.tally.steps
         if result.stopped_by and not failed:
             raise TimeLimitExceeded
-        off = self._timing.list_switched_off()
-        taken = {name for name, n in result.fired.items() if n and name not in off}
+        taken = {name for name, n in result.fired.items() if n and name not in switched_off}
         summary.counts.update(x for x in taken if not self._plan.protocol.needs_client(x))
         spans = {action.span for action in instance.actions if action.name in taken}
         summary.injected.update(
@@ -189,35 +243,36 @@ class Explorer:
         is_error = result.verdict is Verdict.SPEC_FAULT
         name = result.property or ("evaluation error" if is_error else "deadlock")
         walked = add_failing_step(instance, result.trace) if is_error else result.trace
-        trace = Schedule(self._timing, instance).fit(walked)
-        obstacle = "the stated timers"
-        if trace is not None:
+        schedule = Schedule(self._timing, instance)
+        trace = schedule.fit(walked)
+        is_hang = result.verdict is Verdict.DEADLOCK or name in [x.name for x in instance.temporal]
+        reason: str | None = BY_TIMERS
+        if trace is None:
+            self._omit(f"the checker has a counterexample ({name}) that {UNFITTED}", False)
+            reason = None
+        else:
             exact = self._player.replay(instance, trace)
             if exact.outcome.has_diverged:
                 return exact
-            is_hang = result.verdict is Verdict.DEADLOCK or name in [
-                x.name for x in instance.temporal
-            ]
-            hang = result if is_hang and trace is walked else judge_end(instance, trace, name)
-            if exact.outcome.has_failed or (is_hang and hang):
+            hang = None
+            if is_hang:  # with added steps, a lasso may no longer close, and still hang
+                hang = result if trace is walked else judge_end(instance, trace, name)
+                hang = hang or (result if walked.loop is not None else None)
+            if exact.outcome.has_failed or hang:
                 real = self._replay_at_own_sizes(instance, trace, exact)
                 if real and real.outcome.has_failed:
                     return self._player.add_clients(instance, trace, real)
-                if real and is_hang and hang and self._lasts(instance, hang, exact, real):
-                    self.summary.hang = SpecReport(instance, hang).explain()
-                    self.hung = exact
-                    return None
-                obstacle = (
-                    "the timers or sizes of the settings"
-                    if is_hang
-                    else "the sizes of the settings"
-                )
+                reason = "the sizes of the settings rule it out"
+                if real and hang:
+                    reason = self._judge_hang(instance, hang, trace, exact, real)
             elif trace is walked:  # such as an error in `terminal`, which no node evaluates
                 self._omit(
                     f"the checker has a counterexample ({name}) that nodes do not show", False
                 )
                 return None
-        self.summary.dismissed.setdefault(name, f"{obstacle} rule it out")
+        self._delayed |= schedule.delayed
+        if reason:
+            self.summary.dismissed.setdefault(name, reason)
         return None
 
     def _replay_at_own_sizes(
@@ -232,29 +287,53 @@ class Explorer:
         is_unbounded = all(isinstance(size, int) and size >= UNBOUNDED for _, size in changed)
         return exact if is_unbounded else None
 
-    def _lasts(self, instance: Instance, hang: Result, exact: Replay, real: Replay) -> bool:
-        """A stated timer, or a limit that the settings lift, may end a hang of the instance."""
+    def _judge_hang(
+        self, instance: Instance, hang: Result, played: Trace, exact: Replay, real: Replay
+    ) -> str | None:
+        """Lets the nodes go on after a hang. Returns what ends it, if the user has stated that.
+
+        played: the trace that both clusters have followed, which keeps the timers.
+        """
         assert hang.trace is not None
+        name, loop = hang.property or "deadlock", hang.trace.loop
         enabled = real.list_enabled()
-        unblocked = {name for _, name in enabled - exact.list_enabled()}
-        if hang.trace.loop is None:
-            return not unblocked
-        protocol = self._plan.protocol
-        actions = {x.name for x in instance.actions if x.kind == "action"}
+        unblocked = {action for _, action in enabled - exact.list_enabled()}
+        # Nodes that follow no goals have only the trace, and must keep its record.
+        is_missed = real.keeps_missing(name) if real is not exact else None
         fair = {x.name for x in instance.actions if x.fair}
-        timed = {x for x in actions if protocol.timer(x).is_stated and not protocol.needs_client(x)}
-        repeated = {step.action for step in hang.trace[hang.trace.loop :]}
-        neglected = {name for _, name in enabled} & timed - repeated - fair
-        if not (neglected or unblocked & fair):
-            return True
-        # These steps may be as futile as a heartbeat, so the nodes try them.
-        if not (real.shadow and (obligations := real.shadow.obligations)):
-            return False
-        obligations.end_faults(real.shadow.state, real.shadow.log)
-        obligations.begin_round()
-        real.withheld = actions - fair - timed
-        real.go_on(max(self._timing.duration, compute_patience(0)), resends=True)
-        return bool(obligations.unmet.get(str(hang.property)))
+        timed = list_stated(self._plan.protocol, instance)
+        cycle = {step.action for step in hang.trace[loop:]} if loop is not None else set()
+        neglected = {action for _, action in enabled} & timed - cycle - fair
+        if loop is None:
+            has_way_out = bool(unblocked) or is_missed is False
+        else:
+            has_way_out = bool(neglected or unblocked & fair)
+        is_fitted = played is hang.trace
+        if is_missed or (is_missed is None and is_fitted and not (has_way_out or cycle)):
+            self._keep_hang(instance, hang, exact if is_fitted else None, lasts=True)
+            return None
+        if hang.property and loop is not None:
+            self._escaped.add(name)
+        timers = map(self._plan.protocol.timer, cycle & timed)
+        if has_way_out or (is_missed is False and not is_fitted):
+            return "the timers or sizes of the settings rule it out"
+        if is_missed is False and any(x.low < x.high and not x.eager for x in timers):
+            return "random timers end its cycle"
+        self._keep_hang(instance, hang, exact if is_fitted else None, lasts=False)
+        return None
+
+    def _keep_hang(
+        self, instance: Instance, hang: Result, cluster: Replay | None, lasts: bool
+    ) -> None:
+        """Prefers one that has no excuse, then one that lasts, then one of the instance itself."""
+        assert hang.trace is not None
+        is_excused = bool(self._plan.protocol.may_block) and has_fault(hang.trace)
+        rank = not is_excused, lasts, instance.sizes == self._own_sizes
+        if not self.hung or rank > self._rank:
+            self._rank, self.is_excused = rank, is_excused
+            self.hung = cluster or self._player.replay(instance, hang.trace)
+            self.summary.hang = SpecReport(instance, hang).explain()
+            self.summary.lasting = (hang.property or "deadlock") if lasts else None
 
     def _replay_samples(self, swarm: CountedSwarm) -> Simulator | None:
         """Nodes must also follow the walks that pass. Returns a cluster that does not."""
@@ -293,6 +372,14 @@ class Explorer:
             if shadow.left_bound_at is not None or shadow.may_be_cut(run.outcome.error):
                 return None
         return run if run.outcome.has_failed else None
+
+
+def _as_recoverable(prop: Temporal) -> Temporal:
+    """A hang that random timers cannot end has a state from which no steps lead to the goal."""
+    goal = ir.If(types.BOOL, prop.first, prop.then, TRUE) if prop.then else prop.first
+    for name, domain in reversed(prop.binders):
+        goal = ir.Quant(types.BOOL, "forall", name, domain, goal)
+    return prop if prop.formula else Temporal("recoverable", prop.name, (), goal, span=prop.span)
 
 
 def _is_lifted(size: Value) -> bool:

@@ -22,7 +22,7 @@ from spectrace_impl.runtime.records.states import convert_to_itf
 from spectrace_impl.runtime.simulation.faults import FaultRates
 from spectrace_impl.runtime.simulation.replay import Replay, read_keys
 from spectrace_impl.runtime.simulation.shadow import Shadow
-from spectrace_impl.runtime.simulation.simulator import Simulator
+from spectrace_impl.runtime.simulation.simulator import RunOutcome, Simulator
 from spectrace_impl.runtime.simulation.traces import add_failing_step, judge_end, read_trace
 
 S = TypeVar("S", bound=Simulator)
@@ -93,21 +93,37 @@ class Player:
         """Plays the trace of `--replay`. Raises UsageError."""
         local = self.plan.nodes.instance
         try:
-            instance, trace = read_trace(local.model, local.name, sizes, itf)
+            instance, trace, obstacle = read_trace(local.model, local.name, sizes, itf)
+            for number, step in enumerate(trace, 1):
+                if step.kind == "byzantine":
+                    text = f"step {number} ({step.action}) forges a message, which no node does"
+                    raise UsageError(text)
         except UsageError as why:
             raise UsageError(f"--replay {name}: {why.text}", why.hint) from None
-        trace = add_failing_step(instance, trace)
+        trace = trace if obstacle else add_failing_step(instance, trace)
         cluster = self.add_clients(instance, trace, self.replay(instance, trace))
-        if not self.check or cluster.outcome.has_failed:
-            return cluster
-        claim = str(as_dict(itf.get("#meta")).get("description"))
-        if hang := judge_end(instance, trace, claim.rpartition("violated ")[2]):
-            cluster.outcome.exploration.hang = SpecReport(instance, hang).explain()
-        elif "violated" in claim:
-            reason = f"the replay does not show what the file says ({truncate(claim, 100)})"
-            entry = NotChecked(Unchecked.CONFIGURATION, "--replay", reason, USE_CHECK)
-            cluster.outcome.omissions.append(entry)
+        if not cluster.outcome.has_failed:
+            cluster.outcome.exploration.obstacle = obstacle
+            if self.check and not obstacle:
+                claim = str(as_dict(itf.get("#meta")).get("description"))
+                self._judge_end(instance, trace, claim, cluster.outcome)
         return cluster
+
+    def _judge_end(self, instance: Instance, trace: Trace, claim: str, outcome: RunOutcome) -> None:
+        """Notes a hang at the end of a file's trace, or that its `claim` remains open."""
+        _, is_claimed, suspect = claim.rpartition("violated ")
+        if hang := judge_end(instance, trace, suspect):
+            outcome.exploration.hang = SpecReport(instance, hang).explain()
+            outcome.exploration.lasting = hang.property or "deadlock"
+        elif is_claimed and suspect not in (x.name for x in instance.properties):
+            # In an edited spec, the hang may have another cycle.
+            is_missed = self.replay(instance, trace, is_exact=False).keeps_missing(suspect)
+            if is_missed:
+                outcome.exploration.lasting = suspect
+            elif is_missed is None:
+                reason = f"the replay does not show what the file says ({truncate(claim, 100)})"
+                entry = NotChecked(Unchecked.CONFIGURATION, "--replay", reason, USE_CHECK)
+                outcome.omissions.append(entry)
 
     def add_clients(self, instance: Instance, trace: Trace, alone: Replay) -> Replay:
         """Repeats a replay with a client for each request, unless that changes how it ends."""

@@ -56,13 +56,29 @@ def check_progress(cluster: Simulator) -> Progress:
             progress.stalls[0].guards.extend(
                 dict.fromkeys(x for core in cores for x in describe_guards(core).values())
             )
-            outcome.omissions.append(describe_stall(cluster.plan.protocol.may_block))
+            outcome.omissions.append(_describe_stall(cluster, outcome))
+            _note_lasting(recovery, outcome)
         for name in sorted(recovery.list_needless_failovers()) if progress.stalls else ():
             progress.stalls[0].guards.append(f"{name}: not taken, since there is a leader")
     except (SpecFault, EvaluationError, Divergence, TooLong) as why:
         reason = f"the recovery after the run was cut short: {why}"
         outcome.omissions.append(NotChecked(Unchecked.DEADLOCK, STALL, reason, "run for longer"))
     return progress
+
+
+def _describe_stall(cluster: Simulator, outcome: RunOutcome) -> NotChecked:
+    """`may_block` excuses a stall only after a fault."""
+    has_fault = any(outcome.counts[x] for x in ("crash", "partition", "lost", "duplicated"))
+    return describe_stall(cluster.plan.protocol.may_block if has_fault else None)
+
+
+def _note_lasting(recovery: Recovery, outcome: RunOutcome) -> None:
+    """The recovery has let the actions rest that are not fair, but a stated timer takes them."""
+    shadow = recovery.cluster.shadow
+    assert shadow and shadow.obligations
+    if not (outcome.exploration.hang or recovery.list_needless_failovers()):
+        missed = filter(recovery.keeps_missing, sorted(shadow.obligations.stalled))
+        outcome.exploration.lasting = next(missed, None)
 
 
 def _check_clients(recovery: Recovery, outcome: RunOutcome) -> Progress:
@@ -90,7 +106,7 @@ def _check_clients(recovery: Recovery, outcome: RunOutcome) -> Progress:
     if missed or is_idle:
         progress.bounds, is_used_up = _find_bounds(cluster, outcome.counts)
     if missed and not is_used_up:
-        outcome.omissions.append(describe_stall(cluster.plan.protocol.may_block))
+        outcome.omissions.append(_describe_stall(cluster, outcome))
     elif missed or is_idle:
         progress = Progress([], last, progress.bounds, _list_limits(cluster, outcome.counts))
         if has_clients or progress.bounds:

@@ -9,9 +9,10 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Collection, Iterator
 
-from spectrace.core.interface.spec import ir
+from spectrace.core.interface.spec import EvaluationError, Instance, ir
 from spectrace_impl.requests.interface import Request, Status
 from spectrace_impl.runtime.account import describe_extra_crashes
+from spectrace_impl.runtime.core import SpecFault
 from spectrace_impl.runtime.goals import (
     Goal,
     compute_patience,
@@ -22,19 +23,28 @@ from spectrace_impl.runtime.goals import (
     waits_for_clients,
 )
 from spectrace_impl.runtime.judging import LivenessJudge
-from spectrace_impl.runtime.protocol import NEVER
+from spectrace_impl.runtime.liveness import STABLE
+from spectrace_impl.runtime.protocol import NEVER, Protocol
 from spectrace_impl.runtime.simulation.callers import Caller
 from spectrace_impl.runtime.simulation.guards import find_guard
+from spectrace_impl.runtime.simulation.shadow import Divergence
 from spectrace_impl.runtime.simulation.simulator import Simulator
 
 POLL_INTERVAL = 0.02  # simulated seconds between two looks at the goals
 MAX_EVENTS = 500_000  # beyond as many as the run itself has had
+MAX_STEPS = 10_000  # to see whether a hang lasts
 REST_ROUNDS = 6  # times the longest wait, within which a stopped cluster comes to rest
 SLOW_PAUSE = 0.3  # seconds between the rounds of a client that only keeps the cluster busy
 
 
 class TooLong(Exception):
     """The recovery cannot go on until its time is up."""
+
+
+def list_stated(protocol: Protocol, instance: Instance) -> set[str]:
+    """The actions that nodes take by a stated timer."""
+    own = (x.name for x in instance.actions if x.kind == "action")
+    return {x for x in own if protocol.timer(x).is_stated and not protocol.needs_client(x)}
 
 
 class Recovery:
@@ -145,6 +155,38 @@ class Recovery:
         has_lost = not cluster.plan.reliable and bool(self._counts["lost"] or self._counts["crash"])
         judge = LivenessJudge(obligations, self, self.protocol.sizes, watches=True)
         return judge.find_stalls(has_lost, resend)
+
+    def keeps_missing(self, name: str) -> bool | None:
+        """Does a property stay unmet while the nodes go on with their timers? None if unknown.
+
+        An action rests if it is neither fair nor has a stated timer, since it may only supply work.
+        """
+        shadow = self.cluster.shadow
+        obligations = shadow.obligations if shadow else None
+        kinds = {goal.name: goal.kind for goal in obligations.goals} if obligations else {}
+        if not (shadow and obligations and name in kinds):
+            return None
+        own = [x for x in shadow.instance.actions if x.kind == "action"]
+        resting = {x.name for x in own if not x.fair} - list_stated(self.protocol, shadow.instance)
+        resting = resting if any(x.fair for x in shadow.instance.actions) else set()
+        is_stable = kinds[name] == STABLE
+        obligations.end_faults(shadow.state, shadow.log)
+        for _ in range(2 if is_stable else 1):  # in the first round, it may settle
+            obligations.begin_round()
+            start, last_step = self.cluster.now, obligations.steps + MAX_STEPS
+
+            def goes_on(last_step: int = last_step) -> bool:
+                is_open = is_stable or bool(obligations.unmet.get(name))
+                return is_open and obligations.steps < last_step
+
+            try:
+                self.play_round(1, resting, goes_on)
+            except (SpecFault, EvaluationError, Divergence, TooLong):
+                return None
+        if not (obligations.unmet.get(name) or obligations.reopened.get(name)):
+            return None if name in obligations.gaps and name not in obligations.open else False
+        is_early = self.cluster.now < start + 2 * self.longest_wait  # for the slowest timer
+        return None if is_early and obligations.steps >= last_step else True
 
     def play_round(self, length: float, resting: set[str], goes_on: Callable[[], bool]) -> None:
         cluster = self.cluster

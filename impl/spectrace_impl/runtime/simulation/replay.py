@@ -27,6 +27,7 @@ from spectrace_impl.runtime.protocol import NEVER
 from spectrace_impl.runtime.serving import Call
 from spectrace_impl.runtime.simulation.clients import KEYS, SimulatedClient
 from spectrace_impl.runtime.simulation.guards import list_enabled
+from spectrace_impl.runtime.simulation.recovery import Recovery
 from spectrace_impl.runtime.simulation.shadow import Divergence
 from spectrace_impl.runtime.simulation.simulator import SimulatedNode, Simulator
 from spectrace_impl.runtime.simulation.traces import find_action
@@ -232,8 +233,15 @@ class Replay(Simulator):
                 core.inbox = []
         return enabled
 
-    def go_on(self, seconds: float, resends: bool) -> None:
-        """Continues as a timed run. resends: the messages that were held back arrive."""
+    def keeps_missing(self, name: str) -> bool | None:
+        """Lets the nodes go on by themselves, as `Recovery.keeps_missing` does."""
+        if self.shadow:
+            self.shadow.checks_safety = False
+        self._let_go(resends=True)
+        return Recovery(self).keeps_missing(name)
+
+    def _let_go(self, resends: bool) -> None:
+        """Prepares a timed run. resends: the messages that were held back arrive."""
         self.is_led = False
         for _, envelope in self._held if resends else ():
             self.send(envelope)
@@ -243,7 +251,6 @@ class Replay(Simulator):
                 self.after(0, self.work, node)
                 for name in node.core.process.spontaneous:
                     self._arm(node, name)
-        self.advance_until(self.now + seconds, self.outcome.steps + MAX_FURTHER)
 
     def read_back(self, isolated: str | None) -> str | None:
         """Lets the other clients read, and describes a write that is lost."""
@@ -252,7 +259,8 @@ class Replay(Simulator):
             self.set_sides({name: int(name == isolated) for name in self.nodes})
         for client in self._idle:
             self.after(0, client.begin)
-        self.go_on(READ_SECONDS, self.plan.reliable)
+        self._let_go(self.plan.reliable)
+        self.advance_until(self.now + READ_SECONDS, self.outcome.steps + MAX_FURTHER)
         done = [x for client in self.clients for x in client.history if x.returned is not None]
         for put in (x for x in done if x.op == "put"):
             for get in (x for x in done if x.op == "get" and x.invoked > (put.returned or 0)):

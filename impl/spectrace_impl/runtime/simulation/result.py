@@ -11,7 +11,7 @@ from dataclasses import asdict, dataclass, field
 from typing import Any
 
 from spectrace.core.interface.diagrams import JsonEncoder
-from spectrace.core.interface.errors import BindError
+from spectrace.core.interface.errors import BindError, Exit
 from spectrace.core.interface.reports import (
     CommandResult,
     DeclaredIn,
@@ -46,8 +46,10 @@ from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.simulation.progress import Progress, Stall
 from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import RunOutcome, Simulator
+from spectrace_impl.runtime.simulation.traces import has_fault
 
 MAX_LINE = 400  # characters of a line that shows a step
+BY_TIMERS = "the stated timers rule it out"
 MAX_STALLS = 5  # that are shown without --verbose
 VERDICTS = {  # kind of a finding → verdict
     "invariant": "violated",
@@ -70,8 +72,8 @@ EVENTS = {  # event in a record → its name in the text, for one and for severa
 class Run(CommandResult):
     """The result of a simulated run."""
 
-    # "nothing_found", "violated", "spec_fault", or "diverged": a node did what the spec does not
-    # allow.
+    # "nothing_found", "violated", "deadlock", "spec_fault", "diverged": a node did what the spec
+    # does not allow, or "reject": a step of `replay` is not possible.
     verdict: str
     # The violated property.
     property: str | None
@@ -111,6 +113,11 @@ class Run(CommandResult):
         """The properties that were not checked in every state, and actions that were not tried."""
         return self.omissions
 
+    @builtins.property
+    def verdict_exit(self) -> int:
+        is_hang = self.verdict == "violated" and not self.outcome.has_failed
+        return Exit.NEVER if is_hang else super().verdict_exit
+
     def verbose(self) -> list[str]:
         return self.lines(verbose=True)
 
@@ -138,15 +145,8 @@ class Run(CommandResult):
             f"  {', '.join(counts)}; seed {outcome.seed}{bug}",
             *self._format_exploration(),
         ]
-        if self.verdict == "nothing_found":
-            omitted = {entry.subject for entry in self.omissions}
-            safety = [each.name for each in instance.properties if each.kind != "reachable"]
-            if held := [name for name in safety if name not in omitted]:
-                lines.append(f"  properties checked: {join_properties(held, verbose)}")
-            if live := [x.name for x in instance.temporal if x.name not in omitted]:
-                lines.append(
-                    f"  satisfied after the faults ended: {join_properties(live, verbose)}"
-                )
+        if not (outcome.has_failed or outcome.exploration.obstacle):
+            lines += self._format_properties(verbose)
         for name, step in outcome.witnesses.items():
             lines.append(f"  {name} was reached by step {max(0, step - starts):,}")
         lines += [f"  {name} = {value:,} at the end" for name, value in outcome.final.items()]
@@ -155,17 +155,35 @@ class Run(CommandResult):
                 f"  {name} " + ("never held" if time is None else f"first held at {time:.4g} s")
             )
         if hang := self._get_hang():
-            lines += [Text(), *hang.behaviour(), *hang.why(), Text()]
-        lines += [f"  {line}" for line in self.format_not_checked(verbose)]
+            lines += [Text(), *hang.behaviour(), *hang.why()]
+        if self.verdict == "nothing_found":
+            lines += [Text()] if hang else []
+            lines += [f"  {line}" for line in self.format_not_checked(verbose)]
         if self.recorded:
             lines.append(f"  {'these steps are ' * bool(hang)}recorded in {self.recorded}")
         if hang:
-            return to_lines(lines)
+            return to_lines([*lines, *self._format_footer()])
         lines += format_last_steps(instance, self.trace, taken)
         if self.reason:
             lines += [Text(), *map(_shorten, report.format_reason(self.reason))]
         lines += self._format_footer()
         return to_lines(lines)
+
+    def _format_properties(self, verbose: bool) -> Iterator[str]:
+        """None to which the checker has a counterexample counts as simply checked."""
+        instance, explored = self.plan.nodes.instance, self.outcome.exploration
+        omitted = {entry.subject for entry in self.omissions}
+        safety = [x.name for x in instance.properties if x.kind != "reachable"]
+        safety = [name for name in safety if name not in omitted]
+        timed = [name for name in safety if explored.dismissed.get(name) == BY_TIMERS]
+        live = [x.name for x in instance.temporal if x.name not in {*omitted, *explored.dismissed}]
+        for heading, names in {
+            "properties checked": [name for name in safety if name not in timed],
+            "holds only with the stated timers": timed,
+            "satisfied after the faults ended": [] if explored.hang else live,
+        }.items():
+            if names:
+                yield f"  {heading}: {join_properties(names, verbose)}"
 
     def _format_exploration(self) -> Iterator[str]:
         explored = self.outcome.exploration
@@ -235,13 +253,17 @@ class Run(CommandResult):
         if not (self.outcome.exploration.has_failed or self.replayed):
             when += f", in {seconds}"
         match self.verdict:
-            case "nothing_found" if hang := self._get_hang():
-                verdict = "stalled:"
-                steps = format_count(len(hang.result.trace or ()), "step")
-                detail = f" the cluster can hang, after {steps}"
-            case "nothing_found" if self._is_stalled():
-                verdict = "stalled:"
+            case _ if self._is_stalled():
+                words = {"violated": f"{self.property} is violated:", "deadlock": "deadlock:"}
+                verdict = words.get(self.verdict, "stalled:")
                 detail = f" the cluster does not recover without faults, after {seconds}"
+                if hang := self._get_hang():
+                    steps = format_count(len(hang.result.trace or ()), "step")
+                    detail = f" the cluster can hang, after {steps}"
+                elif self.replayed:
+                    detail = " the cluster does not recover after this trace"
+            case "reject":
+                verdict, detail = str(self.message), ""
             case "nothing_found":
                 scope = f" in {'this trace' if self.replayed else seconds} (not a proof)"
                 return Text.assemble(("no violation", report.DOUBT), scope)
@@ -259,7 +281,7 @@ class Run(CommandResult):
     def _format_footer(self) -> report.Lines:
         """`commit.spec:16: violated: Unanimous`, as `check` ends; nothing without such a line."""
         model = self.plan.nodes.instance.model
-        for declaration in model.properties:
+        for declaration in (*model.properties, *model.temporal):
             if declaration.name == self.property:
                 place = model.place(declaration)
                 return [
@@ -384,16 +406,21 @@ def result_of(
             node = finding.fault.node
     trace = None
     caveats = []
-    if shadow and (in_spec or (finding and shadow.recent.maxlen is None)):  # it has kept all steps
+    explored = outcome.exploration
+    if obstacle := explored.obstacle:
+        verdict, message = "reject", obstacle.text
+    has_all_steps = shadow and shadow.recent.maxlen is None
+    if shadow and (in_spec or (has_all_steps and (finding or obstacle))):
         caveats = shadow.list_caveats(finding.name if finding else None)
         trace = TraceNamer(plan.nodes.instance).trace(shadow.make_trace())
+    caveats = list(obstacle.reasons) if obstacle else caveats
     reason = "it was not evaluated" if shadow else "switched off by --no-check"
     progress = progress or Progress()
-    gaps = outcome.exploration.gaps
+    gaps = explored.gaps
     stalled = shadow.obligations.stalled if shadow and shadow.obligations else ()
     hang = _enter_exploration(plan, outcome, progress)
-    if hang and hang.result.property and hang.result.property not in stalled:
-        gaps[hang.result.property] = "the cluster can hang without satisfying it"
+    missed = {hang.result.property or "deadlock"} if hang else {explored.lasting} - {None}
+    gaps |= {str(x): "the cluster can hang without satisfying it" for x in missed - {*stalled}}
     omissions = list_unchecked_properties(plan.nodes.instance, shadow, reason, gaps=gaps)
     if shadow and shadow.obligations:
         shadow.obligations.gaps |= gaps
@@ -402,7 +429,8 @@ def result_of(
         omissions, intended if shadow else [x.title for x in omissions], DeclaredIn.FLAG
     )
     # A stall that only misses properties which the user has declared is declared too.
-    if stalled and not hang and all(x.intended for x in omissions if x.subject in stalled):
+    declared = {x.subject for x in omissions if x.intended}
+    if (stalled or missed) and {*stalled, *missed} <= declared:
         intended = [*intended, STALL]
     omissions += mark_intended(
         outcome.omissions, [*intended, *plan.nodes.instance.intended], DeclaredIn.FLAG
@@ -424,9 +452,18 @@ def result_of(
         may_spare = departure.kind == "fault" and departure.subject.startswith("crash")
         hint = f"; to keep it up, pass --not-checked '{departure.subject}'" * may_spare
         caveats.insert(0, f"outside the instance: {departure.reason}{hint}")
+    violated = finding.name if finding and verdict == "violated" else None
+    if is_stalled and not departure and explored.lasting not in (None, *declared):
+        model = plan.nodes.instance.model
+        if explored.lasting != "deadlock":
+            verdict, violated = "violated", explored.lasting
+        elif model.terminal or model.temporal:  # otherwise the spec may simply have finished
+            verdict = "deadlock"
+    elif hang and is_stalled and not explored.lasting:
+        caveats.append("it need not last on the nodes, but no stated timer is known to end it")
     return Run(
         verdict,
-        property=finding.name if finding and verdict == "violated" else None,
+        property=violated,
         message=message and _name_commands(message),
         place=plan.nodes.instance.model.place(node) if node else None,
         trace=trace,
@@ -435,12 +472,12 @@ def result_of(
         recorded=recorded,
         plan=plan,
         outcome=outcome,
-        omissions=[] if finding or fault else omissions,
+        omissions=[] if finding or fault or obstacle else omissions,
         progress=progress,
         departure=departure,
         is_followed=bool(shadow),
         caveats=caveats,
-        failed_at=shadow.step_number if shadow and trace and not hang else None,
+        failed_at=shadow.step_number if shadow and trace and not (hang or obstacle) else None,
         reason=shadow.explain(finding.name)
         if shadow and finding and in_spec and verdict == "violated"
         else None,
@@ -453,18 +490,25 @@ def _enter_exploration(
     """Adds its entries to the outcome, and its hang to the stalls. Returns that hang."""
     explored = outcome.exploration
     outcome.omissions += explored.omissions
+    hang = explored.hang
+    missed = (hang.result.property or "deadlock") if hang else explored.lasting
+    explored.dismissed.pop(str(missed), None)
     for name, why in explored.dismissed.items():
         text = f"the checker has a counterexample, but {why}"
         outcome.omissions.append(intend(Unchecked.STATES, f"with {name}", text, USE_CHECK))
-    if outcome.has_failed or not explored.hang:
+    if outcome.has_failed or not missed or (progress.stalls and not hang):
         return None
-    problem = "can deadlock, in a state that is not `terminal`"
-    if missed := explored.hang.result.property:
-        problem = f"can fail to satisfy {missed}"
-    if not progress.stalls:
-        outcome.omissions.append(describe_stall(plan.protocol.may_block))
+    problem = f"can fail to satisfy {missed}"
+    if missed == "deadlock":
+        problem = "can deadlock, in a state that is not `terminal`"
+    may_block = plan.protocol.may_block if not hang or has_fault(hang.result.trace) else None
+    if not (progress.stalls and may_block):
+        outcome.omissions = [x for x in outcome.omissions if x.subject != STALL]
+        outcome.omissions.append(describe_stall(may_block))
+    else:
+        explored.lasting = None  # the stall of the timed run may have no excuse, but this has
     progress.stalls.append(Stall(CLUSTER, problem, None, []))
-    return explored.hang
+    return hang
 
 
 def format_last_steps(instance: Instance, trace: Trace | None, taken: int) -> list[Text]:

@@ -63,6 +63,7 @@ from spectrace_impl.runtime.store.locks import Script
 from spectrace_impl.runtime.timers import MIN_INTERVAL
 
 if TYPE_CHECKING:
+    from spectrace.core.interface.search import Obstacle
     from spectrace.core.interface.spec import SpecReport
 
 RESEND_DELAY = 0.05  # seconds until a reliable network repeats a lost message
@@ -112,9 +113,9 @@ class Exploration:
     short_runs: int = 0
     has_failed: bool = False
     hang: SpecReport | None = None  # a deadlock or a violation of liveness
-    dismissed: dict[str, str] = field(
-        default_factory=dict
-    )  # property → why its trace is no failure
+    lasting: str | None = None  # the property, or "deadlock", of a hang that the nodes do not end
+    obstacle: Obstacle | None = None  # to the next step of `--replay`
+    dismissed: dict[str, str] = field(default_factory=dict)  # property → why that is no failure
     injected: set[FaultDecl] = field(default_factory=set)
     gaps: dict[str, str] = field(default_factory=dict)  # property → why it is listed as not checked
     omissions: list[NotChecked] = field(default_factory=list)

@@ -7,6 +7,9 @@ times satisfy them (Dechter et al., *Temporal constraint networks*, 1991).
 
 A step that would miss its deadline is taken first, and the trace goes on with those of its steps
 that are still possible. If it then no longer fails, the timers rule it out.
+
+The steps that come first may go round in a circle, as `Ping` and `Pong` do while a slow timer runs.
+If the circle restarts that timer, it never expires. Otherwise one round stands for any number.
 """
 
 from __future__ import annotations
@@ -21,11 +24,19 @@ from spectrace_impl.requests.pending import name_values
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.protocol import Timer
 from spectrace_impl.runtime.simulation.faults import FaultRates
-from spectrace_impl.runtime.simulation.traces import list_alike
+from spectrace_impl.runtime.simulation.traces import has_fault, list_alike
 
 MAX_DELAYS = 10  # a timely message takes at most so many times the mean
-MAX_ADDED = 40  # steps
-Gap = tuple[int, int, float]  # two steps, and the least seconds from the first to the second
+MAX_ADDED = 150  # steps
+
+
+class Gap(NamedTuple):
+    """The least time from one step to another. A deadline points backwards, and is negative."""
+
+    first: int
+    second: int
+    seconds: float
+    deadline_of: Hashable = None  # a timer or a message
 
 
 class Timing(NamedTuple):
@@ -60,35 +71,68 @@ class Schedule:
         self._drift = timing.drift
         self._max_delay = timing.max_delay
         self._switched_off = timing.list_switched_off()
+        self.delayed: set[str] = set()  # the actions whose steps have had to wait for others
+        self._state: State = {}
         self._steps: list[Step] = []
         self._gaps: list[Gap] = []
         self._outcomes: list[Step] = []  # of the current state
         self._enabled: dict[Hashable, int] = {}  # a timer or a message → since which step
+        self._added = 0
 
     def fit(self, trace: Trace) -> Trace | None:
-        """Returns a trace that keeps all timers; None if it gives up."""
+        """Returns a trace that keeps all timers; None if it gives up, which rules nothing out."""
         protocol = self.plan.protocol
         if not any(timer.is_stated for timer in (protocol.default, *protocol.timers.values())):
             return trace
-        if any(step.kind not in ("action", "handler") for step in trace):
+        if has_fault(trace):
             self._max_delay = None  # a fault delays messages too
-        state = trace.initial
+        self._state = trace.initial
         todo = list(trace.steps)
-        for _ in range(len(todo) + 2 * MAX_ADDED):
-            if not todo:
-                return trace if tuple(self._steps) == trace.steps else self._rebuild(trace)
-            step = self._repeat(state, todo[0])
-            if step is None:
-                del todo[0]
-            elif overdue := self._add(step, self._list_due(state, todo)):
-                own = (x for x in todo if self._identify(x) == self._identify(overdue))
-                if (later := next(own, None)) and self._repeat(state, later):
-                    overdue = todo.pop(todo.index(later))
-                todo.insert(0, overdue)
-            else:
-                state = step.state
-                del todo[0]
-        return None
+        while todo:
+            self._take_first(todo)
+        if self._added > MAX_ADDED:
+            return None
+        return trace if tuple(self._steps) == trace.steps else self._rebuild(trace)
+
+    def _take_first(self, todo: list[Step]) -> None:
+        """Removes the first step, and takes it after those that cannot wait, if it still can."""
+        waits: dict[Hashable, int] = {}  # a state in which it has had to wait → the steps by then
+        while self._added <= MAX_ADDED and (step := self._repeat(todo[0])):
+            due = self._list_due(todo)
+            if not (overdue := self._add(step, due)):
+                if step.action == todo[0].action:
+                    break
+                continue  # it was a message ahead in the channel
+            self.delayed.add(step.action)
+            begin = waits.setdefault(self._summarise_state(), len(self._steps))
+            if begin < len(self._steps):
+                timer = self._get_timer(step)
+                if timer and max(self._list_starts(step, timer)) > begin:
+                    break
+                if self._let_time_pass(begin, due):
+                    continue
+            own = (x for x in todo[1:] if self._identify(x) == self._identify(overdue))
+            if (later := next(own, None)) and self._repeat(later):
+                overdue = todo.pop(todo.index(later, 1))
+            self._added += 1
+            todo.insert(0, overdue)
+            self._take_first(todo)
+        del todo[0]
+
+    def _summarise_state(self) -> Hashable:
+        """Messages that may take any time, and are in the way of no other, make no difference."""
+        may_pile_up = self._max_delay is None and self.instance.network == "bag"
+        networks = {x.var for x in self.instance.messages.values() if may_pile_up}
+        return frozenset(x for x in self._state.items() if x[0] not in networks)
+
+    def _let_time_pass(self, begin: int, due: list[tuple[Step, int, float]]) -> bool:
+        """Lifts the deadlines at the start of a circle that each round renews. Were there any?"""
+        running = {self._identify(step) for step, since, _ in due if since <= begin}
+        count = len(self._gaps)
+        self._gaps = [
+            x for x in self._gaps if x.deadline_of in running or not x.second <= begin < x.first
+        ]
+        return len(self._gaps) < count
 
     def _rebuild(self, old: Trace) -> Trace:
         new = Trace(old.initial, tuple(self._steps))
@@ -98,12 +142,33 @@ class Schedule:
             new, loop=len(new) if old.loop == len(old) else new.states.index(new.states[-1])
         )
 
-    def _repeat(self, state: State, step: Step) -> Step | None:
+    def _repeat(self, step: Step) -> Step | None:
+        """Added steps may have changed the contents of a message, or put another ahead of it."""
         if step.action in self._switched_off:
             return None
-        alike = list_alike(self.instance, state, step)
-        steps = [as_step(a, replace(x, state=x.state or state)) for a, x in alike]
+        alike = list_alike(self.instance, self._state, step)
+        steps = [as_step(a, replace(x, state=x.state or self._state)) for a, x in alike]
+        if not steps and step.received:
+            steps = [
+                x
+                for x in self._list_outcomes()
+                if x.received and self._find_route(x) == self._find_route(step)
+                if x.action == step.action or self.instance.network == "fifo"
+            ]
         return step if step in steps else next(iter(steps), None)
+
+    def _find_route(self, step: Step) -> Hashable:
+        assert step.received
+        fields = self.instance.messages[step.received.name].payload.fields
+        return _find_node(step), step.received.values[len(fields) :]
+
+    def _list_outcomes(self) -> list[Step]:
+        self._outcomes = self._outcomes or [
+            as_step(action, x)
+            for action, x in outcomes(self.instance, self._state)
+            if x.state and x.state != self._state and is_within_bound(self.instance, x.state)
+        ]
+        return self._outcomes
 
     def _get_timer(self, step: Step) -> Timer | None:
         protocol = self.plan.protocol
@@ -115,14 +180,9 @@ class Schedule:
         per = self.plan.protocol.timer(step.action).per
         return _find_node(step), step.received or step.action, *map(step.chosen.get, per)
 
-    def _list_due(self, state: State, todo: list[Step]) -> list[tuple[Step, int, float]]:
+    def _list_due(self, todo: list[Step]) -> list[tuple[Step, int, float]]:
         """Returns the steps with a deadline, each with the step and the seconds that give it."""
-        self._outcomes = self._outcomes or [
-            as_step(action, x)
-            for action, x in outcomes(self.instance, state)
-            if x.state and x.state != state and is_within_bound(self.instance, x.state)
-        ]
-        enabled = {self._identify(step): step for step in self._outcomes}
+        enabled = {self._identify(step): step for step in self._list_outcomes()}
         self._enabled = {key: self._enabled.get(key, len(self._steps)) for key in enabled}
         awaited = enabled if self.plan.reliable else set(map(self._identify, todo))  # or lost
         next_kinds = {_find_node(step): step.kind for step in reversed(todo)}
@@ -168,17 +228,18 @@ class Schedule:
     def _add(self, step: Step, due: list[tuple[Step, int, float]]) -> Step | None:
         """Appends a step, unless another one has to come first. Returns that."""
         number = len(self._steps) + 1
-        gaps = [*self._gaps, (number - 1, number, 0.0)]
+        gaps = [*self._gaps, Gap(number - 1, number, 0.0)]
         timer = self._get_timer(step)
         if timer and not timer.eager:
             gaps.append(
-                (max(self._list_starts(step, timer)), number, timer.low * (1 - self._drift))
+                Gap(max(self._list_starts(step, timer)), number, timer.low * (1 - self._drift))
             )
         for other, since, seconds in due:
-            gaps.append((number, since, -seconds))
+            gaps.append(Gap(number, since, -seconds, self._identify(other)))
             if not _is_consistent(gaps, number):
                 return other
         self._gaps = gaps
+        self._state = step.state
         self._outcomes = []
         self._steps.append(step)
         self._enabled.pop(self._identify(step), None)
@@ -193,7 +254,7 @@ def _is_consistent(gaps: list[Gap], steps: int) -> bool:
     times = [0.0] * (steps + 1)
     for _ in range(steps + 2):
         before = list(times)
-        for first, second, seconds in gaps:
+        for first, second, seconds, _ in gaps:
             if times[second] < times[first] + seconds - 1e-9:
                 times[second] = times[first] + seconds
         if times == before or times[0]:

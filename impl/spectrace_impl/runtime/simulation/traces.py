@@ -9,16 +9,18 @@ from itertools import pairwise
 from typing import Any
 
 from spectrace.core.interface.diagrams import as_dict, behaviour_from_itf
-from spectrace.core.interface.errors import Disagreement, UsageError
+from spectrace.core.interface.errors import BindError, Disagreement, UsageError
 from spectrace.core.interface.loading import with_faults
 from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
 from spectrace.core.interface.search import (
+    Obstacle,
     Result,
     Step,
     Trace,
     Verdict,
     as_step,
     confirm_no_way_back,
+    follow_actions,
     is_deadlock,
     outcomes,
     report_liveness_violation,
@@ -36,8 +38,9 @@ from spectrace.core.interface.spec import (
     bind,
     ir,
     is_initial_state,
-    successors,
+    replay_action,
 )
+from spectrace_impl.records.itf import LINES
 
 STEP_WORK = 5_000_000  # units of the interpreter to find one step, which take several seconds
 RECOVERY_WORK = 1_000_000  # to search all that can follow a trace
@@ -56,10 +59,16 @@ def choose_sizes(
 
 def read_trace(
     model: Model, name: str, sizes: Mapping[str, Value], itf: dict[str, Any]
-) -> tuple[Instance, Trace]:
-    """Returns the steps between the states of an ITF object. Raises UsageError."""
+) -> tuple[Instance, Trace, Obstacle | None]:
+    """Returns the steps of an ITF object, up to one that is not possible. Raises UsageError.
+
+    If the instance does not have the states of the trace, it follows the actions.
+    """
     if not itf["states"]:
         raise UsageError("it has no states")
+    metas = [as_dict(state.get("#meta")) for state in itf["states"]]
+    if LINES in metas[0]:
+        raise UsageError("it is the record of a run", "`spectrace validate` tries it on a spec")
     # Variables such as `crashes Server` tell of the faults that `--faults` has added.
     faults = [
         f"{kind}{f'({target})' if target else ''} <= {len(itf['states'])}"
@@ -67,14 +76,24 @@ def read_trace(
         for target in ("", *model.processes, *model.messages)
         if f"{word} {target}".strip() in itf["states"][0].keys() - model.vars.keys()
     ]
-    declared = bind(model, name, dict(sizes))
-    with suppress(UsageError):  # a deadlock may need the budgets to be used up
-        return _read_steps(with_unlimited_capacities(declared), itf)
-    widened = bind(with_faults(model, name, faults), name, dict(sizes))
-    return _read_steps(with_unlimited_capacities(widened), itf)
+    instances = [with_unlimited_capacities(bind(model, name, dict(sizes)))]
+    with suppress(BindError):  # an edited spec may have another network
+        widened = bind(with_faults(model, name, faults), name, dict(sizes))
+        instances.append(with_unlimited_capacities(widened))
+    for instance in instances:  # a deadlock may need the budgets to be used up
+        try:
+            return instance, _read_steps(instance, itf), None
+        except UsageError:
+            if instance is instances[-1] and not any("event" in x for x in metas):
+                raise
+    for instance in instances:
+        trace, obstacle = follow_actions(instance, itf)
+        if not (obstacle and obstacle.is_fault):
+            break
+    return instance, trace, obstacle
 
 
-def _read_steps(instance: Instance, itf: dict[str, Any]) -> tuple[Instance, Trace]:
+def _read_steps(instance: Instance, itf: dict[str, Any]) -> Trace:
     states, _, loop = behaviour_from_itf(instance, itf)
     if missing := [x for state in states for x in instance.vars if x not in state]:
         raise UsageError(f"it lacks the variable `{missing[0]}`", SAME_FLAGS)
@@ -82,7 +101,7 @@ def _read_steps(instance: Instance, itf: dict[str, Any]) -> tuple[Instance, Trac
         raise UsageError(f"the instance {instance.name} does not start in its state 0", SAME_FLAGS)
     if loop is not None and loop < len(states) - 1:
         states.append(states[loop])
-    steps = []
+    steps: list[Step] = []
     for number, (before, after) in enumerate(pairwise(states), 1):
         fitting = (as_step(a, x) for a, x in outcomes(instance, before) if x.state == after)
         try:
@@ -90,12 +109,17 @@ def _read_steps(instance: Instance, itf: dict[str, Any]) -> tuple[Instance, Trac
                 step = next(fitting, None)
         except WorkLimitExceeded:
             raise UsageError(f"step {number} has too many choices to find its own") from None
+        if step is None and before == after:  # other tools write stuttering steps
+            loop = loop - 1 if loop and loop > len(steps) else loop
+            continue
         if step is None:
             raise UsageError(f"the instance {instance.name} cannot take step {number}", SAME_FLAGS)
-        if step.kind == "byzantine":
-            raise UsageError(f"step {number} ({step.action}) forges a message, which no node does")
         steps.append(step)
-    return instance, Trace(states[0], tuple(steps), loop=loop)
+    return Trace(states[0], tuple(steps), loop=loop)
+
+
+def has_fault(trace: Trace | None) -> bool:
+    return any(step.kind not in ("action", "handler") for step in trace or ())
 
 
 def list_alike(
@@ -104,7 +128,7 @@ def list_alike(
     """Yields the outcomes in a state that have the action, choices and message of a step."""
     for action in instance.actions:
         if (action.name, action.process) == (step.action, step.process):
-            for outcome in successors(instance, action, state):
+            for outcome in replay_action(instance, action, state, step.binders, step.received):
                 if (outcome.choices, outcome.received) == (step.binders, step.received):
                     yield action, outcome
 

@@ -22,7 +22,7 @@ from collections.abc import Callable, Iterator
 from contextlib import closing
 from dataclasses import replace
 from functools import partial
-from math import prod
+from math import inf, prod
 
 from spectrace.core.base.deadline import (
     enforce_limits,
@@ -58,6 +58,7 @@ CUT_REMARK = "some walks were ended because their values grew very large"
 # A look for hangs takes about as long as the walks between two of them.
 LOOK_STEPS = 200_000
 LOOK_EDGES = 60_000
+FURTHER_STEPS = 20_000_000  # after a hang, at a `step_cost` of 1
 LOOK_WALKS = 1000  # of the plain ones
 TAILS = 4  # for each of those
 # These are for `CountedSwarm`.
@@ -80,6 +81,7 @@ class InstanceSwarm:
         self._hangs: HangSearch | None = None
         self._looked_at = 0  # the hunt's steps at the last look for hangs
         self._look_steps = LOOK_STEPS
+        self._last_step = inf
 
     def run(self, on_draft: Callable[[Result], None] | None = None) -> Result:
         """Walks until a property fails or a limit is hit.
@@ -101,6 +103,23 @@ class InstanceSwarm:
         finally:
             if self.space:
                 self.space.close()
+
+    def run_past_hang(self) -> Result:
+        """Like `run`, but walks on for a while after a hang, as a flaw of safety weighs more."""
+        result = self.run()
+        instance = self.instance
+        is_hang = any(prop.name == result.property for prop in instance.temporal)
+        if not (is_hang and self.space and any(x.kind != "reachable" for x in instance.properties)):
+            return result
+        self.options = replace(self.options, deadlock=False, finds_hangs=False)
+        self._last_step = self.hunt.tally.steps + FURTHER_STEPS // self.space.step_cost
+        self.hunt.until_saturated = True
+        self.space.exploration.deadlock = False
+        further = self.run()
+        if further.trace is not None:
+            return further
+        self.instance = instance
+        return result
 
     def build_sample(self) -> Trace:
         """The trace of one long walk, if `hunt.deepest` has one."""
@@ -149,7 +168,7 @@ class InstanceSwarm:
         return self._result.with_(message=NO_START)
 
     def _is_spent(self) -> bool:
-        return False
+        return self.hunt.tally.steps + self.hunt.tally.walks >= self._last_step
 
     def _is_look_due(self) -> bool:
         steps = self.hunt.tally.steps + self.hunt.tally.walks - self._looked_at
@@ -265,9 +284,9 @@ class CountedSwarm(InstanceSwarm):
             raise KeyboardInterrupt
         return result
 
-    def avoid(self, actions: list[str]) -> None:
-        """Further walks do not take these actions."""
-        self.hunt.settings = replace(self.hunt.settings, weights=dict.fromkeys(actions, 0))
+    def set_weights(self, weights: dict[str, float]) -> None:
+        """Further walks take these actions less often, or with the weight 0 never."""
+        self.hunt.settings = replace(self.hunt.settings, weights=weights)
         self._hangs = None
 
     def ignore(self, name: str | None) -> None:
@@ -285,7 +304,7 @@ class CountedSwarm(InstanceSwarm):
         space = self.space
         if space and len(space.initial) and steps:
             for rows in self.hunt.sample_paths(space, steps):
-                yield space.exploration.replay(rows[: steps + 1])
+                yield space.exploration.replay(rows, steps)
                 if (steps := steps - len(rows)) <= 0:
                     return
         if self.hunt.stopped_by == StopCause.INTERRUPT:

@@ -55,7 +55,7 @@ def _run_swarm(instance: Instance, options: WalkOptions, end: float | None) -> W
     from spectrace.core.engines.native.swarm.crew import Pace
 
     swarm = InstanceSwarm(instance, options, Pace(options.threads, end))
-    result = swarm.run()
+    result = swarm.run_past_hang()
     samples = Walks(int(swarm.hunt.deepest is not None), lambda _: swarm.build_sample())
     return _conclude(swarm.instance, result, samples)
 

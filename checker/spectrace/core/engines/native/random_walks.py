@@ -110,9 +110,9 @@ class WalkingExploration(Exploration):
     def row(self, state: State) -> bytes:
         return pack_row(self.compiled.layout, state).tobytes()
 
-    def replay(self, rows: Rows) -> Trace:
-        """The trace through these states."""
-        packed = [row.tobytes() for row in rows]
+    def replay(self, rows: Rows, max_steps: int | None = None) -> Trace:
+        """The trace through the states of a whole walk, by which its draws are found."""
+        packed = [row.tobytes() for row in rows[: max_steps and max_steps + 1]]
         return replay_rows(self.draws.restrict(rows), self.compiled.layout, packed, self.row)
 
     @cached_property

@@ -2,9 +2,11 @@
 
 The report of a lasso suggests declarations such as `fair action Prepare` (liveness.py). Nearly
 every counterexample is excluded by the fairness of some action, but often another one takes its
-place. So an action is proposed only if it belongs to a minimal set of actions whose strong fairness
-leaves no counterexample, or suffices alone. This is decided on the whole state graph if that is
-small, and otherwise on the states near the counterexample.
+place. So an action is proposed only if its fairness leaves no counterexample, alone or else in a
+minimal set. This is decided on the whole state graph if that is small, and otherwise on the states
+near the counterexample. An action that only supplies work would lead out of these, so each proposal
+is then tried on all states that fair steps reach from the cycle, and dropped if they
+are too many.
 
 The graph is built once, as if every *optional* action, one that could be made fairer, were strongly
 fair. So each edge lists all fairness conditions that it could meet. To try a set of actions, the
@@ -22,7 +24,7 @@ from itertools import islice
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.engines.results import Trace
+from spectrace.core.engines.results import State, Trace
 from spectrace.core.spec.semantics import liveness
 from spectrace.core.spec.semantics.initial import initial_states
 from spectrace.core.spec.semantics.liveness import FairnessCondition, ReferenceGraph
@@ -71,32 +73,64 @@ def can_be_fairer(action: Transition) -> bool:
     return is_declared and not is_strongly_fair and not is_failure(action)
 
 
-def helpful_actions(
+def find_cures(
     instance: Instance, name: str, trace: Trace, candidates: Collection[ActionName]
-) -> set[ActionName]:
-    """Returns the candidates whose fairness helps the property or refinement `name`.
+) -> Iterator[dict[ActionName, bool]]:
+    """Yields sets of actions whose fairness ends a hang, each with whether it has to be strong.
 
-    `trace` is its counterexample. There are none if not even all optional actions together make it
-    hold, or if the explored graph has no counterexample.
+    `trace` is the counterexample to the property or refinement `name`.
     """
-    experiment = _Experiment(instance, name, trace)
+    experiment = _Experiment(instance, name, trace.states)
     minimal = list(experiment.optional)
-    if not experiment.holds_with(minimal):
-        return set()
+    # Without any added fairness, the explored graph must have a counterexample.
+    if experiment.holds_with([]) or not experiment.holds_with(minimal):
+        return
     for action in experiment.optional:
         others = [other for other in minimal if other != action]
         if experiment.holds_with(others):
             minimal = others
-    # The property holds without any added fairness, so the explored graph has no counterexample.
-    if not minimal:
-        return set()
-    return {action for action in candidates if action in minimal or experiment.holds_with([action])}
+    for actions in [[x] for x in candidates if experiment.holds_with([x])] or [minimal]:
+        cure = dict.fromkeys(actions, True)
+        states = _list_fairly_reached(_add_fairness(instance, cure), trace)
+        if states and _is_cured(instance, name, cure, states):
+            for action in actions:
+                cure[action] = not _is_cured(instance, name, cure | {action: False}, states)
+            yield cure
+
+
+def _add_fairness(instance: Instance, cure: dict[ActionName, bool]) -> Instance:
+    actions = (
+        replace(x, fair=(*x.fair, Fairness(cure[x.process, x.name])))
+        if (x.process, x.name) in cure
+        else x
+        for x in instance.actions
+    )
+    return replace(instance, actions=tuple(actions))
+
+
+def _list_fairly_reached(instance: Instance, trace: Trace) -> list[State] | None:
+    """The states of a lasso, and all that fair steps reach from its cycle; None if too many."""
+    fair = replace(instance, actions=tuple(x for x in instance.actions if x.fair))
+    graph = ReferenceGraph()
+    with suppress(WorkLimitExceeded, CapacityExceeded), Meter(MAX_WORK).running():
+        expanded = liveness.expand_graph(fair, graph, trace.states[trace.loop :])
+        if all(state < MAX_STATES for state in expanded):
+            return [*trace.states, *graph.states]
+    return None
+
+
+def _is_cured(
+    instance: Instance, name: str, cure: dict[ActionName, bool], states: list[State]
+) -> bool:
+    experiment = _Experiment(_add_fairness(instance, cure), name, states)
+    return experiment.is_complete and experiment.holds_with([])
 
 
 class _Experiment:
     """The cycles that violate a property, for trying whether more fairness excludes them all."""
 
-    def __init__(self, instance: Instance, name: str, trace: Trace) -> None:
+    def __init__(self, instance: Instance, name: str, states: list[State]) -> None:
+        """states: those to explore first, beginning with an initial one."""
         self.instance = instance
         self.optional: dict[ActionName, None] = {}  # the actions whose fairness can be switched on
         actions = []
@@ -105,12 +139,15 @@ class _Experiment:
                 self.optional[action.process, action.name] = None
                 action = replace(action, fair=(*action.fair, Fairness(strong=True)))
             actions.append(action)
-        self.graph = _explore_around(replace(instance, actions=tuple(actions)), trace)
+        states = list({frozenset(state.items()): state for state in states}.values())
+        self.graph = _explore_around(replace(instance, actions=tuple(actions)), states)
+        self.is_complete = False  # have all cycles among these states been found?
         self.cycles: list[Cycles] = []
         # A meter counts work, and raises at its limit. The cycles that were found until then are
         # kept.
         with suppress(WorkLimitExceeded, CapacityExceeded), Meter(MAX_WORK).running():
             self.cycles.extend(self._find_violating_cycles(name))
+            self.is_complete = len(self.graph.states) >= len(states)
 
     def _find_violating_cycles(self, name: str) -> Iterator[Cycles]:
         """Yields the cycles that violate a property under the declared fairness."""
@@ -176,22 +213,21 @@ class _Experiment:
         return True
 
 
-def _explore_around(instance: Instance, trace: Trace) -> ReferenceGraph:
-    """Explores breadth first from the states of a trace, as far as the limits allow.
+def _explore_around(instance: Instance, states: list[State]) -> ReferenceGraph:
+    """Explores breadth first from some states, as far as the limits allow.
 
     A step to an unexplored state keeps its conditions but has no target, like one that leaves the
     bound. Its action thus still counts as enabled, so every counterexample in the graph is a real
     one.
     """
-    # The trace's states are expanded first, and then other initial states and all successors.
-    initial = [trace.initial]
+    # These states are expanded first, and then other initial states and all successors.
+    initial = states[:1]
     with suppress(WorkLimitExceeded), Meter(MAX_WORK).running():
         initial.extend(islice(initial_states(instance), MAX_STATES))
-    on_trace = {frozenset(state.items()): state for state in trace.states}
-    graph = ReferenceGraph(states=list(on_trace.values()))
+    graph = ReferenceGraph(states=list(states))
     with suppress(WorkLimitExceeded), Meter(MAX_WORK).running():
         for state in liveness.expand_graph(instance, graph, initial):
-            if state >= len(on_trace) + MAX_STATES:
+            if state >= len(states) + MAX_STATES:
                 break
     # States are numbered in the order of their expansion, so those from this number on have no
     # steps.

@@ -1,10 +1,9 @@
 """Explains a counterexample to a liveness property: why it is fair, and what would exclude it.
 
 Such a counterexample is a *lasso*, a trace that ends in a cycle. For each declared fairness
-condition, the report says where the action is taken or disabled. Then it suggests more fairness:
-`fair` for an action that the cycle enables throughout but never takes, and `strongly fair` if it
-enables it only at times. fairness_hint.py drops the suggestions that would only lead to another
-counterexample.
+condition, the report says where the action is taken or disabled, and it lists the guards that stay
+false. Then it suggests more fairness for an action that the cycle enables but never takes, if
+fairness_hint.py finds that this ends the hang.
 """
 
 from __future__ import annotations
@@ -18,8 +17,9 @@ from spectrace.core.report.display import Display
 from spectrace.core.report.explanations.fairness_hint import (
     ActionName,
     can_be_fairer,
-    helpful_actions,
+    find_cures,
 )
+from spectrace.core.report.explanations.stuck import StuckStateExplainer
 from spectrace.core.spec.semantics.interpreter import successors
 from spectrace.core.spec.semantics.liveness import FairnessCondition, conditions_met
 from spectrace.core.spec.typed.instance import Instance, Transition
@@ -32,17 +32,28 @@ def explain_lasso(instance: Instance, result: Result) -> Iterator[str]:
     trace = result.trace
     if trace is None or trace.loop is None:
         return
+    if blocked := StuckStateExplainer(instance).blocked_throughout(trace.states[trace.loop :]):
+        yield "These guards stay false:"
+        yield from (f"    {action.label} — {action.why}" for action in blocked)
     conditions = explain_fairness(instance, trace)
     if conditions:
         yield "This behaviour is fair:"
         yield from (f"    {line}" for line in conditions)
     else:
         yield "The spec's fairness conditions allow this behaviour."
-    if candidates := _find_excluding_fairness(instance, trace):
-        helpful = helpful_actions(instance, str(result.property), trace, candidates)
-        declarations = [f"`{text}`" for action, text in candidates.items() if action in helpful]
-        if declarations:
-            yield f"{' or '.join(dict.fromkeys(declarations))} would exclude it."
+    candidates = _list_neglected(instance, trace)
+    cures = find_cures(instance, str(result.property), trace, candidates) if candidates else ()
+    if texts := [_format_cure(instance, cure) for cure in cures]:
+        yield f"{' or '.join(dict.fromkeys(texts))} would exclude it."
+
+
+def _format_cure(instance: Instance, cure: dict[ActionName, bool]) -> str:
+    declarations = (
+        f"`{'strongly ' * cure[x.process, x.name]}fair {_format_declaration(x)}`"
+        for x in instance.actions
+        if (x.process, x.name) in cure
+    )
+    return " and ".join(dict.fromkeys(declarations)) + " together" * (len(cure) > 1)
 
 
 def explain_fairness(instance: Instance, trace: Trace) -> list[str]:
@@ -92,21 +103,15 @@ def _format_declaration(action: Transition) -> str:
     return action.name.split("#")[0] if action.receive else f"action {action.name}"
 
 
-def _find_excluding_fairness(instance: Instance, trace: Trace) -> dict[ActionName, str]:
-    """Returns a fairness declaration for each action that the cycle enables but never takes."""
+def _list_neglected(instance: Instance, trace: Trace) -> list[ActionName]:
+    """The actions that the cycle enables at some time, but never takes."""
     states = trace.states
     cycle = list(pairwise(states[trace.loop :])) or [(states[-1], states[-1])]
-    declarations = {}
-    for action in filter(can_be_fairer, instance.actions):
-        neglected = _find_neglected_conditions(instance, action, cycle)
-        if set.intersection(*neglected):
-            keyword = "fair"
-        elif set.union(*neglected):
-            keyword = "strongly fair"
-        else:
-            continue
-        declarations[action.process, action.name] = f"{keyword} {_format_declaration(action)}"
-    return declarations
+    return [
+        (action.process, action.name)
+        for action in filter(can_be_fairer, instance.actions)
+        if any(_find_neglected_conditions(instance, action, cycle))
+    ]
 
 
 def _find_neglected_conditions(

@@ -15,9 +15,11 @@ declares. It adds guards that have no source text, so these get fixed descriptio
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping
+from contextlib import suppress
 
 from spectrace.core.base.fast_dataclass import dataclass, replace
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.source import Span, line_name
 from spectrace.core.engines.results import State, Step
 from spectrace.core.report.display import Display
@@ -39,6 +41,7 @@ from spectrace.core.spec.typed.instance import Instance, Transition
 from spectrace.core.spec.typed.values import Rec, Value
 
 MAX_REASONS = 4  # for one action
+MAX_WORK = 1_000_000  # for the guards of a cycle, in the units of base/meter.py
 
 
 @dataclass(frozen=True)
@@ -212,10 +215,28 @@ class StuckStateExplainer:
                 unique[row.label, row.why] = row
         return list(unique.values())
 
-    def _explain_action(self, action: Transition, state: State) -> Iterator[BlockedAction]:
+    def blocked_throughout(self, states: list[State]) -> list[BlockedAction]:
+        """The guards that stop a process in all these states, with their values in the first."""
+        rows: list[BlockedAction] = []
+        with suppress(WorkLimitExceeded), Meter(MAX_WORK).running():
+            for action in (x for x in self.instance.actions if x.kind in ("action", "handler")):
+                lasting = set.intersection(*(self._list_stops(action, x) for x in states))
+                rows += self._explain_action(action, states[0], lasting)
+        return rows
+
+    def _list_stops(self, action: Transition, state: State) -> set[tuple[Value, Span]]:
+        """The processes that cannot take an action, each with the written guards that stop it."""
+        ends = [(x.get("self"), end) for x, end in run_action(self.instance, action, state)]
+        enabled = {identity for identity, end in ends if end.kind == "done"}
+        guards = ((x, end.statement) for x, end in ends if x not in enabled)
+        return {(identity, guard.span) for identity, guard in guards if guard and guard.span}
+
+    def _explain_action(
+        self, action: Transition, state: State, only: Container[object] | None = None
+    ) -> Iterator[BlockedAction]:
         """Merges the processes that have the same reason, and limits the rows for each guard."""
         processes: dict[str, dict[str, list[str]]] = {}  # by guard, then by the values in it
-        for identity, guard, values in self._find_false_guards(action, state):
+        for identity, guard, values in self._find_false_guards(action, state, only):
             names = processes.setdefault(guard, {}).setdefault(values, [])
             name = self.display.process(action.process, identity)
             if name and name not in names:
@@ -229,11 +250,13 @@ class StuckStateExplainer:
             yield from _limit_rows(rows, MAX_REASONS if action.process else 1)
 
     def _find_false_guards(
-        self, action: Transition, state: State
+        self, action: Transition, state: State, only: Container[object] | None
     ) -> Iterator[tuple[Value, str, str]]:
         """For each blocked run: the identity of the process, the guard, and the values in it."""
         for arguments, end in run_action(self.instance, action, state):
             identity = arguments.get("self")
+            if only is not None and (identity, end.statement and end.statement.span) not in only:
+                continue
             if end.kind == "nothing to receive":
                 assert action.receive
                 is_ordered = self.instance.network == "fifo"
