@@ -63,7 +63,7 @@ FLAGS = [
     ),
     Flag(
         "--replay TRACE",
-        "Only play this trace of `check` or `simulate` (ITF; simulated).",
+        "Only play this trace of `check` or `simulate`, also on a fixed spec (ITF; simulated).",
         kind=Path,
     ),
     reword(
@@ -119,8 +119,10 @@ def command(
 ) -> int:
     """Run a spec as a cluster, over TCP or simulated.
 
-    Exit codes: 0 no violation was found (which is not a proof), 12 violated, 14 the run diverged
-    from the spec, 75 evaluation error. A real cluster is checked from its records, when it ends.
+    Exit codes: 0 no violation was found (which is not a proof), 1 usage, 2 error in the spec,
+    11 deadlock, 12 violated, 13 liveness violated, 14 the run diverged from the spec or a step of
+    --replay is not possible, 20 with --strict, a stall or something not checked, 75 evaluation
+    error. A real cluster is checked from its records, when it ends.
     """
     from spectrace_impl.runtime.account import list_idle
     from spectrace_impl.runtime.simulation.faults import parse_rates

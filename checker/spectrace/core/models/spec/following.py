@@ -152,9 +152,10 @@ class _Follower:
         reasons = reasons or [self._describe_absence(trace.states[-1], meta)]
         for number, (step, old) in enumerate(zip(trace, metas), 1):
             sent, written = list(map(self.display.sent, step.sent)), as_list(old.get("sent"))
-            if sent != written:
-                now, then = (", ".join(map(str, x)) or "nothing" for x in (sent, written))
-                reasons.append(f"step {number} now sends {now}; in the trace, it sends {then}")
+            added = [f"now sends {x}" for x in sent if x not in written]
+            dropped = [f"no longer sends {x}" for x in written if x not in sent]
+            if changes := added[:1] + dropped[:1]:
+                reasons.append(f"step {number} {', and '.join(changes)}")
                 break
         is_fault = meta["event"].get("kind") not in ("action", "handler")
         return Obstacle(f"step {len(metas)} is not possible: {meta['label']}", reasons, is_fault)
