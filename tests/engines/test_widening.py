@@ -138,6 +138,19 @@ instance one: Node = 2
 
 
 @pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("network", ["set", "bag"])
+def test_no_bound_is_suggested_for_a_set_network(network: str) -> None:
+    """Such a network keeps every message, so the bound would limit the length of a behaviour."""
+    text = (
+        f"protocol chat\nnetwork {network}\nmessage Say(n: 0..199)\nsingle process Peer\n"
+        "    var last: 0..199 = 0\n    action Talk\n        require last < 199\n"
+        "        last += 1\n        send Say(last)\n    on Say(_)\n        require false\n"
+    )
+    hint = spectrace.explore(instance_of(text), Limits(max_states=100)).data()["hint"]
+    assert ("in_flight" in hint) == (network == "bag")
+
+
+@pytest.mark.slow(drafts=True)
 def test_unbounded_sizes_are_named() -> None:
     result = spectrace.explore(instance_of(UNBOUNDED), Limits(max_states=20_000))
     assert result.verdict == "unknown" and result.stopped_by == "states"
@@ -145,6 +158,7 @@ def test_unbounded_sizes_are_named() -> None:
     assert (
         hint.startswith("clock was still growing") and "`bound forall p: Node. clock[p] <= " in hint
     )
+    assert "would leave out every behaviour that goes further" in hint
     doubled = UNBOUNDED.replace("clock += 1", "clock := 2 * clock + 1")
     result = spectrace.explore(instance_of(doubled))
     assert (result.verdict, result.stopped_by, result.exhaustive) == ("unknown", "size", False)

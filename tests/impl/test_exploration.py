@@ -224,11 +224,11 @@ def test_a_node_that_could_not_restart_does_not_crash(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("network", ["bag", "fifo"])
-def test_a_hang_fails_a_strict_run_with_its_steps(tmp_path: Path, network: str) -> None:
+def test_a_hang_fails_a_run_with_its_steps(tmp_path: Path, network: str) -> None:
     spec = write_till(tmp_path, "true\nliveness Sorted: eventually got == [1, 2]", network)
     record = tmp_path / "run.ndjson"
-    run = explore(spec, strict=True, record=record)
-    assert run.exit == (20 if network == "bag" else 0)
+    run = explore(spec, record=record)
+    assert run.exit == (13 if network == "bag" else 0)
     if run.exit:
         assert run.trace.states[-1]["got"] == (2, 1) and "then stutter forever" in str(run)
         assert "satisfied" not in str(run) and "Till" in run.draw("mermaid")
@@ -287,6 +287,8 @@ def test_a_flaw_that_only_clients_see(check: bool) -> None:
     run = spectrace.run(spec, clients=3, check=check)
     assert run.property == "Linearizable" and "found in a short run" in str(run)
     assert len(run.trace) == run.failed_at
+    # It takes 40 without LAG_CHANCE, and 8 without PACES.
+    assert run.data()["exploration"]["short_runs"] <= 3
     assert spectrace.run(spec, sizes={"writes_back": True}, clients=3, duration=1).exit == 0
 
 

@@ -61,7 +61,7 @@ def test_a_forgotten_retry_is_a_stall(tmp_path: Path, claim: str) -> None:
     assert not run.progress.stalls and "until lost messages arrive" in explain(run)
     spec.write_text(spec.read_text().replace("fair on", "on"))
     run = spectrace.run(spec, sizes={"repeats": False}, explore=0, **options)
-    assert "stalled" in str(run) and "does not satisfy `Live`" in str(run)
+    assert run.exit == 13 and "does not satisfy `Live`" in str(run)
 
 
 @pytest.mark.mostly_slow(every=4)

@@ -32,6 +32,16 @@ CURED = {
     "viewstamped_replication": "primary_stops",
     "zab": "interrupted",
 }
+MISSED = {
+    "safety": [
+        "paxos_commit -i commits_freely",
+        "tendermint -i amnesia",
+        "two_phase_commit -i hasty",
+        "viewstamped_replication -i forgotten_view",
+    ],
+    "hang": [],
+}
+IN_CI = ("outbox", "raft", "paxos", "zab")
 
 
 def list_models(file: Path) -> Iterator[spectrace.Model]:
@@ -83,17 +93,17 @@ def test_every_known_bug_is_shown(name):
 
 
 @pytest.mark.long(reason="it takes minutes; CI has the bugs of Raft, Paxos and Zab")
-@pytest.mark.parametrize(("kind", "least"), [("safety", 0.95), ("hang", 0.8)])
-def test_the_share_of_flaws_that_are_shown(kind, least):
+@pytest.mark.parametrize("kind", ["safety", "hang"])
+def test_the_share_of_flaws_that_are_shown(kind):
     flawed = [case for file in FILES for case in list_cases(file) if case[2] == kind]
     missed = [f"{case[0].name} -i {case[1]}" for case in flawed if not is_shown(*case)]
     print(f"{kind}: {len(flawed) - len(missed)} of {len(flawed)}; missed: {', '.join(missed)}")
-    assert len(missed) <= (1 - least) * len(flawed)
+    assert missed == MISSED[kind]
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "file", [x if x.stem == "outbox" else long(x) for x in FILES], ids=lambda x: x.stem
+    "file", [x if x.stem in IN_CI else long(x) for x in FILES], ids=lambda x: x.stem
 )
 def test_a_correct_instance_passes_or_is_left(file):
     for model, instance, kind in list_cases(file):

@@ -31,6 +31,15 @@ def export(spec, instance=None):
     return "trace.json"
 
 
+def drop_states(name):
+    """Leaves only the first state and the actions, as if the spec had been edited."""
+    document = json.loads(Path(name).read_text())
+    first, *others = document["states"]
+    document["states"] = [first | {"gone": 0}, *({"#meta": x["#meta"]} for x in others)]
+    Path("actions.json").write_text(json.dumps(document))
+    return "actions.json"
+
+
 def draw_spec(seed, folder):
     """A spec that can run, with the result of the reference interpreter's search."""
     rng = random.Random(seed)
@@ -62,7 +71,7 @@ def test_the_defaults_agree_with_check(seed, tmp_path):
     run = spectrace.run(spec, seed=seed, record="run.ndjson")
     hang = run.outcome.exploration.hang
     assert run.verdict != "diverged", str(run)
-    assert bool(spectrace.validate(spec, "run.ndjson").exit) == bool(run.exit)
+    assert bool(spectrace.validate(spec, "run.ndjson").exit) == run.outcome.has_failed
     safety = [x.name for x in instance.properties if x.kind != "reachable"]
     if checked.verdict == "holds":
         assert not walks.wrong and not hang
@@ -75,16 +84,21 @@ def test_the_defaults_agree_with_check(seed, tmp_path):
 
     if checked.exit == 13:
         replayed = spectrace.run(spec, replay=export(spec))
-        assert replayed.progress.stalls, str(replayed)
+        assert replayed.exit, str(replayed)
+        assert spectrace.run(spec, replay=drop_states("trace.json")).exit == replayed.exit
 
     if walks.traces:
         walks = walks if walks.wrong else spectrace.simulate(spec, seed=seed, traces=1)
         walks.save("walk.json")
         replayed = spectrace.run(spec, replay="walk.json", record="run.ndjson")
         assert replayed.verdict != "diverged", str(replayed)
-        assert bool(spectrace.validate(spec, "run.ndjson").exit) == bool(replayed.exit)
+        assert bool(spectrace.validate(spec, "run.ndjson").exit) == replayed.outcome.has_failed
         assert replayed.exit or walks.result.property not in safety
         assert not replayed.exit or checked.verdict != "holds"
+        followed = spectrace.run(spec, replay=drop_states("walk.json"))
+        assert followed.verdict != "reject", str(followed)
+        assert followed.exit or not replayed.outcome.has_failed
+        assert not followed.exit or checked.verdict != "holds"
 
 
 @pytest.mark.parametrize(("spec", "instance"), [("raft", "any_log"), ("zab", "zk2845")])
@@ -106,9 +120,10 @@ def test_clients_make_the_requests_of_a_walk():
     assert spectrace.validate(REGISTER, "run.json").verdict == "accept"
 
 
-def test_a_lasso_is_a_stall():
-    run = spectrace.run("lock_queue", replay=export("lock_queue", "any_order"), strict=True)
-    assert run.exit == 20 and "can fail to satisfy Served" in str(run)
+def test_a_lasso_fails():
+    run = spectrace.run("lock_queue", replay=export("lock_queue", "any_order"))
+    assert run.exit == 13 and "can fail to satisfy Served" in str(run)
+    assert spectrace.run("lock_queue", replay="trace.json", not_checked=["Served"]).exit == 0
 
 
 def test_a_fault_that_a_flag_has_added_is_played_and_named():
@@ -134,6 +149,8 @@ def test_what_cannot_be_played_is_refused_with_its_step():
     file = Path(export("two_phase_commit", "hasty"))
     document = json.loads(file.read_text())
     del document["states"][2]
+    for state in document["states"]:
+        del state["#meta"]
     file.write_text(json.dumps(document))
     with pytest.raises(spectrace.UsageError, match="cannot take step 2"):
         spectrace.run("two_phase_commit", replay=file)
@@ -147,7 +164,11 @@ def test_a_trace_has_its_sizes_and_its_claim():
     spectrace.export(text, sizes={"room": 2}, to="itf", output="trace.json")
     assert spectrace.run(text, replay="trace.json").failed_at == 3
     other = spectrace.run(text, sizes={"room": 9}, replay="trace.json", strict=True)
-    assert other.exit == 20 and "does not show what the file says" in str(other)
+    assert other.exit == 0 and "properties checked: Fits" in str(other)
+    renamed = spectrace.run(
+        text.replace("Fits: n <=", "Low: -n <="), replay="trace.json", strict=True
+    )
+    assert renamed.exit == 20 and "does not show what the file says" in str(renamed)
 
 
 LATCH = """protocol latch

@@ -19,7 +19,6 @@ from spectrace.core.interface.commands import Size, validate_instance_name, vali
 from spectrace.core.interface.errors import BindError, UsageError, arguments
 from spectrace.core.interface.files import open_replacement, spec_files
 from spectrace.core.interface.loading import locating_errors, model_of
-from spectrace.core.interface.reports import mark_intended
 from spectrace.core.interface.spec import Model
 from spectrace_impl.local_instance import size_name_of
 from spectrace_impl.runtime.detector import check_used, takes_detector
@@ -117,7 +116,6 @@ def run(
         list_unused_handlers,
         list_unused_links,
     )
-    from spectrace_impl.runtime.goals import describe_stall
     from spectrace_impl.runtime.liveness import Obligations
     from spectrace_impl.runtime.network_file import with_network
     from spectrace_impl.runtime.records.record import Recorder
@@ -193,7 +191,6 @@ def run(
     player = Player(plan, simulator, seed, clients, check, bool(path), whole_state)
     rounds = math.ceil(ROUNDS_PER_SECOND * min(seconds, DEFAULT_SECONDS))
     declared = [*not_checked, *local.intended]
-    may_hang = mark_intended([describe_stall(None)], declared)[0].intended
     explorer = None
     if explore != 0 and (check or clients) and not itf:
         from spectrace_impl.runtime.simulation.exploration import Explorer  # slow to import
@@ -205,7 +202,7 @@ def run(
         with open_replacement(path) if path else nullcontext() as file:
             played = explorer.find_failure() if explorer else None
             played = player.replay_file(str(replay), itf, given) if itf else played
-            hung = explorer.hung if explorer and not (may_hang or explorer.is_excused) else None
+            hung = explorer.hung if explorer and not explorer.is_excused else None
             if not (cluster := played):
                 recorder = Recorder(plan, file.write, whole_state) if file else None
                 if file and (hung or is_itf):

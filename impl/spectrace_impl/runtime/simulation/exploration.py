@@ -46,6 +46,7 @@ from spectrace.core.interface.spec import (
 from spectrace_impl.records.account import USE_CHECK, describe_gaps
 from spectrace_impl.records.faults import read_budgets
 from spectrace_impl.runtime.account import list_uncrashable
+from spectrace_impl.runtime.goals import describe_stall
 from spectrace_impl.runtime.protocol import UNBOUNDED
 from spectrace_impl.runtime.simulation.player import Player
 from spectrace_impl.runtime.simulation.recovery import list_stated
@@ -93,14 +94,13 @@ class Explorer:
     ) -> None:
         self.summary = Exploration(rounds)
         self.hung: Simulator | None = None  # the cluster that has replayed `summary.hang`
-        self.is_excused = False  # by `may_block`
-        self._rank = (False, False, False)  # of that hang: see `_keep_hang`
+        self.is_excused = False  # by `may_block` or a declaration
+        self._rank = (False, False)  # of that hang: see `_keep_hang`
         self._delayed: set[str] = set()  # the actions that had to wait in a dismissed trace
         self._escaped: set[str] = set()  # the properties with a hang that did not last
         self._player = player
         self._plan = player.plan
         self._sizes = dict(sizes)
-        self._own_sizes: Mapping[str, Value] = {}  # all those of the instance
         self._keywords = keywords
         self._timing = timing
         self._declared = declared
@@ -152,7 +152,6 @@ class Explorer:
             return replace(bound, refinements=(), scenarios=())
 
         declared = bind_with({})
-        self._own_sizes = declared.sizes
         names = sorted(plan.protocol.sizes.keys() & local.sizes.keys())
         settings = {x: local.sizes[x] for x in names if not _is_lifted(local.sizes[x])}
         is_changed = not settings.items() <= declared.sizes.items()
@@ -161,15 +160,13 @@ class Explorer:
         crashing = [name for name in wanted if name not in self._keywords["spared"]]
         if is_changed and (declared.temporal or not crashing):
             yield bind_with(settings), True
-        if is_changed and self.hung and declared.temporal:  # the instance may have that hang too
-            yield declared, True
-        if self.is_excused:  # another hang may need no fault
-            yield bind_with({}, ()), True
+        if self.is_excused and plan.protocol.may_block:  # another hang may need no fault
+            yield bind_with(settings, ()), True
         # `check` has covered the instance's sizes, and the run goes beyond them.
         lifted = {x: declared.sizes[x] for x in names if x not in settings}
         if larger := {x: 2 * n + 1 for x, n in lifted.items() if not _is_lifted(n)}:
             with suppress(BindError):  # an assumption may tie them to other sizes
-                yield bind_with(settings | larger), not self.hung
+                yield bind_with(settings | larger), True
         if crashing:
             extra = [FaultDecl("crash", name, EXTRA_CRASHES) for name in crashing]
             yield bind_with(settings, faults + extra), False
@@ -209,7 +206,6 @@ class Explorer:
         if weights:
             swarm.set_weights(weights | switched_off)
         failed = None
-        hung = self.hung
         tries = Counter[str | None]()
         while not failed and (result := swarm.run()).trace is not None:
             failed = self._try(swarm.instance, result)
@@ -219,8 +215,10 @@ class Explorer:
             if weights and is_often and any(weights.get(x, 1) for x in self._delayed):
                 weights, is_often = dict.fromkeys(self._delayed, 0.0), False
             swarm.set_weights((weights or {}) | switched_off)
-            if self.hung is not hung and summary.lasting:
-                swarm.ignore(None)
+            if all(self._rank):
+                swarm.ignore_hangs()
+            elif summary.lasting == (result.property or "deadlock"):  # it is excused
+                is_often = True
             if is_often or result.property in self._escaped:
                 if result.verdict is Verdict.SPEC_FAULT:
                     break
@@ -309,6 +307,9 @@ class Explorer:
         else:
             has_way_out = bool(neglected or unblocked & fair)
         is_fitted = played is hang.trace
+        kinds = {x.name: x.kind for x in self._plan.nodes.instance.temporal}
+        if loop is None and not is_missed and kinds.get(name, "recoverable") != "recoverable":
+            return None  # of `_as_recoverable`, whose goal may have been met before
         if is_missed or (is_missed is None and is_fitted and not (has_way_out or cycle)):
             self._keep_hang(instance, hang, exact if is_fitted else None, lasts=True)
             return None
@@ -325,10 +326,12 @@ class Explorer:
     def _keep_hang(
         self, instance: Instance, hang: Result, cluster: Replay | None, lasts: bool
     ) -> None:
-        """Prefers one that has no excuse, then one that lasts, then one of the instance itself."""
+        """Prefers one that has no excuse, and then one that lasts."""
         assert hang.trace is not None
         is_excused = bool(self._plan.protocol.may_block) and has_fault(hang.trace)
-        rank = not is_excused, lasts, instance.sizes == self._own_sizes
+        (entry,) = mark_intended([describe_stall(None)], self._declared)
+        is_excused |= entry.intended and not (hang.property and entry.covered_by == "deadlock")
+        rank = not is_excused, lasts
         if not self.hung or rank > self._rank:
             self._rank, self.is_excused = rank, is_excused
             self.hung = cluster or self._player.replay(instance, hang.trace)

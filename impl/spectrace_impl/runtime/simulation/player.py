@@ -20,6 +20,7 @@ from spectrace_impl.runtime.protocol import Protocol
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.records.states import convert_to_itf
 from spectrace_impl.runtime.simulation.faults import FaultRates
+from spectrace_impl.runtime.simulation.recovery import Recovery
 from spectrace_impl.runtime.simulation.replay import Replay, read_keys
 from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import RunOutcome, Simulator
@@ -117,10 +118,11 @@ class Player:
             outcome.exploration.lasting = hang.property or "deadlock"
         elif is_claimed and suspect not in (x.name for x in instance.properties):
             # In an edited spec, the hang may have another cycle.
-            is_missed = self.replay(instance, trace, is_exact=False).keeps_missing(suspect)
-            if is_missed:
+            real = self.replay(instance, trace, is_exact=False)
+            is_missed = None if real.outcome.has_failed else real.keeps_missing(suspect)
+            if is_missed and Recovery(real).is_stalled(suspect):
                 outcome.exploration.lasting = suspect
-            elif is_missed is None:
+            elif is_missed is not False:
                 reason = f"the replay does not show what the file says ({truncate(claim, 100)})"
                 entry = NotChecked(Unchecked.CONFIGURATION, "--replay", reason, USE_CHECK)
                 outcome.omissions.append(entry)

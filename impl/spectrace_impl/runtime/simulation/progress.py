@@ -11,12 +11,10 @@ from collections import Counter
 from dataclasses import dataclass, field
 
 from spectrace.core.interface.reports import NotChecked, Unchecked
-from spectrace.core.interface.spec import EvaluationError
-from spectrace_impl.runtime.core import SpecFault
 from spectrace_impl.runtime.goals import STALL, describe_stall
+from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.simulation.guards import describe_guards, find_bounds, has_number
-from spectrace_impl.runtime.simulation.recovery import Recovery, TooLong
-from spectrace_impl.runtime.simulation.shadow import Divergence
+from spectrace_impl.runtime.simulation.recovery import FAILURES, Recovery
 from spectrace_impl.runtime.simulation.simulator import RunOutcome, Simulator
 
 
@@ -56,20 +54,20 @@ def check_progress(cluster: Simulator) -> Progress:
             progress.stalls[0].guards.extend(
                 dict.fromkeys(x for core in cores for x in describe_guards(core).values())
             )
-            outcome.omissions.append(_describe_stall(cluster, outcome))
+            outcome.omissions.append(describe_stall(find_excuse(cluster.plan, outcome)))
             _note_lasting(recovery, outcome)
         for name in sorted(recovery.list_needless_failovers()) if progress.stalls else ():
             progress.stalls[0].guards.append(f"{name}: not taken, since there is a leader")
-    except (SpecFault, EvaluationError, Divergence, TooLong) as why:
+    except FAILURES as why:
         reason = f"the recovery after the run was cut short: {why}"
         outcome.omissions.append(NotChecked(Unchecked.DEADLOCK, STALL, reason, "run for longer"))
     return progress
 
 
-def _describe_stall(cluster: Simulator, outcome: RunOutcome) -> NotChecked:
+def find_excuse(plan: ClusterPlan, outcome: RunOutcome) -> str | None:
     """`may_block` excuses a stall only after a fault."""
     has_fault = any(outcome.counts[x] for x in ("crash", "partition", "lost", "duplicated"))
-    return describe_stall(cluster.plan.protocol.may_block if has_fault else None)
+    return plan.protocol.may_block if has_fault else None
 
 
 def _note_lasting(recovery: Recovery, outcome: RunOutcome) -> None:
@@ -106,7 +104,7 @@ def _check_clients(recovery: Recovery, outcome: RunOutcome) -> Progress:
     if missed or is_idle:
         progress.bounds, is_used_up = _find_bounds(cluster, outcome.counts)
     if missed and not is_used_up:
-        outcome.omissions.append(_describe_stall(cluster, outcome))
+        outcome.omissions.append(describe_stall(find_excuse(cluster.plan, outcome)))
     elif missed or is_idle:
         progress = Progress([], last, progress.bounds, _list_limits(cluster, outcome.counts))
         if has_clients or progress.bounds:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Collection, Iterator
+from contextlib import suppress
 
 from spectrace.core.interface.spec import EvaluationError, Instance, ir
 from spectrace_impl.requests.interface import Request, Status
@@ -39,6 +40,9 @@ SLOW_PAUSE = 0.3  # seconds between the rounds of a client that only keeps the c
 
 class TooLong(Exception):
     """The recovery cannot go on until its time is up."""
+
+
+FAILURES = SpecFault, EvaluationError, Divergence, TooLong  # that cut a recovery short
 
 
 def list_stated(protocol: Protocol, instance: Instance) -> set[str]:
@@ -156,6 +160,13 @@ class Recovery:
         judge = LivenessJudge(obligations, self, self.protocol.sizes, watches=True)
         return judge.find_stalls(has_lost, resend)
 
+    def is_stalled(self, name: str) -> bool:
+        """Is a property missed, with nothing in the test to blame?"""
+        shadow = self.cluster.shadow
+        with suppress(*FAILURES):
+            self.wait_for_liveness()
+        return bool(shadow and shadow.obligations and name in shadow.obligations.stalled)
+
     def keeps_missing(self, name: str) -> bool | None:
         """Does a property stay unmet while the nodes go on with their timers? None if unknown.
 
@@ -181,7 +192,7 @@ class Recovery:
 
             try:
                 self.play_round(1, resting, goes_on)
-            except (SpecFault, EvaluationError, Divergence, TooLong):
+            except FAILURES:
                 return None
         if not (obligations.unmet.get(name) or obligations.reopened.get(name)):
             return None if name in obligations.gaps and name not in obligations.open else False

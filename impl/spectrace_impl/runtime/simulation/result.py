@@ -7,7 +7,7 @@ import json
 import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
 from spectrace.core.interface.diagrams import JsonEncoder
@@ -43,7 +43,7 @@ from spectrace_impl.runtime.account import (
 )
 from spectrace_impl.runtime.goals import CLUSTER, STALL, describe_stall
 from spectrace_impl.runtime.plan import ClusterPlan
-from spectrace_impl.runtime.simulation.progress import Progress, Stall
+from spectrace_impl.runtime.simulation.progress import Progress, Stall, find_excuse
 from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import RunOutcome, Simulator
 from spectrace_impl.runtime.simulation.traces import has_fault
@@ -435,6 +435,11 @@ def result_of(
     omissions += mark_intended(
         outcome.omissions, [*intended, *plan.nodes.instance.intended], DeclaredIn.FLAG
     )
+    if {*stalled, *missed} - {"deadlock"}:  # to accept deadlocks is not to give up liveness
+        omissions = [
+            replace(x, intended=False, covered_by=None) if x.covered_by == "deadlock" else x
+            for x in omissions
+        ]
     untried = list_untried_actions(
         plan, outcome.all_counts, outcome.answered, outcome.seconds, omissions
     )
@@ -453,7 +458,8 @@ def result_of(
         hint = f"; to keep it up, pass --not-checked '{departure.subject}'" * may_spare
         caveats.insert(0, f"outside the instance: {departure.reason}{hint}")
     violated = finding.name if finding and verdict == "violated" else None
-    if is_stalled and not departure and explored.lasting not in (None, *declared):
+    is_own = not departure or departure.kind == "sizes"  # the user has stated those too
+    if is_stalled and is_own and explored.lasting not in (None, *declared):
         model = plan.nodes.instance.model
         if explored.lasting != "deadlock":
             verdict, violated = "violated", explored.lasting
@@ -501,7 +507,9 @@ def _enter_exploration(
     problem = f"can fail to satisfy {missed}"
     if missed == "deadlock":
         problem = "can deadlock, in a state that is not `terminal`"
-    may_block = plan.protocol.may_block if not hang or has_fault(hang.result.trace) else None
+    may_block = find_excuse(plan, outcome)
+    if hang:
+        may_block = plan.protocol.may_block if has_fault(hang.result.trace) else None
     if not (progress.stalls and may_block):
         outcome.omissions = [x for x in outcome.omissions if x.subject != STALL]
         outcome.omissions.append(describe_stall(may_block))

@@ -14,12 +14,14 @@ If the circle restarts that timer, it never expires. Otherwise one round stands 
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator, Mapping
+import math
+from collections.abc import Hashable, Mapping
 from dataclasses import replace
+from itertools import chain
 from typing import NamedTuple
 
 from spectrace.core.interface.search import Step, Trace, as_step, outcomes
-from spectrace.core.interface.spec import Instance, State, Value, is_within_bound
+from spectrace.core.interface.spec import BEYOND, Instance, State, Value
 from spectrace_impl.requests.pending import name_values
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.protocol import Timer
@@ -107,7 +109,7 @@ class Schedule:
             begin = waits.setdefault(self._summarise_state(), len(self._steps))
             if begin < len(self._steps):
                 timer = self._get_timer(step)
-                if timer and max(self._list_starts(step, timer)) > begin:
+                if timer and self._find_start(step, timer) > begin:
                     break
                 if self._let_time_pass(begin, due):
                     continue
@@ -166,7 +168,7 @@ class Schedule:
         self._outcomes = self._outcomes or [
             as_step(action, x)
             for action, x in outcomes(self.instance, self._state)
-            if x.state and x.state != self._state and is_within_bound(self.instance, x.state)
+            if x.state and x.state != self._state and not x.state.get(BEYOND)  # nodes have no bound
         ]
         return self._outcomes
 
@@ -194,29 +196,36 @@ class Schedule:
             if step.received and self._max_delay is not None and key in awaited:
                 due.append((step, self._enabled[key], self._max_delay))
             elif timer and not (timer.unless or timer.choose or timer.given):  # these may skip it
-                since = max(self._enabled[key], *self._list_starts(step, timer))
+                since = max(self._enabled[key], self._find_start(step, timer))
                 due.append((step, since, 0 if timer.eager else timer.high * (1 + self._drift)))
         return sorted(due, key=lambda x: x[2])
 
-    def _list_starts(self, step: Step, timer: Timer) -> Iterator[int]:
-        """Yields the numbers of the steps that have started the timer of this one."""
-        yield self._enabled.get(self._identify(step), 0) if timer.per else 0
+    def _find_start(self, step: Step, timer: Timer) -> int:
+        """The number of the step that has last started the timer of this one."""
+        key, node = self._identify(step), _find_node(step)
+        first = self._enabled.get(key, 0) if timer.per else 0
+        is_once = not (timer.each or timer.given or timer.choose)  # at each expiry
+        for number in range(len(self._steps), first, -1):
+            other = self._steps[number - 1]
+            may_start = other.kind == "crash" or other.action in (step.action, *timer.resets)
+            if may_start and _find_node(other) == node:
+                has_fired = is_once and self._identify(other) == key
+                if has_fired or other.kind == "crash" or self._resets(other, step, timer):
+                    return number
+        return first
+
+    def _resets(self, other: Step, step: Step, timer: Timer) -> bool:
+        """Does another step of the same node restart the timer of a step?"""
         process, me = _find_node(step)
-        variables = [x for x in self.instance.vars.values() if x.process == process]
-        for number, other in enumerate(self._steps, 1):
-            if _find_node(other) != (process, me):
-                continue
-            own = {
-                x.name: other.state[x.name][me] if x.keyed else other.state[x.name]
-                for x in variables
-            }
-            is_reset = other.action in timer.resets and timer.resets_if(other.action, own)
-            bound = self._name_values(other) if is_reset and timer.per else {}
-            is_reset &= all(bound[x] == step.chosen[x] for x in bound.keys() & timer.per)
-            is_once = not (timer.each or timer.given or timer.choose)  # at each expiry
-            has_fired = is_once and self._identify(other) == self._identify(step)
-            if is_reset or has_fired or other.kind == "crash":
-                yield number
+        own = {
+            x.name: other.state[x.name][me] if x.keyed else other.state[x.name]
+            for x in self.instance.vars.values()
+            if x.process == process
+        }
+        if not (other.action in timer.resets and timer.resets_if(other.action, own)):
+            return False
+        bound = self._name_values(other) if timer.per else {}
+        return all(bound[x] == step.chosen[x] for x in bound.keys() & timer.per)
 
     def _name_values(self, step: Step) -> Mapping[str, Value]:
         action = next(
@@ -231,12 +240,12 @@ class Schedule:
         gaps = [*self._gaps, Gap(number - 1, number, 0.0)]
         timer = self._get_timer(step)
         if timer and not timer.eager:
-            gaps.append(
-                Gap(max(self._list_starts(step, timer)), number, timer.low * (1 - self._drift))
-            )
+            gaps.append(Gap(self._find_start(step, timer), number, timer.low * (1 - self._drift)))
+        times = [0.0] * (number + 1)
+        _postpone(times, gaps, math.inf)
         for other, since, seconds in due:
             gaps.append(Gap(number, since, -seconds, self._identify(other)))
-            if not _is_consistent(gaps, number):
+            if not _postpone(times, gaps, times[number]):
                 return other
         self._gaps = gaps
         self._state = step.state
@@ -250,13 +259,17 @@ def _find_node(step: Step) -> tuple[str | None, Value]:
     return step.process, step.chosen.get("self")
 
 
-def _is_consistent(gaps: list[Gap], steps: int) -> bool:
-    times = [0.0] * (steps + 1)
-    for _ in range(steps + 2):
+def _postpone(times: list[float], gaps: list[Gap], latest: float) -> bool:
+    """Raises the times until they keep the gaps. Returns False if the start or the end has to move.
+
+    All gaps but the last, a deadline of the last step, have a solution. So any contradiction is a
+    cycle through that step.
+    """
+    while not times[0] and times[-1] <= latest:
         before = list(times)
-        for first, second, seconds, _ in gaps:
+        for first, second, seconds, _ in chain(gaps, reversed(gaps)):  # deadlines go backwards
             if times[second] < times[first] + seconds - 1e-9:
                 times[second] = times[first] + seconds
-        if times == before or times[0]:
-            return not times[0]
+        if times == before:
+            return True
     return False

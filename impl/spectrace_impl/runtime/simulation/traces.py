@@ -77,9 +77,10 @@ def read_trace(
         if f"{word} {target}".strip() in itf["states"][0].keys() - model.vars.keys()
     ]
     instances = [with_unlimited_capacities(bind(model, name, dict(sizes)))]
-    with suppress(BindError):  # an edited spec may have another network
-        widened = bind(with_faults(model, name, faults), name, dict(sizes))
-        instances.append(with_unlimited_capacities(widened))
+    if as_dict(itf.get("#meta")).get("instance") in (None, name):
+        with suppress(BindError):  # an edited spec may have another network
+            widened = bind(with_faults(model, name, faults), name, dict(sizes))
+            instances.append(with_unlimited_capacities(widened))
     for instance in instances:  # a deadlock may need the budgets to be used up
         try:
             return instance, _read_steps(instance, itf), None

@@ -111,15 +111,20 @@ class InstanceSwarm:
         is_hang = any(prop.name == result.property for prop in instance.temporal)
         if not (is_hang and self.space and any(x.kind != "reachable" for x in instance.properties)):
             return result
-        self.options = replace(self.options, deadlock=False, finds_hangs=False)
+        self.ignore_hangs()
         self._last_step = self.hunt.tally.steps + FURTHER_STEPS // self.space.step_cost
         self.hunt.until_saturated = True
-        self.space.exploration.deadlock = False
         further = self.run()
         if further.trace is not None:
             return further
         self.instance = instance
         return result
+
+    def ignore_hangs(self) -> None:
+        """Further walks check neither liveness nor deadlocks."""
+        assert self.space
+        self.options = replace(self.options, deadlock=False, finds_hangs=False)
+        self.space.exploration.deadlock = False
 
     def build_sample(self) -> Trace:
         """The trace of one long walk, if `hunt.deepest` has one."""
@@ -290,13 +295,13 @@ class CountedSwarm(InstanceSwarm):
         self._hangs = None
 
     def ignore(self, name: str | None) -> None:
-        """Further walks do not check this property, or for None neither liveness nor deadlocks."""
+        """Further walks do not check this property, or for None no deadlocks."""
         assert self.space
         if name:
             self.instance = self.space.exploration.instance.without(name)
             self.space = self._hangs = None
         else:
-            self.options = replace(self.options, deadlock=False, finds_hangs=False)
+            self.options = replace(self.options, deadlock=False)
             self.space.exploration.deadlock = False
 
     def sample_traces(self, steps: int) -> Iterator[Trace]:
