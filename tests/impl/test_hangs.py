@@ -1,11 +1,13 @@
 """A flaw that a simulation has seen fails it, unless there is evidence for an excuse."""
 
+import itertools
 import random
 
 import pytest
 from tiers import chunks
 
 import spectrace
+from spectrace.core.engines.native.swarm.hunt import Hunt
 
 pytestmark = pytest.mark.slow
 
@@ -158,8 +160,11 @@ def test_a_cycle_needs_stated_random_timers_to_be_only_a_note(tmp_path):
     assert run(tmp_path, CORRIDOR, **options).exit == 20
 
 
-def test_a_cycle_that_ends_does_not_hide_a_hang_that_lasts(tmp_path):
-    result = run(tmp_path, CORRIDOR, 'timers.Step = "50ms..200ms"', sizes={"slips": True})
+@pytest.mark.parametrize("premise", ["eventually", "forall v: Walker. moving[v] leads_to"])
+def test_a_cycle_that_ends_does_not_hide_a_hang_that_lasts(tmp_path, premise):
+    text = CORRIDOR.replace("eventually", premise) + "ghost steps: int = 0\n"
+    text = text.replace("fallen := true", "fallen := true\n        steps += 100")  # it widens
+    result = run(tmp_path, text, 'timers.Step = "50ms..200ms"', sizes={"slips": True})
     assert result.exit == 13 and all(result.trace.states[-1]["fallen"].values())
 
 
@@ -182,7 +187,13 @@ def test_stated_timers_rule_out_exactly_what_they_contradict(tmp_path, seed):
         assert "properties checked" not in str(result) and "neither" not in str(result)
 
 
-def test_giving_up_is_not_ruling_out(tmp_path):
+def test_a_timer_beyond_the_duration_rules_nothing_out(tmp_path):
+    text = STANDBY.format(network="fifo")
+    assert run(tmp_path, text, '[timers]\nProbe = "100ms"\nPromote = "2m"').exit == 12
+
+
+def test_giving_up_is_not_ruling_out(tmp_path, monkeypatch):
+    monkeypatch.setattr("spectrace_impl.runtime.simulation.timing.MAX_ADDED", 20)
     text = (
         "protocol fuse\nsingle process Fuse\n    var ticks: 0..9999 = 0\n"
         "    var blown: bool = false\n    action Tick\n        ticks := (ticks + 1) % 10000\n"
@@ -192,12 +203,14 @@ def test_giving_up_is_not_ruling_out(tmp_path):
     assert result.exit == 20 and "rule it out" not in str(result) and "neither" in str(result)
 
 
-def test_walks_go_beyond_a_size_that_the_settings_lift(tmp_path):
+@pytest.mark.parametrize("assumed", ["true", "most % 2 == 0"])
+def test_walks_go_beyond_a_size_that_the_settings_lift(tmp_path, assumed):
     text = (
         "protocol pile\nparam most: int = 2\nsingle process Pile\n    var n: 0..most = 0\n"
         "    action Add\n        require n < most\n        n += 1\ninvariant Low: n < 4\n"
+        f"assume {assumed}\n"
     )
-    result = run(tmp_path, text, 'sizes.most = "unbounded"', duration=0.01)
+    result = run(tmp_path, text, "sizes.most = 1000", duration=0.01)
     assert result.exit == 12 and result.data()["departure"]["kind"] == "sizes"
 
 
@@ -212,13 +225,25 @@ def test_the_nodes_replay_walks_with_huge_choices(tmp_path):
 
 def test_a_swarm_goes_on_after_a_hang(monkeypatch):
     text = (
-        "protocol safe\nvar code: seq[0..3, 8] = []\nvar done: bool = false\n"
-        "action Press(n: 0..3)\n    code := (code if len(code) < 8 else []) + [n]\n"
-        "invariant Shut: code != [3, 1, 0, 2, 2, 1, 3, 0]\nliveness Done: eventually done\n"
+        "protocol safe\nvar code: 0..9 = 0\naction Dial\n    code := (code + 1) % 10\n"
+        "invariant Shut: code != 7\nliveness Done: eventually code > 9\n"
     )
+    search, calls = Hunt.search, itertools.count()
+
+    def miss_once(*arguments):
+        """As with a rare flaw, the walks before the first look for hangs find nothing."""
+        path = search(*arguments)
+        return path if next(calls) else None
+
+    monkeypatch.setattr(Hunt, "search", miss_once)
     assert spectrace.simulate(text, swarm=True, seed=0, threads=1).exit == 12
-    monkeypatch.setattr("spectrace.core.checking.spec.swarm.FURTHER_STEPS", 0)
-    assert spectrace.simulate(text, swarm=True, seed=0, threads=1).exit == 13
+    assert next(calls) > 1
+
+
+def test_a_deadlock_of_the_timed_run_fails_it(tmp_path):
+    text = DOOR.format(claims="terminal: opened") + "instance calm: naps = true\n"
+    assert run(tmp_path, text, 'timers.Leave = "eager"', "calm", explore=0).exit == 11
+    assert run(tmp_path, text, 'timers.Leave = "never"', "calm", explore=0).exit == 0
 
 
 def test_a_proof_of_safety_shows_a_hang():

@@ -97,6 +97,25 @@ def test_another_instance_may_lack_the_fault(tmp_path):
     assert run.exit == 14 and "step 2 is not possible: the network duplicates" in str(run)
 
 
+def test_another_instance_keeps_the_sizes_of_the_file(tmp_path):
+    text = (
+        SHOP.replace("sold < 4", "sold < 5").replace("0..4", "0..6") + "instance alike: Buyer = 2\n"
+    )
+    spectrace.export(text, sizes={"Buyer": 3}, to="itf", output=tmp_path / "trace.json")
+    assert spectrace.run(text, "alike", replay=tmp_path / "trace.json").exit == 12
+
+
+def test_a_new_choice_does_not_hide_a_deadlock(tmp_path):
+    text = "protocol fork\nsingle process Fork\n    var at: 0..2 = 0\n    action Go\n"
+    text += "        require at == 0\n        at := 1\nterminal: at == 0\n"
+    spectrace.export(text, to="itf", output=tmp_path / "trace.json")
+    edited = text.replace("at := 1", "choose n in 1..2\n        at := n").replace(
+        ": at == 0", ": at < 2"
+    )
+    edited = edited.replace("    action", "    var is_new: bool = true\n    action")
+    assert spectrace.run(edited, replay=tmp_path / "trace.json").exit == 11
+
+
 def test_a_record_is_left_to_validate(tmp_path):
     spectrace.run(SHOP, explore=0, duration=1, record=tmp_path / "run.json")
     with pytest.raises(spectrace.UsageError, match="record of a run"):

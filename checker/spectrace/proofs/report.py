@@ -102,7 +102,7 @@ def format_report(
             lines += paragraph([Text(line) for line in _explain_undecided(proof, answer)])
     lines += lemma_report or []
     if hang:
-        lines += paragraph(hang.behaviour()) + hang.why() + hang.format_footer()
+        lines += paragraph(hang.behaviour()) + hang.why()
     return lines + _format_footer(proof)
 
 

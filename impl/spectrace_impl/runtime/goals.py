@@ -22,6 +22,7 @@ from spectrace.core.interface.spec import Instance, assigned_variables, ir, read
 from spectrace_impl.runtime.protocol import Protocol
 
 STALL = "stall"  # the subject of its entry in `not_checked`
+DEADLOCK = "deadlock"  # in place of the name of a property
 PATIENCE = 10  # times the longest timer, time-out or delay, and at least so many seconds
 CLUSTER = "the cluster"  # in place of a node, for a goal of all
 Goal = tuple[str, str]  # a node, and what is wrong with it until the goal is reached
@@ -72,7 +73,10 @@ def waits_for_clients(
     return bool(variables) and all(variables.isdisjoint(assigned_variables(x.body)) for x in own)
 
 
-def describe_stall(may_block: str | None) -> NotChecked:
+def describe_stall(may_block: str | None, is_after_fault: bool = True) -> NotChecked:
+    if not is_after_fault:
+        reason = "the cluster has stopped without any fault, which `may_block` does not excuse"
+        return NotChecked(Unchecked.DEADLOCK, STALL, reason, "use `spectrace check`")
     reason = may_block or "the cluster has not recovered"
     remedy = 'if it blocks by design, write may_block = "REASON" in NAME.run.toml'
     return NotChecked(Unchecked.DEADLOCK, STALL, reason, remedy, intended=bool(may_block))

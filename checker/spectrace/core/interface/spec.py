@@ -77,6 +77,7 @@ if TYPE_CHECKING:
         successors,
     )
     from spectrace.core.spec.semantics.interpreter import replay as replay_action
+    from spectrace.core.spec.semantics.liveness import quantifier_cases
 
     # The IR: nodes, types, declarations, traversals and values
     from spectrace.core.spec.typed import data, ir, types

@@ -202,7 +202,7 @@ def run(
         with open_replacement(path) if path else nullcontext() as file:
             played = explorer.find_failure() if explorer else None
             played = player.replay_file(str(replay), itf, given) if itf else played
-            hung = explorer.hung if explorer and not explorer.is_excused else None
+            hung = explorer.hangs.hung if explorer and not explorer.hangs.is_excused else None
             if not (cluster := played):
                 recorder = Recorder(plan, file.write, whole_state) if file else None
                 if file and (hung or is_itf):
@@ -274,7 +274,9 @@ def run(
         outcome.omissions = [x for x in outcome.omissions if x.subject != "--duration"]
     intended = list(not_checked)
     if itf:  # a trace is not meant to cover the spec
-        intended += ["action", *(model.locate_behavioural().keys() - {outcome.exploration.lasting})]
+        hang = outcome.exploration.hang
+        missed = hang.result.property if hang else outcome.missed
+        intended += ["action", *(model.locate_behavioural().keys() - {missed})]
     checker = shadow if check or (played and outcome.has_failed) else None
     shown = cluster.plan if outcome.has_failed else plan
     result = result_of(

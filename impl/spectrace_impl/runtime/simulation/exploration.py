@@ -2,7 +2,7 @@
 
 A timed run starts once and keeps one pace, while most flaws need a certain order of a few dozen
 steps. The compiled walks of `simulate --swarm` try a million steps in the time of one run. They
-walk the instance, and then a copy with what the settings and `--faults` change in it. A
+walk the instance, and then copies with what the settings and `--faults` change in it. A
 counterexample counts once it keeps the stated timers (timing.py), and fails on the nodes too.
 
 The walks tend to the same short counterexample, so one that is dismissed could hide another. They
@@ -16,7 +16,7 @@ from __future__ import annotations
 import random
 from bisect import bisect_left
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -31,12 +31,9 @@ from spectrace.core.interface.runtime import (
 )
 from spectrace.core.interface.search import CountedSwarm, Result, Trace, Verdict
 from spectrace.core.interface.spec import (
-    TRUE,
     Fairness,
     FaultDecl,
     Instance,
-    SpecReport,
-    Temporal,
     Value,
     bind,
     find_declaration,
@@ -46,16 +43,16 @@ from spectrace.core.interface.spec import (
 from spectrace_impl.records.account import USE_CHECK, describe_gaps
 from spectrace_impl.records.faults import read_budgets
 from spectrace_impl.runtime.account import list_uncrashable
-from spectrace_impl.runtime.goals import describe_stall
+from spectrace_impl.runtime.goals import DEADLOCK
 from spectrace_impl.runtime.protocol import UNBOUNDED
+from spectrace_impl.runtime.simulation.hangs import HangJudge, with_fair_timers, with_obligations
 from spectrace_impl.runtime.simulation.player import Player
-from spectrace_impl.runtime.simulation.recovery import list_stated
 from spectrace_impl.runtime.simulation.replay import Replay
 from spectrace_impl.runtime.simulation.result import BY_TIMERS
 from spectrace_impl.runtime.simulation.short_run import ShortRun
 from spectrace_impl.runtime.simulation.simulator import Exploration, Simulator
 from spectrace_impl.runtime.simulation.timing import Schedule, Timing
-from spectrace_impl.runtime.simulation.traces import add_failing_step, has_fault, judge_end
+from spectrace_impl.runtime.simulation.traces import add_failing_step, judge_end
 
 # What one round may do:
 WALK_WORK = 10_000  # about microseconds, in the instance itself
@@ -72,6 +69,7 @@ SELDOM = 0.001  # the weight of a time-out that is meant to happen when nothing 
 UNFITTED = "was neither fitted to the stated timers nor ruled out by them"
 MAX_NODES = 16  # more take too long to compile
 LIFTED = 64  # walks keep the instance's size in place of so large a one of the settings
+GROWTH = ((2, 1), (2, 2), (1, 1), (1, 2))  # times and plus, for such a size; the first that binds
 EXTRA_CRASHES = ir.Const(types.INT, 2)  # of a process for which the instance has none
 GUARD_SECONDS = 120  # and one more for each round; a stop by the clock fails --strict
 
@@ -93,11 +91,8 @@ class Explorer:
         declared: Sequence[str],
     ) -> None:
         self.summary = Exploration(rounds)
-        self.hung: Simulator | None = None  # the cluster that has replayed `summary.hang`
-        self.is_excused = False  # by `may_block` or a declaration
-        self._rank = (False, False)  # of that hang: see `_keep_hang`
+        self.hangs = HangJudge(player, self.summary, declared)
         self._delayed: set[str] = set()  # the actions that had to wait in a dismissed trace
-        self._escaped: set[str] = set()  # the properties with a hang that did not last
         self._player = player
         self._plan = player.plan
         self._sizes = dict(sizes)
@@ -151,57 +146,66 @@ class Explorer:
             bound = bind(model, decl.name, self._sizes | sizes)
             return replace(bound, refinements=(), scenarios=())
 
+        def list_variants(instance: Instance) -> Iterator[tuple[Instance, bool]]:
+            yield instance, True
+            if self.hangs.is_excused and plan.protocol.may_block:  # another may need no fault
+                yield bind_with(instance.sizes, ()), True
+
         declared = bind_with({})
         names = sorted(plan.protocol.sizes.keys() & local.sizes.keys())
         settings = {x: local.sizes[x] for x in names if not _is_lifted(local.sizes[x])}
         is_changed = not settings.items() <= declared.sizes.items()
-        yield (replace(declared, temporal=()) if is_changed else declared), True
+        yield from list_variants(replace(declared, temporal=()) if is_changed else declared)
         wanted = list_uncrashable(plan) if self._keywords["faults"].crash else []
         crashing = [name for name in wanted if name not in self._keywords["spared"]]
         if is_changed and (declared.temporal or not crashing):
-            yield bind_with(settings), True
-        if self.is_excused and plan.protocol.may_block:  # another hang may need no fault
-            yield bind_with(settings, ()), True
-        # `check` has covered the instance's sizes, and the run goes beyond them.
-        lifted = {x: declared.sizes[x] for x in names if x not in settings}
-        if larger := {x: 2 * n + 1 for x, n in lifted.items() if not _is_lifted(n)}:
-            with suppress(BindError):  # an assumption may tie them to other sizes
-                yield bind_with(settings | larger), True
+            yield from list_variants(bind_with(settings))
         if crashing:
             extra = [FaultDecl("crash", name, EXTRA_CRASHES) for name in crashing]
             yield bind_with(settings, faults + extra), False
+        # `check` has covered the instance's sizes, and the run goes beyond them.
+        lifted = [x for x in names if x not in settings and not _is_lifted(declared.sizes[x])]
+        if not lifted:
+            return
+        for times, plus in GROWTH:
+            larger = {x: times * declared.sizes[x] + plus for x in lifted}
+            with suppress(BindError):  # an assumption may exclude these
+                yield from list_variants(bind_with(settings | larger))
+                return
+        self._omit(f"the spec's assumptions allow no walks with more {', '.join(lifted)}", False)
 
     def _search(self, instance: Instance, work: int, may_hang: bool) -> Simulator | None:
         """Walks an instance, and again wherever a dismissed counterexample may hide another."""
-        self._delayed, self._escaped = set(), set()
+        hangs = self.hangs
+        self._delayed, hangs.escaped = set(), set()
         failed = self._walk(instance, work, may_hang)
         if self._delayed and not failed:
             failed = self._walk(instance, work, may_hang, dict.fromkeys(self._delayed, SELDOM))
-        # Nodes deliver their messages and keep their timers, as if these steps were fair.
-        timed = list_stated(self._plan.protocol, instance)
-        actions = tuple(
-            replace(x, fair=(*x.fair, Fairness())) if x.receive or x.name in timed else x
-            for x in instance.actions
-        )
-        for convert in (lambda prop: prop, _as_recoverable):
-            temporal = tuple(convert(x) for x in instance.temporal if x.name in self._escaped)
-            if temporal and not (failed or all(self._rank)):
-                self._escaped = set()
-                fairer = replace(instance, actions=actions, temporal=temporal)
-                failed = self._walk(fairer, COPY_WORK, may_hang)
+        for adapt in (partial(with_fair_timers, self._plan.protocol), with_obligations):
+            temporal = tuple(x for x in instance.temporal if x.name in hangs.escaped)
+            if temporal and not (failed or hangs.is_final):
+                hangs.escaped = set()
+                narrowed = replace(instance, temporal=temporal)
+                failed = self._walk(narrowed, COPY_WORK, may_hang, adapt=adapt)
         return failed
 
     def _walk(
-        self, instance: Instance, work: int, may_hang: bool, weights: dict[str, float] | None = None
+        self,
+        instance: Instance,
+        work: int,
+        may_hang: bool,
+        weights: dict[str, float] | None = None,
+        adapt: Callable[[Instance], Instance] = lambda x: x,
     ) -> Simulator | None:
-        """weights: those of the time-outs that could not happen; any that fails again gets 0."""
+        """weights: those of the time-outs that could not happen; if that goes on, they get 0."""
         summary = self.summary
-        may_hang &= not all(self._rank)
+        may_hang &= not self.hangs.is_final
         entries = [NotChecked(Unchecked.PROPERTY, x.name, "", "") for x in instance.temporal]
         for entry in mark_intended(entries, self._declared):
             if entry.intended or not may_hang:
                 instance = instance.without(entry.subject)
-        swarm = CountedSwarm(instance, self._player.seed, work * summary.runs, may_hang, self._end)
+        work *= summary.runs
+        swarm = CountedSwarm(instance, self._player.seed, work, may_hang, self._end, adapt)
         switched_off = dict.fromkeys(self._timing.list_switched_off(), 0.0)
         if weights:
             swarm.set_weights(weights | switched_off)
@@ -209,20 +213,19 @@ class Explorer:
         tries = Counter[str | None]()
         while not failed and (result := swarm.run()).trace is not None:
             failed = self._try(swarm.instance, result)
-            tries[result.property] += 1
+            name = result.property
+            tries[name] += 1
             swarm.work -= min(TRY_WORK, swarm.work // 8)
-            is_often = tries[result.property] >= MAX_DISMISSED
-            if weights and is_often and any(weights.get(x, 1) for x in self._delayed):
-                weights, is_often = dict.fromkeys(self._delayed, 0.0), False
-            swarm.set_weights((weights or {}) | switched_off)
-            if all(self._rank):
+            if self.hangs.is_final:
                 swarm.ignore_hangs()
-            elif summary.lasting == (result.property or "deadlock"):  # it is excused
-                is_often = True
-            if is_often or result.property in self._escaped:
-                if result.verdict is Verdict.SPEC_FAULT:
-                    break
-                swarm.ignore(result.property)
+            is_often = tries[name] >= MAX_DISMISSED
+            if weights and is_often and any(weights.get(x, 1) for x in self._delayed):
+                weights = dict.fromkeys(self._delayed, 0.0)
+            elif is_often and result.verdict is Verdict.SPEC_FAULT:
+                break
+            elif is_often or name in self.hangs.escaped:
+                swarm.ignore(name)
+            swarm.set_weights((weights or {}) | switched_off)
         summary.walks += swarm.hunt.tally.walks
         summary.steps += swarm.hunt.tally.steps
         if result.stopped_by and not failed:
@@ -239,7 +242,7 @@ class Explorer:
         """Returns the cluster that a counterexample makes fail. Notes any other outcome."""
         assert result.trace is not None
         is_error = result.verdict is Verdict.SPEC_FAULT
-        name = result.property or ("evaluation error" if is_error else "deadlock")
+        name = result.property or ("evaluation error" if is_error else DEADLOCK)
         walked = add_failing_step(instance, result.trace) if is_error else result.trace
         schedule = Schedule(self._timing, instance)
         trace = schedule.fit(walked)
@@ -262,7 +265,7 @@ class Explorer:
                     return self._player.add_clients(instance, trace, real)
                 reason = "the sizes of the settings rule it out"
                 if real and hang:
-                    reason = self._judge_hang(instance, hang, trace, exact, real)
+                    reason = self.hangs.judge(instance, hang, trace, exact, real)
             elif trace is walked:  # such as an error in `terminal`, which no node evaluates
                 self._omit(
                     f"the checker has a counterexample ({name}) that nodes do not show", False
@@ -284,59 +287,6 @@ class Explorer:
         # A choice such as a map over all values has no counterpart without the limit.
         is_unbounded = all(isinstance(size, int) and size >= UNBOUNDED for _, size in changed)
         return exact if is_unbounded else None
-
-    def _judge_hang(
-        self, instance: Instance, hang: Result, played: Trace, exact: Replay, real: Replay
-    ) -> str | None:
-        """Lets the nodes go on after a hang. Returns what ends it, if the user has stated that.
-
-        played: the trace that both clusters have followed, which keeps the timers.
-        """
-        assert hang.trace is not None
-        name, loop = hang.property or "deadlock", hang.trace.loop
-        enabled = real.list_enabled()
-        unblocked = {action for _, action in enabled - exact.list_enabled()}
-        # Nodes that follow no goals have only the trace, and must keep its record.
-        is_missed = real.keeps_missing(name) if real is not exact else None
-        fair = {x.name for x in instance.actions if x.fair}
-        timed = list_stated(self._plan.protocol, instance)
-        cycle = {step.action for step in hang.trace[loop:]} if loop is not None else set()
-        neglected = {action for _, action in enabled} & timed - cycle - fair
-        if loop is None:
-            has_way_out = bool(unblocked) or is_missed is False
-        else:
-            has_way_out = bool(neglected or unblocked & fair)
-        is_fitted = played is hang.trace
-        kinds = {x.name: x.kind for x in self._plan.nodes.instance.temporal}
-        if loop is None and not is_missed and kinds.get(name, "recoverable") != "recoverable":
-            return None  # of `_as_recoverable`, whose goal may have been met before
-        if is_missed or (is_missed is None and is_fitted and not (has_way_out or cycle)):
-            self._keep_hang(instance, hang, exact if is_fitted else None, lasts=True)
-            return None
-        if hang.property and loop is not None:
-            self._escaped.add(name)
-        timers = map(self._plan.protocol.timer, cycle & timed)
-        if has_way_out or (is_missed is False and not is_fitted):
-            return "the timers or sizes of the settings rule it out"
-        if is_missed is False and any(x.low < x.high and not x.eager for x in timers):
-            return "random timers end its cycle"
-        self._keep_hang(instance, hang, exact if is_fitted else None, lasts=False)
-        return None
-
-    def _keep_hang(
-        self, instance: Instance, hang: Result, cluster: Replay | None, lasts: bool
-    ) -> None:
-        """Prefers one that has no excuse, and then one that lasts."""
-        assert hang.trace is not None
-        is_excused = bool(self._plan.protocol.may_block) and has_fault(hang.trace)
-        (entry,) = mark_intended([describe_stall(None)], self._declared)
-        is_excused |= entry.intended and not (hang.property and entry.covered_by == "deadlock")
-        rank = not is_excused, lasts
-        if not self.hung or rank > self._rank:
-            self._rank, self.is_excused = rank, is_excused
-            self.hung = cluster or self._player.replay(instance, hang.trace)
-            self.summary.hang = SpecReport(instance, hang).explain()
-            self.summary.lasting = (hang.property or "deadlock") if lasts else None
 
     def _replay_samples(self, swarm: CountedSwarm) -> Simulator | None:
         """Nodes must also follow the walks that pass. Returns a cluster that does not."""
@@ -375,14 +325,6 @@ class Explorer:
             if shadow.left_bound_at is not None or shadow.may_be_cut(run.outcome.error):
                 return None
         return run if run.outcome.has_failed else None
-
-
-def _as_recoverable(prop: Temporal) -> Temporal:
-    """A hang that random timers cannot end has a state from which no steps lead to the goal."""
-    goal = ir.If(types.BOOL, prop.first, prop.then, TRUE) if prop.then else prop.first
-    for name, domain in reversed(prop.binders):
-        goal = ir.Quant(types.BOOL, "forall", name, domain, goal)
-    return prop if prop.formula else Temporal("recoverable", prop.name, (), goal, span=prop.span)
 
 
 def _is_lifted(size: Value) -> bool:

@@ -115,13 +115,13 @@ class Player:
         _, is_claimed, suspect = claim.rpartition("violated ")
         if hang := judge_end(instance, trace, suspect):
             outcome.exploration.hang = SpecReport(instance, hang).explain()
-            outcome.exploration.lasting = hang.property or "deadlock"
+            outcome.exploration.hang_lasts = True
         elif is_claimed and suspect not in (x.name for x in instance.properties):
             # In an edited spec, the hang may have another cycle.
             real = self.replay(instance, trace, is_exact=False)
             is_missed = None if real.outcome.has_failed else real.keeps_missing(suspect)
             if is_missed and Recovery(real).is_stalled(suspect):
-                outcome.exploration.lasting = suspect
+                outcome.missed = suspect
             elif is_missed is not False:
                 reason = f"the replay does not show what the file says ({truncate(claim, 100)})"
                 entry = NotChecked(Unchecked.CONFIGURATION, "--replay", reason, USE_CHECK)

@@ -8,13 +8,23 @@ less than its duration suggests.
 from __future__ import annotations
 
 from collections import Counter
+from contextlib import suppress
 from dataclasses import dataclass, field
 
 from spectrace.core.interface.reports import NotChecked, Unchecked
-from spectrace_impl.runtime.goals import STALL, describe_stall
+from spectrace.core.interface.spec import DomainTooLarge
+from spectrace_impl.records.conditions import Condition, Evaluator
+from spectrace_impl.records.faults import read_budgets
+from spectrace_impl.runtime.goals import DEADLOCK, STALL, describe_stall
 from spectrace_impl.runtime.plan import ClusterPlan
-from spectrace_impl.runtime.simulation.guards import describe_guards, find_bounds, has_number
+from spectrace_impl.runtime.simulation.guards import (
+    describe_guards,
+    find_bounds,
+    has_number,
+    list_enabled,
+)
 from spectrace_impl.runtime.simulation.recovery import FAILURES, Recovery
+from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import RunOutcome, Simulator
 
 
@@ -45,6 +55,7 @@ def check_progress(cluster: Simulator) -> Progress:
     """Lets a cluster recover after its run, and adds what is amiss to that run's `omissions`."""
     outcome = cluster.outcome
     recovery = Recovery(cluster)
+    shadow = cluster.shadow if cluster.shadow and cluster.shadow.checks_safety else None
     progress = Progress()
     try:
         progress = _check_clients(recovery, outcome)
@@ -54,8 +65,10 @@ def check_progress(cluster: Simulator) -> Progress:
             progress.stalls[0].guards.extend(
                 dict.fromkeys(x for core in cores for x in describe_guards(core).values())
             )
-            outcome.omissions.append(describe_stall(find_excuse(cluster.plan, outcome)))
+            outcome.omissions.append(describe_own_stall(cluster.plan, outcome))
             _note_lasting(recovery, outcome)
+        if not (progress.stalls or progress.bounds) and _has_deadlocked(recovery, outcome, shadow):
+            outcome.missed = DEADLOCK
         for name in sorted(recovery.list_needless_failovers()) if progress.stalls else ():
             progress.stalls[0].guards.append(f"{name}: not taken, since there is a leader")
     except FAILURES as why:
@@ -64,19 +77,40 @@ def check_progress(cluster: Simulator) -> Progress:
     return progress
 
 
-def find_excuse(plan: ClusterPlan, outcome: RunOutcome) -> str | None:
-    """`may_block` excuses a stall only after a fault."""
+def describe_own_stall(plan: ClusterPlan, outcome: RunOutcome) -> NotChecked:
     has_fault = any(outcome.counts[x] for x in ("crash", "partition", "lost", "duplicated"))
-    return plan.protocol.may_block if has_fault else None
+    return describe_stall(plan.protocol.may_block, has_fault)
+
+
+def _has_deadlocked(recovery: Recovery, outcome: RunOutcome, shadow: Shadow | None) -> bool:
+    """Has the cluster stopped for good, in a state that `check` would call a deadlock?
+
+    That is not known if a fault of the instance, or an old message of a set network, could go on.
+    """
+    cluster = recovery.cluster
+    instance = cluster.plan.nodes.instance
+    is_plain = instance.model.terminal and instance.network != "set" and not read_budgets(instance)
+    cores = [node.core for node in cluster.nodes.values() if node.core]
+    if not (is_plain or DEADLOCK in outcome.exploration.dismissed):
+        return False
+    if any(name for core in cores for name in list_enabled(core)):
+        return False
+    recovery.play_round(1, set(), lambda: not cluster.outcome.steps)  # for messages in flight
+    if cluster.outcome.steps or not shadow:  # it has followed only the run before the recovery
+        return False
+    with suppress(DomainTooLarge, LookupError):
+        terminal = Condition(instance, instance.terminal, has_log=True)
+        return not Evaluator(shadow.state, shadow.log).evaluate(terminal)
+    return False
 
 
 def _note_lasting(recovery: Recovery, outcome: RunOutcome) -> None:
     """The recovery has let the actions rest that are not fair, but a stated timer takes them."""
     shadow = recovery.cluster.shadow
     assert shadow and shadow.obligations
-    if not (outcome.exploration.hang or recovery.list_needless_failovers()):
+    if not recovery.list_needless_failovers():
         missed = filter(recovery.keeps_missing, sorted(shadow.obligations.stalled))
-        outcome.exploration.lasting = next(missed, None)
+        outcome.missed = next(missed, None)
 
 
 def _check_clients(recovery: Recovery, outcome: RunOutcome) -> Progress:
@@ -104,7 +138,7 @@ def _check_clients(recovery: Recovery, outcome: RunOutcome) -> Progress:
     if missed or is_idle:
         progress.bounds, is_used_up = _find_bounds(cluster, outcome.counts)
     if missed and not is_used_up:
-        outcome.omissions.append(describe_stall(find_excuse(cluster.plan, outcome)))
+        outcome.omissions.append(describe_own_stall(cluster.plan, outcome))
     elif missed or is_idle:
         progress = Progress([], last, progress.bounds, _list_limits(cluster, outcome.counts))
         if has_clients or progress.bounds:

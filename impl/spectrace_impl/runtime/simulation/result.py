@@ -41,9 +41,9 @@ from spectrace_impl.records.faults import Departure
 from spectrace_impl.runtime.account import (
     list_untried_actions,
 )
-from spectrace_impl.runtime.goals import CLUSTER, STALL, describe_stall
+from spectrace_impl.runtime.goals import CLUSTER, DEADLOCK, STALL, describe_stall
 from spectrace_impl.runtime.plan import ClusterPlan
-from spectrace_impl.runtime.simulation.progress import Progress, Stall, find_excuse
+from spectrace_impl.runtime.simulation.progress import Progress, Stall, describe_own_stall
 from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import RunOutcome, Simulator
 from spectrace_impl.runtime.simulation.traces import has_fault
@@ -187,6 +187,9 @@ class Run(CommandResult):
 
     def _format_exploration(self) -> Iterator[str]:
         explored = self.outcome.exploration
+        if self.progress.stalls and not self._is_stalled():
+            stall = self.progress.stalls[-1]
+            yield f"  {stall.node} {stall.problem}, which is declared as intended"
         if self.outcome.lost_write:
             yield f"  if the run goes on, {self.outcome.lost_write}"
         if self.replayed:
@@ -200,7 +203,7 @@ class Run(CommandResult):
             parts = [f"{walks} ({explored.replayed:,} replayed)"] if explored.walks else []
             parts += [format_count(explored.short_runs, "short run")] if explored.short_runs else []
             yield f"  also explored: {', '.join(parts) or 'nothing'}"
-            for name, reason in explored.dismissed.items():
+            for name, reason in () if self._is_stalled() else explored.dismissed.items():
                 yield f"  the checker has a counterexample ({name}), but {reason}"
 
     def _get_hang(self) -> SpecReport | None:
@@ -419,8 +422,10 @@ def result_of(
     gaps = explored.gaps
     stalled = shadow.obligations.stalled if shadow and shadow.obligations else ()
     hang = _enter_exploration(plan, outcome, progress)
-    missed = {hang.result.property or "deadlock"} if hang else {explored.lasting} - {None}
-    gaps |= {str(x): "the cluster can hang without satisfying it" for x in missed - {*stalled}}
+    missed = (hang.result.property or DEADLOCK) if hang else outcome.missed
+    unmet = {*stalled, missed} if missed else {*stalled}
+    if missed and missed not in stalled:
+        gaps[missed] = "the cluster can hang without satisfying it"
     omissions = list_unchecked_properties(plan.nodes.instance, shadow, reason, gaps=gaps)
     if shadow and shadow.obligations:
         shadow.obligations.gaps |= gaps
@@ -430,14 +435,14 @@ def result_of(
     )
     # A stall that only misses properties which the user has declared is declared too.
     declared = {x.subject for x in omissions if x.intended}
-    if (stalled or missed) and {*stalled, *missed} <= declared:
+    if unmet and unmet <= declared:
         intended = [*intended, STALL]
     omissions += mark_intended(
         outcome.omissions, [*intended, *plan.nodes.instance.intended], DeclaredIn.FLAG
     )
-    if {*stalled, *missed} - {"deadlock"}:  # to accept deadlocks is not to give up liveness
+    if unmet - {DEADLOCK}:  # to accept deadlocks is not to give up liveness
         omissions = [
-            replace(x, intended=False, covered_by=None) if x.covered_by == "deadlock" else x
+            replace(x, intended=False, covered_by=None) if x.covered_by == DEADLOCK else x
             for x in omissions
         ]
     untried = list_untried_actions(
@@ -459,14 +464,13 @@ def result_of(
         caveats.insert(0, f"outside the instance: {departure.reason}{hint}")
     violated = finding.name if finding and verdict == "violated" else None
     is_own = not departure or departure.kind == "sizes"  # the user has stated those too
-    if is_stalled and is_own and explored.lasting not in (None, *declared):
+    lasts = missed == outcome.missed or explored.hang_lasts
+    if is_stalled and is_own and missed and lasts and missed not in declared:
         model = plan.nodes.instance.model
-        if explored.lasting != "deadlock":
-            verdict, violated = "violated", explored.lasting
+        if missed != DEADLOCK:
+            verdict, violated = "violated", missed
         elif model.terminal or model.temporal:  # otherwise the spec may simply have finished
             verdict = "deadlock"
-    elif hang and is_stalled and not explored.lasting:
-        caveats.append("it need not last on the nodes, but no stated timer is known to end it")
     return Run(
         verdict,
         property=violated,
@@ -497,7 +501,12 @@ def _enter_exploration(
     explored = outcome.exploration
     outcome.omissions += explored.omissions
     hang = explored.hang
-    missed = (hang.result.property or "deadlock") if hang else explored.lasting
+    entry = describe_own_stall(plan, outcome)
+    if hang:
+        entry = describe_stall(plan.protocol.may_block, has_fault(hang.result.trace))
+    if hang and entry.intended and progress.stalls:  # the stall of the timed run may have no excuse
+        hang = explored.hang = None
+    missed = (hang.result.property or DEADLOCK) if hang else outcome.missed
     explored.dismissed.pop(str(missed), None)
     for name, why in explored.dismissed.items():
         text = f"the checker has a counterexample, but {why}"
@@ -505,16 +514,12 @@ def _enter_exploration(
     if outcome.has_failed or not missed or (progress.stalls and not hang):
         return None
     problem = f"can fail to satisfy {missed}"
-    if missed == "deadlock":
+    if missed == DEADLOCK:
         problem = "can deadlock, in a state that is not `terminal`"
-    may_block = find_excuse(plan, outcome)
-    if hang:
-        may_block = plan.protocol.may_block if has_fault(hang.result.trace) else None
-    if not (progress.stalls and may_block):
-        outcome.omissions = [x for x in outcome.omissions if x.subject != STALL]
-        outcome.omissions.append(describe_stall(may_block))
-    else:
-        explored.lasting = None  # the stall of the timed run may have no excuse, but this has
+    if hang and not (entry.intended or explored.hang_lasts):
+        reason = "the hang need not last on the nodes, but nothing that is stated ends it"
+        entry = replace(entry, reason=reason, remedy="state random timers, or add fairness")
+    outcome.omissions = [*(x for x in outcome.omissions if x.subject != STALL), entry]
     progress.stalls.append(Stall(CLUSTER, problem, None, []))
     return hang
 

@@ -113,7 +113,7 @@ class Exploration:
     short_runs: int = 0
     has_failed: bool = False
     hang: SpecReport | None = None  # a deadlock or a violation of liveness
-    lasting: str | None = None  # the property, or "deadlock", of a hang that the nodes do not end
+    hang_lasts: bool = False  # while the nodes go on by themselves
     obstacle: Obstacle | None = None  # to the next step of `--replay`
     dismissed: dict[str, str] = field(default_factory=dict)  # property → why that is no failure
     injected: set[FaultDecl] = field(default_factory=set)
@@ -133,6 +133,8 @@ class RunOutcome:
     # A violated property, or a divergence: a node's step that disagrees with the whole spec.
     finding: PropertyFinding | None = None
     fault: SpecFault | None = None
+    # A liveness property that stays unmet while the nodes go on after the run, or "deadlock".
+    missed: str | None = None
     witnesses: dict[str, int] = field(default_factory=dict)
     # Seconds from each crash of the leader until another node led.
     leaderless: list[float] = field(default_factory=list)

@@ -24,7 +24,7 @@ from spectrace.core.interface.search import Step, Trace, as_step, outcomes
 from spectrace.core.interface.spec import BEYOND, Instance, State, Value
 from spectrace_impl.requests.pending import name_values
 from spectrace_impl.runtime.plan import ClusterPlan
-from spectrace_impl.runtime.protocol import Timer
+from spectrace_impl.runtime.protocol import NEVER, Timer
 from spectrace_impl.runtime.simulation.faults import FaultRates
 from spectrace_impl.runtime.simulation.traces import has_fault, list_alike
 
@@ -57,11 +57,11 @@ class Timing(NamedTuple):
         return cls(plan, duration, MAX_DELAYS * faults.delay if is_timely else None, faults.drift)
 
     def list_switched_off(self) -> list[str]:
-        """The actions whose timers cannot expire in the run."""
+        """The actions whose timers never expire."""
         protocol = self.plan.protocol
         names = (name for x in self.plan.nodes.processes.values() for name in x.spontaneous)
         timers = {name: protocol.timer(name) for name in filter(protocol.is_timed, names)}
-        return [name for name, x in timers.items() if x.is_stated and x.low > self.duration]
+        return [name for name, x in timers.items() if x.is_stated and x.low >= NEVER]
 
 
 class Schedule:

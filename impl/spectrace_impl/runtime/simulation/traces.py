@@ -36,9 +36,11 @@ from spectrace.core.interface.spec import (
     Transition,
     Value,
     bind,
+    find_declaration,
     ir,
     is_initial_state,
     replay_action,
+    sizes_of,
 )
 from spectrace_impl.records.itf import LINES
 
@@ -53,8 +55,18 @@ def choose_sizes(
     """The instance and sizes of a trace, as far as the user has named no others."""
     meta = as_dict(itf.get("#meta"))
     named = str(meta.get("instance"))
-    written = as_dict(meta.get("sizes")) if instance in (None, named) else {}
+    written = as_dict(meta.get("sizes"))
+    written = {x: n for x, n in written.items() if x in model.params or x in model.sorts}
+    if instance not in (None, named):  # where the two instances differ, that may be the fix
+        old, new = (_find_sizes(model, name) for name in (named, instance))
+        written = {x: n for x, n in written.items() if old.get(x) == new.get(x)}
     return instance or (named if named in model.instances else None), {**written, **sizes}
+
+
+def _find_sizes(model: Model, name: str) -> dict[str, Value]:
+    with suppress(BindError):  # it has no such instance, or that needs -D
+        return sizes_of(model, find_declaration(model, name), {})
+    return {}
 
 
 def read_trace(

@@ -92,7 +92,7 @@ class InstanceSwarm:
         """
         # The walks must not depend on the capacities of earlier runs.
         if self.instance.model.capacities and not self.space:
-            self.instance = widening.rebind(self.instance, {})
+            self._rebind({})
         try:
             return self._find_failure(on_draft)
         except STOPS as stop:  # while compiling
@@ -232,7 +232,10 @@ class InstanceSwarm:
             # A collection gets twice the need, and a number about its square, up to a limit.
             times = max(2, min(abs(size), (widening.MAX_MAGNITUDE >> 1) // abs(size or 1)))
             capacities = enlarge_capacities(capacities, {name: size}, times if is_number else 2)
-        self.instance = widening.rebind(instance, capacities)
+        self._rebind(capacities)
+
+    def _rebind(self, capacities: dict[str, int]) -> None:
+        self.instance = widening.rebind(self.instance, capacities)
 
     def _record(self, space: BitSpace) -> None:
         """Puts the statistics into the result."""
@@ -272,14 +275,22 @@ class CountedSwarm(InstanceSwarm):
     Each call of `run` returns a further failure. A full network is none, and only ends its walk.
 
     work: about the microseconds that the walks may take.
+    adapt: changes the instance, again whenever it gets other capacities.
     """
 
     def __init__(
-        self, instance: Instance, seed: int, work: int, deadlock: bool, end: float | None
+        self,
+        instance: Instance,
+        seed: int,
+        work: int,
+        deadlock: bool,
+        end: float | None,
+        adapt: Callable[[Instance], Instance] = lambda x: x,
     ) -> None:
         options = WalkOptions(seed, depth=COUNTED_DEPTH, deadlock=deadlock)
-        super().__init__(instance, options, Pace(end=end))
+        super().__init__(adapt(instance), options, Pace(end=end))
         self.work = work
+        self._adapt = adapt
 
     def run(self, on_draft: Callable[[Result], None] | None = None) -> Result:
         """Like that of any swarm, but raises KeyboardInterrupt."""
@@ -329,6 +340,10 @@ class CountedSwarm(InstanceSwarm):
         depth = min(COUNTED_DEPTH, max(MIN_DEPTH, self._max_steps // SLICE_WALKS))
         self.hunt.settings = replace(self.hunt.settings, depth=depth, run_steps=self._max_steps / 4)
         return space
+
+    def _rebind(self, capacities: dict[str, int]) -> None:
+        super()._rebind(capacities)
+        self.instance = self._adapt(self.instance)
 
     def _widen(self, needed: dict[str, int]) -> bool:
         spent = self._widenings * COMPILING_WORK * len(self.instance.actions)

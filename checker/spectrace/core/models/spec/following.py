@@ -19,7 +19,7 @@ from typing import Any, NamedTuple
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.engines.replay import as_step, evaluate_property
+from spectrace.core.engines.replay import as_step, evaluate_property, find_errors, is_deadlock
 from spectrace.core.engines.results import State, Step, Trace
 from spectrace.core.report.diagrams.diagram import as_dict, as_list
 from spectrace.core.report.explanations.explain import Explainer
@@ -72,7 +72,9 @@ def follow_actions(instance: Instance, itf: dict[str, Any]) -> tuple[Trace, Obst
         if len(traces := longer) > MAX_CANDIDATES:
             raise UsageError(f"step {number} can be taken in too many ways")
     lassos = (replace(x, loop=loop) for x in traces if loop is not None)
-    return next((x for x in lassos if x.states[x.loop or 0] == x.states[-1]), traces[0]), None
+    closed = (x for x in lassos if x.states[x.loop or 0] == x.states[-1])
+    stuck = filter(follower.is_stuck, traces if len(traces) > 1 else ())
+    return next(chain(stuck, closed, traces)), None
 
 
 class _Follower:
@@ -120,6 +122,11 @@ class _Follower:
             for x in self.instance.properties
             if x.kind != "reachable"
         )
+
+    def is_stuck(self, trace: Trace) -> bool:
+        """Does it end in a deadlock, or before an evaluation error?"""
+        last = trace.states[-1]
+        return bool(find_errors(self.instance, last)) or is_deadlock(self.instance, last)
 
     def _list_actions(self, meta: Meta) -> Iterator[Transition]:
         name = base_name(str(meta.get("action")))

@@ -109,12 +109,16 @@ def _add_fairness(instance: Instance, cure: dict[ActionName, bool]) -> Instance:
 
 
 def _list_fairly_reached(instance: Instance, trace: Trace) -> list[State] | None:
-    """The states of a lasso, and all that fair steps reach from its cycle; None if too many."""
+    """The states of a lasso, and all that fair steps reach from its cycle.
+
+    Returns None if they are too many, or leave the bound, beyond which the hang may go on.
+    """
     fair = replace(instance, actions=tuple(x for x in instance.actions if x.fair))
     graph = ReferenceGraph()
     with suppress(WorkLimitExceeded, CapacityExceeded), Meter(MAX_WORK).running():
         expanded = liveness.expand_graph(fair, graph, trace.states[trace.loop :])
-        if all(state < MAX_STATES for state in expanded):
+        is_small = all(state < MAX_STATES for state in expanded)
+        if is_small and all(target is not None for row in graph.steps for target, _, _ in row):
             return [*trace.states, *graph.states]
     return None
 
