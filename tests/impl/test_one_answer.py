@@ -41,7 +41,12 @@ MISSED = {
     ],
     "hang": [],
 }
-IN_CI = ("outbox", "raft", "paxos", "zab")
+# For each protocol, its first instance, one with crashes, and one with liveness.
+CORRECT = {
+    "raft": ("small", "crash", "commits"),
+    "paxos": ("small", "acceptor_crash", "retries"),
+    "zab": ("small", "crash", "delivers"),
+}
 
 
 def list_models(file: Path) -> Iterator[spectrace.Model]:
@@ -103,11 +108,24 @@ def test_the_share_of_flaws_that_are_shown(kind):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "file", [x if x.stem in IN_CI else long(x) for x in FILES], ids=lambda x: x.stem
+    "file", [x if x.stem == "outbox" else long(x) for x in FILES], ids=lambda x: x.stem
 )
 def test_a_correct_instance_passes_or_is_left(file):
     for model, instance, kind in list_cases(file):
         if kind == "holds":
-            run = spectrace.run(model, instance, faults=f"crash,{FAULTS}", duration=3)
-            has_failed = run.exit or run.outcome.exploration.hang
-            assert not has_failed or run.data()["within_instance"] is False, str(run)
+            assert_not_accused(model, instance)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", CORRECT)
+def test_a_correct_protocol_is_not_accused(name):
+    for instance in CORRECT[name]:
+        assert not assert_not_accused(spectrace.load(name), instance).exit
+
+
+def assert_not_accused(model, instance):
+    run = spectrace.run(model, instance, faults=f"crash,{FAULTS}", duration=3)
+    has_failed = run.exit or run.outcome.exploration.hang
+    assert not has_failed or run.data()["within_instance"] is False, str(run)
+    assert run.exit not in (11, 13), str(run)
+    return run
