@@ -116,7 +116,7 @@ def with_obligations(instance: Instance) -> Instance:
     `recoverable: not owed`.
     """
     variables = dict(instance.vars)
-    updates = []
+    updates: list[ir.Stmt] = []
     temporal = []
     for prop in (x for x in instance.temporal if x.kind not in ("nested", "recoverable")):
         for case in islice(quantifier_cases(prop), MAX_CASES):

@@ -284,13 +284,10 @@ class Run(CommandResult):
     def _format_footer(self) -> report.Lines:
         """`commit.spec:16: violated: Unanimous`, as `check` ends; nothing without such a line."""
         model = self.plan.nodes.instance.model
-        for declaration in (*model.properties, *model.temporal):
-            if declaration.name == self.property:
-                place = model.place(declaration)
-                return [
-                    Text(),
-                    Text.assemble(f"{place}: ", ("violated:", report.BAD), f" {self.property}"),
-                ]
+        places = {x.name: model.place(x) for x in model.properties} | model.locate_behavioural()
+        if place := places.get(str(self.property)):
+            violated = Text.assemble(f"{place}: ", ("violated:", report.BAD), f" {self.property}")
+            return [Text(), violated]
         if self.place:
             return [Text(), Text.assemble(f"{self.place}: ", ("evaluation error", report.BAD))]
         return []
