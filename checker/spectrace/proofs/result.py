@@ -240,7 +240,9 @@ class Inductive(ProofResult):
     def _hang(self) -> SpecReport | None:
         """A deadlock or a violation of liveness beside the proof, unless the user expects it."""
         failure = self.proof.instance_failure
-        if not failure or failure.result.error_kind:
+        model = self._instance.model
+        may_finish = not (model.terminal or model.temporal)  # then a deadlock is only listed
+        if not failure or failure.result.error_kind or may_finish:
             return None
         subject = failure.result.property or "deadlock"
         return (
