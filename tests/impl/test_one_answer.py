@@ -21,12 +21,13 @@ FILES = sorted([*ROOT.glob("specs/*/*.spec"), *ROOT.glob("benchmarks/designs/*.s
 FILES += sorted(ROOT.glob("docs/how-to/cookbook/*.md"))
 # Their flaws need servers that fail for good or are suspected, which their settings switch off.
 SWITCHED_OFF = ("chain_replication", "primary_backup", "three_phase_commit")
-# These hangs need an action to rest that has a stated timer, or a limit that the settings lift.
+# The settings end these hangs: by a stated timer, by a random one, or by lifting a limit.
 CURED = {
-    "lock_queue": "never_released",
+    "lock_queue": "never_released any_order",
     "lock_server": "paused",
     "paxos_commit": "no_leader",
     "raft": "no_new_entry",
+    "raft_prevote": "restarting",
     "ricart_agrawala": "never_left",
     "two_phase_commit": "coordinator_stops",
     "viewstamped_replication": "primary_stops",
@@ -77,7 +78,7 @@ def list_cases(file: Path) -> list[tuple[spectrace.Model, str, str]]:
             )
             kind = kinds.get(answer.property or answer.verdict)
             is_forged = any(fault.kind == "byzantine" for fault in declared.faults)
-            is_ruled_out = model.name in SWITCHED_OFF or CURED.get(model.name) == name
+            is_ruled_out = model.name in SWITCHED_OFF or name in CURED.get(model.name, "").split()
             if kind == "holds" or (kind and not (is_forged or is_ruled_out)):
                 cases.append((model, name, kind))
     return cases

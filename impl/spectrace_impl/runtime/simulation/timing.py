@@ -99,15 +99,19 @@ class Schedule:
     def _take_first(self, todo: list[Step]) -> None:
         """Removes the first step, and takes it after those that cannot wait, if it still can."""
         waits: dict[Hashable, int] = {}  # a state in which it has had to wait → the steps by then
+        begin = -1  # the steps before a circle
         while self._added <= MAX_ADDED and (step := self._repeat(todo[0])):
-            due = self._list_due(todo)
+            # Beside a circle, a deadline that it does not renew comes first.
+            due = sorted(self._list_due(todo), key=lambda x: x[1] > begin)
             if not (overdue := self._add(step, due)):
                 if step.action == todo[0].action:
                     break
                 continue  # it was a message ahead in the channel
             self.delayed.add(step.action)
             begin = waits.setdefault(self._summarise_state(), len(self._steps))
-            if begin < len(self._steps):
+            if begin == len(self._steps):
+                begin = -1
+            else:
                 timer = self._get_timer(step)
                 if timer and self._find_start(step, timer) > begin:
                     break

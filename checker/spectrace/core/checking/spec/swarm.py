@@ -40,6 +40,7 @@ from spectrace.core.engines.native.swarm.crew import Pace
 from spectrace.core.engines.native.swarm.hangs import HangSearch
 from spectrace.core.engines.native.swarm.hunt import SLICE_WALKS, Hunt
 from spectrace.core.engines.native.swarm.shortening import FailingPath
+from spectrace.core.engines.native.swarm.space import Rows
 from spectrace.core.engines.native.swarm.walker import WalkSettings
 from spectrace.core.engines.results import Result, Trace, Verdict
 from spectrace.core.sizing import widening
@@ -371,10 +372,20 @@ class CountedSwarm(InstanceSwarm):
             shorter = space.report(result, self.hunt.shorten(space, path))
             if not any(step.action in self.hunt.settings.weights for step in shorter.trace or ()):
                 return shorter
+            path = FailingPath(path.rows[_skip_cycles(path.rows)], path.status, path.which)
         return space.report(result, path)
 
     def _shorten(self, space: BitSpace, result: Result) -> Result:
         return result  # a search would make all failures the same
+
+
+def _skip_cycles(rows: Rows) -> list[int]:
+    """The positions that remain of a path without its cycles. The last step stays as it is."""
+    last_visit = {row.tobytes(): at for at, row in enumerate(rows[:-1])}
+    kept = [-1]
+    while kept[-1] < len(rows) - 2:
+        kept.append(last_visit[rows[kept[-1] + 1].tobytes()])
+    return [*kept[1:], len(rows) - 1]
 
 
 def can_find_hangs(walks: WalkingExploration) -> bool:
