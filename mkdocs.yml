@@ -84,6 +84,7 @@ nav:
           - how-to/cookbook/outbox.md
           - how-to/cookbook/payment.md
           - how-to/cookbook/pipeline.md
+          - how-to/cookbook/reconnect.md
           - how-to/cookbook/saga.md
           - how-to/cookbook/time.md
   - Reference:

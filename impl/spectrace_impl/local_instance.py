@@ -94,6 +94,7 @@ def _bind_uncached(model: Model, name: str | None, overrides: dict[str, Value] |
         raise NotRunnable(f"{model.name} has no process to run")
     decl = _local_declaration(model, name)
     model = replace(model, capacities=UNLIMITED_CAPACITIES).carried(decl)
+    model.require_network(("set", "bag", "fifo"), "a real or simulated cluster")
     binder = LocalBinder(model, sizes_of(model, decl, overrides or {}))
     check_assumptions(binder)
     return LocalInstanceBuilder(binder, decl, bool(overrides)).instance()

@@ -43,8 +43,12 @@ DRAWN_SYNTAX = set(SYNTAX.split())
 ONLY_FOR_TEST = "only `spectrace test` reads it"
 ONLY_FOR_STRICT = "it changes no verdict, only the exit code with --strict"
 COMPOSED = "composed/rules.py draws it"
+CONNECTIONS = """
+breaks connection learns "between" "breaks" "broken" "connection" "is" "learns" "that"
+"""
 UNDRAWN_SYNTAX = {
     **dict.fromkeys(["local", "lambda_", "LAMBDA"], COMPOSED),
+    **dict.fromkeys(CONNECTIONS.split(), "tcp_protocols.py and composed/connections.py draw it"),
     "expectation": ONLY_FOR_TEST,
     "count": ONLY_FOR_TEST,
     '"by"': ONLY_FOR_TEST,

@@ -68,7 +68,8 @@ def list_models(file: Path) -> Iterator[spectrace.Model]:
 def list_cases(file: Path) -> list[tuple[spectrace.Model, str, str]]:
     """The instances that can run, each with "holds", or with the kind of its flaw."""
     cases = []
-    for model in (x for x in list_models(file) if x.processes and not find_obstacles(x)):
+    models = (x for x in list_models(file) if x.processes and x.network.kind != "tcp")
+    for model in (x for x in models if not find_obstacles(x)):
         kinds = {x.name: "safety" for x in model.properties if x.kind != "reachable"}
         kinds |= {x.name: "hang" for x in model.temporal} | {"deadlock": "hang", "holds": "holds"}
         for name, declared in model.instances.items():

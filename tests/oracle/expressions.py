@@ -30,6 +30,7 @@ from oracle.values import (
 # and NETWORK to the messages (network.py). The actor of a global variable is None.
 State = Map
 NETWORK = "network"
+CONNECTION = "the connection"  # among the names of a handler, which cannot hide this one
 
 
 class Uninitialised(Exception):
@@ -80,6 +81,8 @@ class Environment(NamedTuple):
             return self._read(declaration)
         if name == "in_flight":
             return len(list_envelopes(self.state))
+        if name == "connection" and CONNECTION in self.names:
+            return self.names[CONNECTION]
         if name == "bool":
             return frozenset([False, True])
         return Member(name)  # only the values of program counters have no declaration

@@ -31,12 +31,12 @@ class Obligation(NamedTuple):
 
 
 def find_obligations(event: Event) -> set[Obligation]:
-    if event.kind not in ("action", "receive"):
+    if event.kind not in ("action", "receive", "notice"):
         return set()
     action = event.action
     instance = event
-    if event.envelope and action.scope.spec.network == "fifo":
-        instance = (event.actor, event.envelope.sender)
+    if event.envelope and action.scope.spec.network in ("fifo", "tcp"):
+        instance = (event.actor, event.envelope.sender, event.envelope.connection)
     return {Obligation(action, f.strong, None if f.joint else instance) for f in action.fairness}
 
 
@@ -135,7 +135,7 @@ def is_recoverable(graph: Graph, condition: Node) -> bool:
     sources = defaultdict(set)
     for source, leaving in enumerate(graph.edges):
         for edge in leaving:
-            if edge.event.kind in ("action", "receive"):
+            if edge.event.kind in ("action", "receive", "notice"):
                 sources[edge.target].add(source)
     goals = graph.select(condition) | sources[None]
     return len(find_reachable(goals, sources.__getitem__)) == len(graph.states)

@@ -1,12 +1,15 @@
-"""The network: a set or a bag of envelopes, or a map from fifo channels to sequences of them."""
+"""The network: a set or a bag of envelopes, or a map from channels to sequences of them."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from oracle import connections
+from oracle.connections import list_sends
 from oracle.datatypes import list_values
 from oracle.expressions import (
+    CONNECTION,
     NETWORK,
     Environment,
     State,
@@ -14,15 +17,17 @@ from oracle.expressions import (
     list_actors,
     list_envelopes,
 )
-from oracle.model import Action, Actor, Process, Spec
-from oracle.syntax import Node
+from oracle.model import Action, Actor, Spec
 from oracle.values import ANY, Map, Misfit, Record, ensure, make_bag
+
+ORDERED = ("fifo", "tcp")
 
 
 class Envelope(NamedTuple):
     message: Record
     to: Actor  # in a set network it has no kind of process, and its identity may be ANY
     sender: Actor | None
+    connection: int = 0
 
     def is_for(self, actor: Actor) -> bool:
         return self.to in (actor, Actor(None, actor.identity), Actor(None, ANY))
@@ -34,7 +39,7 @@ class Envelope(NamedTuple):
 
 def store(spec: Spec, state: State, envelopes: list[Envelope]) -> State:
     """The state in which the network has these messages. Raises Fault beyond a capacity."""
-    if spec.network == "fifo":
+    if spec.network in ORDERED:
         network = Map()
         for envelope in envelopes:
             channel = (envelope.sender, envelope.to)
@@ -62,15 +67,23 @@ def send(spec: Spec, state: State, message: Record, to: object, sender: Actor | 
     ensure(receivers or to is ANY, Misfit)
     if spec.network == "set":
         receivers = [Actor(None, to)]
-    if spec.network != "fifo" and message.name not in spec.signed:
+    if spec.network not in ORDERED and message.name not in spec.signed:
         sender = None
     new = [Envelope(message, receiver, sender) for receiver in receivers]
+    if spec.network == "tcp":
+        new = [
+            x._replace(connection=connections.choose_connection(state, sender, x.to)) for x in new
+        ]
+        new = [x for x in new if x.connection == connections.get_end(state, sender, x.to).working]
     return store(spec, state, list_envelopes(state) + new)
 
 
 def list_deliverable(spec: Spec, state: State) -> list[Envelope]:
     if spec.network == "fifo":
         return [channel[0] for channel in state[NETWORK].values()]
+    if spec.network == "tcp":
+        backwards = reversed(list_envelopes(state))
+        return list({(x.sender, x.to, x.connection): x for x in backwards}.values())
     return list(dict.fromkeys(list_envelopes(state)))
 
 
@@ -85,6 +98,7 @@ def take(spec: Spec, state: State, envelope: Envelope) -> State:
 def bind_message(handler: Action, envelope: Envelope, env: Environment) -> Environment:
     header = handler.header
     env = env.bind(zip([field.name for field in header.fields], envelope.message.fields.values()))
+    env = env.bind({CONNECTION: envelope.connection})
     return env.bind({header.sender: envelope.sender.identity}) if header.sender else env
 
 
@@ -103,12 +117,6 @@ def _is_discarded(spec: Spec, state: State, envelope: Envelope) -> bool:
             answers = [bind_message(handler, envelope, env).evaluate(condition) for env in inside]
             return all(answers)
     return False
-
-
-def list_sends(process: Process) -> list[Node]:
-    scope = process.scope
-    blocks = [process.restart, *(x.body for x in scope.spec.actions if x.scope is scope)]
-    return [node for node, _ in scope.walk_calls(blocks) if node[0] == "send"]
 
 
 def list_forgeries(spec: Spec, state: State) -> Iterator[tuple[Record, Actor]]:

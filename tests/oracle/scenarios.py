@@ -22,6 +22,8 @@ VERBS = {
     "sends": ("byzantine",),
     "loses": ("loss",),
     "duplicates": ("duplication",),
+    "breaks": ("disconnect",),
+    "learns": ("notice",),
 }
 Who = tuple[str, int | None]  # `RM1`, `TM`, `Seat 2` or `_`
 
@@ -35,6 +37,7 @@ class Pattern:
     to: Who | None = None
     sender: Who | None = None
     choices: list[tuple[str, Node]] = field(default_factory=list)
+    connection: str = "_"
 
 
 def is_possible(graph: Graph, scenario: Scenario) -> bool:
@@ -81,6 +84,13 @@ def _read_pattern(line: Line) -> Pattern:
     if pattern.kinds in (("crash",), ("stop",)):
         if line.accept("and", "for"):  # `and restarts`, `for good`
             line.next()
+    elif pattern.kinds in (("disconnect",), ("notice",)):
+        line.accept("that")
+        pattern.connection = line.after("connection", Line.next)
+        pattern.actor = line.after("between", _read_who) or pattern.actor
+        line.accept("and", "to")
+        pattern.to = _read_who(line)
+        line.after("is", Line.next)
     else:
         pattern.name = line.next()
         pattern.arguments = read_arguments(line)
@@ -88,6 +98,8 @@ def _read_pattern(line: Line) -> Pattern:
         if (line.peek(), line.peek(1)) == ("from", "Byzantine"):
             pattern.kinds = ("receive forged",)
         pattern.sender = line.after("from", _read_who)
+        if line.accept("on"):
+            pattern.connection = line.after("connection", Line.next)
     if line.accept(","):
         line.expect("choosing")
         pattern.choices = line.read_list(_read_choice)
@@ -107,12 +119,16 @@ def _read_who(line: Line) -> Who:
 
 def _matches(pattern: Pattern, edge: Edge, env: Environment) -> bool:
     kind, actor, action, arguments, envelope = edge.event
+    if kind in pattern.kinds and kind in ("disconnect", "notice"):
+        return _matches_break(pattern, edge, env)
     if kind not in pattern.kinds or not _is_named(actor, pattern.actor, env):
         return False
     names, fields = [None], []
     if envelope:
         ends = ((envelope.to, pattern.to), (envelope.sender, pattern.sender))
         if not all(_is_named(end, who, env) for end, who in ends):
+            return False
+        if pattern.connection not in ("_", str(envelope.connection)):
             return False
         message = envelope.message
         names, fields = [message.name], message.declaration.fields
@@ -123,6 +139,18 @@ def _matches(pattern: Pattern, edge: Edge, env: Environment) -> bool:
     return (
         pattern.name in names
         and matches(env.evaluate_arguments(fields, pattern.arguments), arguments)
+        and all(_has_chosen(name, pattern, edge, env) for name, _ in pattern.choices)
+    )
+
+
+def _matches_break(pattern: Pattern, edge: Edge, env: Environment) -> bool:
+    kind, one, _, (other, number), _ = edge.event
+    orders = [(one, other), (other, one)] if kind == "disconnect" else [(one, other)]
+    return (
+        pattern.connection in ("_", str(number))
+        and any(
+            _is_named(a, pattern.actor, env) and _is_named(b, pattern.to, env) for a, b in orders
+        )
         and all(_has_chosen(name, pattern, edge, env) for name, _ in pattern.choices)
     )
 

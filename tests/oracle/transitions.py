@@ -7,10 +7,11 @@ from contextlib import suppress
 from itertools import product
 from typing import NamedTuple
 
-from oracle import channel_ghosts, network
+from oracle import channel_ghosts, connections, network
 from oracle.control import find_next, is_next
 from oracle.datatypes import fit, fits, list_values, unfold
 from oracle.expressions import (
+    CONNECTION,
     Environment,
     State,
     Uninitialised,
@@ -38,11 +39,12 @@ from oracle.values import (
 class Event(NamedTuple):
     """What happens in a step, apart from its choices."""
 
-    kind: str  # "action", "receive", "receive forged", or a kind of fault
+    kind: str  # "action", "receive", "receive forged", "notice", or a kind of fault
     actor: Actor | None
     action: Action | None = None
     arguments: tuple = ()  # the thread of `steps`, then the fields or the parameters but quorums
     envelope: Envelope | None = None
+    # The `arguments` of "notice" and "disconnect" are the other end and the connection.
 
 
 Step = tuple[Event, Outcome]
@@ -105,7 +107,7 @@ def _list_threads(counter: ProgramCounter | None, env: Environment) -> list[tupl
 
 def list_steps(spec: Spec, state: State) -> list[Step]:
     steps = []
-    for action in spec.actions:
+    for action in (*spec.actions, *connections.list_missing_handlers(spec)):
         for event, env in _list_events(action, state):
             quorums = [field.name for field in action.header.fields if action.is_quorum(field)]
             choices = tuple((name, env.names[name]) for name in quorums)
@@ -114,9 +116,16 @@ def list_steps(spec: Spec, state: State) -> list[Step]:
                 outcomes = run_each(
                     [("advance", action.counter, action.continuation)], env, outcomes
                 )
-            steps += [(event, outcome) for outcome in outcomes]
+            steps += [(event, _stop_replying(outcome)) for outcome in outcomes]
     steps += _list_faults(spec, state)
     return [(event, end_step(_remove_discarded(spec, outcome))) for event, outcome in steps]
+
+
+def _stop_replying(outcome: Outcome) -> Outcome:
+    if outcome.state is None or connections.REPLYING not in outcome.state:
+        return outcome
+    rest = {key: x for key, x in outcome.state.items() if key != connections.REPLYING}
+    return outcome._replace(state=Map(rest))
 
 
 def _remove_discarded(spec: Spec, outcome: Outcome) -> Outcome:
@@ -139,6 +148,8 @@ def _list_running(process: Process | None, state: State) -> list[Actor | None]:
 def _list_events(action: Action, state: State) -> Iterator[tuple[Event, Environment]]:
     """Each action instance, with the environment in which its body begins."""
     list_inputs = _list_receipts if action.header.is_handler else _list_parameters
+    if connections.find_peer(action):
+        list_inputs = _list_notices
     for actor in _list_running(action.scope.process, state):
         for thread, env in _list_threads(action.counter, Environment(action.scope, state, actor)):
             if action.counter:
@@ -156,6 +167,13 @@ def _list_parameters(action: Action, thread: tuple, env: Environment) -> Iterato
         yield Event("action", env.actor, action, (*thread, *plain)), env.bind(named)
 
 
+def _list_notices(handler: Action, thread: tuple, env: Environment) -> Iterator[tuple]:
+    kind = connections.find_peer(handler)
+    for peer, number, state in connections.list_notices(env.state, env.actor, kind):
+        names = {handler.header.sender: peer.identity, CONNECTION: number}
+        yield Event("notice", env.actor, handler, (peer, number)), env.at(state).bind(names)
+
+
 def _list_receipts(handler: Action, thread: tuple, env: Environment) -> Iterator[tuple]:
     spec = env.scope.spec
     offers = [("receive", x) for x in network.list_deliverable(spec, env.state)]
@@ -166,6 +184,9 @@ def _list_receipts(handler: Action, thread: tuple, env: Environment) -> Iterator
         if envelope.message.name == handler.header.name and envelope.is_for(env.actor):
             state = network.take(spec, env.state, envelope) if kind == "receive" else env.state
             state = channel_ghosts.record_receipt(spec, state, envelope, env.actor)
+            if spec.network == "tcp":
+                state = connections.move_to(state, env.actor, envelope.sender, envelope.connection)
+                state = state.updated(connections.REPLYING, envelope)
             arguments = (*thread, *envelope.message.fields.values())
             event = Event(kind, env.actor, handler, arguments, envelope)
             yield event, network.bind_message(handler, envelope, env.at(state))
@@ -224,11 +245,17 @@ def _list_faults(spec: Spec, state: State) -> Iterator[Step]:
         most = evaluate_global(spec, budget)
         if kind == "stop" and len(used) < most:
             for actor in _list_running(spec.processes[subject], state):
-                yield Event(kind, actor), Outcome(state, state.updated(fault, used | {actor}))
+                for after in connections.end_process(spec, state, actor):
+                    yield Event(kind, actor), Outcome(state, after.updated(fault, used | {actor}))
         elif kind == "crash" and used < most:
-            start = Outcome(state, state.updated(fault, used + 1))
             for actor in _list_running(spec.processes[subject], state):
-                yield from ((Event(kind, actor), x) for x in _crash(spec, actor, start))
+                for after in connections.end_process(spec, state, actor):
+                    start = Outcome(state, after.updated(fault, used + 1))
+                    yield from ((Event(kind, actor), x) for x in _crash(spec, actor, start))
+        elif kind == "disconnect" and used < most:
+            for one, other, number, after in connections.list_disconnects(spec, state):
+                event = Event(kind, one, arguments=(other, number))
+                yield event, Outcome(state, after.updated(fault, used + 1))
         elif kind in ("loss", "duplication") and used < most:
             yield from _disturb_network(spec, state, kind, subject)
     if spec.network == "set":

@@ -18,6 +18,7 @@ from fuzz import thresholds
 from fuzz.cases import Report
 from fuzz.comparing import compare_check, compare_proof, has_given_up
 from fuzz.compiled_python import check_compiled
+from fuzz.composed.connections import draw_tcp_theme, has_connections
 from fuzz.composed.laws import LAWS, PROOF
 from fuzz.composed.scenarios import write_scenario
 from fuzz.composed.sharpening import write_invariants
@@ -29,6 +30,7 @@ from fuzz.trials import Trial
 from spectrace.core.spec.language import model_cache
 
 MAX_STATES = 30
+MAX_TCP_STATES = 100  # a break multiplies them
 MAX_CHARACTERS = 1800
 FAULTY_PERCENT = 35  # of the drafts with an evaluation error, which hides the steps after it
 COMPARISONS = {
@@ -77,7 +79,8 @@ class ComposedCase:
         self.workspace = Workspace(folder)
         self.trials = [Trial(x, frozenset(), frozenset(), frozenset(), 0) for x in comparisons]
         rng = Random(f"composed {seed}")
-        self.theme = draw_theme(rng)
+        self.theme = draw_tcp_theme(rng) if has_connections(seed) else draw_theme(rng)
+        self.max_states = MAX_TCP_STATES if has_connections(seed) else MAX_STATES
         self.invalid: Rendered | None = None  # a draft that the oracle has refused
         self.is_refused = False
         self.cache: dict[str, object] = {}
@@ -115,7 +118,7 @@ class ComposedCase:
         self.text = text
         self.path = self.write(text)
         self.is_refused = False
-        self.expected = verdicts.check(verdicts.load(self.path), MAX_STATES)
+        self.expected = verdicts.check(verdicts.load(self.path), self.max_states)
 
     def write(self, text: Rendered) -> Path:
         path = self.workspace.write(text)

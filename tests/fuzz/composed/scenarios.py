@@ -37,6 +37,12 @@ def _write_step(edge: Edge, graph: Graph) -> str:
     who = actor and _write_actor(actor, actor.process)
     if kind in ("crash", "stop"):
         return f"{who} {VERBS[kind]}"
+    if kind in ("disconnect", "notice"):
+        peer, number = arguments
+        other = _write_actor(peer, peer.process)
+        if kind == "notice":
+            return f"{who} learns that connection {number} to {other} is broken"
+        return f"the network breaks connection {number} between {other} and {who}"
     name = envelope.message.name if envelope else action.label
     values = envelope.message.fields.values() if envelope else arguments
     text = f"{name}({', '.join(map(_write_argument, values))})" if values else name
@@ -45,6 +51,8 @@ def _write_step(edge: Edge, graph: Graph) -> str:
     if envelope and envelope.sender and kind != "byzantine":
         forged = "Byzantine " if kind == "receive forged" else ""
         text += f" from {forged}{_write_actor(envelope.sender, envelope.sender.process)}"
+    if envelope and graph.spec.network == "tcp":
+        text += f" on connection {envelope.connection}"
     if kind == "byzantine":
         return f"Byzantine {who} sends {text}"
     if not action:

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from random import Random
 
-BUDGETED_FAULTS = ("crash", "stop", "loss", "duplication")
+BUDGETED_FAULTS = ("crash", "stop", "loss", "duplication", "disconnect")
 # Short pauses bring faults in quick succession, and serve specs whose behaviours end early.
 PAUSE_FACTORS = (0, 0.25, 1, 1)
 

@@ -89,6 +89,7 @@ def _step_data(step: EnabledStep) -> dict[str, Any]:
         details.append("beyond the bound")
     if step.sends:
         details.append(f"sends {', '.join(step.sends)}")
+    details += [f"lost: {message}" for message in step.lost]
     details += map(format_change, step.changes)
     if not step.changes and not step.fault:
         details.append("changes no variable")

@@ -71,6 +71,8 @@ class EnabledStep:
     """The text of that error."""
     beyond: bool = False
     """Whether the next state is outside the instance's bound."""
+    lost: tuple[str, ...] = ()
+    """The messages that it loses with a connection."""
 
 
 @dataclass(frozen=True)
@@ -209,7 +211,8 @@ class Explorer:
         if exported.kind not in ("loss", "duplication"):  # their labels say it all
             changes = presenter.list_changes(before, presenter.import_state(exported.state))
         sends = presenter.list_sends(step)
-        return EnabledStep(label, tuple(changes), tuple(sends), exported, beyond=beyond)
+        lost = tuple(presenter.list_losses(before, step))
+        return EnabledStep(label, tuple(changes), tuple(sends), exported, beyond=beyond, lost=lost)
 
     @property
     def blocked(self) -> list[BlockedAction]:
@@ -439,6 +442,7 @@ class Explorer:
                     "changes": {change.path: change.new for change in move.changes},
                     "sends": list(move.sends),
                     "fault": move.fault or None,
+                    **({"lost": list(move.lost)} if move.lost else {}),
                 }
                 for index, move in enumerate(self.moves)
             ],
@@ -520,6 +524,7 @@ def _summarise_effect(move: EnabledStep) -> str:
     changes = [f"{change.path}: {change.short or change.new}" for change in move.changes]
     if len(changes) > MAX_SHOWN_CHANGES:
         changes[MAX_SHOWN_CHANGES:] = ["…"]
+    changes += [f"lost: {message}" for message in move.lost]
     return ", ".join(changes) or "changes no variable"
 
 

@@ -180,6 +180,10 @@ class Presenter(ABC):
     @abstractmethod
     def list_changes(self, before: State, after: State) -> list[StateChange]: ...
 
+    def list_losses(self, before: State, step: Step) -> list[str]:
+        """The messages that a step loses with a connection."""
+        return []
+
     def list_sends(self, step: Step) -> list[str]:
         """The messages that a step sends, unless its label says so."""
         return []

@@ -15,6 +15,7 @@ process and no identities, so its `ident` is None. A *handler* is an action that
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
 from itertools import islice
 from typing import Any
@@ -26,6 +27,7 @@ from spectrace.core.report.changes import (
 )
 from spectrace.core.spec.semantics.interpreter import EvaluationScope, messages_in_network
 from spectrace.core.spec.typed import data, types
+from spectrace.core.spec.typed.connections import BROKEN, LOSS, NOTICED, USED, get_connection
 from spectrace.core.spec.typed.instance import Instance, Transition, Var
 from spectrace.core.spec.typed.ir import Choose, Send
 from spectrace.core.spec.typed.traversal import statements
@@ -140,13 +142,14 @@ class Display:
 
     def message(self, message: Rec, ends: bool = True) -> str:
         """A message with its payload, and with `ends` also its receiver and sender."""
-        fields = self.instance.messages[message.name].payload.fields
+        declaration = self.instance.messages[message.name]
+        fields = declaration.payload.fields[: -1 if declaration.has_connection else None]
         arguments = []
         for (name, t), value in zip(fields, message.values, strict=False):
             prefix = f"{name} = " if len(fields) > MAX_POSITIONAL_FIELDS else ""
             arguments.append(prefix + self.value(value, t))
         text = message.name + _parenthesise(arguments)
-        return text + self._to(message) + self._from(message) if ends else text
+        return text + self._to(message) + self._source(message) if ends else text
 
     def partial_message(self, name: str, known: dict[int, Value]) -> str:
         """A message of which only some values are known, by position: `Vote(term = 2, …)`."""
@@ -191,9 +194,12 @@ class Display:
         name = self._addressee(message)
         return f" to {name}" if name else ""
 
-    def _from(self, message: Rec) -> str:
+    def _source(self, message: Rec) -> str:
         name = self._origin(message)
-        return f" from {name}" if name else ""
+        text = f" from {name}" if name else ""
+        if self.instance.messages[message.name].has_connection:
+            text += f" on connection {get_connection(message)}"
+        return text
 
     def _addressee(self, message: Rec) -> str | None:
         """The receiver, if the message itself names one."""
@@ -264,7 +270,7 @@ class Display:
         actor = self.actor(step)
         match step.kind:
             case "handler" if step.received is not None:
-                message = self.message(step.received, ends=False) + self._from(step.received)
+                message = self.message(step.received, ends=False) + self._source(step.received)
                 return f"{actor} receives {message}{self._choices(step)}"
             case "crash":
                 return f"{actor} crashes and restarts{self._choices(step)}"
@@ -282,8 +288,37 @@ class Display:
                 return f"the network {verb} {self.message(affected) if affected else 'a message'}"
         action = self.transition(step)
         params = [name for name, _ in action.params] if action else []
+        if action and action.ends:
+            values = [value for _, value in step.binders]
+            return self.format_break(action, values) + self._choices(step, params)
         text = base_name(step.action) + self.parameters(step) + self._choices(step, params)
         return f"{actor}: {text}" if actor else text
+
+    def format_break(self, action: Transition, arguments: Iterable[Value]) -> str:
+        """The label of a `disconnect` or of its handler."""
+        one, other, number = self.read_break(action, arguments)
+        if action.kind == "disconnect":
+            return f"the network breaks connection {number} between {one} and {other}"
+        return f"{one} learns that connection {number} to {other} is broken"
+
+    def read_break(
+        self, action: Transition, arguments: Iterable[Value]
+    ) -> tuple[str | None, str | None, int]:
+        """The two ends and the number of the connection in a `disconnect` or its handler."""
+        values = iter(arguments)
+        one, other = (
+            self.process(kind, next(values) if self.instance.model.processes[kind].ident else None)
+            for kind in action.ends
+        )
+        return one, other, next(values)
+
+    def list_dropped(self, step: Step, before: State) -> list[Rec]:
+        """The messages that a step loses by breaking connections, or by sending on a broken one."""
+        if self.instance.network != "tcp" or not step.state:
+            return []
+        missing = Counter([*self._list_queued(before), *step.sent])
+        missing.subtract([*self._list_queued(step.state), step.received])
+        return list(missing.elements())
 
     def parameters(self, step: Step) -> str:
         """The arguments of a step, such as `(v1, 2)`; empty if it has none."""
@@ -302,7 +337,7 @@ class Display:
         choices = [
             f"{base_name(name)} = {self.value(value, type_of.get(name))}"
             for name, value in step.binders
-            if name != "self" and name not in shown
+            if name != "self" and name not in shown and not name.startswith(LOSS)
         ]
         return f", choosing {', '.join(choices)}" if choices else ""
 
@@ -398,7 +433,18 @@ class Display:
         for var in self.instance.vars.values():
             if var.hidden == "fault" and var not in self.visible:
                 rows.append((var.name, self.value(state[var.name], var.type)))
+            elif var.hidden == "connection" and var.name.startswith(BROKEN):
+                rows += self._describe_ends(state, *var.name.split()[1:])
         return rows
+
+    def _describe_ends(self, state: State, process: str, peer: str) -> Iterator[tuple[str, str]]:
+        """Yields a row for each process that has had a broken connection to a peer."""
+        broken, used, noticed = (state[f"{x} {process} {peer}"] for x in (BROKEN, USED, NOTICED))
+        for me, row in broken.items():
+            for other in filter(row.get, row):
+                ends = f"{self._endpoint(me, [process])} to {self._endpoint(other, [peer])}"
+                counts = f"{row[other]} broken, {noticed[me][other]} noticed"
+                yield f"connections of {ends}", f"{counts}, uses number {used[me][other]}"
 
     def network(self, state: State, kinds: Iterable[str] | None = None) -> str:
         """The messages in the network in one line, or only those of `kinds`."""
@@ -408,11 +454,8 @@ class Display:
         """The messages in the network, or only those of `kinds`. FIFO channels keep their order."""
         wanted = self.instance.messages.keys() if kinds is None else set(kinds)
         texts = []
-        if self.instance.network == "fifo":
-            for channels in self._network_values(state):
-                for queues in channels.values():
-                    for queue in queues.values():
-                        texts += [self.message(m) for m in queue if m.name in wanted]
+        if self.instance.has_channels:
+            texts = [self.message(m) for m in self._list_queued(state) if m.name in wanted]
         else:
             world = EvaluationScope(self.instance, state)
             for name in wanted:
@@ -422,6 +465,12 @@ class Display:
                     texts.append(_with_copies(self.message(message), copies))
             texts.sort(key=natural_sort_key)
         return texts
+
+    def _list_queued(self, state: State) -> Iterator[Rec]:
+        for channels in self._network_values(state):
+            for queues in channels.values():
+                for queue in queues.values():
+                    yield from queue
 
     def _network_values(self, state: State) -> list[Value]:
         return [state[var.name] for var in self.instance.vars.values() if var.hidden == "network"]
@@ -485,6 +534,13 @@ class Display:
         if is_sequence and new[: len(old)] == old:
             return "appends " + ", ".join(self.value(x, element_type) for x in new[len(old) :])
         return None
+
+
+def describe_break_guard(action: Transition) -> str:
+    """Says why the generated guards disable a `disconnect` or its handler."""
+    if action.kind == "disconnect":
+        return "the budget of this fault is used up, or no such connection is in use"
+    return "it has no such break to learn of, must first receive a message, or has stopped"
 
 
 def natural_sort_key(text: str) -> tuple[tuple[int, int, str], ...]:

@@ -111,6 +111,7 @@ class DrivenSpec(DrivenModel):
     def __init__(
         self, bound: Instance, native: bool = True, presenter: SpecPresenter | None = None
     ) -> None:
+        bound.model.require_network(("set", "bag", "fifo"), "a driver")
         presenter = presenter or present_instance(bound)
         self.instance = instance = presenter.instance
         table = make_table(presenter) if native else StepTable(presenter.machine, SpecFaultError)

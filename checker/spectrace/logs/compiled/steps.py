@@ -76,6 +76,7 @@ class CompiledMachine(SpecMachine):
     def __init__(
         self, instance: Instance, network_outside: bool = False, skip: Iterable[str] = ()
     ) -> None:
+        instance.model.require_network(("set", "bag", "fifo"), "the validation of logs")
         super().__init__(instance)
         self.network_outside = network_outside
         self.valuations = Valuations(instance)

@@ -72,6 +72,7 @@ def instance_for(
             hint = suggest_name(variable, model.vars)
             raise binding.error(f"{model.name} has no variable `{variable}`", variable, hint)
     base = model.instances[name] if name else InstanceDecl("trace")
+    model.carried(base).require_network(NETWORKS, "the validation of logs")
     sizes, names = _sizes(model, binding, logs, reader)
     decl = replace(
         base,
@@ -134,7 +135,7 @@ def _list_differences(
             text = f"{name} = {show(sizes[name])}, not {show(used.sizes[name])}"
             yield text, name in used_sizes(parts, dict(model.defs))
     if model.messages and first.network not in (None, used.network):
-        is_stricter = NETWORKS.index(first.network) > NETWORKS.index(used.network)
+        is_stricter = first.network not in NETWORKS[: NETWORKS.index(used.network)]
         yield f"network {first.network}", is_stricter or reads_network(used, binding.skip)
     # A further fault only adds behaviours, but what a crash keeps decides the state after it.
     if first.faults and not binding.faults:

@@ -1,10 +1,10 @@
 """Invariants that every instance has by construction, as Boolean terms over a symbolic state.
 
 Variables that no action writes keep their initial value, a message is in the channel from its
-sender to its receiver, channel ghosts mirror the channels, and no more processes have stopped than
-the faults allow. Induction starts from an arbitrary state, so it would otherwise report
-counterexamples that break these. A spec cannot state them as lemmas, so they are part of every
-induction hypothesis.
+sender to its receiver, channel ghosts mirror the channels, no more processes have stopped than
+the faults allow, and the numbers of connections are consistent. Induction starts from an arbitrary
+state, so it would otherwise report counterexamples that break these. A spec cannot state them as
+lemmas, so they are part of every induction hypothesis.
 """
 
 from __future__ import annotations
@@ -15,6 +15,7 @@ from spectrace.core.interface.spec import (
     Binder,
     Instance,
     InstanceDecl,
+    Lowering,
     Model,
     Program,
     free_names,
@@ -25,6 +26,7 @@ from spectrace.core.interface.spec import (
     types,
 )
 from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, either, negation
+from spectrace.proofs.smt.expr import FiniteExpressions
 from spectrace.proofs.smt.rules import run_initial
 from spectrace.proofs.smt.terms import (
     FiniteMap,
@@ -52,6 +54,8 @@ def list_builtin_invariants(program: Program, state: dict[str, Sym]) -> Iterator
     yield from _channels(program.instance, state)
     yield from _channel_ghosts(program.instance, state)
     yield from _budgets(program.instance, state)
+    for guarantee in program.instance.guarantees:
+        yield FiniteExpressions(state).value(Lowering(program.instance).total(guarantee), {})
 
 
 def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:

@@ -299,7 +299,7 @@ class CompiledInstance:
 
     def deliverable_messages(self, kind: MessageType, state: State, me: Value) -> list[Rec]:
         """The messages of a kind that `me` can receive, as in the interpreter, in any order."""
-        if self.instance.network == "fifo":
+        if self.instance.has_channels:
             return deliverable_messages(EvaluationScope(self.instance, state), kind, me)
         name = kind.name
         if not kind.to or me is None:
@@ -312,7 +312,7 @@ class CompiledInstance:
     def _is_deliverable(self, kind: MessageType, state: State, me: Value, message: Rec) -> bool:
         if message.name != kind.name:
             return False
-        if self.instance.network == "fifo":
+        if self.instance.has_channels:
             return message in self.deliverable_messages(kind, state, me)
         is_for_me = not kind.to or me is None or message.values[len(kind.payload.fields)] == me
         return is_for_me and message in state[kind.var]

@@ -421,7 +421,7 @@ class ExpressionWriter(FunctionWriter):
             return f"({format_tuple(list(fields.values()))} in {seen})"
 
         network = self.var(message.var, e.primed)
-        if self.instance.network == "fifo":
+        if self.instance.has_channels:
             clauses = f"for row in {network}.values() for q in row.values() for m in q"
         elif len(fields) == len(pattern):
             return f"({format_record(message.name, list(fields.values()))} in {network})"

@@ -266,6 +266,7 @@ class StatementWriter(ExpressionWriter):
         elif self.instance.network == "bag":
             self.out.append(f"{network} = {network}.add({record})")
         else:
+            assert self.instance.has_channels
             queues = self.temp(f"{network}[{sender}]")
             extended = f"{queues}.set({receiver}, (*{queues}[{receiver}], {record}))"
             self.out.append(f"{network} = {network}.set({sender}, {extended})")

@@ -30,6 +30,7 @@ from spectrace.core.engines.reduction.graph import (
     TooManySteps,
     explore_processes,
 )
+from spectrace.core.engines.reduction.independence import find_network_obstacle
 from spectrace.core.engines.reduction.local import (
     OWN_KINDS,
     IsolatedProcess,
@@ -95,6 +96,8 @@ def analyse(
     known: KnownGraphs | None = None,
 ) -> Analysis:
     """Explores each process in isolation, and partitions its local states."""
+    if obstacle := find_network_obstacle(instance):
+        return Analysis([], [], frozenset(), [obstacle], False)
     observed = find_surroundings(instance, strict)
     obstacles = []
     if not instance.model.processes:

@@ -53,6 +53,13 @@ class Access(NamedTuple):
     is_own: bool  # is it `x[self]`, or in a single process?
 
 
+NETWORKS = ("set", "bag", "fifo")  # the kinds that the reduction knows
+
+
+def find_network_obstacle(instance: Instance) -> str | None:
+    return None if instance.network in NETWORKS else f"it reduces no {instance.network} network"
+
+
 class Discard(NamedTuple):
     """The condition under which a handler discards a message."""
 
@@ -100,6 +107,8 @@ class Independence:
     def obstacle(self) -> str | None:
         """Why no step at all may be reduced."""
         model = self.instance.model
+        if obstacle := find_network_obstacle(self.instance):
+            return obstacle
         if self.instance.network == "set" and model.limited:
             return "the network has a declared capacity"
         for handler, _, condition, _ in self._discards:

@@ -66,7 +66,7 @@ def sample_steps(steps: Steps, initial: list[State], poll: Callable[[], None]) -
             poll()
             runs = list(steps.roots)
             for channel in channels:
-                for message in order_elements(c.list_deliverable(values[channel])):
+                for message in order_elements(c.list_deliverable(values[channel], steps.receiving)):
                     runs += steps.receive(channel, message)
             if not (enabled := list(islice(follow(runs), CANDIDATES))):
                 break

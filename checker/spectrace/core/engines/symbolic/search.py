@@ -100,7 +100,7 @@ class Search:
         guard = {
             cell: self.cells.label_edits(cell, edits[:1])
             for cell, edits in run.edits.items()
-            if edits[0][0] == c.TAKE and cell is not run.wanted
+            if edits[0][0] == self.steps.receiving and cell is not run.wanted
         }
         return guard | {cell: self.cells.label_value(cell, x) for cell, x in run.known.items()}
 
@@ -112,7 +112,8 @@ class Search:
     def _label(self, cell: Cell, value: Value) -> int:
         """Labels a value that states may get. Its messages get their handlers before that."""
         if self._learns and self.steps.is_channel(cell):
-            for message in order_elements(set(c.list_deliverable(value)) - self._messages):
+            deliverable = c.list_deliverable(value, self.steps.receiving)
+            for message in order_elements(set(deliverable) - self._messages):
                 if message not in self._messages:
                     self._messages.add(message)
                     self._enter(list(self.steps.receive(cell, message)))

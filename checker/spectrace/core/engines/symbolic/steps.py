@@ -90,6 +90,7 @@ class Steps:
         self.instance = instance = reader.instance
         self.cells = reader.cells
         self.poll = poll
+        self.receiving = c.get_receiving_edit(instance)
         for network in sorted(reader.networks):
             if instance.network == "bag" and _get_capacity(instance.vars[network].type) is not None:
                 reader.add_total(network)
@@ -195,7 +196,7 @@ class Steps:
                 bound[RECEIVED] = message
                 for _, env in interpreter.list_parameters(self.instance, action, {}):
                     if to is None or env.get("self", to) == to:
-                        edits: dict[Cell, Edits] = {channel: ((c.TAKE, message),)}
+                        edits: dict[Cell, Edits] = {channel: ((self.receiving, message),)}
                         self._count(edits, m.var, -1)
                         yield from self._advance(Run(action, {}, edits, env | bound, body))
 

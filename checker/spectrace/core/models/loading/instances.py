@@ -25,6 +25,7 @@ FAULTS = {
     "byzantine": "process",
     "loss": "message",
     "duplication": "message",
+    "disconnect": None,
 }
 
 
@@ -59,6 +60,8 @@ def with_faults(model: Model, instance: str | None, faults: str | Sequence[str])
                 suggest_name(kind, FAULTS) or "for example `crash(P) <= 1`, `stop(P)`, `loss <= 2`"
             )
             raise UsageError(f"--faults {text}: there is no such fault", hint)
+        if target and not FAULTS[kind]:
+            raise UsageError(f"--faults {text}: this fault has no argument", f"`{kind} <= 1`")
         known = model.processes if FAULTS[kind] == "process" else model.messages
         if target not in known and (target or FAULTS[kind] == "process"):
             hint = suggest_name(target or "", known) or f"{model.name} has {', '.join(known)}"

@@ -218,6 +218,10 @@ class SpecPresenter(Presenter):
     def list_changes(self, before: State, after: State) -> list[StateChange]:
         return list(self.display.changes(before, after))
 
+    def list_losses(self, before: State, step: Step) -> list[str]:
+        dropped = self.display.list_dropped(self.export_step(step), before)
+        return [self.display.message(message) for message in dropped]
+
     def list_sends(self, step: Step) -> list[str]:
         if step.action.kind in (*MESSAGE_FAULTS, "byzantine"):
             return []

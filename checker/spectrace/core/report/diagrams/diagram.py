@@ -180,6 +180,9 @@ def _find_arrows(events: list[TraceEvent]) -> Iterator[Arrow]:
             taken.add((message.at, message.text))
             fate = "lost" if event.kind == "loss" else "received"
             yield Arrow(message.text, message.sender, message.receiver, message.at, number, fate)
+        for lost in event.lost:
+            taken.add((lost.at, lost.text))
+            yield Arrow(lost.text, lost.sender, lost.receiver, lost.at, number, "lost")
     for number, event in enumerate(events, 1):
         for text, receiver in event.sent:
             if receiver and (number, text) not in taken:
@@ -254,6 +257,8 @@ def _read_event(
     except msgspec.ValidationError:
         keys = {change.path.partition("[")[2].partition("]")[0] for change in changes}
         return _guess_event(frame.label, keys - {""})
+    lost = (x if x.at and 0 < x.at <= number else replace(x, at=None) for x in event.lost)
+    event = replace(event, lost=tuple(lost))
     message = event.message
     # `at` is the step that sent the message, so only an earlier one can be right.
     if message and message.at is not None and not 0 < message.at < number:

@@ -259,6 +259,9 @@ def step_text(step: DrawnStep, columns: int) -> list[Line]:
     if step.sends:
         messages = truncate(", ".join(dict.fromkeys(step.sends)), max_length)
         paragraphs.append(wrap_pieces([("d", "sends "), ("m", messages)], columns, indent=2))
+    if step.event.lost:
+        messages = truncate(", ".join(message.text for message in step.event.lost), max_length)
+        paragraphs.append(wrap_pieces([("d", "lost: "), ("m", messages)], columns, indent=2))
     for change in step.changes:
         pieces = [("", change.path), ("d", ": ")]
         if change.old and not change.short:

@@ -31,7 +31,14 @@ class Participants:
         message = step.event.message
         if message is None or step.event.kind == "duplication":
             return None
-        return message if message.sender in self.ids and message.receiver in self.ids else None
+        return message if self._has_lanes(message) else None
+
+    def list_lost(self, step: DrawnStep) -> list[TakenMessage]:
+        """The messages that a step loses with a connection."""
+        return list(filter(self._has_lanes, step.event.lost))
+
+    def _has_lanes(self, message: TakenMessage) -> bool:
+        return message.sender in self.ids and message.receiver in self.ids
 
 
 def initial_lines(diagram: Diagram) -> Iterator[str]:

@@ -15,6 +15,7 @@ from spectrace.core.report.diagrams.notation import (
     initial_lines,
 )
 from spectrace.core.report.diagrams.text import escape_invisible, isolate_rtl, truncate_middle
+from spectrace.core.report.trace.events import TakenMessage
 
 UNSAFE = re.compile(
     r"[^\w\s.,(){}\[\]:=→…·—×+-]"  # anything that is not known to be harmless
@@ -54,12 +55,17 @@ def _render_step(number: int, step: DrawnStep, participants: Participants) -> It
     lines = [format_change(change) for change in step.changes]
     if message := participants.arrow_message(step):
         arrow = "->x" if step.event.kind == "loss" else "->"
-        text = escape_plantuml(truncate_middle(f"{number} {message.text}", MAX_LINE_COLUMNS))
-        ids = participants.ids
-        yield f"{ids[message.sender]} {arrow} {ids[message.receiver]} : {text}"
+        yield _render_arrow(number, message, arrow, participants)
     else:
         lines.insert(0, f"{number} {step.label}")
     yield from _note(participants.over(step), lines)
+    for message in participants.list_lost(step):
+        yield _render_arrow(number, message, "->x", participants)
+
+
+def _render_arrow(number: int, message: TakenMessage, arrow: str, lanes: Participants) -> str:
+    text = escape_plantuml(truncate_middle(f"{number} {message.text}", MAX_LINE_COLUMNS))
+    return f"{lanes.ids[message.sender]} {arrow} {lanes.ids[message.receiver]} : {text}"
 
 
 def _note(over: list[str], lines: Iterable[str]) -> Iterator[str]:

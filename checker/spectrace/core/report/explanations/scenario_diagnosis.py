@@ -13,9 +13,14 @@ from __future__ import annotations
 
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.engines.results import State
+from spectrace.core.report.display import describe_break_guard
 from spectrace.core.report.explanations.explain import Explainer
 from spectrace.core.report.explanations.reasons import format_pairs
-from spectrace.core.report.explanations.stuck import RunEnd, obstacle, run_action
+from spectrace.core.report.explanations.stuck import (
+    RunEnd,
+    obstacle,
+    run_action,
+)
 from spectrace.core.spec.instantiate.scenario import Candidate, ScenarioLine, find_candidates
 from spectrace.core.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
 from spectrace.core.spec.typed import ir
@@ -82,6 +87,8 @@ class ScenarioDiagnosis:
             return StepObstacle(why, (EVALUATION_ERROR,))
         if guard is not None and reads(guard) & candidate.counters.keys():
             return StepObstacle("the step does not make this choice", (OTHER_CHOICE,))
+        if candidate.action.ends and not (statement and statement.span):
+            return StepObstacle(describe_break_guard(candidate.action), (FAULT_GUARD,))
         if statement is None or statement.span is None:
             why = "it has stopped, is Byzantine, or the budget of the fault is used up"
             return StepObstacle(why, (FAULT_GUARD,))
@@ -100,8 +107,10 @@ class ScenarioDiagnosis:
     def _describe_undeclared_fault(self, kind: str, process: str | None) -> str:
         if kind in ("crash", "stop"):
             fault = f"{kind}({process or '…'})"
-        elif kind in ("loss", "duplication"):
+        elif kind in ("loss", "duplication", "disconnect"):
             fault = kind
+        elif kind == "notice":
+            fault = "disconnect"
         else:
             fault = "byzantine(…)"
         return f"the instance {self.instance.name} has no `fault {fault} <= …`"

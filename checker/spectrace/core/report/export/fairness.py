@@ -71,7 +71,7 @@ def _define_with_fair_params(
     # In the lowered body, the process, the parameters and the message are `Choose` statements.
     # Those that identify a way become parameters.
     fair_names = {local.name for local in lowered.way}
-    if action.receive and translator.instance.network != "fifo":
+    if action.receive and not translator.instance.has_channels:
         received = next(s for s in lowered.body if isinstance(s, ir.Choose))
         fair_names.add(received.name)
 

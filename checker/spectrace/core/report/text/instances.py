@@ -27,6 +27,9 @@ def make_title(spec: str, instance: str, sizes: str) -> Text:
     return Text.assemble((spec, BOLD), f" · {instance}", f" ({sizes})" if sizes else "")
 
 
+SURVIVAL = " (messages survive a crash, unlike in `network tcp`)"
+
+
 def format_sizes(instance: Instance, defaults: bool = True) -> str:
     """Returns the sizes of the sorts and the parameters, such as `RM = 3, max_ballot = 2`.
 
@@ -83,7 +86,8 @@ def format_conditions(instance: Instance) -> str:
     """
     parts = []
     if faults := format_faults(instance):
-        parts.append(f"under {', '.join(faults)}")
+        note = SURVIVAL if _survives_crashes(instance) else ""
+        parts.append(f"under {', '.join(faults)}{note}")
     if bound := format_bound(instance):
         parts.append(f"within the bound {bound}")
     if hidden := _declaration(instance).hidden:
@@ -92,6 +96,12 @@ def format_conditions(instance: Instance) -> str:
     if instance.model.has_whole_logs:
         parts.append("with channel_log as all that was sent")
     return ", ".join(parts)
+
+
+def _survives_crashes(instance: Instance) -> bool:
+    """Does a crash keep messages that the network is bound to deliver?"""
+    has_crashes = any(fault.kind == "crash" for fault in _declaration(instance).faults)
+    return has_crashes and bool(instance.messages) and instance.network in ("bag", "fifo")
 
 
 def symmetric_sorts(instance: Instance) -> list[str]:

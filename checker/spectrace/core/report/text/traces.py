@@ -96,8 +96,11 @@ def _format_effects(
     if not only_sends and step.kind not in ("loss", "duplication"):  # else the label says it all
         for messages in display.all_sent(step.sent):
             yield Text.assemble(("sends ", DIM), messages)
+        dropped = display.list_dropped(step, before)
+        for message in dropped:
+            yield Text.assemble(("lost: ", DIM), display.message(message))
         changes = list(display.changes(before, step.state))
-        if changes or not step.sent:
+        if changes or not (step.sent or dropped or step.kind == "disconnect"):
             yield from format_changes(changes)
     elif display.instance.model.has_channel_ghosts:  # the fault has changed a log too
         yield from format_changes(list(display.changes(before, step.state)))

@@ -46,6 +46,8 @@ class TraceEvent:
     """Each sent message with its receiver, which is None if anyone can receive it."""
     arguments: str = ""
     """The arguments that follow `name`, with their parentheses."""
+    lost: tuple[TakenMessage, ...] = ()
+    """The messages that it loses with a connection, or by sending them on a broken one."""
 
 
 def split_call(text: str) -> tuple[str, str]:
@@ -68,16 +70,30 @@ def trace_events(instance: Instance, trace: Trace) -> Iterator[TraceEvent]:
         for message in messages:
             in_transit.setdefault(message, []).append(number)
         sent = tuple((display.message(m, ends=False), display.receiver(m)) for m in messages)
+        lost = [_take_last(display, m, in_transit) for m in display.list_dropped(step, before)]
 
-        if taken:
+        action = display.transition(step)
+        if action and action.ends:
+            one, other, _ = display.read_break(action, (value for _, value in step.binders))
+            name = "disconnect"
+            arguments = f"({one}, {other})" if step.kind == "disconnect" else f"({other})"
+        elif taken:
             name, arguments = split_call(taken.text)
         elif step.kind == "byzantine" and sent:
             name, arguments = split_call(sent[0][0])
         else:
             name, _ = split_call(base_name(step.action))
             arguments = display.parameters(step)
-        yield TraceEvent(actor_of_step[number], step.kind, name, taken, sent, arguments)
+        actor = actor_of_step[number]
+        yield TraceEvent(actor, step.kind, name, taken, sent, arguments, tuple(lost))
         before = step.state
+
+
+def _take_last(display: Display, message: Rec, in_transit: dict[Rec, list[int]]) -> TakenMessage:
+    """A message that a connection loses. Of several copies, it is the one that was sent last."""
+    sent_at = in_transit[message].pop() if in_transit.get(message) else None
+    text = display.message(message, ends=False)
+    return TakenMessage(text, display.sender(message), display.receiver(message), sent_at)
 
 
 def _taken_message(

@@ -137,13 +137,16 @@ def to_itf(
     metas: list[dict[str, Any]] = [{"index": 0}]
     events = trace_events(instance, trace)
     for step, before, event in zip(trace.steps, trace.states, events, strict=False):
+        fields = msgspec.to_builtins(event)
+        if not event.lost:
+            del fields["lost"]
         metas.append(
             {
                 "index": len(metas),
                 "action": step.action,
                 "label": display.label(step, before),
                 "sent": [display.sent(message) for message in step.sent],
-                "event": msgspec.to_builtins(event),
+                "event": fields,
             }
         )
     types = {var.name: var.type for var in instance.vars.values() if not describes_cut(var.name)}

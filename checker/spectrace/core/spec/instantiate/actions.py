@@ -12,6 +12,7 @@ rules by which a handler's `discard` removes useless messages from the network.
 from __future__ import annotations
 
 from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.instantiate.connections import Connections
 from spectrace.core.spec.instantiate.discard import DiscardRule
 from spectrace.core.spec.instantiate.network import limit_messages
 from spectrace.core.spec.instantiate.restart import restart_of
@@ -31,11 +32,14 @@ class ActionBinder:
         self.model = binder.model
         self.variables = variables
         self.decl = decl
+        self.connections: Connections | None = None  # set for a tcp network, once it is declared
 
     def action(self, action: Action) -> Transition:
         """The action, with the conditions under which its process can take steps."""
         params: tuple[tuple[str, types.Type], ...] = ()
         head: list[ir.Require] = []
+        if self.connections:
+            action = self.connections.extend(action)
         if action.process:
             params, me = self.binder.process_identity(action.process)
             head = self.binder.running_guards(action.process, me)
@@ -46,7 +50,7 @@ class ActionBinder:
         env = dict(params)
         if action.receive:
             env |= self.binder.messages[action.receive.message].bound_types(action.receive)
-        kind = "handler" if action.receive else "action"
+        kind = "handler" if action.receive or action.peer else "action"
         body = (*head, *self._bind_block(action.body, env))
         return Transition(
             action.name,
@@ -57,6 +61,7 @@ class ActionBinder:
             kind,
             self._fair(action),
             action.drawn,
+            (action.process, action.peer) if action.process and action.peer else (),
             span=action.span,
         )
 
@@ -71,6 +76,10 @@ class ActionBinder:
         Where items conflict, the more specific one wins, whatever their order.
         """
         own = ("on", action.receive.message) if action.receive else ("action", action.name)
+        if action.peer and action.span is None:  # it stands for a missing `on disconnect`
+            return action.fair
+        if action.peer:
+            own = ("on", "disconnect")
         conditions: list[Fairness] | None = None
         # From the least to the most specific. `decl.fair` has triples of a kind, a name, and a
         # `Fairness`, which is None for `unfair`.
@@ -91,7 +100,8 @@ class ActionBinder:
         params, me = self.binder.process_identity(process)
         restart = restart_of(self.model, self.decl, process)
         reset = {v.name for v in restart.reset}
-        return (*self._initialize(reset, me), *self._bind_block(restart.body, dict(params)))
+        body = self.connections.send_in(restart.body, process) if self.connections else restart.body
+        return (*self._initialize(reset, me), *self._bind_block(body, dict(params)))
 
     def _initialize(self, names: set[str], me: ir.Expr) -> list[ir.Stmt]:
         own = [v for v in self.variables.values() if v.name in names]

@@ -24,6 +24,8 @@ from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.instantiate.actions import ActionBinder
 from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.instantiate.connection_invariants import list_invariants
+from spectrace.core.spec.instantiate.connections import Connections, number_connections
 from spectrace.core.spec.instantiate.cuts import add_cuts
 from spectrace.core.spec.instantiate.discard import DiscardRule, add_discards
 from spectrace.core.spec.instantiate.faults import FaultBuilder
@@ -150,6 +152,8 @@ class InstanceBuilder:
         self.variables: dict[str, Var] = {}
         self.actions = ActionBinder(binder, self.variables, decl)
         self.faults = FaultBuilder(self.actions, decl.faults)
+        is_tcp = self.model.network.kind == "tcp"
+        self.numbers = number_connections(binder, decl.faults) if is_tcp else None
 
     def instance(self) -> Instance:
         """Builds the instance. Raises BindError."""
@@ -160,6 +164,9 @@ class InstanceBuilder:
         # These two calls add the variables of the network and of the faults to `self.variables`.
         binder.messages = self.network().declare()
         self.faults.declare()
+        if self.numbers:
+            self.actions.connections = Connections(binder, self.variables, self.numbers)
+            self.variables |= {v.name: v for v in self.actions.connections.list_variables()}
         binder.vars = {v.name: v.type for v in self.variables.values()}
         for name, var in list(self.variables.items()):
             # `var.hidden` marks the variables of the network and the faults, which have their
@@ -167,7 +174,7 @@ class InstanceBuilder:
             if not var.hidden:
                 self.variables[name] = self._initial(var, model.vars[name])
         actions = [*(self.actions.action(a) for a in model.actions), *self.more_actions()]
-        fair = any(a.fair for a in actions)
+        fair = any(a.fair and not a.is_implicit for a in actions)
         instance = Instance(
             model=model,
             name=self.decl.name,
@@ -187,6 +194,9 @@ class InstanceBuilder:
             scenarios=self._scenarios(),
             view=tuple(binder.expr(e, {}) for e in self.decl.view),
         )
+        if connections := self.actions.connections:
+            guarantees = tuple(list_invariants(connections, self.decl.faults))
+            instance = replace(instance, guarantees=guarantees)
         # A step that the declaration excludes is made to leave `instance.bound`, the state
         # constraint, so that engines need only test states.
         instance = add_cuts(instance, binder, self.decl)
@@ -203,7 +213,7 @@ class InstanceBuilder:
     # `LocalInstanceBuilder` of spectrace_impl overrides some of the following methods.
 
     def network(self) -> NetworkBuilder:
-        return NetworkBuilder(self.binder, self.variables)
+        return NetworkBuilder(self.binder, self.variables, self.numbers)
 
     def more_actions(self) -> list[Transition]:
         """The actions that are not declared in the spec."""

@@ -447,6 +447,8 @@ class Binder:
         """Binds `sent M(…)`. Its `to` is dropped if the network stores no receiver for M."""
         message = self.messages[e.message]
         assert message.sender or not e.sender, f"`from` would be ignored for {e.message}"
+        if message.has_connection:
+            e = replace(e, args=(*e.args, None))
         return map_parts(e if message.to else replace(e, to=None), lambda a: self.expr(a, env))
 
     def _match(self, e: ir.Sent) -> MatchingMessages:
@@ -599,9 +601,8 @@ class Binder:
 
     def _send(self, s: ir.Send, env: dict[str, types.Type]) -> ir.Send:
         m = self.messages[s.message]
-        args = tuple(
-            fit(self.expr(a, env), t, n) for a, (n, t) in zip(s.args, m.payload.fields, strict=True)
-        )
+        # In a tcp network, a `send` lacks its connection where `enabled` only inspects the action.
+        args = tuple(fit(self.expr(a, env), t, n) for a, (n, t) in zip(s.args, m.payload.fields))
         to = fit(self.expr(s.to, env), m.to, "to") if s.to and m.to else None
         sender = fit(self.expr(s.sender, env), m.sender, "from") if s.sender and m.sender else None
         # a single process has no `self`, but its channels have a sender

@@ -27,6 +27,7 @@ from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import build, elem, fit, keep_errors
+from spectrace.core.spec.typed.connections import begins_connection
 from spectrace.core.spec.typed.instance import MessageType
 from spectrace.core.spec.typed.model import Action, Model
 from spectrace.core.spec.typed.operators.table import (
@@ -35,6 +36,7 @@ from spectrace.core.spec.typed.operators.table import (
     apply,
     both,
     either,
+    fresh_element,
     fresh_name,
     is_nonempty,
     number,
@@ -155,6 +157,9 @@ class GuardBuilder(EnablingTranslator):
     def __init__(self, binder: Any, e: ir.Enabled, action: Action) -> None:
         self.binder = binder
         self.e = e
+        if action.receive:
+            receive = binder.messages[action.receive.message].complete(action.receive)
+            action = replace(action, receive=receive)
         self.action = action
 
     def condition(self, args: list[ir.Expr | None]) -> ir.Expr:
@@ -242,14 +247,23 @@ class GuardBuilder(EnablingTranslator):
     def _received_from_fifo(
         self, m: MessageType, net: ir.Expr, guard: ir.Expr, wanted: list[ir.Expr | None]
     ) -> ir.Expr:
-        """Like `received`, for fifo channels: only the head of a queue can be received."""
+        """Like `received`, for fifo channels: only the head of a queue can be received.
+
+        In a tcp network, that is the head of each connection.
+        """
         assert isinstance(net.type, types.MapOf) and isinstance(net.type.val, types.MapOf)
         sender = ir.Local(net.type.key, fresh_name("from"))
         to = net.type.val.key
         me: ir.Expr = ir.Const(to, m.receiver) if m.receiver is not None else ir.Local(to, "self")
         queue = apply("index", apply("index", net, sender), me)
-        first = apply("index", queue, number(0))
-        inside = both(is_nonempty(queue), self._message_guard(m, first, guard, wanted))
+        if m.has_connection:
+            positions = apply("indices", queue)
+            at = fresh_element(positions, "at")
+            accepts = self._message_guard(m, apply("index", queue, at), guard, wanted)
+            inside = self._exists(at.name, positions, both(begins_connection(queue, at), accepts))
+        else:
+            first = apply("index", queue, number(0))
+            inside = both(is_nonempty(queue), self._message_guard(m, first, guard, wanted))
         return self._exists(sender.name, apply("all", attr=sender.type), inside)
 
     # statements

@@ -5,7 +5,8 @@ restarts one server. Engines thus explore faults like any other step. The set of
 is chosen in the initial state, and never changes.
 
 The other faults are `stop`, after which a process takes no more steps, and the `loss` and
-`duplication` of messages in a bag or fifo network. The number after `<=` is the fault's *budget*.
+`duplication` of messages in a bag or fifo network. In a tcp network, `disconnect`, `crash` and
+`stop` break connections (connections.py). The number after `<=` is the fault's *budget*.
 The actions are built as statements of the IR, as if the user had written them; a `#` in a local
 name keeps it apart from the user's names.
 
@@ -36,7 +37,7 @@ from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import build, elem, elem_type, fit
 from spectrace.core.spec.typed.capacities import Capacity
 from spectrace.core.spec.typed.instance import MessageType, Transition, hidden_var
-from spectrace.core.spec.typed.model import Action, FaultDecl
+from spectrace.core.spec.typed.model import Action, FaultDecl, Model
 from spectrace.core.spec.typed.operators.table import TRUE, apply, either, number
 from spectrace.core.spec.typed.subtyping import card_of
 
@@ -47,7 +48,22 @@ FAULT_VARIABLES = {
     "byzantine": "byzantine",
     "loss": "losses",
     "duplication": "duplications",
+    "disconnect": "disconnects",
 }
+
+
+def name_variable(model: Model, fault: FaultDecl) -> str:
+    """Returns the name of a fault's variable, such as `crashes Server` or `losses`.
+
+    If the spec has its own variable `losses`, the name is `losses in the network`.
+    `Binder.running_guards` looks up `stopped P` and `byzantine P` by these names.
+    """
+    name = (
+        f"{FAULT_VARIABLES[fault.kind]} {fault.target}"
+        if fault.target
+        else FAULT_VARIABLES[fault.kind]
+    )
+    return f"{name} in the network" if name in model.vars else name
 
 
 class FaultBuilder:
@@ -68,7 +84,7 @@ class FaultBuilder:
     def declare(self) -> None:
         """Adds the variables that count faults or hold the faulty processes."""
         for fault in self.declared:
-            name = self._variable(fault)
+            name = name_variable(self.model, fault)
             n = self._budget(fault)
             if fault.kind in ("stop", "byzantine"):
                 assert fault.target
@@ -84,7 +100,7 @@ class FaultBuilder:
     def transitions(self) -> Iterator[Transition]:
         """One or more actions for each fault."""
         for fault in self.declared:
-            name = self._variable(fault)
+            name = name_variable(self.model, fault)
             variable = ir.Read(self.variables[name].type, name)
             match fault.kind:
                 case "crash":
@@ -93,21 +109,12 @@ class FaultBuilder:
                     yield self._stop(fault, variable)
                 case "byzantine":
                     yield from self._byzantine(fault, variable)
+                case "disconnect":
+                    yield from self._disconnects(fault, variable)
                 case _:
                     yield from self._message_faults(fault, variable)
-
-    def _variable(self, fault: FaultDecl) -> str:
-        """Returns the name of a fault's variable, such as `crashes Server` or `losses`.
-
-        If the spec has its own variable `losses`, the name is `losses in the network`.
-        `Binder.running_guards` looks up `stopped P` and `byzantine P` by these names.
-        """
-        name = (
-            f"{FAULT_VARIABLES[fault.kind]} {fault.target}"
-            if fault.target
-            else FAULT_VARIABLES[fault.kind]
-        )
-        return f"{name} in the network" if name in self.model.vars else name
+        if connections := self.actions.connections:
+            yield from map(self.actions.action, connections.list_missing_handlers(self.declared))
 
     def _budget(self, fault: FaultDecl) -> int:
         n = self.binder.evaluate_constant(fault.budget)
@@ -127,7 +134,8 @@ class FaultBuilder:
         params, me = self.binder.process_identity(fault.target)
         within_budget, count = self._budget_statements(fault, used)
         alive = self.binder.running_guards(fault.target, me)
-        body = (*alive, within_budget, count, *self.actions.restart(fault.target))
+        breaks = self._break_connections(fault.target)
+        body = (*alive, within_budget, count, *breaks, *self.actions.restart(fault.target))
         return _transition(fault, f"crash {fault.target}", params, body, fault.target)
 
     def _stop(self, fault: FaultDecl, stopped: ir.Read) -> Transition:
@@ -136,8 +144,20 @@ class FaultBuilder:
         within_budget = _has_fewer(stopped, self._budget(fault))
         more = fit(build("union", (stopped, apply("set", me))), stopped.type)
         alive = self.binder.running_guards(fault.target, me)
-        body = (*alive, within_budget, ir.Assign(stopped.var, (), more))
+        breaks = self._break_connections(fault.target)
+        body = (*alive, within_budget, ir.Assign(stopped.var, (), more), *breaks)
         return _transition(fault, f"stop {fault.target}", params, body, fault.target)
+
+    def _break_connections(self, process: str) -> Iterable[ir.Stmt]:
+        return self.actions.connections.break_all(process) if self.actions.connections else ()
+
+    def _disconnects(self, fault: FaultDecl, used: ir.Read) -> Iterator[Transition]:
+        if not self.actions.connections:
+            text = f"a {self.model.network.kind} network has no connections that could break"
+            raise BindError(text, fault.span, "`fault disconnect` needs `network tcp`")
+        within_budget, count = self._budget_statements(fault, used)
+        for step in self.actions.connections.list_breaks():
+            yield replace(step, body=(within_budget, *step.body, count), span=fault.span)
 
     def _byzantine(self, fault: FaultDecl, faulty: ir.Read) -> Iterator[Transition]:
         """Yields the actions by which a Byzantine process sends arbitrary messages.

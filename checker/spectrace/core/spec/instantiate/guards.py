@@ -84,7 +84,7 @@ class Guard(EnablingTranslator):
         self, receive: Receive, process: ir.Local | None
     ) -> tuple[ir.Expr, list[ir.Local]]:
         """The condition that a handler's message is in the network, and the names that it binds."""
-        is_fifo = self.model.network.kind == "fifo"
+        is_fifo = self.model.network.has_channels
         if is_fifo and not self.model.has_channel_ghosts:
             reason = "message order is not encoded without the ghosts of channels"
             raise self.refusal(f"`enabled {receive.message}`: {reason}", None)

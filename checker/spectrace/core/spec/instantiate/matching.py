@@ -40,7 +40,8 @@ class MatchingMessages:
         if isinstance(t, types.Union):
             self.matches = _apply("is", self.record, attr=message.name)
             self.record = _apply("project", self.record, attr=message.name)
-        wanted = [*e.args, *([e.to] if message.to else []), *([e.sender] if message.sender else [])]
+        wanted = [*e.args, None] if message.has_connection else [*e.args]
+        wanted += [*([e.to] if message.to else []), *([e.sender] if message.sender else [])]
         for value, (field, _) in zip(wanted, message.full.fields, strict=True):
             if value is not None:
                 self._compare(field, value)

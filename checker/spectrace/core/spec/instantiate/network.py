@@ -8,6 +8,7 @@ declares:
   the types that are too large for such a bit mask, and have no capacity of their own, share a set.
 - A `bag` network is one multiset, from which receiving removes a message.
 - A `fifo` network has a queue for each sender and receiver: `network[sender][receiver]`.
+- A `tcp` network has the same queues, and each message has the number of its connection.
 
 A stored message (`MessageType.full`) has its declared fields, the *payload*, followed by its
 receiver and sender if the network keeps them. A *capacity* is the most messages that a variable can
@@ -49,9 +50,15 @@ NETWORK = "network"  # the name of the network's capacity, if the spec gives non
 
 
 class NetworkBuilder:
-    """Declares the network of an instance. `variables`: where its variables are added."""
+    """Declares the network of an instance.
 
-    def __init__(self, binder: Binder, variables: dict[str, Var]) -> None:
+    `variables`: where its variables are added. `numbers`: those of connections, if it has any.
+    """
+
+    def __init__(
+        self, binder: Binder, variables: dict[str, Var], numbers: types.Int | None = None
+    ) -> None:
+        self.numbers = numbers
         self.binder = binder
         self.model = binder.model
         self.variables = variables
@@ -68,9 +75,9 @@ class NetworkBuilder:
             return infos
         if capacity is None:
             capacity = get_capacity(self.model.capacities, NETWORK)
-        if network.kind == "bag":
-            return self._declare_bag(infos, capacity)
-        return self._declare_channels(infos, capacity)
+        if network.has_channels:
+            return self._declare_channels(infos, capacity)
+        return self._declare_bag(infos, capacity)
 
     def _add_variable(self, name: str, t: types.Type, empty: Value) -> None:
         self.variables[name] = hidden_var(name, t, empty, "network")
@@ -134,6 +141,9 @@ class NetworkBuilder:
         payload = self.binder.type(decl.payload)
         assert isinstance(payload, types.Record)
         check_finite(payload, decl)
+        if self.numbers:
+            connection = (address_field(payload, "connection"), self.numbers)
+            payload = replace(payload, fields=(*payload.fields, connection))
         handlers = self.model.handlers.get(name, [])
         to = decl.to
         sender = decl.sender
@@ -147,7 +157,7 @@ class NetworkBuilder:
                     "a message that nobody handles cannot be sent over this network", decl.span
                 )
             to = to or self.model.processes[handlers[0]].identities
-        if self.model.network.kind == "fifo":
+        if self.model.network.has_channels:
             sender = sender or self._sender(name)
         if handlers and self.model.processes[handlers[0]].ident is None:
             receiver = handlers[0]
@@ -155,7 +165,8 @@ class NetworkBuilder:
         sender = self.binder.type(sender) if sender else None
         extra = [(address_field(payload, n), t) for n, t in (("to", to), ("from", sender)) if t]
         full = types.Record(name, (*payload.fields, *extra))
-        return MessageType(name, payload, full, to, sender, f"sent {name}", receiver)
+        var = f"sent {name}"
+        return MessageType(name, payload, full, to, sender, var, receiver, bool(self.numbers))
 
     def _sender(self, name: str) -> types.Type:
         """The identities of the process that sends a message over fifo channels."""
@@ -163,7 +174,7 @@ class NetworkBuilder:
         if len(senders) > 1:
             decl = self.model.messages[name]
             raise BindError(
-                f"{name} is sent by {' and '.join(sorted(senders))} over fifo channels",
+                f"{name} is sent by {' and '.join(sorted(senders))} over ordered channels",
                 decl.span,
                 "declare a message for each",
             )

@@ -314,7 +314,7 @@ def _equal(a: ir.Expr, b: ir.Expr) -> ir.Expr:
 def find_candidates(instance: Instance, e: ScenarioEvent) -> Iterator[tuple[int, Candidate]]:
     """The transitions that a line can mean, each with its index in `instance.actions`."""
     for i, a in enumerate(instance.actions):
-        if e.process not in (None, a.process):
+        if e.process not in (None, a.process) and e.kind != "disconnect":
             continue
         candidate: Candidate | None = None
         match e.kind:
@@ -335,6 +335,10 @@ def find_candidates(instance: Instance, e: ScenarioEvent) -> Iterator[tuple[int,
                 candidate = _candidate(e, a, _identity_conditions(e, a))
             case "loss" | "duplication" if a.kind == e.kind:
                 candidate = _network_fault(instance, e, a)
+            case "disconnect" if a.kind == e.kind:
+                candidate = _break_candidate(instance, e, a)
+            case "notice" if a.kind == "handler" and a.ends:
+                candidate = _break_candidate(instance, e, a)
         if candidate:
             yield i, candidate
 
@@ -390,7 +394,24 @@ def _handler_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> C
     if e.sender is not None and m.sender is not None:
         receive = receive if receive.sender else replace(receive, sender="from#scenario")
         conds.append(_equal(ir.Local(m.sender, str(receive.sender)), e.sender))
+    if e.connection is not None:
+        conds.append(_equal(fields[-1], e.connection))
     return _candidate(e, replace(a, receive=receive), tuple(conds))
+
+
+def _break_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate | None:
+    """Returns the candidate for a line in which a connection breaks, or an end learns of that."""
+    params = [ir.Local(t, n) for n, t in a.params]
+    conds = [_equal(params[-1], e.connection)] if e.connection is not None else []
+    named = [(e.process, e.identity), (e.peer, e.to)]
+    # A line may name the ends of a break in either order.
+    for ends in (named, named[::-1]) if a.kind == "disconnect" else (named,):
+        if all(kind in (None, own) for (kind, _), own in zip(ends, a.ends)):
+            kinds = map(instance.model.processes.__getitem__, a.ends)
+            wanted = [identity for (_, identity), kind in zip(ends, kinds) if kind.ident]
+            conds += [_equal(x, value) for x, value in zip(params, wanted) if value is not None]
+            return _candidate(e, a, tuple(conds))
+    return None
 
 
 def _forged_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
@@ -486,6 +507,7 @@ def _bind_event(instance: Instance, e: ScenarioEvent) -> ScenarioEvent:
         sender=value(e.sender),
         chosen=with_values(e.chosen),
         cond=value(e.cond),
+        connection=value(e.connection),
     )
 
 

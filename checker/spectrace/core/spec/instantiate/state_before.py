@@ -7,10 +7,14 @@ from spectrace.core.spec.instantiate.oversized import replace_at
 from spectrace.core.spec.lower.total import TotalExpressions
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import build, elem, fit, keep_errors
+from spectrace.core.spec.typed.connections import read_connection
 from spectrace.core.spec.typed.instance import Instance, Transition
+from spectrace.core.spec.typed.model import CONNECTION
 from spectrace.core.spec.typed.operators.table import (
     apply,
+    fresh_element,
     fresh_name,
+    number,
 )
 from spectrace.core.spec.typed.traversal import (
     Block,
@@ -78,7 +82,7 @@ class StateBefore:
         if isinstance(variable.type, types.BagOf):
             element = apply("inject", message, attr=elem(variable))
             return fit(apply("bag_add", variable, element), variable.type)
-        return _prepend_to_channel(variable, message)
+        return _put_back(variable, message, self.instance.network == "tcp")
 
     def _received_message(self) -> ir.Expr:
         """The message that the handler receives, built from the names that it binds."""
@@ -98,8 +102,8 @@ class StateBefore:
         return build("record", tuple(fields), message.full)
 
 
-def _prepend_to_channel(network: ir.Read, message: ir.Expr) -> ir.Expr:
-    """The fifo network with the message at the front of its channel."""
+def _put_back(network: ir.Read, message: ir.Expr, has_connections: bool) -> ir.Expr:
+    """The network with the message at the front of its channel, or of its connection."""
     assert isinstance(message.type, types.Record)
     # A stored message ends with its receiver and its sender (network.py).
     receiver, sender = (apply("field", message, attr=name) for name, _ in message.type.fields[-2:])
@@ -108,5 +112,20 @@ def _prepend_to_channel(network: ir.Read, message: ir.Expr) -> ir.Expr:
     first = ir.Apply(
         types.Seq(elem(queue), 1), "seq", (apply("inject", message, attr=elem(queue)),)
     )
-    longer = fit(apply("concat", first, queue), queue.type)
+    if has_connections:
+        at = _count_older(queue)
+        first = apply("concat", apply("slice", queue, number(0), at), first)
+        rest = apply("slice", queue, at, apply("len", queue))
+    else:
+        rest = queue
+    longer = fit(apply("concat", first, rest), queue.type)
     return replace_at(network, (sender, receiver), longer)
+
+
+def _count_older(queue: ir.Expr) -> ir.Expr:
+    """The number of messages in a queue whose connections are older than that of the handler."""
+    positions = apply("indices", queue)
+    at = fresh_element(positions, "at")
+    connection = read_connection(queue, at)
+    is_older = apply("lt", connection, ir.Local(connection.type, CONNECTION))
+    return ir.Fold(apply("len", queue).type, "sum", at.name, positions, is_older, number(1))

@@ -24,7 +24,7 @@ from collections.abc import Collection, Iterator
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.infer import Infer, make_checker
-from spectrace.core.spec.language.names import Names, nearest
+from spectrace.core.spec.language.names import DISCONNECT, Names, nearest
 from spectrace.core.spec.language.resolve import check_network
 from spectrace.core.spec.language.syntax.trees import nodes
 from spectrace.core.spec.language.typenames import TypeReader
@@ -36,7 +36,7 @@ from spectrace.core.spec.typed.subtyping import same_declaration
 from spectrace.core.spec.typed.types import BOOL, INT, Bool, Enum, Int, Type, Unknown
 
 PROCESS_FAULTS = ("crash", "stop", "byzantine")
-FAULTS = (*PROCESS_FAULTS, "loss", "duplication")
+FAULTS = (*PROCESS_FAULTS, "loss", "duplication", DISCONNECT)
 VERDICTS = ("holds", "violates", "deadlock", "fault")
 COUNTS = ("states", "orbits", "transitions", "length", "depth")
 
@@ -50,6 +50,7 @@ class Instances:
     defaults: the parameters that have a default.
     properties: the kind of each property, by name.
     actions: the names of the actions, without handlers.
+    handles_breaks: does a process have `on disconnect`?
 
     The `report` methods take an error code, a message, a span, what was expected, and a hint.
     """
@@ -62,6 +63,7 @@ class Instances:
         defaults: set[str],
         properties: dict[str, str],
         actions: list[str],
+        handles_breaks: bool,
     ) -> None:
         self.names = names
         self.types = types
@@ -70,6 +72,7 @@ class Instances:
         self.defaults = defaults
         self.properties = properties
         self.actions = actions
+        self.handles_breaks = handles_breaks
 
     def read(self, d: s.InstanceDecl) -> m.InstanceDecl:
         self.sizes: dict[str, ir.Expr] = {}
@@ -238,8 +241,12 @@ class Instances:
                 "fault",
                 item.kind,
                 FAULTS,
-                "crash(P), stop(P), byzantine(P), loss, loss(M), or duplication",
+                "crash(P), stop(P), byzantine(P), loss, loss(M), duplication, or disconnect",
             )
+            return []
+        if kind == DISCONNECT and target:
+            text = "`disconnect` has no argument, and may break any connection"
+            self.report.error("E506", text, target.span, "`fault disconnect <= …`")
             return []
         process = kind in PROCESS_FAULTS
         targets = self.names.processes if process else self.names.messages
@@ -413,7 +420,8 @@ class Instances:
             "action": self.actions,
         }
         if item.handler:
-            kinds = {"on": names.messages}
+            kinds = {"on": [*names.messages, *([DISCONNECT] if self.handles_breaks else [])]}
+        message = names.messages.get(name) if item.handler else None
         meanings = [k for k, declared in kinds.items() if name in declared]
         if not meanings:
             what = "message" if item.handler else "action or process"
@@ -430,16 +438,12 @@ class Instances:
         if len(meanings) > 1:
             text = f"`{name}` is declared with `{kind}` and with `{meanings[1]}`"
             self.report.error("E205", text, item.name.span, "a name that is used once")
-        elif kind == "on" and not (names.messages[name].handlers or self.report.unparsed_names):
+        elif message and not (message.handlers or self.report.unparsed_names):
             self.report.error("E510", f"no process handles `{name}`", item.name.span, "a handler")
         # An earlier item for the same name says the opposite. A fairness of None is `unfair`.
         if any((k, n, f is None) == (kind, name, bool(item.fair)) for k, n, f in before):
             self._report_contradiction(f"`{name}` is both fair and unfair", item)
-        spans = (
-            [self.names.messages[name].decl.name.span]
-            if kind == "on"
-            else self.names.actions.get(name, [])
-        )
+        spans = [message.decl.name.span] if message else self.names.actions.get(name, [])
         for other in spans[1:]:  # all actions of this name count as one symbol
             self.names.uses.refer(other, spans[0])
         self._refer(item.name, spans[0] if spans else None)

@@ -229,7 +229,8 @@ class Loader:
             sorts,
             defaults,
             kinds,
-            [a.name for a in self.bodies.actions if not a.receive],
+            [a.name for a in self.bodies.actions if not (a.receive or a.peer)],
+            any(a.peer for a in self.bodies.actions),
         )
         instances = {d.name.name: reader.read(d) for d in each(self.tree, s.InstanceDecl)}
         messages, declared_scenarios = self._messages_and_scenarios(instances)

@@ -325,6 +325,9 @@ class Symbol:
     used: bool = False
 
 
+DISCONNECT = "disconnect"
+
+
 @dataclass
 class Names:
     """Everything declared in one protocol."""
@@ -390,6 +393,16 @@ class Names:
             *self.procedures.values(),
             *(d for p in self.processes.values() for d in p.procedures.values()),
         ]
+
+    def require_tcp(self, what: str, at: Span) -> None:
+        """Reports a construct about connections if the spec or an instance has none."""
+        if others := [kind for kind in self.networks if kind != "tcp"]:
+            text = f"{what} needs connections, which a {others[0]} network does not have"
+            self.report.error("E423", text, at, "`network tcp`, and no instance with another")
+
+    def is_disconnect(self, handler: s.Handler) -> bool:
+        """Is this `on disconnect(P)`? A spec may also have a message of that name."""
+        return handler.message.name == DISCONNECT and DISCONNECT not in self.messages
 
     def declares(self, name: str) -> bool:
         """Is this a global name, a message, or a variable or definition of a process?"""

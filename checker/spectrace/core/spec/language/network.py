@@ -52,12 +52,12 @@ class Network:
         for kind in self.names.networks:
             if kind != "set":
                 self._check_one_receiver(msg, kind)
-        if "fifo" in self.names.networks:
+        if ordered := [kind for kind in self.names.networks if m.HAS_CHANNELS[kind]]:
             for site in [x for x in msg.sends if x.process is None]:
                 self.report.error(
                     "E414",
-                    f"no process sends `{msg.name}` here: a fifo channel leads from one process "
-                    "to another",
+                    f"no process sends `{msg.name}` here: a {ordered[0]} channel leads from one "
+                    "process to another",
                     site.span,
                     "`send` in an action of a process",
                 )

@@ -31,6 +31,7 @@ from spectrace.core.spec.language.names import (
 )
 from spectrace.core.spec.language.typenames import TypeReader
 from spectrace.core.spec.language.wording import a_kind, describe
+from spectrace.core.spec.typed.model import HAS_CHANNELS
 from spectrace.core.spec.typed.operators import CALLS
 from spectrace.core.spec.typed.types import INT, Bool, Enum, Int, MapOf, Sort, Type, Unknown
 
@@ -59,7 +60,7 @@ RESERVED = frozenset(
     ]
 )
 BUILT_IN = RESERVED | CALLS.keys() | {"reduce"}
-NETWORKS = ("set", "bag", "fifo")
+NETWORKS = tuple(HAS_CHANNELS)
 
 
 def each(tree: s.File, kind: type[D]) -> list[D]:
@@ -70,7 +71,7 @@ def each(tree: s.File, kind: type[D]) -> list[D]:
 def check_network(report: Report, kind: s.Ident) -> bool:
     """Reports an error and returns False unless this is a kind of network."""
     if kind.name not in NETWORKS:
-        report.unknown("E203", "network", kind, NETWORKS, "set, bag, or fifo")
+        report.unknown("E203", "network", kind, NETWORKS, "set, bag, fifo, or tcp")
     return kind.name in NETWORKS
 
 

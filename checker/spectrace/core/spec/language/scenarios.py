@@ -30,6 +30,7 @@ from functools import partial
 from types import MappingProxyType
 from typing import NamedTuple
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import LINES_PER_MODULE, Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.infer import Infer
@@ -184,6 +185,8 @@ class ScenarioReader:
                 crashing = [process] if process else self.names.processes
                 chosen = self._chosen(e, [x for p in crashing for x in self._crash_choices(p)])
                 return make_event(e.kind, process=process, identity=identity, chosen=chosen)
+            case "disconnect" | "notice":
+                return self._break(e)
         return self._message(e)  # "handler", "byzantine", "loss" or "duplication"
 
     # ── who ──
@@ -310,7 +313,9 @@ class ScenarioReader:
             )
         else:
             candidates = [
-                a.name for a in self.actions if not a.receive and process in (None, a.process)
+                a.name
+                for a in self.actions
+                if not (a.receive or a.peer) and process in (None, a.process)
             ]
             self.report.unknown(
                 "E203",
@@ -326,6 +331,26 @@ class ScenarioReader:
             value = a.value if isinstance(a, s.Keyword) else a
             if not (isinstance(value, s.Name) and value.name == ANY):
                 self.infer().expr(value)
+
+    # ── connections ──
+
+    def _break(self, e: s.Event) -> m.ScenarioEvent:
+        """Reads a line in which a connection breaks, or one of its ends learns of that."""
+        process, identity = self._who(e.who, ())
+        peer, other = self._who(e.to, ())
+        handlers = [a for a in self.actions if a.peer and process in (None, a.process)]
+        chosen = self._chosen(e, [x for a in handlers for x in self._choices(a.body)])
+        event = m.ScenarioEvent(e.kind, "", process, identity, to=other, chosen=chosen, span=e.span)
+        return replace(event, peer=peer, connection=self._connection(e))
+
+    def _connection(self, e: s.Event) -> ir.Expr | None:
+        """The number that a line gives for its connection; None for any."""
+        if e.connection is None:
+            return None
+        if others := sorted(self.networks - {"tcp"}):
+            text = f"a {others[0]} network has no connections"
+            self.report.error("E423", text, e.connection.span, "an instance with `network tcp`")
+        return self._pattern_value(e.connection, Parameter("connection", types.INT, None))
 
     # ── messages ──
 
@@ -360,13 +385,15 @@ class ScenarioReader:
         chosen = self._chosen(e, [x for a in handlers for x in self._choices(a.body)])
         to = self._endpoint(e.to, receivers, f"receive `{name}`")
         sender = self._endpoint(e.sender, senders, f"send `{name}`")
-        records_sender = self.networks == {"fifo"} or self.messages[name].sender is not None
+        records_sender = all(m.HAS_CHANNELS[kind] for kind in self.networks)
+        records_sender |= self.messages[name].sender is not None
         if e.sender and not e.forged and sender is not None and not records_sender:
             text = f"this network does not record the sender of `{name}`"
             self.report.error("E413", text, e.sender.span, "the message without `from`")
-        return m.ScenarioEvent(
+        event = m.ScenarioEvent(
             e.kind, name, process, identity, given, to, sender, e.forged, chosen, span=e.span
         )
+        return replace(event, connection=self._connection(e))
 
     def _senders(self, message: str) -> set[str | None]:
         """Returns the kinds of process that send a message; None is an action without a process."""

@@ -46,6 +46,7 @@ class Scope:
     what: str = ""  # names a constant expression in messages: "an initial value"
     present: frozenset[ir.Expr] = frozenset()  # the options that are not `none` (rules/options.py)
     has_unwrapped: bool = False  # has one of them stood for its value, here or in a callee?
+    is_handler: bool = False  # is it the body of a handler, which has a `connection`?
 
     @property
     def sees_network(self) -> bool:

@@ -42,6 +42,7 @@ from spectrace.core.spec.lower.program import (
 from spectrace.core.spec.lower.total import TotalExpressions
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.build import elem, fit
+from spectrace.core.spec.typed.connections import begins_connection, read_connection
 from spectrace.core.spec.typed.instance import Instance, MessageType, Transition
 from spectrace.core.spec.typed.operators.table import (
     TRUE,
@@ -237,16 +238,16 @@ class Lowering(TotalExpressions):
         drawn = [s for s in a.body if isinstance(s, ir.Choose)][: a.drawn]
         given = [ir.Local(t, n) for n, t in a.params] + [ir.Local(s.type, s.name) for s in drawn]
         if a.receive:
-            head, message = self._receive(a)
-            given.append(message)
+            head, source = self._receive(a)
+            given += source
         else:
             head = [_choose_any(n, t) for n, t in a.params]
         return ProgramAction(a.name, (*head, *self.block(a.body)), tuple(given))
 
-    def _receive(self, a: Transition) -> tuple[list[ir.Stmt], ir.Local]:
-        """Returns the statements that receive a message, and the local that holds the message.
+    def _receive(self, a: Transition) -> tuple[list[ir.Stmt], list[ir.Local]]:
+        """Returns the statements that receive a message, and the locals that matter for fairness.
 
-        In a fifo network, the local holds the sender instead.
+        These hold the message, or its sender in a fifo network, or also the connection.
         """
         assert a.receive
         m = self.instance.messages[a.receive.message]
@@ -263,7 +264,7 @@ class Lowering(TotalExpressions):
         out += self._bind_fields(a, m, message)
         if isinstance(net.type, BagOf):
             out.append(ir.Assign(m.var, (), apply("bag_remove", net, x), span=a.span))
-        return out, message
+        return out, [message]
 
     def _bind_fields(self, a: Transition, m: MessageType, message: ir.Expr) -> list[ir.Stmt]:
         """Returns the statements that name the fields, the sender and the receiver of a message.
@@ -285,7 +286,7 @@ class Lowering(TotalExpressions):
 
     def _receive_from_fifo(
         self, a: Transition, m: MessageType, net: ir.Read
-    ) -> tuple[list[ir.Stmt], ir.Local]:
+    ) -> tuple[list[ir.Stmt], list[ir.Local]]:
         """Like `_receive`: chooses a sender, and takes the first message of its channel."""
         assert isinstance(net.type, MapOf) and isinstance(net.type.val, MapOf)
         sender = ir.Local(net.type.key, fresh_name("from"))
@@ -297,14 +298,38 @@ class Lowering(TotalExpressions):
         out.append(_choose_any(sender.name, sender.type))
         queue = apply("index", apply("index", net, sender), me)
         out.append(ir.Require(is_nonempty(queue)))
-        first = ir.Apply(elem(queue), "index", (queue, number(0)))
+        at: ir.Expr = number(0)
+        source = [sender]
+        if m.has_connection:
+            choices, connection, at = self._choose_connection(queue)
+            out += choices
+            source.insert(0, connection)
+        first = ir.Apply(elem(queue), "index", (queue, at))
         out.append(ir.Require(apply("is", first, attr=m.name)))
         message = ir.Local(m.full, fresh_name(m.name))
         out.append(ir.LetStmt(message.name, apply("project", first, attr=m.name)))
         # The parameters were chosen above, since they select the channel.
         out += self._bind_fields(replace(a, params=()), m, message)
-        rest = ir.Apply(queue.type, "slice", (queue, number(1), apply("len", queue)))
-        return [*out, ir.Assign(m.var, (sender, me), rest, span=a.span)], sender
+        rest: ir.Expr = ir.Apply(queue.type, "slice", (queue, number(1), apply("len", queue)))
+        if m.has_connection:
+            later = apply("slice", queue, apply("add", at, number(1)), apply("len", queue))
+            others = apply("concat", apply("slice", queue, number(0), at), later)
+            rest = self.total(fit(others, queue.type))
+        return [*out, ir.Assign(m.var, (sender, me), rest, span=a.span)], source
+
+    def _choose_connection(self, queue: ir.Expr) -> tuple[list[ir.Stmt], ir.Local, ir.Local]:
+        """Returns the statements that choose a connection and its first position, and these two."""
+        positions = self.total(apply("indices", queue))
+        at = ir.Local(elem(positions), fresh_name("at"))
+        stored = read_connection(queue, at)
+        connection = ir.Local(stored.type, fresh_name("connection"))
+        is_first = both(apply("eq", stored, connection), begins_connection(queue, at))
+        choices: list[ir.Stmt] = [
+            _choose_any(connection.name, connection.type),
+            ir.Choose(at.name, at.type, positions, TRUE),
+            ir.Require(self.total(is_first)),
+        ]
+        return choices, connection, at
 
 
 def _inject(message: ir.Expr, t: Type) -> ir.Expr:

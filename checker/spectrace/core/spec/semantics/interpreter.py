@@ -26,6 +26,7 @@ from spectrace.core.base.meter import active_meter
 from spectrace.core.base.thread_stack import PASS_DEPTH, limit_call_depth
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.capacities import OVERFLOW_TEXT, Capacity, exceeded_capacities
+from spectrace.core.spec.typed.connections import list_first_messages, remove_message
 from spectrace.core.spec.typed.instance import Instance, MessageType, Transition
 from spectrace.core.spec.typed.ir import Apply, Const, Fit, If, Let, Local, Quant, Read, Sent
 from spectrace.core.spec.typed.operators import TABLE, Undefined
@@ -264,10 +265,10 @@ def fit(node: ir.Node, value: Value, t: types.Type) -> Value:
 
 
 def messages_in_network(scope: EvaluationScope, name: str) -> list[Rec]:
-    """The messages of this name that were ever sent (set) or are in flight (bag, fifo)."""
+    """The messages of this name that were ever sent (set) or are in flight (others)."""
     assert scope.instance is not None
     content = scope.state[scope.instance.messages[name].var]
-    if scope.instance.network == "fifo":
+    if scope.instance.has_channels:
         queues = [queue for row in content.values() for queue in row.values()]
         return [x for queue in queues for x in queue if x.name == name]
     return [x for x in content if x.name == name]
@@ -305,7 +306,7 @@ def _add_message(s: ir.Send, scope: EvaluationScope, m: MessageType, message: Re
     kind = scope.instance.network
     content = scope.state[m.var]
     t = scope.instance.vars[m.var].type
-    if kind == "fifo":
+    if scope.instance.has_channels:
         assert isinstance(t, types.MapOf) and isinstance(t.val, types.MapOf)
         sender = message.values[-1]
         to = message.values[-2]
@@ -340,7 +341,7 @@ def consume_message(scope: EvaluationScope, m: MessageType, message: Rec) -> Sta
         return {**scope.state, m.var: content.add(message, -1)}
     sender = message.values[-1]
     to = message.values[-2]
-    channels = content[sender].set(to, content[sender][to][1:])
+    channels = content[sender].set(to, remove_message(content[sender][to], message))
     return {**scope.state, m.var: content.set(sender, channels)}
 
 
@@ -450,13 +451,15 @@ def _assignments(params: tuple[tuple[str, types.Type], ...]) -> Iterator[Env]:
 def deliverable_messages(scope: EvaluationScope, m: MessageType, receiver: Value) -> list[Rec]:
     """Returns the different messages of type `m` that a receiver can receive.
 
-    From a fifo channel, that is only the first. `receiver` is the handler's `self`, or None if its
-    process has no identities.
+    From a fifo channel or a connection, that is only the first. `receiver` is the handler's `self`,
+    or None if its process has no identities.
     """
     assert scope.instance is not None
-    if scope.instance.network == "fifo":
+    if scope.instance.has_channels:
         to = m.receiver if receiver is None else receiver
         queues = [row[to] for row in scope.state[m.var].values()]
+        if m.has_connection:
+            return [x for queue in queues for x in list_first_messages(queue) if x.name == m.name]
         return [queue[0] for queue in queues if queue and queue[0].name == m.name]
     messages = messages_in_network(scope, m.name)
     # The receiver follows the declared fields.

@@ -28,6 +28,7 @@ from spectrace.core.spec.semantics.interpreter import (
     evaluate,
     successors,
 )
+from spectrace.core.spec.typed.connections import get_connection
 from spectrace.core.spec.typed.instance import Instance, Transition
 from spectrace.core.spec.typed.ir import Expr
 from spectrace.core.spec.typed.model import Temporal
@@ -44,8 +45,8 @@ class FairnessCondition:
     process: str | None
     strong: bool
     given: tuple[Value, ...] | None
-    """The process, the parameters and the message (in a fifo network: its sender). None if the
-    condition is on all instances of the action together."""
+    """The process, the parameters and the message (in a fifo network: its sender; in a tcp
+    network: its connection and its sender). None if it is on all instances of the action."""
 
     @property
     def order(self) -> tuple[str, str, str]:
@@ -61,7 +62,9 @@ def conditions_met(
     # `drawn` counts the parameters that range over quorums, which are the body's first choices.
     arguments = tuple(value for _, value in step.choices[: len(action.params) + action.drawn])
     if step.received is not None:
-        arguments += (step.received.values[-1] if instance.network == "fifo" else step.received,)
+        if instance.network == "tcp":
+            arguments += (get_connection(step.received),)
+        arguments += (step.received.values[-1] if instance.has_channels else step.received,)
     return frozenset(
         FairnessCondition(action.name, action.process, f.strong, None if f.joint else arguments)
         for f in action.fair

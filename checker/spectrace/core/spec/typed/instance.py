@@ -21,6 +21,8 @@ from spectrace.core.base.not_checked import DeclaredIn
 from spectrace.core.spec.typed import ir, ranks, types
 from spectrace.core.spec.typed.build import elem, fit
 from spectrace.core.spec.typed.model import (
+    CONNECTION,
+    HAS_CHANNELS,
     Expect,
     Fairness,
     Model,
@@ -54,8 +56,8 @@ class Var(ir.Node):
     """Does it survive a crash of its process?"""
     ghost: bool = False
     hidden: str = ""
-    """Empty if the spec declares it, else its purpose: "network", "fault", "bound" or
-    "scenario"."""
+    """Empty if the spec declares it, else its purpose: "network", "connection", "fault", "bound"
+    or "scenario"."""
 
     def begin(self, me: ir.Expr | None, local: str) -> Iterator[ir.Stmt]:
         """The statements that initialize the variable (of the process `me`).
@@ -125,7 +127,7 @@ class MessageType:
 
     name: str
     payload: types.Record
-    """The declared fields."""
+    """The declared fields, and in a tcp network then the number of the connection."""
     full: types.Record
     """The declared fields, then `to` and `from` if the network keeps them."""
     to: types.Type | None
@@ -134,6 +136,14 @@ class MessageType:
     """The network variable that holds the messages."""
     receiver: Value = None
     """The receiving process, if it has no identities."""
+    has_connection: bool = False
+
+    def complete(self, receive: Receive) -> Receive:
+        """Lets a handler of the model also bind the connection and its sender, in a tcp network."""
+        if not self.has_connection:
+            return receive
+        fields = (*receive.fields, CONNECTION)
+        return replace(receive, fields=fields, sender=receive.sender or "from#tcp")
 
     def field(self, word: str) -> str:
         """The field of `full` that has the receiver ("to") or the sender ("from")."""
@@ -166,11 +176,19 @@ class Transition(ir.Node):
     process: str | None = None
     receive: Receive | None = None
     kind: str = "action"
-    """"action", "handler", "crash", "stop", "byzantine", "loss" or "duplication"; in the instance
-    that a node of a real cluster runs, also "start" or "restart"."""
+    """"action", "handler", "crash", "stop", "byzantine", "loss", "duplication" or "disconnect";
+    in the instance that a node of a real cluster runs, also "start" or "restart"."""
     fair: tuple[Fairness, ...] = ()
     drawn: int = 0
     """The number of quorum parameters. They are the first choices of the body."""
+    ends: tuple[str, ...] = ()
+    """The two kinds of process whose connection it breaks. For `on disconnect`, which is a handler
+    without `receive`, its own and that of the peer. The connection is the last parameter."""
+
+    @property
+    def is_implicit(self) -> bool:
+        """Does it stand for an `on disconnect` that the spec lacks?"""
+        return self.kind == "handler" and bool(self.ends) and self.span is None
 
 
 @dataclass(frozen=True)
@@ -197,7 +215,7 @@ class Instance:
     names: dict[str, tuple[str, ...]]
     """Display names of identities, by sort."""
     network: str
-    """"set", "bag" or "fifo"."""
+    """"set", "bag", "fifo" or "tcp"."""
     messages: dict[str, MessageType]
     vars: dict[str, Var]
     actions: tuple[Transition, ...]
@@ -219,10 +237,17 @@ class Instance:
     """If the instance hides ghosts, the model that still has them (hiding.py)."""
     draws: Callable[[Transition, dict[str, Value]], Iterable[dict[str, Value]]] | None = None
     """For the replay of a walk: the values to try for the huge choices of an action in a state."""
+    guarantees: tuple[ir.Expr, ...] = ()
+    """Invariants of the hidden variables, which hold by construction."""
 
     def __repr__(self) -> str:
         sizes = ", ".join(f"{n} = {v}" for n, v in self.sizes.items())
         return f"<Instance {self.name} of {self.model.name}: {sizes}>"
+
+    @property
+    def has_channels(self) -> bool:
+        """Does the network have a queue for each sender and receiver?"""
+        return HAS_CHANNELS[self.network]
 
     @property
     def intended(self) -> tuple[str, ...]:

@@ -12,10 +12,11 @@ docs/reference/language.md explains each declaration.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from functools import cached_property
 from typing import Any
 
+from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.base.source import Source, Span
 from spectrace.core.spec.typed.ir import Expr, Node, Send, Stmt
@@ -23,6 +24,7 @@ from spectrace.core.spec.typed.temporal import TemporalExpr
 from spectrace.core.spec.typed.traversal import statements
 from spectrace.core.spec.typed.types import Enum, Record, Type
 
+CONNECTION = "connection#tcp"  # the local name of `connection` in a handler
 ANY_VARIABLE = 3  # see `Model.max_cut_nesting`
 
 # The ghosts that a lemma file may name, each by sender and receiver.
@@ -85,12 +87,20 @@ class MessageDecl(Node):
     """The capacity for messages of this type in a set network."""
 
 
+# The kinds of network, and whether each has a queue for every sender and receiver.
+HAS_CHANNELS = {"set": False, "bag": False, "fifo": True, "tcp": True}
+
+
 @dataclass(frozen=True)
 class NetworkDecl(Node):
-    """The network: "set", "bag" or "fifo". `capacity` limits the set, the bag, or each channel."""
+    """A network of a kind in HAS_CHANNELS. `capacity` limits the set, the bag, or each channel."""
 
     kind: str = "set"
     capacity: Expr | None = None
+
+    @property
+    def has_channels(self) -> bool:
+        return HAS_CHANNELS[self.kind]
 
 
 @dataclass(frozen=True)
@@ -150,6 +160,8 @@ class Action(Node):
     """The number of quorum parameters. They are the first choices of the body."""
     steps: str | None = None
     """The name of the `steps` block that it belongs to."""
+    peer: str | None = None
+    """For `on disconnect(P) from p`, the process P. Then p is its parameter, unless P is single."""
 
 
 @dataclass(frozen=True)
@@ -225,7 +237,8 @@ class FaultDecl(Node):
     """A fault that an instance allows."""
 
     kind: str
-    """"crash", "stop" or "byzantine" of a process; "loss" or "duplication" of a message."""
+    """"crash", "stop" or "byzantine" of a process; "loss" or "duplication" of a message; or
+    "disconnect"."""
     target: str | None
     """The process or message; None for any message."""
     budget: Expr
@@ -324,7 +337,8 @@ class ScenarioEvent(Node):
     """A line of a scenario."""
 
     kind: str
-    """"anything" (any number of steps), "expect", or the kind of the Transition to take."""
+    """"anything" (any number of steps), "expect", "notice" (`on disconnect`), or the kind of the
+    Transition to take."""
     name: str = ""
     """The action or message."""
     process: str | None = None
@@ -343,6 +357,10 @@ class ScenarioEvent(Node):
     """Names and values of choices in the step."""
     cond: Expr | None = None
     """For "expect", the condition that is true here."""
+    peer: str | None = None
+    """The process type at the other end of a broken connection. `to` is its identity."""
+    connection: Expr | None = None
+    """The number of the connection."""
 
 
 @dataclass(frozen=True)
@@ -490,6 +508,15 @@ class Model:
         if d.network in (None, self.network.kind):
             return self
         return replace(self, network=NetworkDecl(d.network, span=d.span))
+
+    def require_network(self, kinds: Collection[str], user: str) -> None:
+        """Raises BindError unless the network is of one of the `kinds` that a command knows."""
+        if self.network.kind not in kinds:
+            text = f"{user} does not support `network {self.network.kind}`"
+            hint = f"it supports {', '.join(kinds)}; `spectrace check` supports every network"
+            error = BindError(text, self.network.span, hint)
+            error.source = self.source
+            raise error
 
     @property
     def limited(self) -> bool:

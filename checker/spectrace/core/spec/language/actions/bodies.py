@@ -99,6 +99,8 @@ class ActionReader:
                 match member:
                     case s.ActionDecl():
                         self._read_action(member, process)
+                    case s.Handler() if self.names.is_disconnect(member):
+                        self._read_disconnect(member, process)
                     case s.Handler():
                         self._read_handler(member, process)
                     case s.Restart():
@@ -146,6 +148,7 @@ class ActionReader:
         """
         self.report.at = h.message.span
         infer = self._checker(process)
+        infer.scope.is_handler = True
         msg = self.names.messages.get(h.message.name)
         if msg is None:
             self.report.unknown("E207", "message", h.message, self.names.messages, "a message")
@@ -165,6 +168,43 @@ class ActionReader:
                 name, (), body, process.name, receive, _fair(h.fair), span=h.message.span
             )
             self.actions.append(replace(action, steps=self.names.steps.get(h.span)))
+
+    def _read_disconnect(self, h: s.Handler, process: Process) -> None:
+        """Adds `on disconnect(P) from p` as an action with the parameter p."""
+        self.report.at = h.message.span
+        self.names.require_tcp("`on disconnect`", h.message.span)
+        infer = self._checker(process)
+        infer.scope.is_handler = True
+        peer = self._find_peer(h)
+        ident = peer.ident if peer else None
+        sender = self.names.fresh("_")
+        if h.sender:
+            sender = infer.declare(h.sender, ident or Unknown(), "the peer").name
+        _, body = self._read_handler_body(infer, h)
+        if peer:
+            before = sum((a.process, a.peer) == (process.name, peer.name) for a in self.actions)
+            name = f"on disconnect({peer.name})" + (f"#{before + 1}" if before else "")
+            params = ((sender, ident),) if ident else ()
+            action = m.Action(name, params, body, process.name, None, _fair(h.fair), peer=peer.name)
+            steps = self.names.steps.get(h.span)
+            self.actions.append(replace(action, steps=steps, span=h.message.span))
+
+    def _find_peer(self, h: s.Handler) -> Process | None:
+        """The process that `on disconnect(P)` names. Reports an error if there is none."""
+        if not h.fields or len(h.fields) > 1:
+            text = "`on disconnect` needs the kind of process at the other end"
+            self.report.error("E411", text, h.message.span, "`on disconnect(P)` for a process P")
+            return None
+        (name,) = h.fields
+        peer = self.names.processes.get(name.name)
+        if peer is None:
+            self.report.unknown("E203", "process", name, self.names.processes, "a kind of process")
+            return None
+        self.names.use(name.name, name.span)
+        if h.sender and peer.ident is None:
+            text = f"{peer.name} is single and has no identity"
+            self.report.error("E413", text, h.sender.span, "no `from`")
+        return peer
 
     def _read_handler_body(self, infer: Infer, h: s.Handler) -> tuple[ir.Expr | None, Block]:
         """Returns the `discard` condition of a handler, or None, and its body.

@@ -298,6 +298,15 @@ class Declarations(Children):
     def network_fault(self, c: list[Any]) -> s.Event:
         return self.event_of("loss" if c[2] == "loses" else "duplication", c)
 
+    def learns(self, c: list[Any]) -> s.Event:
+        return self.event_of("notice", c)
+
+    def breaks(self, c: list[Any]) -> s.Event:
+        return s.Event(span_over(c), "disconnect", c[-3], to=c[-1], connection=c[3])
+
+    def connection(self, c: list[Any]) -> s.Expr:
+        return self.number(c[1:]) if c[1].type == "NUMBER" else self.name(c[1:])
+
     def event_of(self, kind: str, c: list[Any]) -> s.Event:
         """A step of a scenario. Its children are identified by type, not by position."""
         args = self.message_fields(c)
@@ -312,6 +321,7 @@ class Declarations(Children):
             ends["from"].who if "from" in ends else None,
             kind == "byzantine" or any(e.forged for e in ends.values()),
             next((list(x) for x in c if isinstance(x, s.Listed)), []),
+            connection=next((x for x in c if isinstance(x, s.Expr)), None),
         )
 
     def who(self, c: list[Any]) -> s.Who:

@@ -268,6 +268,8 @@ def format_event(e: s.Event) -> list[Doc]:
     if e.cond is not None:
         return [word("expect ", e), Nest(format_expr(e.cond))]
     actor = _format_process(e.who) if e.who else ""
+    other = _format_process(e.to) if e.to else ""
+    connection = f"connection {_format_connection(e.connection)}"
     start = {
         "anything": "...",
         "action": f"{actor}: " if actor else "",
@@ -277,19 +279,27 @@ def format_event(e: s.Event) -> list[Doc]:
         "byzantine": f"Byzantine {actor} sends ",
         "loss": "the network loses ",
         "duplication": "the network duplicates ",
+        "disconnect": f"the network breaks {connection} between {actor} and {other}",
+        "notice": f"{actor} learns that {connection} to {other} is broken",
     }[e.kind]
     docs: list[Doc] = [word(start + (e.name.name if e.name else ""), e)]
     if e.args is not None:
         docs += format_arguments(e.args, e)
-    if e.to:
-        docs.append(word_after(f" to {_format_process(e.to)}", e))
+    if e.to and e.name:
+        docs.append(word_after(f" to {other}", e))
     if e.sender:
         forged = "Byzantine " if e.forged and e.kind == "handler" else ""
         docs.append(word_after(f" from {forged}{_format_process(e.sender)}", e))
+    if e.connection and e.name:
+        docs.append(word_after(f" on {connection}", e))
     for i, choice in enumerate(e.chosen):
         docs.append(word(", " if i else ", choosing ", choice))
         docs.append(Nest(format_expr(choice, TERNARY, NO_WITH)))
     return docs
+
+
+def _format_connection(number: s.Expr | None) -> str:
+    return str(number.value) if isinstance(number, s.Number) else getattr(number, "name", "")
 
 
 def _format_process(who: s.Who) -> str:

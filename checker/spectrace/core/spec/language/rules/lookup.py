@@ -33,6 +33,7 @@ from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.definitions import call_definition
 from spectrace.core.spec.language.wording import describe, value_of_type
 from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.model import CONNECTION
 from spectrace.core.spec.typed.operators import CALLS
 from spectrace.core.spec.typed.subtyping import variants
 from spectrace.core.spec.typed.types import (
@@ -157,6 +158,8 @@ def _check_out_of_scope(checker: TypeChecker, e: s.Name) -> ir.Expr:
         report_message_as_value(checker, e.name, e.span)
     elif e.name == IN_FLIGHT:
         return _check_in_flight(checker, e)
+    elif e.name == "connection" and (checker.scope.is_handler or "tcp" in checker.names.networks):
+        return _check_connection(checker, e)
     elif e.name in BUILT_IN:
         usage = CALLS[e.name][0].call if e.name in CALLS else f"{e.name}(…)"
         checker.report.error(
@@ -181,6 +184,16 @@ def _check_out_of_scope(checker: TypeChecker, e: s.Name) -> ir.Expr:
             "a variable, parameter, definition, or bound name",
         )
     return checker.placeholder(e.span)
+
+
+def _check_connection(checker: TypeChecker, e: s.Name) -> ir.Expr:
+    """The number of a handler's connection."""
+    if checker.scope.is_handler:
+        checker.names.require_tcp("`connection`", e.span)
+    else:
+        hint = "a handler can pass it to a definition, or store it in a variable"
+        checker.report.error("E203", "only a handler has a `connection`", e.span, "a name", hint)
+    return ir.Local(INT, CONNECTION, span=e.span)
 
 
 def _check_in_flight(checker: TypeChecker, e: s.Name) -> ir.Expr:

@@ -150,6 +150,9 @@ def _find_action(
         checker.report.error("E205", message, name.span, "a name that is used once")
         return None
     _, decl = matches[0]
+    if isinstance(decl, s.Handler) and checker.names.is_disconnect(decl):
+        checker.report.error("E215", "`enabled` cannot test `on disconnect`", name.span, expected)
+        return None
     declared = decl.name if isinstance(decl, s.ActionDecl) else decl.message
     checker.names.uses.refer(name.span, declared.span)
     return matches[0]

@@ -26,7 +26,7 @@ class Event(Node):
     """A line of a scenario: a step as a trace prints it, `...` or `expect`.
 
     `kind` is "anything" (for `...`), "expect", or the kind of step: "action", "handler", "crash",
-    "stop", "byzantine", "loss" or "duplication".
+    "stop", "byzantine", "loss", "duplication", "disconnect" or "notice" (`on disconnect`).
     """
 
     kind: str
@@ -38,6 +38,7 @@ class Event(Node):
     forged: bool = False  # the sender is Byzantine
     chosen: list[Keyword] = field(default_factory=list)  # the values after `choosing`
     cond: Expr | None = None  # of `expect`
+    connection: Expr | None = None  # its number. `who` and `to` are the ends of a broken one
 
 
 @dataclass(slots=True)

@@ -52,6 +52,7 @@ from spectrace.proofs.smt.unbounded.terms.shapes import (
     Members,
     Multiset,
     NeedsIntegers,
+    NotEncodable,
     Numeral,
     Parts,
     Value,
@@ -66,11 +67,15 @@ from spectrace.proofs.smt.unbounded.theories.quorums import Quorums
 from spectrace.proofs.smt.unbounded.theories.ranges import list_implicit_assumptions
 from spectrace.proofs.smt.unbounded.theories.sums import Sums
 
+NETWORKS = ("set", "bag", "fifo")  # the kinds that have an encoding for any size
+
 
 class Theory(Parameters):
     """Collects the axioms of one model, and says which values fit its types."""
 
     def __init__(self, model: Model, params: dict[str, Any], numbers: bool = False) -> None:
+        if model.network.kind not in NETWORKS:
+            raise NotEncodable(f"`network {model.network.kind}`", node=model.network)
         super().__init__(model, params, numbers)
         self.relations = Relations(self, model.messages)
         self.stopping: frozenset[str | None] = frozenset()  # the processes that may stop

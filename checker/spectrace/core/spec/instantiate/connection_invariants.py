@@ -1,0 +1,54 @@
+"""What the counters and queues of a tcp network satisfy in every reachable state.
+
+A proof by induction starts from any state, such as one in which more connections are broken than
+faults have happened. A spec cannot name these variables in a lemma, so the prover assumes this.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial, reduce
+
+from spectrace.core.spec.instantiate.connections import Connections, End
+from spectrace.core.spec.instantiate.faults import name_variable
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.connections import BROKEN, NOTICED, ONE_END, USED, read_connection
+from spectrace.core.spec.typed.model import FaultDecl
+from spectrace.core.spec.typed.operators.table import apply, either, fresh_element, number
+
+
+def list_invariants(connections: Connections, faults: tuple[FaultDecl, ...]) -> Iterator[ir.Expr]:
+    counts = (_count_faults(connections, fault) for fault in faults)
+    total: ir.Expr = reduce(partial(apply, "add"), counts, number(0))
+    for process, peer in connections.pairs:
+        end = connections.make_end(process, peer, ONE_END)
+        for condition in _list_conditions(connections, end, total):
+            for identity in (x for x in (end.me, end.other) if isinstance(x, ir.Local)):
+                condition = _for_all(identity, apply("all", attr=identity.type), condition)
+            yield condition
+
+
+def _count_faults(connections: Connections, fault: FaultDecl) -> ir.Expr:
+    name = name_variable(connections.model, fault)
+    used = ir.Read(connections.variables[name].type, name)
+    return apply("len", used) if fault.kind == "stop" else used
+
+
+def _list_conditions(connections: Connections, end: End, faults: ir.Expr) -> Iterator[ir.Expr]:
+    read = connections.read
+    yield apply("eq", read(BROKEN, end), read(BROKEN, end.opposite))
+    yield apply("le", read(NOTICED, end), read(USED, end))
+    yield apply("le", read(USED, end), read(BROKEN, end))
+    yield apply("le", read(BROKEN, end), faults)
+    if queue := connections.read_queue(end):
+        positions = apply("indices", queue)
+        at = fresh_element(positions, "at")
+        own = read_connection(queue, at)
+        is_sorted = apply("le", read_connection(queue, apply("sub", at, number(1))), own)
+        yield _for_all(at, positions, either(apply("eq", at, number(0)), is_sorted))
+        yield _for_all(at, positions, apply("le", read(NOTICED, end.opposite), own))
+        yield _for_all(at, positions, apply("le", own, read(USED, end)))
+
+
+def _for_all(x: ir.Local, domain: ir.Expr, body: ir.Expr) -> ir.Expr:
+    return ir.Quant(types.BOOL, "forall", x.name, domain, body)
