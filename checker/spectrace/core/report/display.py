@@ -317,7 +317,8 @@ class Display:
         if self.instance.network != "tcp" or not step.state:
             return []
         missing = Counter([*self._list_queued(before), *step.sent])
-        missing.subtract([*self._list_queued(step.state), step.received])
+        missing.subtract(self._list_queued(step.state))
+        missing.subtract([step.received] if step.received else [])
         return list(missing.elements())
 
     def parameters(self, step: Step) -> str:

@@ -114,6 +114,7 @@ class Diagram:
         self.arrows = list(_find_arrows([step.event for step in self.steps]))
         active = [
             *(step.event.process for step in self.steps),
+            *(end for step in self.steps for end in step.event.ends),
             *(arrow.sender for arrow in self.arrows),
             *(arrow.receiver for arrow in self.arrows),
         ]

@@ -82,7 +82,11 @@ def _draw_mark(layout: DiagramLayout, number: int, step: DrawnStep) -> Iterator[
     x = layout.x(step.event.process)
     y = row.y
     if x is None:
-        if step.event.kind not in NETWORK_FAULTS and layout.diagram.lanes:
+        if ends := [end for end in map(layout.x, step.event.ends) if end is not None]:
+            path = f"M{coord(min(ends), y)}H{coord(max(ends))}"
+            yield SvgElement(y, y, f'<path class="all" d="{path}"/>')
+            yield _draw_cross(min(ends) + layout.gap / 4, y)
+        elif step.event.kind not in NETWORK_FAULTS and layout.diagram.lanes:
             path = f"M{coord(layout.left - 12, y)}H{coord(layout.width - layout.right + 12)}"
             yield SvgElement(y, y, f'<path class="all" d="{path}"/>')
         return

@@ -23,8 +23,8 @@ class Participants:
 
     def over(self, step: DrawnStep) -> list[str]:
         """The participants over which the note of a step is placed."""
-        actor = self.ids.get(step.event.process)
-        return [actor] if actor else self.outermost
+        actors = step.event.ends or [step.event.process]
+        return [own for lane, own in self.ids.items() if lane in actors] or self.outermost
 
     def arrow_message(self, step: DrawnStep) -> TakenMessage | None:
         """The message of a step that is drawn as an arrow. Other steps are notes."""

@@ -48,6 +48,8 @@ class TraceEvent:
     """The arguments that follow `name`, with their parentheses."""
     lost: tuple[TakenMessage, ...] = ()
     """The messages that it loses with a connection, or by sending them on a broken one."""
+    ends: tuple[str | None, ...] = ()
+    """The two processes whose connection the network breaks."""
 
 
 def split_call(text: str) -> tuple[str, str]:
@@ -73,10 +75,11 @@ def trace_events(instance: Instance, trace: Trace) -> Iterator[TraceEvent]:
         lost = [_take_last(display, m, in_transit) for m in display.list_dropped(step, before)]
 
         action = display.transition(step)
+        ends: tuple[str | None, ...] = ()
         if action and action.ends:
             one, other, _ = display.read_break(action, (value for _, value in step.binders))
-            name = "disconnect"
-            arguments = f"({one}, {other})" if step.kind == "disconnect" else f"({other})"
+            ends = (one, other) if step.kind == "disconnect" else ()
+            name, arguments = "disconnect", "" if ends else f"({other})"
         elif taken:
             name, arguments = split_call(taken.text)
         elif step.kind == "byzantine" and sent:
@@ -85,7 +88,7 @@ def trace_events(instance: Instance, trace: Trace) -> Iterator[TraceEvent]:
             name, _ = split_call(base_name(step.action))
             arguments = display.parameters(step)
         actor = actor_of_step[number]
-        yield TraceEvent(actor, step.kind, name, taken, sent, arguments, tuple(lost))
+        yield TraceEvent(actor, step.kind, name, taken, sent, arguments, tuple(lost), ends)
         before = step.state
 
 

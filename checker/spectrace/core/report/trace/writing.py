@@ -138,8 +138,8 @@ def to_itf(
     events = trace_events(instance, trace)
     for step, before, event in zip(trace.steps, trace.states, events, strict=False):
         fields = msgspec.to_builtins(event)
-        if not event.lost:
-            del fields["lost"]
+        if instance.network != "tcp":
+            del fields["lost"], fields["ends"]
         metas.append(
             {
                 "index": len(metas),

@@ -7,7 +7,6 @@ faults have happened. A spec cannot name these variables in a lemma, so the prov
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import partial, reduce
 
 from spectrace.core.spec.instantiate.connections import Connections, End
 from spectrace.core.spec.instantiate.faults import name_variable
@@ -18,8 +17,9 @@ from spectrace.core.spec.typed.operators.table import apply, either, fresh_eleme
 
 
 def list_invariants(connections: Connections, faults: tuple[FaultDecl, ...]) -> Iterator[ir.Expr]:
-    counts = (_count_faults(connections, fault) for fault in faults)
-    total: ir.Expr = reduce(partial(apply, "add"), counts, number(0))
+    total: ir.Expr = number(0)
+    for fault in faults:
+        total = apply("add", total, _count_faults(connections, fault))
     for process, peer in connections.pairs:
         end = connections.make_end(process, peer, ONE_END)
         for condition in _list_conditions(connections, end, total):

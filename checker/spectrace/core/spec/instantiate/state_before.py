@@ -109,7 +109,7 @@ def _put_back(network: ir.Read, message: ir.Expr, has_connections: bool) -> ir.E
     receiver, sender = (apply("field", message, attr=name) for name, _ in message.type.fields[-2:])
     channels = apply("index", network, sender)
     queue = apply("index", channels, receiver)
-    first = ir.Apply(
+    first: ir.Expr = ir.Apply(
         types.Seq(elem(queue), 1), "seq", (apply("inject", message, attr=elem(queue)),)
     )
     if has_connections:

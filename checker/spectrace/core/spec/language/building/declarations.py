@@ -305,7 +305,8 @@ class Declarations(Children):
         return s.Event(span_over(c), "disconnect", c[-3], to=c[-1], connection=c[3])
 
     def connection(self, c: list[Any]) -> s.Expr:
-        return self.number(c[1:]) if c[1].type == "NUMBER" else self.name(c[1:])
+        number: s.Expr = c[1]
+        return number
 
     def event_of(self, kind: str, c: list[Any]) -> s.Event:
         """A step of a scenario. Its children are identified by type, not by position."""
