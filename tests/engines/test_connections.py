@@ -183,8 +183,56 @@ def test_the_explorer_tells_the_breaks_apart():
 
 def test_a_missing_handler_is_not_reported_as_unused():
     text = SHOP.replace("    on disconnect(Server)\n        pass\n", "")
-    text += "invariant Ordered: got != [2, 1]\ninstance one: fault stop(Server) <= 1\n"
-    assert "disconnect" not in json.dumps(spectrace.check(text, "one").data()["not_checked"])
+    text = text.replace("send Done", "send Done\n        send Note\n\n    on Note\n        pass")
+    text += "message Note\ninvariant Few: len(got) < 5\n"
+    for instance in ("breaks", "crashes"):
+        result = spectrace.check(text, instance, engine="python")
+        assert result.verdict == "holds"
+        assert "disconnect" not in json.dumps(result.data()["not_checked"])
+
+
+def test_a_dead_handler_is_not_masked_by_that_of_another_process():
+    text = SHOP + "invariant Few: len(got) < 3\nsingle process Monitor\n"
+    text += "    var seen: bool = false\n    on disconnect(Server)\n        require seen\n"
+    result = spectrace.check(text + "        seen := false\n", engine="python", strict=True)
+    assert result.exit == 20 and "on disconnect(Server)" in str(result)
+
+
+@pytest.mark.parametrize(
+    ("others", "exit_code"),
+    [(SHOP, 0), (SHOP.split("instance")[0], 20)],
+    ids=["covered", "forgotten"],
+)
+def test_a_handler_without_a_fault_asks_for_one(others, exit_code):
+    text = others + "invariant Few: len(got) < 3\ninstance calm:\n    expect holds\n"
+    result = spectrace.check(text, "calm", engine="python", strict=True)
+    assert result.exit == exit_code and "no fault of this instance" in json.dumps(result.data())
+
+
+@pytest.mark.parametrize(
+    ("lines", "reason"),
+    [
+        ([LEARNS], "the connection is not broken"),
+        ([BREAK, LEARNS, LEARNS], "not the next connection"),
+        ([BUY, BREAK, "expect sent Order", SERVER_LEARNS], "must first receive the rest"),
+        ([BREAK, BREAK.replace("0", "_")], "neither end has moved"),
+        ([BUY, BUY, SECOND], "no such Order is next on its connection"),
+    ],
+)
+def test_an_impossible_scenario_names_its_cause(lines, reason):
+    assert reason in " ".join(str(spectrace.check(tell(lines), engine="python")).split())
+
+
+def test_nothing_waits_for_a_stopped_process():
+    lines = ["Server stops", LEARNS, BUY, "expect sent Order"]
+    text = tell(lines, False, "stops", SHOP + "instance stops: fault stop(Server) <= 1\n")
+    assert spectrace.check(text, "stops", engine="python").verdict == "holds"
+
+
+def test_a_variable_that_hides_the_connection_gets_a_warning(cli, tmp_path):
+    path = tmp_path / "shop.spec"
+    path.write_text(SHOP.replace("    var done", "    var connection: int = 0\n    var done"))
+    assert "own `connection`" in cli("check", str(path), "--engine", "python").out
 
 
 PLAIN = SHOP.replace("    on disconnect(Server)\n        pass\n", "").replace("connection", "0")
@@ -240,6 +288,7 @@ scenario Story
         ("disconnect(Server)", "disconnect", "needs the kind of process"),
         ("disconnect(Server)", "disconnect(Sever)", "Server"),
         ("disconnect(Server)", "disconnect(Server) from s", "is single and has no identity"),
+        ("disconnect(Server)", "disconnect(Client)", "no peer of its own kind"),
         ("next < 3", "connection < 3", "only a handler has a `connection`"),
         ("terminal: true", "terminal: enabled disconnect", "cannot test `on disconnect`"),
     ],

@@ -74,6 +74,7 @@ def send(spec: Spec, state: State, message: Record, to: object, sender: Actor | 
         new = [
             x._replace(connection=connections.choose_connection(state, sender, x.to)) for x in new
         ]
+        new = [x for x in new if x.to not in state.get(("stop", x.to.process.name), ())]
         new = [x for x in new if x.connection == connections.get_end(state, sender, x.to).working]
     return store(spec, state, list_envelopes(state) + new)
 

@@ -53,5 +53,5 @@ class Connections:
         head, scope = f"on disconnect({peer.name})", self._get_scope(owner)
         if peer.identity and self.chance(60):
             head, scope = f"{head} from peer", scope.plus(Name("peer", peer.identity))
-        if self.chance(70):
+        if (peer.identity or peer is not owner) and self.chance(70):
             self._add_step(head, scope, turns=2)

@@ -120,6 +120,7 @@ CODES: dict[str, str] = {
     "W606": "means something else in Python",
     "W607": "keeps its default",
     "W608": "counts equal messages once",
+    "W609": "hides the connection of a handler",
 }
 
 

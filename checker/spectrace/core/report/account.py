@@ -20,7 +20,7 @@ from spectrace.core.engines.results import Result
 from spectrace.core.report import text
 
 if TYPE_CHECKING:
-    from spectrace.core.spec.typed.instance import Instance
+    from spectrace.core.spec.typed.instance import Instance, Transition
     from spectrace.core.spec.typed.model import Model
 
 ASKED_ELSEWHERE = "checked only in other instances (-i)"
@@ -145,7 +145,8 @@ def _explain_omission(model: Model, name: str, instance: Instance) -> tuple[str,
 
 
 def list_untaken(instance: Instance, result: Result, walked: bool) -> Iterator[NotChecked]:
-    untaken = {each.name: each for each in instance.actions if not result.fired.get(each.name)}
+    declared = (each for each in instance.actions if not each.is_implicit)
+    untaken = {each.name: each for each in declared if not result.fired.get(each.name)}
     if not untaken:
         return
     from spectrace.core.report.display import Display
@@ -157,8 +158,27 @@ def list_untaken(instance: Instance, result: Result, walked: bool) -> Iterator[N
         if params := disabled.get(name):
             settings = (f"{param} = {display.value(instance.sizes[param])}" for param in params)
             yield describe_switched_off(name, ", ".join(settings))
+        elif action.kind == "handler" and action.ends and not _can_break(instance, action.ends[1]):
+            yield _describe_unbroken(instance, action)
         else:
             yield describe_untaken(name, instance.model.source.locate(action.span), result, walked)
+
+
+def _can_break(instance: Instance, peer: str) -> bool:
+    faults = (a for a in instance.actions if a.kind in ("disconnect", "crash", "stop"))
+    return any(fault.process in (None, peer) for fault in faults)
+
+
+def _describe_unbroken(instance: Instance, handler: Transition) -> NotChecked:
+    """It is as intended if another instance has the faults."""
+    targets = {fault.target for x in instance.model.instances.values() for fault in x.faults}
+    reason, remedy = (
+        "no fault of this instance breaks its connection",
+        "add `fault disconnect <= 1`",
+    )
+    place = instance.model.source.locate(handler.span)
+    is_covered = bool(targets & {None, handler.ends[1]})
+    return NotChecked(Unchecked.ACTION, handler.name, reason, remedy, place, intended=is_covered)
 
 
 def list_unwritten(instance: Instance, switched_off: dict[str, str]) -> Iterator[NotChecked]:

@@ -537,13 +537,6 @@ class Display:
         return None
 
 
-def describe_break_guard(action: Transition) -> str:
-    """Says why the generated guards disable a `disconnect` or its handler."""
-    if action.kind == "disconnect":
-        return "the budget of this fault is used up, or no such connection is in use"
-    return "it has no such break to learn of, must first receive a message, or has stopped"
-
-
 def natural_sort_key(text: str) -> tuple[tuple[int, int, str], ...]:
     """A sort key that puts RM10 after RM9."""
     parts = filter(None, re.split(r"(\d+)", text))

@@ -246,7 +246,7 @@ def _format_variable(var: Json) -> str:
 def _format_action(action: Json) -> str:
     """Formats an action. A handler is shown by its name alone, without its parameters."""
     text: str = action["name"]
-    if not action.get("receives"):
+    if not text.startswith("on "):
         text = f"action {text}{_format_fields(action['params'])}"
     if action.get("sends"):
         text += f"  sends {', '.join(action['sends'])}"

@@ -57,7 +57,7 @@ NETWORKS = ("set", "bag", "fifo")  # the kinds that the reduction knows
 
 
 def find_network_obstacle(instance: Instance) -> str | None:
-    return None if instance.network in NETWORKS else f"it reduces no {instance.network} network"
+    return None if instance.network in NETWORKS else f"a {instance.network} network is not reduced"
 
 
 class Discard(NamedTuple):

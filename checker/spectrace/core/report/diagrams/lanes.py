@@ -134,7 +134,11 @@ def _draw_arrow(layout: DiagramLayout, index: int, arrow: Arrow) -> Iterator[Svg
     start_y = None if is_long(arrow) else from_y  # None: the arrow is not drawn from its start
     if arrow.fate == "lost":
         if from_x is not None:
-            x = from_x + layout.gap * 0.4 if to_x is None or to_x == from_x else (from_x + to_x) / 2
+            x = from_x + layout.gap * 0.4
+            if to_x is not None and to_x != from_x:  # it ends just before the receiver's lane
+                x = to_x - math.copysign(layout.gap / 2, to_x - from_x)
+            if arrow.start == arrow.end:  # it was sent on a broken connection
+                to_y += 2 * SMALL_LINE_HEIGHT
             yield _draw_line(index, "lost", (from_x, start_y or to_y - 12), (x, to_y))
             yield _draw_cross(x, to_y)
     elif to_x is None:

@@ -64,7 +64,7 @@ def _render_step(number: int, step: DrawnStep, participants: Participants) -> It
 
 
 def _render_arrow(number: int, message: TakenMessage, arrow: str, lanes: Participants) -> str:
-    text = escape_plantuml(truncate_middle(f"{number} {message.text}", MAX_LINE_COLUMNS))
+    text = escape_plantuml(truncate_middle(f"{number} {message.caption}", MAX_LINE_COLUMNS))
     return f"{lanes.ids[message.sender]} {arrow} {lanes.ids[message.receiver]} : {text}"
 
 

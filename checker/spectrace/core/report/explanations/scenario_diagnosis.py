@@ -13,7 +13,7 @@ from __future__ import annotations
 
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.engines.results import State
-from spectrace.core.report.display import describe_break_guard
+from spectrace.core.report.explanations.connections import OTHER_CONNECTION, describe_guard
 from spectrace.core.report.explanations.explain import Explainer
 from spectrace.core.report.explanations.reasons import format_pairs
 from spectrace.core.report.explanations.stuck import (
@@ -87,8 +87,9 @@ class ScenarioDiagnosis:
             return StepObstacle(why, (EVALUATION_ERROR,))
         if guard is not None and reads(guard) & candidate.counters.keys():
             return StepObstacle("the step does not make this choice", (OTHER_CHOICE,))
-        if candidate.action.ends and not (statement and statement.span):
-            return StepObstacle(describe_break_guard(candidate.action), (FAULT_GUARD,))
+        if candidate.action.ends and statement and not statement.span:
+            why = describe_guard(candidate.action, statement)
+            return StepObstacle(why, (FAULT_GUARD, why != OTHER_CONNECTION))
         if statement is None or statement.span is None:
             why = "it has stopped, is Byzantine, or the budget of the fault is used up"
             return StepObstacle(why, (FAULT_GUARD,))
@@ -102,6 +103,8 @@ class ScenarioDiagnosis:
         messages = self.explainer.display.network_messages(state, [name])
         if not messages:
             return f"there is no {name} to receive"
+        if self.instance.network == "tcp":
+            return f"no such {name} is next on its connection; under way: {', '.join(messages)}"
         return f"there is no such {name} to receive, only {', '.join(messages)}"
 
     def _describe_undeclared_fault(self, kind: str, process: str | None) -> str:

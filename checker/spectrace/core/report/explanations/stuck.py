@@ -22,7 +22,7 @@ from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.source import Span, line_name
 from spectrace.core.engines.results import State, Step
-from spectrace.core.report.display import Display, describe_break_guard
+from spectrace.core.report.display import Display
 from spectrace.core.report.explanations.explain import Explainer, leaf_operands, operands
 from spectrace.core.report.explanations.reasons import BlockedAction, Pairs, format_pairs, snippet
 from spectrace.core.spec.semantics.interpreter import (
@@ -89,16 +89,6 @@ def run_action(
         arguments = {name: env[name] for name, _ in action.params}
         for end in _run_with_arguments(instance, action, env, world, given):
             yield arguments, end
-
-
-def _drop_other_connections(runs: list[tuple[Env, RunEnd]]) -> list[tuple[Env, RunEnd]]:
-    """Keeps the runs that a generated guard has stopped only for processes that have no other."""
-
-    def is_generated(end: RunEnd) -> bool:
-        return end.kind == "blocked" and not (end.statement and end.statement.span)
-
-    able = {arguments.get("self") for arguments, end in runs if not is_generated(end)}
-    return [(x, end) for x, end in runs if not is_generated(end) or x.get("self") not in able]
 
 
 def _run_with_arguments(
@@ -220,7 +210,7 @@ class StuckStateExplainer:
     def blocked(self, state: State) -> list[BlockedAction]:
         """Why each action is disabled in a state."""
         unique = {}
-        for action in (a for a in self.instance.actions if not a.is_implicit):
+        for action in self.instance.actions:
             for row in self._explain_action(action, state):
                 unique[row.label, row.why] = row
         return list(unique.values())
@@ -263,14 +253,14 @@ class StuckStateExplainer:
         self, action: Transition, state: State, only: Container[object] | None
     ) -> Iterator[tuple[Value, str, str]]:
         """For each blocked run: the identity of the process, the guard, and the values in it."""
-        runs = run_action(self.instance, action, state)
-        for arguments, end in _drop_other_connections(list(runs)) if action.ends else runs:
+        for arguments, end in run_action(self.instance, action, state):
             identity = arguments.get("self")
             if only is not None and (identity, end.statement and end.statement.span) not in only:
                 continue
             if end.kind == "nothing to receive":
                 assert action.receive
-                where = "at the head of a channel" if self.instance.has_channels else "to receive"
+                is_ordered = self.instance.network == "fifo"
+                where = "at the head of a channel" if is_ordered else "to receive"
                 yield identity, f"no {action.receive.message} {where}", ""
             elif end.kind == "blocked" and end.statement and end.statement.span:
                 yield identity, *_describe_guard(self.explainer, end)
@@ -279,8 +269,6 @@ class StuckStateExplainer:
 
     def _describe_fault_guard(self, action: Transition, guard: ir.Stmt | None) -> str:
         """Describes a guard that the fault model has generated, which has no source text."""
-        if action.ends:
-            return describe_break_guard(action)
         if action.kind == "byzantine":
             if self.instance.network == "set":
                 return "it is not Byzantine, or has already sent this"

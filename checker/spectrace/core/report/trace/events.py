@@ -13,6 +13,7 @@ from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.engines.results import State, Step, Trace
 from spectrace.core.report.display import Display
 from spectrace.core.report.trace.actors import Actors
+from spectrace.core.spec.typed.connections import get_connection
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import base_name
 from spectrace.core.spec.typed.values import Rec
@@ -29,6 +30,11 @@ class TakenMessage:
     receiver: str | None = None
     at: int | None = None
     """The number of the step that sent it."""
+    connection: int | None = None
+
+    @property
+    def caption(self) -> str:
+        return self.text + ("" if self.connection is None else f" on connection {self.connection}")
 
 
 @dataclass(frozen=True)
@@ -96,7 +102,8 @@ def _take_last(display: Display, message: Rec, in_transit: dict[Rec, list[int]])
     """A message that a connection loses. Of several copies, it is the one that was sent last."""
     sent_at = in_transit[message].pop() if in_transit.get(message) else None
     text = display.message(message, ends=False)
-    return TakenMessage(text, display.sender(message), display.receiver(message), sent_at)
+    ends = display.sender(message), display.receiver(message)
+    return TakenMessage(text, *ends, sent_at, get_connection(message))
 
 
 def _taken_message(
@@ -117,7 +124,8 @@ def _taken_message(
     sent_at = _take_sending_step(display.instance.network, step.kind, in_transit.get(message, []))
     sender = display.sender(message) or actor_of_step[sent_at or 0]
     receiver = actor if step.kind == "handler" else display.receiver(message)
-    return TakenMessage(display.message(message, ends=False), sender, receiver, sent_at)
+    connection = get_connection(message) if display.instance.network == "tcp" else None
+    return TakenMessage(display.message(message, ends=False), sender, receiver, sent_at, connection)
 
 
 def _take_sending_step(network: str, kind: str, sending_steps: list[int]) -> int | None:

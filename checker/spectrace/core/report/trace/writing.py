@@ -140,6 +140,7 @@ def to_itf(
         fields = msgspec.to_builtins(event)
         if instance.network != "tcp":
             del fields["lost"], fields["ends"]
+            (fields["message"] or {}).pop("connection", None)
         metas.append(
             {
                 "index": len(metas),

@@ -40,6 +40,7 @@ from spectrace.core.spec.typed.model import CONNECTION, Action, Fairness, FaultD
 from spectrace.core.spec.typed.operators.table import (
     TRUE,
     apply,
+    both,
     either,
     fresh_name,
     number,
@@ -197,6 +198,8 @@ class Connections:
             connection = ir.If(self.numbers, is_reply, self.connection, connection)
         send = replace(s, args=(*s.args, connection), to=end.other)
         works = apply("eq", connection, self.read(BROKEN, end))
+        for is_running in self.binder.running_guards(peer, end.other):
+            works = both(works, is_running.cond)
         attempt = ir.IfStmt(works, (send,), tuple(self._send_in_vain(send, end)))
         if s.to:
             yield ir.LetStmt(receiver, ir.Fit(end.other.type, s.to, "to", span=s.to.span))
@@ -227,7 +230,7 @@ class Connections:
             if (process, peer) not in declared and faulty & {peer, None}:
                 ident = self.model.processes[peer].ident
                 params = ((OTHER_END, ident),) if ident else ()
-                name = f"on disconnect({peer})"
+                name = f"missing on disconnect({peer})"
                 yield Action(name, params, (), process, fair=(Fairness(),), peer=peer)
 
     # Faults
@@ -235,7 +238,8 @@ class Connections:
     def list_breaks(self) -> Iterator[Transition]:
         """Yields the steps of `fault disconnect` without their budget, by the kinds of process."""
         for process, peer in self.pairs:
-            if process > peer:
+            is_alone = process == peer and types.card(self.get_identities(peer)) == 1
+            if process > peer or is_alone:
                 continue
             end = self.make_end(process, peer, ONE_END, OTHER_END)
             named = [x for x in (end.me, end.other, self.connection) if isinstance(x, ir.Local)]

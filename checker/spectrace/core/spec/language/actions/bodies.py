@@ -175,21 +175,22 @@ class ActionReader:
         self.names.require_tcp("`on disconnect`", h.message.span)
         infer = self._checker(process)
         infer.scope.is_handler = True
-        peer = self._find_peer(h)
+        peer = self._find_peer(h, process)
         ident = peer.ident if peer else None
         sender = self.names.fresh("_")
         if h.sender:
             sender = infer.declare(h.sender, ident or Unknown(), "the peer").name
         _, body = self._read_handler_body(infer, h)
         if peer:
-            before = sum((a.process, a.peer) == (process.name, peer.name) for a in self.actions)
+            # Steps are counted by name, so the handlers of all processes must differ in it.
+            before = sum(a.peer == peer.name for a in self.actions)
             name = f"on disconnect({peer.name})" + (f"#{before + 1}" if before else "")
             params = ((sender, ident),) if ident else ()
             action = m.Action(name, params, body, process.name, None, _fair(h.fair), peer=peer.name)
             steps = self.names.steps.get(h.span)
             self.actions.append(replace(action, steps=steps, span=h.message.span))
 
-    def _find_peer(self, h: s.Handler) -> Process | None:
+    def _find_peer(self, h: s.Handler, process: Process) -> Process | None:
         """The process that `on disconnect(P)` names. Reports an error if there is none."""
         if not h.fields or len(h.fields) > 1:
             text = "`on disconnect` needs the kind of process at the other end"
@@ -201,7 +202,10 @@ class ActionReader:
             self.report.unknown("E203", "process", name, self.names.processes, "a kind of process")
             return None
         self.names.use(name.name, name.span)
-        if h.sender and peer.ident is None:
+        if peer is process and peer.ident is None:
+            text = f"{peer.name} is single, so it has no peer of its own kind"
+            self.report.error("E413", text, name.span, "the process at the other end")
+        elif h.sender and peer.ident is None:
             text = f"{peer.name} is single and has no identity"
             self.report.error("E413", text, h.sender.span, "no `from`")
         return peer

@@ -52,6 +52,8 @@ IN_FLIGHT = "in_flight"  # how many messages are in the network
 
 
 def check_name(checker: TypeChecker, e: s.Name) -> ir.Expr:
+    if e.name == "connection" and checker.scope.is_handler and "tcp" in checker.names.networks:
+        _warn_if_declared(checker, e)
     local = checker.scope.locals.get(e.name)
     if local:
         local.used = True
@@ -184,6 +186,12 @@ def _check_out_of_scope(checker: TypeChecker, e: s.Name) -> ir.Expr:
             "a variable, parameter, definition, or bound name",
         )
     return checker.placeholder(e.span)
+
+
+def _warn_if_declared(checker: TypeChecker, e: s.Name) -> None:
+    if e.name not in checker.scope.locals and checker.names.declares(e.name):
+        text = "this is the spec's own `connection`, and not the number of the handler's"
+        checker.names.report.warning("W609", text, e.span, "rename the declaration")
 
 
 def _check_connection(checker: TypeChecker, e: s.Name) -> ir.Expr:
