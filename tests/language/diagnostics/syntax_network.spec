@@ -1,5 +1,5 @@
 protocol t
-network tcp  #!
+network udp  #!
 network set set  #!
 message M capacity  #!
 var n: bool = false
