@@ -24,7 +24,7 @@ from spectrace_impl.expressions import Expression, Fields, compile_text
 
 KINDS = {bool: "true or false", int: "a number", str: "a string", dict: "a table", list: "a list"}
 KEYS_OF_REQUESTS = ("requests", "data", "object", "workload", "timeout")
-KEYS_OF_NETWORK = ("sites", "places", "links")
+KEYS_OF_NETWORK = ("sites", "places", "links", "costs", "crashes")
 KEYS = (
     *("sizes", "timers", "other_timers", "reliable", "lossy_alone", "cumulative"),
     *("detector", "peers", "leads", "instead", "may_block"),

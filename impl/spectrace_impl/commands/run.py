@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from spectrace_impl.runtime.plan import ClusterPlan
 
 RECORD_SIZE = "100M"
-MEASURING = ("network", "final", "time_to")
+MEASURING = ("network", "final", "time_to", "stop_early", "warm_up")
 ONLY_SIMULATED = ("clients", "bug", "faults", "timers", "explore", "replay", *MEASURING)
 FLAGS = [
     reword("spec", "A path, `-`, or the name of a shipped protocol."),
@@ -44,12 +44,16 @@ FLAGS = [
     ),
     Flag(
         "--timers LIST",
-        "Override timers: Timeout=150ms..300ms,Beat=50ms,Fail=never (simulated).",
+        "Override timers: Timeout=150ms..300ms,Arrive=~5ms,Fail=never (simulated).",
         default="",
     ),
-    Flag("--network FILE", "Sites and links, as a TOML file or its text (simulated)."),
+    Flag(
+        "--network FILE", "Sites, links, costs and crashes, as a TOML file or its text (simulated)."
+    ),
     Flag("--final NAME=EXPR", "Report this number at the end (simulated).", kind=list[str]),
     Flag("--time-to NAME=EXPR", "Report when this first holds (simulated).", kind=list[str]),
+    Flag("--stop-early", "End the run once each --time-to has held (simulated)."),
+    Flag("--warm-up TIME", "Measure only after this time (simulated).", parse=parse_duration),
     Flag(
         "--duration TIME",
         "Length of the run: 30s, 2m (simulated: 60s; real: until Ctrl-C).",

@@ -31,7 +31,7 @@ from spectrace_impl.runtime.network_file import with_network
 from spectrace_impl.runtime.plan import MAX_NODES
 from spectrace_impl.runtime.run_file import protocol_for
 from spectrace_impl.runtime.simulation.api import plan_cluster
-from spectrace_impl.settings import read_run_file
+from spectrace_impl.settings import KEYS_OF_NETWORK, read_run_file
 
 if TYPE_CHECKING:
     from spectrace_impl.compare.result import Comparison
@@ -229,7 +229,7 @@ def run_comparison(
     comparison = Comparison(rows, plan, sweep.ran, sweep.released)
     # A comparison claims no property, so only what affects its figures is listed.
     comparison.omissions = {
-        key: [x for x in entries if x is BIASED or x.subject.startswith("links[")]
+        key: [x for x in entries if x is BIASED or x.subject.startswith(KEYS_OF_NETWORK)]
         for key, entries in sweep.omissions.items()
     }
     comparison.total = perf_counter() - started
@@ -238,18 +238,11 @@ def run_comparison(
 
 def _name_columns(plan: SweepPlan) -> dict[tuple[str, str | None], str]:
     """Names each column after its protocol, or its path or instance if that is ambiguous."""
-    given = {(run.source, run.instance): run.spec for run in plan.runs.values()}
-    names = Counter(plan.models[source].name for source in {source for source, _ in given})
-    specs = {}
-    for source, model in plan.models.items():
-        if names[model.name] == 1:
-            specs[source] = model.name
-        else:
-            specs[source] = next(spec for (key, _), spec in given.items() if key == source)
+    given = dict.fromkeys((run.source, run.instance) for run in plan.runs.values())
     instances = Counter(source for source, _ in given)
     titles = {}
     for source, instance in given:
-        titles[source, instance] = specs[source]
+        titles[source, instance] = plan.names[source]
         is_first = instance == next(iter(plan.models[source].instances), None)
         if instances[source] > 1 and not is_first:
             titles[source, instance] += f":{instance}"

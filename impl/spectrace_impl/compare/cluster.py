@@ -26,7 +26,7 @@ from dataclasses import replace
 from spectrace_impl.runtime.compiled import LocalStep
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan, Envelope
-from spectrace_impl.runtime.protocol import Timer
+from spectrace_impl.runtime.protocol import Delay, Timer
 from spectrace_impl.runtime.simulation.faults import FaultRates
 from spectrace_impl.runtime.simulation.simulator import RETRY_DELAY, SimulatedNode, Simulator
 from spectrace_impl.runtime.wire import ENCODER, pack
@@ -249,7 +249,7 @@ def _with_standard_timeouts(plan: ClusterPlan) -> ClusterPlan:
     low, high = (t * choose_unit(plan) for t in TIMEOUT)
     timers = plan.protocol.timers
     timeouts = {
-        name: replace(timers.get(name, Timer()), low=low, high=high)
+        name: timers.get(name, Timer()).with_delay(Delay(low, high))
         for name in plan.protocol.replaces_leader
     }
     return replace(plan, protocol=replace(plan.protocol, timers={**timers, **timeouts}))

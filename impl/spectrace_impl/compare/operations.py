@@ -32,7 +32,7 @@ from spectrace_impl.compare.cluster import (
 )
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan
-from spectrace_impl.runtime.protocol import Timer
+from spectrace_impl.runtime.protocol import Delay, Timer
 from spectrace_impl.runtime.simulation.simulator import RETRY_DELAY, SimulatedNode
 
 TRANSACTIONS = 30  # in a run of `compare`
@@ -67,7 +67,7 @@ def with_standard_load(plan: ClusterPlan, condition: str) -> ClusterPlan:
         if bounds and action in process.spontaneous:
             factor = 1.0 if name in ("release", "commit") else OTHER_LOAD.get(condition, 1.0)
             low, high = (bound * choose_unit(plan) * factor for bound in bounds)
-            timers[action] = replace(timers.get(action, Timer()), low=low, high=high, eager=False)
+            timers[action] = timers.get(action, Timer()).with_delay(Delay(low, high))
     return replace(plan, protocol=replace(plan.protocol, timers=timers))
 
 

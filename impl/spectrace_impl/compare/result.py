@@ -21,9 +21,9 @@ from typing import Any
 
 import msgspec
 
+from spectrace.experiments.sweeps.means import compute_mean
 from spectrace.experiments.sweeps.result import Sweep, find_distinct_failures
 from spectrace.experiments.sweeps.table import (
-    compute_mean,
     fit_table,
     format_number,
     format_quantity,
@@ -161,8 +161,11 @@ class Comparison(Sweep):
         lines = [self.plan.title]
         for title, cells in self.tables():
             lines += ["", title, *_format_table(cells)]
+        return lines + self._format_caveats(verbose)
+
+    def _format_caveats(self, verbose: bool) -> list[str]:
         several = any(len(names) > 1 for names in self.families.values())
-        lines += ["", *(NOTE if several else NOTE[:1])]
+        lines = ["", *(NOTE if several else NOTE[:1])]
         if several and not self.supported:
             lines.append("No difference is significant; more seeds may reveal some.")
         failed = (row for row in self.rows if row["verdict"] != "nothing_found")

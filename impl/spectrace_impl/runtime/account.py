@@ -10,7 +10,7 @@ requests it. The timers come from the spec's settings file, NAME.run.toml.
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
 from math import prod
 
 from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
@@ -19,7 +19,7 @@ from spectrace_impl.records.faults import FAULT_OF_EVENT, read_budgets
 from spectrace_impl.requests.history import LINEARIZABLE
 from spectrace_impl.runtime.compiled import MAX_COMBINATIONS
 from spectrace_impl.runtime.core import MAX_CHOICES
-from spectrace_impl.runtime.network import Links
+from spectrace_impl.runtime.network import Links, Network, Outage
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.protocol import NEVER
 
@@ -166,6 +166,27 @@ def _list_idle_settings(plan: ClusterPlan) -> list[NotChecked]:
 def list_unused_links(links: Links) -> list[NotChecked]:
     rules = [rule for rule in links.network.rules if rule.name]
     return list_idle((x.name, x not in links.used, "a message to which it applies") for x in rules)
+
+
+def list_unused_timing(
+    network: Network, taken: Container[str], outages: Container[Outage]
+) -> list[NotChecked]:
+    """The costs and crashes that a run has not had."""
+    need = "a run that reaches its period, and a node that can restart then"
+    crashes = dict.fromkeys(x.name for x in network.outages if x not in outages)
+    costs = [(f"costs.{step}", step not in taken, "that step") for step in network.costs]
+    return list_idle([*costs, *((name, True, need) for name in crashes)])
+
+
+def list_unexplored_timing(network: Network, dismissed: Collection[str]) -> Iterator[NotChecked]:
+    """A busy or crashed node may miss a timer, so then no timer rules a counterexample out."""
+    reason = "only the timed run has them, and not the search for bugs before it"
+    if dismissed:
+        reason = f"they may delay a timer that rules out a counterexample ({', '.join(dismissed)})"
+    for key, given in ("costs", network.costs), ("crashes", network.outages):
+        if given:
+            remedy = "try several seeds, and longer runs"
+            yield NotChecked(Unchecked.CONFIGURATION, key, reason, remedy, None, not dismissed)
 
 
 def list_biased_draws(

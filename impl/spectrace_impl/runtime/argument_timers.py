@@ -6,6 +6,7 @@ That cannot express a time-out for each member of a group, so the settings can s
 
 The timer of a value runs while the action is enabled for that value. So `Evict(m)` is taken one
 second after the step that has made `m` a suspect, whatever happens to other members meanwhile.
+A timer whose delay is computed follows the same rule, with or without `per`.
 This module says which timers run and when they start; the simulator and real nodes keep the time.
 """
 

@@ -29,6 +29,7 @@ of node. A timer with `per` runs separately for each value of those parameters, 
 from __future__ import annotations
 
 import random
+from collections import Counter
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from functools import lru_cache, partial
 from itertools import chain, islice
@@ -134,6 +135,7 @@ class Core:
         # If a driver sets this, it picks the outcomes. It gets the arguments of `_run`.
         self.guide: Callable[..., LocalStep | None] | None = None
         self.large_choices: set[str] = set()  # the steps that have had over MAX_CHOICES options
+        self.overflowed = Counter[str]()  # the messages that `_drop_old` has dropped, by kind
         self.boots = 0  # starts of this node; a message has the id NODE.BOOTS.SENT
         self.sent = 0  # messages since the last start
         # messages at the start of the inbox that no handler accepts in the current state
@@ -160,7 +162,7 @@ class Core:
                 action, timer, self.process.vars.keys() & guard_variables(action.action.body)
             )
             for name, action in self.process.spontaneous.items()
-            if (timer := plan.protocol.timer(name)).per
+            if (timer := plan.protocol.timer(name)).per or timer.computed
         }
 
     def boot(self, stored: State | None, boots: int, clock: dict[str, int] | None = None) -> Ready:
@@ -247,7 +249,9 @@ class Core:
         recent = [e for e in self.inbox[:-ALWAYS_KEPT] if self.waiting_since[e.id] > oldest]
         kept = recent[-MAX_KEPT:]
         left = {id(e) for e in kept}
-        self._drop([e for e in self.inbox[:-ALWAYS_KEPT] if id(e) not in left])
+        dropped = [e for e in self.inbox[:-ALWAYS_KEPT] if id(e) not in left]
+        self.overflowed.update(e.message for e in dropped)
+        self._drop(dropped)
         self.inbox[:-ALWAYS_KEPT] = kept
         self.next_drop = self.changes + KEPT_CHANGES // 4
 
@@ -299,6 +303,13 @@ class Core:
         if timers := self.argument_timers.get(name):
             return arguments in timers.running
         return name in self.timed
+
+    def draw_delay(self, name: str, rng: random.Random) -> float:
+        """Seconds until the timer of an action expires. Raises SpecFault."""
+        try:
+            return self.plan.protocol.timer(name).draw(rng, self.state, self.address.identity)
+        except EvaluationError as fault:
+            raise SpecFault(self.address.name, name, fault) from None
 
     def update_argument_timers(self, step: Ready) -> Iterator[TimerKey]:
         """Yields the timers of arguments that start or restart with the node's last step."""

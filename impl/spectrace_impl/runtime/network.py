@@ -21,13 +21,16 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cached_property
+from itertools import product
 from random import Random
 from statistics import fmean
-from typing import Any
+from typing import Any, NamedTuple
+
+from spectrace_impl.runtime.protocol import TAIL_FACTOR, Delay
 
 CLIENTS = "clients"
 ANY = "*"  # a label of everyone
-TAIL_FACTOR = 30  # an exponential delay is practically never so many times its mean
 
 
 @dataclass(frozen=True, eq=False)
@@ -75,14 +78,43 @@ class Link:
 PLAIN_LINK = Link()
 
 
+class Outage(NamedTuple):
+    """A node is down for a period. `name` is that of its table, for reports."""
+
+    node: str
+    start: float
+    end: float
+    name: str
+
+
 @dataclass(frozen=True)
 class Network:
-    """`nodes`: the process of each, and its index there. `places`: a site for some labels."""
+    """`nodes`: the process of each, and its index there. `places`: a site for some labels.
+
+    costs: by the name of a step, the time for which it occupies its node.
+    """
 
     rules: Sequence[Rule] = ()
     nodes: Mapping[str, tuple[str, int]] = field(default_factory=dict)
     sites: Sequence[str] = ()
     places: Mapping[str, str] = field(default_factory=dict)
+    costs: Mapping[str, Delay] = field(default_factory=dict)
+    outages: Sequence[Outage] = ()
+
+    def list_rules(self, source: str, target: str) -> list[Rule]:
+        """The rules for messages in this direction, in their order."""
+        pairs = product(self.list_labels(source), self.list_labels(target))
+        numbers = {number for pair in pairs for number in self._rules_by_ends.get(pair, ())}
+        return [self.rules[number] for number in sorted(numbers)]
+
+    @cached_property
+    def _rules_by_ends(self) -> dict[tuple[str, str], list[int]]:
+        numbers: dict[tuple[str, str], list[int]] = {}
+        for number, rule in enumerate(self.rules):
+            for senders, receivers in rule.directions:
+                for pair in product(senders, receivers):
+                    numbers.setdefault(pair, []).append(number)
+        return numbers
 
     def list_labels(self, name: str) -> set[str]:
         """Without a place, the members of a process, and clients, take the sites in turn."""
@@ -100,9 +132,18 @@ class Network:
 
     def find_slowest(self, now: float) -> float:
         """No link has a longer mean delay at this time."""
-        links = [Link(**x.values) for x in self.rules if x.during[0] <= now < x.during[1]]
-        delay = max((link.delay[1] for link in links if link.delay), default=0.0)
-        return delay + max((link.jitter or 0.0 for link in links), default=0.0)
+        times = [x for (start, end), x in self.slowest_by_period.items() if start <= now < end]
+        return sum(max(column) for column in zip(*times))
+
+    @cached_property
+    def slowest_by_period(self) -> dict[tuple[float, float], tuple[float, float]]:
+        """The longest delay and the longest jitter of the rules that have the same `during`."""
+        slowest: dict[tuple[float, float], tuple[float, float]] = {}
+        for rule in self.rules:
+            delay, jitter = slowest.get(rule.during, (0.0, 0.0))
+            delay = max(delay, *rule.values.get("delay", [0.0]))
+            slowest[rule.during] = delay, max(jitter, rule.values.get("jitter", 0.0))
+        return slowest
 
 
 class Links:
@@ -125,13 +166,10 @@ class Links:
         return link
 
     def _apply(self, source: str, target: str, message: str | None, now: float) -> Link:
-        sender, receiver = map(self.network.list_labels, (source, target))
         winners: dict[str, Rule] = {}
         changes = [math.inf]
-        for rule in self.network.rules:
-            if rule.messages and message not in rule.messages:
-                continue
-            if any(sender.intersection(a) and receiver.intersection(b) for a, b in rule.directions):
+        for rule in self.network.list_rules(source, target):
+            if not rule.messages or message in rule.messages:
                 changes += [time for time in rule.during if time > now]
                 if rule.during[0] <= now < rule.during[1]:
                     winners |= dict.fromkeys(rule.values, rule)
@@ -149,7 +187,7 @@ class Links:
 
     def estimate_longest(self, default: float) -> float:
         """A time that no message exceeds. default: the mean delay where no rule states one."""
-        slowest = (self.network.find_slowest(rule.during[0]) for rule in self.network.rules)
+        slowest = (self.network.find_slowest(start) for start, _ in self.network.slowest_by_period)
         return TAIL_FACTOR * max([default, *slowest])
 
     def heal(self) -> Links:

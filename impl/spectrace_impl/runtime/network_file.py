@@ -1,5 +1,6 @@
-"""Reads `[sites]`, `[places]` and `[[links]]`, from the settings of a spec or from `--network`.
+"""Reads `[sites]`, `[places]`, `[[links]]`, `[costs]` and `[[crashes]]`.
 
+They stand in the settings of a spec, or in `--network`.
 Only simulations call this, since the names of nodes depend on the size of the cluster.
 """
 
@@ -9,15 +10,16 @@ import math
 import os
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.interface.commands import parse_duration
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import TomlFile, read_toml
-from spectrace_impl.runtime.network import ANY, CLIENTS, Network, Rule
+from spectrace_impl.runtime.network import ANY, CLIENTS, Network, Outage, Rule
 from spectrace_impl.runtime.plan import ClusterPlan
+from spectrace_impl.runtime.protocol import NEVER, Delay, parse_delay, parse_time
 from spectrace_impl.settings import KEYS_OF_NETWORK, Table, parse_run_file, read_run_file
 
 EFFECTS = ("delay", "jitter", "loss", "cut")
@@ -54,7 +56,40 @@ def with_network(plan: ClusterPlan, given: str | Path | None) -> ClusterPlan:
     rules = list(_read_sites(sites, labels))
     for link in tables["links"].tables("links", LINK_KEYS):
         rules.append(_read_link(link, [ANY, *labels, *sites.data], list(model.messages)))
-    return replace(plan, topology=Network(rules, nodes, list(sites.data), places))
+    steps = dict.fromkeys(action.name for action in model.actions)
+    costs = tables["costs"].table("costs", steps, "step")
+    delays = {step: _read_cost(costs, step) for step in costs.data}
+    network = Network(rules, nodes, list(sites.data), places, delays)
+    crashes = tables["crashes"].tables("crashes", ("node", "during"))
+    outages = [outage for crash in crashes for outage in _read_crash(crash, network)]
+    return replace(plan, topology=replace(network, outages=outages))
+
+
+def _read_cost(costs: Table, step: str) -> Delay:
+    with suppress(UsageError):
+        text = costs.get(step, str)
+        delay = parse_delay(text) if re.search("[1-9]", text) else Delay(parse_time(text), 0.0)
+        if delay.low <= delay.high < NEVER:
+            return delay
+    raise costs.error(step, "this is not a time", 'for example "2ms", "1ms..3ms" or "~2ms"')
+
+
+def _read_crash(crash: Table, network: Network) -> list[Outage]:
+    labels = {node: network.list_labels(node) for node in network.nodes}
+    named = crash.names("node", sorted(set().union(*labels.values())), "node, process or site")
+    if not named or "during" not in crash.data:
+        hint = 'for example node = "Server1" and during = "2s..5s"'
+        raise crash.file.error("a crash needs `node` and `during`", "crashes", hint)
+    start, end = _read_period(crash)
+    nodes = [node for node in labels if labels[node].intersection(named)]
+    return [Outage(node, start, end, crash.path.rstrip(".")) for node in nodes]
+
+
+def _read_period(table: Table) -> tuple[float, float]:
+    start, end = _read_times(table, "during", "2s..5s")
+    if start == end:
+        raise table.error("during", "this is no period", 'for example "2s..5s", or "2s.."')
+    return start, end
 
 
 def _read_sites(sites: Table, labels: list[str]) -> Iterator[Rule]:
@@ -95,9 +130,7 @@ def _read_link(link: Table, labels: list[str], messages: list[str]) -> Rule:
     else:
         one, other = (read_end(key, link.data.get(key, ANY)) for key in ("from", "to"))
         directions = [(one, other)]
-    during = _read_times(link, "during", "2s..5s") if "during" in link.data else Rule.during
-    if during[0] == during[1]:
-        raise link.error("during", "this is no period", 'for example "2s..5s", or "2s.."')
+    during = _read_period(link) if "during" in link.data else Rule.during
     names = link.names("message", messages, "message")
     return Rule(directions, _read_effects(link), names, during, link.path.rstrip("."))
 
@@ -122,23 +155,14 @@ def _read_effects(link: Table) -> dict[str, Any]:
 
 def _read_times(link: Table, key: str, example: str) -> tuple[float, float]:
     """Reads "1s" or "1s..2s". Only a period may have an open end."""
-    invalid = link.error(key, "this is not a time or a range of times", f'for example "{example}"')
-    if not isinstance(link.data[key], str):
-        raise invalid
-    first, dots, last = link.data[key].replace(" ", "").partition("..")
-    try:
-        low = _parse_time(first)
+    with suppress(UsageError):
+        first, dots, last = link.get(key, str).replace(" ", "").partition("..")
+        low = parse_time(first)
         is_open = dots and not last and key == "during"
-        high = math.inf if is_open else _parse_time(last if dots else first)
-    except UsageError:
-        raise invalid from None
-    if low > high:
-        raise invalid
-    return low, high
-
-
-def _parse_time(text: str) -> float:
-    return 0.0 if text in ("0", "0s", "0ms") else parse_duration(text)
+        high = math.inf if is_open else parse_time(last if dots else first)
+        if low <= high:
+            return low, high
+    raise link.error(key, "this is not a time or a range of times", f'for example "{example}"')
 
 
 def _is_below(value: Any, limit: float) -> bool:

@@ -15,8 +15,9 @@ A *pulse* is a heartbeat that nodes send beside the spec's messages, for failure
 from __future__ import annotations
 
 import importlib.util
+import re
 from collections.abc import Callable, Iterable
-from dataclasses import field
+from dataclasses import field, replace
 from random import Random
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -32,9 +33,24 @@ if TYPE_CHECKING:
     from spectrace_impl.runtime.compiled import CompiledProcess, CompiledProcesses
 
 NEVER = 1e9  # seconds
+MIN_INTERVAL = 1e-6  # seconds between events that repeat; below it, simulated time hardly advances
+TAIL_FACTOR = 30  # an exponential delay is practically never so many times its mean
 COMMAND_BYTES = 16_000  # the longest command of a client
 COMMANDS = PowerOfTwo(1 << (8 * COMMAND_BYTES + 8))  # the size of a sort whose values are commands
 MAX_DATA = 200 << 20  # bytes of a real node's durable variables at which writes are refused
+
+
+class Delay(NamedTuple):
+    """A random time in seconds. An exponential one has the mean `high / TAIL_FACTOR`."""
+
+    low: float
+    high: float
+    is_exponential: bool = False
+
+    def draw(self, rng: Random) -> float:
+        if self.is_exponential:
+            return min(self.high, rng.expovariate(TAIL_FACTOR / self.high))
+        return rng.uniform(self.low, self.high)
 
 
 class Snapshot(NamedTuple):
@@ -77,6 +93,20 @@ class Timer:
     per: tuple[str, ...] = ()
     # Has the user chosen the delay? If not, the exploration gives the action any pace.
     is_stated: bool = True
+    # Is the delay exponential? Otherwise it is uniform.
+    is_exponential: bool = False
+    # Computes the delay in seconds, within the bounds, from the node's variables and identity.
+    computed: Callable[[dict[str, Any], Any], float] | None = None
+
+    def with_delay(self, delay: Delay) -> Timer:
+        """The same timer with another delay."""
+        return replace(self, **delay._asdict(), computed=None, eager=False, is_stated=True)
+
+    def draw(self, rng: Random, state: dict[str, Any], me: Any) -> float:
+        """The next delay of a node. Raises EvaluationError."""
+        if self.computed:
+            return self.computed(state, me)
+        return Delay(self.low, self.high, self.is_exponential).draw(rng)
 
 
 EAGER = Timer(eager=True)
@@ -191,7 +221,7 @@ class Protocol:
     detector: str | None = None
     # Why it need not recover from faults, if it blocks by design.
     may_block: str | None = None
-    # The keys of the file that describe a simulated network, which network_file.py reads.
+    # The keys of the file that only a simulation uses, which network_file.py reads.
     network_keys: tuple[str, ...] = ()
 
     def timer(self, action: str) -> Timer:
@@ -213,13 +243,19 @@ class Protocol:
         return not self.timer(action).eager and not self.needs_client(action)
 
 
-def parse_interval(text: str) -> tuple[float, float]:
-    """The bounds of `50ms`, `50ms..100ms` or `never` in seconds. Raises UsageError."""
+def parse_delay(text: str) -> Delay:
+    """Reads `50ms`, `50ms..100ms`, `never`, or `~50ms` with that mean. Raises UsageError."""
     if text == "never":
-        return NEVER, NEVER
+        return Delay(NEVER, NEVER)
+    if text.startswith("~"):
+        return Delay(0.0, min(NEVER, TAIL_FACTOR * parse_duration(text[1:])), is_exponential=True)
     low, dots, high = text.partition("..")
-    is_zero = dots and low in ("0", "0s", "0ms")
-    return 0.0 if is_zero else parse_duration(low), parse_duration(high if dots else low)
+    return Delay(parse_time(low) if dots else parse_duration(low), parse_duration(high or text))
+
+
+def parse_time(text: str) -> float:
+    """Like `parse_duration`, but the time may be zero."""
+    return 0.0 if re.fullmatch(r"0+(\.0+)?(us|ms|s)?", text.strip()) else parse_duration(text)
 
 
 def protocol_of(name: str) -> Protocol:

@@ -29,6 +29,7 @@ allows any key.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Set
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -36,7 +37,7 @@ from typing import Any
 from spectrace.core.interface.commands import validate_sizes
 from spectrace.core.interface.errors import Error, SettingsError, UsageError
 from spectrace.core.interface.files import spec_files
-from spectrace.core.interface.spec import Def, Instance, Model, Value, types
+from spectrace.core.interface.spec import Def, EvaluationError, Instance, Model, Value, types
 from spectrace_impl.expressions import Expression, compile_definition, list_variables
 from spectrace_impl.records.clients import DECIDED, Entries, find_command, find_definition
 from spectrace_impl.records.clients import read_decided as read_decided_entries
@@ -47,18 +48,21 @@ from spectrace_impl.runtime.detector import add_detector
 from spectrace_impl.runtime.protocol import (
     COMMANDS,
     EAGER,
+    MIN_INTERVAL,
+    NEVER,
     UNBOUNDED,
+    Delay,
     Operation,
     Protocol,
     Service,
     Snapshot,
     Timer,
     installed_protocol,
-    parse_interval,
+    parse_delay,
 )
 from spectrace_impl.settings import KEYS_OF_NETWORK, Table, parse_run_file
 
-TIMER_KEYS = ("after", "resets", "resets_if", "each", "per", "unless", "backoff")
+TIMER_KEYS = ("after", "milliseconds", "resets", "resets_if", "each", "per", "unless", "backoff")
 OPERATIONS = ("acquire", "release", "commit", "read", "write")
 UNBOUNDED_UNLESS_ZERO = "unbounded unless 0"
 LEADS = "leads"
@@ -211,22 +215,14 @@ class RunFile:
         given = timers.data[name]
         keys = TIMER_KEYS if name in self.steps else ("after", "resets", "each")
         table = timers.wrap(name, given if isinstance(given, dict) else {"after": given}, keys)
-        after = table.data.get("after")
-        if after == "eager" and len(table.data) == 1:
+        if table.data == {"after": "eager"}:
             return EAGER
-        hint = (
-            f'for example {name} = "50ms", "50ms..100ms", "eager", "never" or '
-            f'{{ after = "150ms..300ms", resets = ["{self.model.actions[-1].name}"] }}'
-        )
-        invalid = timers.file.error(f"{name}: this is not a timer", name, hint)
-        try:
-            low, high = parse_interval(str(after))
-        except UsageError:
-            raise invalid from None
-        if low > high or not high:
-            raise invalid
+        if "milliseconds" in table.data:
+            timer = self._read_computed_timer(table, name, nodes.instance)
+        else:
+            timer = Timer().with_delay(self._read_delay(table, name))
         resets = table.names("resets", self.steps, "action")
-        timer = Timer(low, high, resets, each=table.get("each", bool, False))
+        timer = replace(timer, resets=resets + timer.resets, each=table.get("each", bool, False))
         timer = replace(timer, backoff=table.get("backoff", int, 0))
         if "per" in table.data:
             action = nodes.processes[self._find_process(table, name)].spontaneous[name]
@@ -245,6 +241,27 @@ class RunFile:
             unless = table.condition("unless", nodes.instance, process, before=variables)
             timer = replace(timer, unless=partial(_skips, unless))
         return timer
+
+    def _read_delay(self, table: Table, name: str) -> Delay:
+        with suppress(UsageError):
+            delay = parse_delay(str(table.data.get("after")))
+            if delay.low <= delay.high:
+                return delay
+        hint = (
+            f'for example {name} = "50ms", "50ms..100ms", "~50ms", "eager", "never" or '
+            f'{{ after = "150ms..300ms", resets = ["{self.model.actions[-1].name}"] }}'
+        )
+        raise table.file.error(f"{name}: this is not a timer", name, hint)
+
+    def _read_computed_timer(self, table: Table, name: str, instance: Instance) -> Timer:
+        """Its own action restarts it too, since that may change the delay."""
+        if "after" in table.data:
+            raise table.error("milliseconds", "a timer has either this or `after`")
+        time = table.expression("milliseconds", instance, self._find_process(table, name))
+        if not isinstance(time.type, types.Int):
+            raise table.error("milliseconds", f"this is not a number, but {types.show(time.type)}")
+        most = time.type.hi if isinstance(time.type.hi, int) else NEVER
+        return Timer(0.0, _to_seconds(most), (name,), computed=partial(_compute_delay, time))
 
     def _find_process(self, table: Table, step: str) -> str:
         """The process that has a step."""
@@ -398,6 +415,17 @@ class RunFile:
 def _is_of(state: Mapping[str, Value], variables: Set[str]) -> bool:
     """Is this the state of a process with these variables? A driver may show only some."""
     return state.keys() <= variables if state else not variables
+
+
+def _compute_delay(milliseconds: Expression, state: Mapping[str, Value], me: Value) -> float:
+    value = milliseconds(state, me)
+    if value < 0:
+        raise EvaluationError(milliseconds.process, f"the timer `{milliseconds.text}` is {value}")
+    return _to_seconds(value)
+
+
+def _to_seconds(milliseconds: float) -> float:
+    return max(MIN_INTERVAL, min(milliseconds, 1000 * NEVER) / 1000)
 
 
 def _skips(unless: Expression, now: Snapshot, me: Value, before: Snapshot | None) -> bool:

@@ -11,16 +11,15 @@ from dataclasses import replace
 
 from spectrace.core.interface.errors import UsageError, arguments, suggest_name
 from spectrace_impl.runtime.plan import ClusterPlan
-from spectrace_impl.runtime.protocol import EAGER, NEVER, parse_interval
+from spectrace_impl.runtime.protocol import EAGER, MIN_INTERVAL, NEVER, Delay, parse_delay
 
-MIN_INTERVAL = 1e-6  # seconds between events that repeat; below it, simulated time hardly advances
 Bounds = tuple[float, float]  # the least and the greatest delay, in seconds
-EXAMPLE = "for example Timeout=150ms..300ms, Timeout=eager or Timeout=never"
+EXAMPLE = "for example Timeout=150ms..300ms, Arrive=~10ms, Timeout=eager or Timeout=never"
 
 
-def parse_timers(text: str) -> dict[str, Bounds | str]:
+def parse_timers(text: str) -> dict[str, str]:
     """Parses the value of `--timers`. Raises UsageError."""
-    timers: dict[str, Bounds | str] = {}
+    timers: dict[str, str] = {}
     for item in filter(None, (part.strip() for part in text.split(","))):
         name, equals, times = (part.strip() for part in item.partition("="))
         if not equals or not name or not times:
@@ -29,13 +28,15 @@ def parse_timers(text: str) -> dict[str, Bounds | str]:
             )
         if name in timers:
             raise UsageError(f"--timers {item}: `{name}` is given twice")
-        timers[name] = times if times in ("eager", "never") else _parse_bounds(name, times)
+        if times != "eager":
+            _parse_delay(name, times)
+        timers[name] = times
     return timers
 
 
-def _parse_bounds(name: str, text: str) -> Bounds:
+def _parse_delay(name: str, text: str) -> Delay:
     try:
-        return parse_interval(text)
+        return parse_delay(text)
     except UsageError as why:
         raise UsageError(f"--timers {name}={text}: {why.text}", EXAMPLE) from None
 
@@ -54,16 +55,14 @@ def with_timers(plan: ClusterPlan, given: Mapping[str, Bounds | float | str]) ->
         if times == "eager":
             timers[name] = EAGER
             continue
-        low, high = _validate_bounds(name, times)
-        timer = plan.protocol.timer(name)
-        timers[name] = replace(timer, low=low, high=high, eager=False, is_stated=True)
+        timers[name] = plan.protocol.timer(name).with_delay(_validate_delay(name, times))
     return replace(plan, protocol=replace(plan.protocol, timers=timers))
 
 
-def _validate_bounds(name: str, times: Bounds | float | str) -> Bounds:
-    if isinstance(times, str):
-        times = _parse_bounds(name, times)
-    low, high = (times, times) if isinstance(times, int | float) else times
+def _validate_delay(name: str, times: Bounds | float | str) -> Delay:
+    given = (times, times) if isinstance(times, int | float) else times
+    delay = _parse_delay(name, given) if isinstance(given, str) else Delay(given[0], given[1])
+    low, high, _ = delay
     if not (high and 0 <= low <= high <= max(NEVER, arguments.MAX_SECONDS)):
         raise UsageError(
             f"--timers {name}: {low:g} to {high:g} seconds",
@@ -73,4 +72,4 @@ def _validate_bounds(name: str, times: Bounds | float | str) -> Bounds:
         raise UsageError(
             f"--timers {name}: {high:g} seconds", "a timer takes at least a microsecond"
         )
-    return float(low), float(high)
+    return delay

@@ -101,7 +101,7 @@ class Host:
             if name != address.name
         }
         self.pulses = Pulses(self.core, self.links, self._guard, self.status)
-        self.timers = Timers(self.core, partial(self._guard, self._fire), self.status)
+        self.timers = Timers(self.core, self._fire, self._guard, self.status)
         self.clients = ClientHandler(self.core, recorder, self._accept, tell, self._guard)
         self.clients.explain_fullness = partial(self.status.explain_fullness, max_data)
         self.server = NodeServer(

@@ -86,8 +86,13 @@ class Timers:
     """
 
     def __init__(
-        self, core: Core, fire: Callable[[str, Arguments], None], status: StatusExchange
+        self,
+        core: Core,
+        fire: Callable[[str, Arguments], None],
+        guard: Callable[..., None],
+        status: StatusExchange,
     ) -> None:
+        self.guard = guard
         self.status = status
         self.core = core
         self.fire = fire
@@ -106,7 +111,8 @@ class Timers:
         """Restarts the timers whose `resets` name a step, and starts those that it has enabled."""
         for name in self.core.process.spontaneous:
             timer = self.protocol.timer(name)
-            if step.name in timer.resets and timer.resets_if(step.name, self.core.state):
+            is_reset = step.name in timer.resets and not timer.computed  # those follow below
+            if is_reset and timer.resets_if(step.name, self.core.state):
                 self._arm(name)
         for name, arguments in self.core.update_argument_timers(step):
             self._arm(name, arguments)
@@ -117,11 +123,13 @@ class Timers:
         timer = self.protocol.timer(name)
         if handle := self.handles.get((name, arguments)):
             handle.cancel()
-        delay = self.core.rng.uniform(timer.low, timer.high)
+        delay = self.core.draw_delay(name, self.core.rng)
         if timer.unless:  # a detector; what it starts or asks for takes longer with more data
             delay *= self.status.compute_patience()
         loop = asyncio.get_running_loop()
-        self.handles[name, arguments] = loop.call_later(delay, self._expire, name, arguments)
+        self.handles[name, arguments] = loop.call_later(
+            delay, self.guard, self._expire, name, arguments
+        )
 
     def _expire(self, name: str, arguments: Arguments) -> None:
         due = self.handles.pop((name, arguments)).when()

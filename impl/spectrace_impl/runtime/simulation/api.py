@@ -74,7 +74,9 @@ def run(
     network: str | Path | None = None,
     final: Mapping[str, str] | Sequence[str] = (),
     time_to: Mapping[str, str] | Sequence[str] = (),
+    stop_early: bool = False,
     duration: float | None = None,
+    warm_up: float | None = None,
     explore: int | None = None,
     replay: str | Path | None = None,
     record: str | Path | None = None,
@@ -113,8 +115,10 @@ def run(
         list_biased_draws,
         list_idle,
         list_missing_faults,
+        list_unexplored_timing,
         list_unused_handlers,
         list_unused_links,
+        list_unused_timing,
     )
     from spectrace_impl.runtime.liveness import Obligations
     from spectrace_impl.runtime.network_file import with_network
@@ -133,6 +137,11 @@ def run(
     arguments.check_numbers(0, MAX_CLIENTS, clients=clients)
     arguments.check_choices(WORKLOADS, workload=workload)
     seconds = arguments.validate_seconds(duration=duration) or DEFAULT_SECONDS
+    warm_up = arguments.validate_seconds(warm_up=warm_up) or 0.0
+    if warm_up >= seconds:
+        raise UsageError("--warm-up leaves nothing to measure", "the duration includes it")
+    if stop_early and not time_to:
+        raise UsageError("--stop-early needs a condition", "state it with --time-to")
     injected = make_fault_rates(faults)
     simulator = simulator_class(bug)
     model = model_of(spec)
@@ -163,7 +172,7 @@ def run(
     budgets = injected.select_budgets(read_budgets(plan.nodes.instance), plan.network)
     path = None if record is None else Path(record)
 
-    metrics = Metrics(plan.nodes.instance, final, time_to) if final or time_to else None
+    metrics = Metrics(local, final, time_to, stop_early) if final or time_to else None
 
     def make_shadow(metrics: Metrics | None = None) -> Shadow | None:
         if not (check or metrics):
@@ -210,7 +219,7 @@ def run(
                 cluster = make_cluster(recorder=recorder, shadow=make_shadow(metrics))
                 if budgets:
                     cluster.spread_faults(budgets, make_cluster(), seconds)
-                cluster.run(seconds)
+                cluster.run(seconds, warm_up)
             reported = hung if hung and not cluster.outcome.has_failed else cluster
             if file and isinstance(kept := reported.recorder, KeptRecord):
                 file.write(kept.convert() if is_itf else kept.lines.getvalue())
@@ -220,10 +229,12 @@ def run(
         raise UsageError(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
     outcome, shadow = cluster.outcome, cluster.shadow  # a recovery replaces both
     outcome.omissions += list_unused_links(cluster.links)
+    outcome.omissions += list_unused_timing(cluster.plan.topology, outcome.counts, outcome.outages)
     outcome.omissions += list_biased_draws(plan, outcome.counts, outcome.large_choices)
     outcome.seed = seed
     if explorer:
         outcome.exploration = explorer.summary
+        outcome.omissions += list_unexplored_timing(linked.topology, explorer.summary.dismissed)
     departure = find_departure(reported, given)  # before the recovery takes further steps
     progress = None if played or outcome.has_failed else check_progress(cluster)
     is_led = plan.protocol.leads or plan.protocol.service
@@ -257,6 +268,7 @@ def run(
         *((f"the place of {name}", True, "that client") for name in absent),
         ("--network", network and played, "a timed run"),
         ("--final, --time-to", metrics and played, "a timed run"),
+        ("--warm-up", warm_up and played, "a timed run"),
         ("--workload", workload != "store" and not clients, "clients of the store"),
         ("--bug", needs_store(bug) and not cluster.clients, "clients of the store"),
         ("--whole-state", whole_state and (is_itf or not path), "--record FILE.ndjson"),

@@ -25,6 +25,7 @@ from spectrace_impl.requests.pending import Outcome
 from spectrace_impl.runtime.network import Links
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.serving import Call
+from spectrace_impl.runtime.simulation.measurement import Wait
 
 MAX_RANGE = 64  # numbers and identities are drawn from this many
 SHARED_KEYS = 4  # data for an argument `key` is drawn from so few that clients meet
@@ -48,7 +49,7 @@ class Environment(Protocol):
 
 
 class Caller:
-    """One client. `latencies`: the seconds that each answered request took.
+    """One client.
 
     home: the node that it tests during the recovery. It then makes every request of a round there,
     so it also releases a lock that a client got after its time-out. `answered` and `refused` have
@@ -76,7 +77,7 @@ class Caller:
         self.key_types = [request.arguments.get("key") for request in interface.requests.values()]
         self.seen: dict[str, Value] = {}  # data sort → the value that it last sent or got
         self.node: str | None = None  # the node that it asked last
-        self.latencies: list[float] = []
+        self.waits: list[Wait] = []
 
     def begin(self) -> None:
         self.resume(self._work(), None)
@@ -144,6 +145,7 @@ class Caller:
         addresses = simulation.plan.addresses.values()
         nodes = [address.name for address in addresses if address.process == request.process]
         begun = simulation.now
+        self.waits.append(wait := Wait(begun))
         if self.home in nodes:
             self.node = self.home
         stays = stays and self.node in nodes
@@ -153,7 +155,7 @@ class Caller:
         while (left := begun + self.interface.timeout - simulation.now) > 0:
             outcome = yield str(self.node), request, arguments, left
             if outcome.status is Status.OK:
-                self.latencies.append(simulation.now - begun)
+                wait.end, wait.is_answered = simulation.now, True
                 # `typed` is the result as (type, value). `_draw` may use it again as an argument,
                 # so that a later compare-and-set can succeed.
                 if outcome.typed and isinstance(outcome.typed[1], Id):
@@ -171,6 +173,7 @@ class Caller:
             if not stays:
                 self.node = self.rng.choice([n for n in nodes if n != self.node] or nodes)
             yield RETRY_DELAY
+        wait.end = max(simulation.now, begun + self.interface.timeout)
         return Outcome(status)
 
     def _draw(self, t: types.Type) -> Value:

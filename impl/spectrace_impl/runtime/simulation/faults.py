@@ -13,7 +13,7 @@ from dataclasses import replace
 from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.runtime import dataclass
 from spectrace_impl.records.faults import Budgets
-from spectrace_impl.runtime.timers import MIN_INTERVAL
+from spectrace_impl.runtime.protocol import MIN_INTERVAL
 
 DEFAULTS = {
     "crash": 3.0,

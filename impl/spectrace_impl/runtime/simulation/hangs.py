@@ -81,7 +81,7 @@ class HangJudge:
         if not lasts and (exits or (lasts is False and not is_fitted)):
             return "the timers or sizes of the settings rule it out"
         timers = map(self._protocol.timer, cycle & timed)
-        if lasts is False and any(x.low < x.high and not x.eager for x in timers):
+        if lasts is False and any(x.low < x.high and not (x.eager or x.computed) for x in timers):
             return "random timers end its cycle"
         self._keep(instance, hang, exact if is_fitted else None, bool(lasts))
         return None

@@ -18,6 +18,7 @@ from spectrace.core.interface.spec import (
     EvaluationError,
     Instance,
     Model,
+    TypeMismatch,
     ir,
     types,
 )
@@ -29,6 +30,7 @@ from spectrace_impl.records.follower import Follower
 Given = Mapping[str, str] | Sequence[str] | str  # expressions by name, or texts NAME=EXPR
 FINAL = "--final"
 TIME_TO = "--time-to"
+MAX_VALUE = 1e150  # a sweep squares it, as a float
 
 
 def read_metrics(flag: str, model: Model, given: Given) -> dict[str, ir.Expr]:
@@ -56,7 +58,10 @@ def read_metrics(flag: str, model: Model, given: Given) -> dict[str, ir.Expr]:
 class Metrics:
     """`time_to` is None for a condition that has not held. Raises UsageError."""
 
-    def __init__(self, instance: Instance, final: Given, time_to: Given) -> None:
+    def __init__(
+        self, instance: Instance, final: Given, time_to: Given, stops_early: bool = False
+    ) -> None:
+        self.stops_early = stops_early
         self.conditions: dict[tuple[str, str], Condition] = {}
         for flag, given in (FINAL, final), (TIME_TO, time_to):
             for name, e in read_metrics(flag, instance.model, given).items():
@@ -64,7 +69,7 @@ class Metrics:
                     self.conditions[flag, name] = Condition(
                         instance, make_binder(instance).expr(e, {})
                     )
-                except (DomainTooLarge, Error) as why:
+                except (DomainTooLarge, TypeMismatch, Error) as why:
                     raise UsageError(f"{flag} {name}: {why}") from None
         self.omissions: list[NotChecked] = []
         self.time_to: dict[str, float | None] = {
@@ -79,6 +84,10 @@ class Metrics:
             if time is None and self._evaluate(shadow, TIME_TO, name):
                 self.time_to[name] = now
 
+    def is_done(self) -> bool:
+        """Is the run to stop, since each condition has held?"""
+        return self.stops_early and bool(self.time_to) and None not in self.time_to.values()
+
     def measure_final(self, shadow: Follower) -> dict[str, int]:
         names = [name for flag, name in self.conditions if flag == FINAL]
         values = {name: self._evaluate(shadow, FINAL, name) for name in names}
@@ -87,8 +96,11 @@ class Metrics:
     def _evaluate(self, shadow: Follower, flag: str, name: str) -> int | None:
         """An error drops the metric, and must not hide the verdict of the run."""
         try:
-            return int(Evaluator(shadow.state, shadow.log).evaluate(self.conditions[flag, name]))
-        except (EvaluationError, DomainTooLarge) as why:
+            value = int(Evaluator(shadow.state, shadow.log).evaluate(self.conditions[flag, name]))
+            if abs(value) > MAX_VALUE:
+                raise OverflowError("it is too large to be measured")
+            return value
+        except (EvaluationError, DomainTooLarge, OverflowError) as why:
             reason = f"it has no value at step {shadow.step_number:,}: {why}"
             subject = f"{flag} {name}"
             self.omissions.append(

@@ -59,9 +59,9 @@ class Recovery:
         self.start = cluster.end
         self.protocol = protocol = cluster.plan.protocol
         timers = [protocol.default, *protocol.timers.values()]
-        waits = [timer.high * (1 + timer.backoff) for timer in timers if timer.high < NEVER]
+        waits = [x.high * (1 + x.backoff) for x in timers if x.high < NEVER and not x.computed]
         timeout = protocol.interface.timeout if protocol.interface else 0
-        self.longest_wait = max(
+        self._longest_stated = max(
             timeout, cluster.links.estimate_longest(cluster.faults.delay), *waits
         )
         self.last_event = 2 * cluster.number + MAX_EVENTS
@@ -69,6 +69,10 @@ class Recovery:
         self._counts = cluster.outcome.counts  # of the run before it
         self._unfair: set[str] = set()  # the actions that have rested in some round
         self._callers: dict[str, Caller] = {}  # one for each node
+
+    @property
+    def longest_wait(self) -> float:
+        return max(self._longest_stated, self.cluster.longest_computed)
 
     def run(self) -> list[Goal]:
         """Returns the goals that were missed. Raises TooLong, SpecFault and EvaluationError."""

@@ -113,6 +113,13 @@ class Run(CommandResult):
         """The properties that were not checked in every state, and actions that were not tried."""
         return self.omissions
 
+    def count_steps(self) -> int:
+        """The steps that the run has taken, without the starts of its nodes."""
+        return self.failed_at or self.outcome.steps - self._count_starts()
+
+    def _count_starts(self) -> int:
+        return sum(self.outcome.counts[f"start {name}"] for name in self.plan.nodes.processes)
+
     @builtins.property
     def verdict_exit(self) -> int:
         is_hang = self.verdict == "violated" and not self.outcome.has_failed
@@ -124,14 +131,10 @@ class Run(CommandResult):
     def lines(self, verbose: bool = False) -> list[str]:
         outcome = self.outcome
         instance = self.plan.nodes.instance
-        starts = sum(outcome.counts[f"start {name}"] for name in self.plan.nodes.processes)
-        taken = self.failed_at or outcome.steps - starts
+        starts = self._count_starts()
+        taken = self.count_steps()
         counts = [format_count(taken, "step")]
-        for event, names in EVENTS.items():
-            if outcome.counts[event]:
-                counts.append(format_count(outcome.counts[event], *names))
-        if outcome.refusals:
-            counts.append(format_count(outcome.refusals, "refusal"))
+        counts += _format_events(outcome)
         if self._get_hang() and not self.replayed:
             counts[-1] += " in the timed run"
         bug = f"; with the bug {self.bug}" if self.bug else ""
@@ -150,9 +153,12 @@ class Run(CommandResult):
         for name, step in outcome.witnesses.items():
             lines.append(f"  {name} was reached by step {max(0, step - starts):,}")
         lines += [f"  {name} = {value:,} at the end" for name, value in outcome.final.items()]
+        since = " after the warm-up" if outcome.measured.start else ""
         for name, time in outcome.time_to.items():
             lines.append(
-                f"  {name} " + ("never held" if time is None else f"first held at {time:.4g} s")
+                f"  {name} "
+                + ("never held" if time is None else f"first held at {time:.4g} s")
+                + since
             )
         if hang := self._get_hang():
             lines += [Text(), *hang.behaviour(), *hang.why()]
@@ -324,6 +330,9 @@ class Run(CommandResult):
             "seconds": round(outcome.seconds, 6),
             "steps": outcome.steps,
             "events": {e: outcome.counts[e] for e in EVENTS},
+            "requests": outcome.measured.requests,
+            "unanswered": len(outcome.measured.unanswered),
+            "dropped": outcome.measured.dropped,
             "actions": {
                 a: n
                 for a, n in sorted(outcome.counts.items())
@@ -352,6 +361,23 @@ class Run(CommandResult):
             "recorded": self.recorded,
             "trace": JsonEncoder(self._traced).trace(self.trace),
         }
+
+
+def _format_events(outcome: RunOutcome) -> Iterator[str]:
+    measured = outcome.measured
+    counts = dict(outcome.counts)
+    if measured.requests or measured.start:  # a replay calls the nodes without clients
+        counts |= {"invoke": measured.requests, "return": len(measured.latencies)}
+    for event, names in EVENTS.items():
+        if counts.get(event):
+            suffix = " after the warm-up" if event == "invoke" and measured.start else ""
+            yield format_count(counts[event], *names) + suffix
+    if measured.unanswered:
+        yield f"{len(measured.unanswered):,} unanswered"
+    if outcome.refusals:
+        yield format_count(outcome.refusals, "refusal")
+    for kind, count in outcome.overflowed.items():
+        yield f"{count:,} {kind} dropped by a full inbox"
 
 
 def find_departure(cluster: Simulator, given: dict[str, Value]) -> Departure | None:

@@ -5,11 +5,12 @@ a `Ready`. The simulator supplies its network, disk and timers as callbacks in a
 ordered by simulated time. All delays and faults are drawn from one seed, so a run can be repeated
 byte for byte.
 
-A step that changes durable variables occupies its node until the disk has synced; then its messages
-leave. A crash in between loses the step, or with the probability `torn` only its messages. In a
-reliable network (`ClusterPlan.reliable`) a lost message is sent again until it arrives, and
-messages that a node had not handled before a crash are delivered again. Only the faults that the
-instance declares for such a network reach the protocol (spectrace_impl/records/faults.py).
+A step occupies its node for its stated cost, and then until the disk has synced the durable
+variables that it has changed. Then its messages leave. A crash in between loses the step, or with
+the probability `torn` only its messages. In a reliable network (`ClusterPlan.reliable`) a lost
+message is sent again until it arrives, and messages that a node had not handled before a crash are
+delivered again. Only the faults that the instance declares for such a network reach the protocol
+(spectrace_impl/records/faults.py).
 
 Each completed step goes to the `Shadow`, which takes it in the whole spec and checks the
 properties, and to the `Recorder`, which logs it. There are two kinds of clients: `clients` use the
@@ -49,18 +50,19 @@ from spectrace_impl.requests.interface import Status
 from spectrace_impl.requests.pending import Outcome
 from spectrace_impl.runtime.compiled import LocalStep
 from spectrace_impl.runtime.core import Core, Ready, SpecFault, TimerKey
-from spectrace_impl.runtime.network import PLAIN_LINK, Link, Links
+from spectrace_impl.runtime.network import PLAIN_LINK, Link, Links, Outage
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
+from spectrace_impl.runtime.protocol import MIN_INTERVAL
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.serving import Call, RequestServer, describe_event
 from spectrace_impl.runtime.simulation.callers import Caller
 from spectrace_impl.runtime.simulation.clients import LockMonitor, SimulatedClient, store_workload
 from spectrace_impl.runtime.simulation.faults import FaultRates
+from spectrace_impl.runtime.simulation.measurement import Measurement, Wait
 from spectrace_impl.runtime.simulation.shadow import Divergence, Shadow
 from spectrace_impl.runtime.simulation.store_check import StoreCheck
 from spectrace_impl.runtime.store.kv import Command, Replica
 from spectrace_impl.runtime.store.locks import Script
-from spectrace_impl.runtime.timers import MIN_INTERVAL
 
 if TYPE_CHECKING:
     from spectrace.core.interface.search import Obstacle
@@ -98,6 +100,7 @@ class SimulatedNode:
     expired_at: dict[int, float] = field(default_factory=dict)  # by the number of a waiting timer
     initial: dict[str, Any] = field(default_factory=dict)  # its variables at the first start
     reacted_at: float = 0.0  # when a message last made it change or send something
+    outages: int = 0  # the stated ones that keep it down now
     executed: int = 0  # the most entries of the store's log that it has ever executed
     served_at: float | None = None  # when it last executed a new entry, or completed a request
 
@@ -136,10 +139,12 @@ class RunOutcome:
     # A liveness property that stays unmet while the nodes go on after the run, or "deadlock".
     missed: str | None = None
     witnesses: dict[str, int] = field(default_factory=dict)
-    # Seconds from each crash of the leader until another node led.
-    leaderless: list[float] = field(default_factory=list)
-    # Seconds until each client request was answered.
-    latencies: list[float] = field(default_factory=list)
+    # What has happened after the warm-up.
+    measured: Measurement = field(default_factory=Measurement)
+    # The messages that nodes have dropped from a full inbox, by kind.
+    overflowed: Counter[str] = field(default_factory=Counter)
+    # The stated outages that have begun.
+    outages: set[Outage] = field(default_factory=set)
     # What the check of the history of a spec's own requests has left out.
     omissions: list[NotChecked] = field(default_factory=list)
     # Whether each of those requests that clients could make has had a reply.
@@ -156,6 +161,14 @@ class RunOutcome:
     # What clients see if a replay goes on after its violation.
     lost_write: str | None = None
     exploration: Exploration = field(default_factory=Exploration)
+
+    @property
+    def latencies(self) -> list[float]:
+        return self.measured.latencies
+
+    @property
+    def leaderless(self) -> list[float]:
+        return self.measured.leaderless
 
     @property
     def all_counts(self) -> Counter[str]:
@@ -221,6 +234,8 @@ class Simulator:
         # (source, target) → the messages that are under way in a reliable network
         self.channels: dict[tuple[str, str], deque[Envelope]] = {}
         self.links = Links(plan.topology)
+        self.costs = plan.topology.costs
+        self.longest_computed = 0.0  # of the delays that timers have computed
         self.linked: set[str] = set()  # the ids of the messages that a stated link has affected
         self.arrivals = Counter[object]()  # see `_deliver`
         self.has_default_delay = False  # has any message had it?
@@ -234,7 +249,7 @@ class Simulator:
         }
         # (process, name of a step) → the actions whose timers that step restarts
         self.resets = {
-            (p, by): [n for n, t in timers if by in t.resets]
+            (p, by): [n for n, t in timers if by in t.resets and not t.computed]
             for p, timers in timed.items()
             for _, t in timers
             for by in t.resets
@@ -325,20 +340,34 @@ class Simulator:
             if self.recorder:
                 self.recorder.flush()
 
-    def run(self, duration: float) -> RunOutcome:
+    def run(self, duration: float, warm_up: float = 0.0) -> RunOutcome:
         """Runs for some simulated seconds, or until a property is violated."""
+        if warm_up:
+            self.outcome.measured.start = warm_up
+            self.after(warm_up, self._end_warm_up)
         self._play(duration)
         return self.finish()
+
+    def _end_warm_up(self) -> None:
+        self.outcome.measured.restart(self.outcome)
+        self._follow_metrics()
+
+    def _follow_metrics(self) -> None:
+        elapsed = self.now - self.outcome.measured.start
+        if self.shadow and (metrics := self.shadow.metrics) and elapsed >= 0:
+            metrics.follow(self.shadow, elapsed)
+            if metrics.is_done():
+                self.end = self.now
 
     def finish(self) -> RunOutcome:
         self._check_whole_run()
         self.outcome.seconds = min(self.end, self.now) if self.outcome.has_failed else self.end
-        self.outcome.latencies = [
-            operation.returned - operation.invoked
-            for c in self.clients
-            for operation in c.history
-            if operation.returned is not None
-        ] + [seconds for caller in self.callers for seconds in caller.latencies]
+        operations = (operation for client in self.clients for operation in client.history)
+        waits = [Wait(x.invoked, x.returned, x.returned is not None) for x in operations]
+        waits += [wait for caller in self.callers for wait in caller.waits]
+        if self.former_leaders and not any(map(self.leads, self.nodes.values())):
+            self.outcome.measured.add_open_period(self.outcome.seconds - self.leader_crashed_at)
+        self.outcome.measured.finish(self.outcome, waits)
         if self.shadow:
             self.outcome.witnesses = self.shadow.witnesses
         if self.shadow and self.shadow.metrics:
@@ -394,6 +423,7 @@ class Simulator:
         node.boots += 1
         node.core = self.make_core(self.plan, node.address, random.Random(self.rng.getrandbits(64)))
         node.core.large_choices = self.outcome.large_choices
+        node.core.overflowed = self.outcome.overflowed
         service = self.plan.protocol.service
         node.replica = self.make_replica(service, node.core.process) if service else None
         if interface := self.plan.protocol.interface:
@@ -430,18 +460,24 @@ class Simulator:
         self.after(RETRY_DELAY, self.work, node)
 
     def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
-        """Persists a step, then completes it.
+        """Pays the cost of a step, persists it, and then completes it.
 
-        work: if there is nothing to persist, continue at once with the node's next steps. After a
-            sync it always does.
+        work: if that takes no time, continue at once with the node's next steps. After a wait it
+            always does.
         """
-        if ready.persist:
+        seconds = self.draw_cost(ready)
+        if ready.persist or seconds:
             node.writing = ready
-            self.after(self.sync_time(node), self._on_sync, node, ready)
+            seconds += self.sync_time(node) if ready.persist else 0.0
+            self.after(seconds, self._on_sync, node, ready)
         else:
             self._complete(node, ready)
             if work:
                 self.work(node)
+
+    def draw_cost(self, ready: Ready) -> float:
+        cost = self.costs.get(ready.name)
+        return cost.draw(self.rng) if cost else 0.0
 
     def sync_time(self, node: SimulatedNode) -> float:
         """Seconds until a step is on disk."""
@@ -483,8 +519,7 @@ class Simulator:
             self.recorder.step(self.now, ready)
         if self.shadow and (finding := self.shadow.step(ready)):
             self.outcome.finding = self.outcome.finding or finding
-        if self.shadow and self.shadow.metrics:
-            self.shadow.metrics.follow(self.shadow, self.now)
+        self._follow_metrics()
         if self.store:
             self.store.step(ready)
         if (
@@ -610,12 +645,17 @@ class Simulator:
             return
         self.number += 1
         node.timers[(name, arguments) if arguments else name] = self.number
-        delay = max(0.0, self._draw_delay(node, name, *arguments) - late)
-        self.after(delay, self._expire, node, name, self.number, *arguments)
+        delay = self._draw_delay(node, name, *arguments) - late
+        if delay < 0 and self.plan.protocol.timer(name).is_exponential:
+            node.expired_at[self.number] = self.now + delay  # a busy node keeps its rate
+        self.after(max(0.0, delay), self._expire, node, name, self.number, *arguments)
 
     def _draw_delay(self, node: SimulatedNode, name: str, *arguments: Any) -> float:
-        timer = self.plan.protocol.timer(name)
-        return self.rng.uniform(timer.low, timer.high) * node.clock_rate
+        assert node.core
+        delay = node.core.draw_delay(name, self.rng)
+        if self.plan.protocol.timer(name).computed:
+            self.longest_computed = max(self.longest_computed, delay)
+        return delay * node.clock_rate
 
     def _expire(self, node: SimulatedNode, name: str, number: int, *arguments: Any) -> None:
         """Handles the expiry of a timer: restarts it, and tries its action.
@@ -625,7 +665,7 @@ class Simulator:
         expired_at = node.expired_at.pop(number, self.now)
         if node.core is None or node.timers.get((name, arguments) if arguments else name) != number:
             return
-        if arguments and not node.core.has_timer(name, arguments):
+        if not node.core.has_timer(name, arguments):
             return
         if node.writing:
             node.expired_at[number] = expired_at
@@ -803,6 +843,8 @@ class Simulator:
     # faults
 
     def _arm_faults(self) -> None:
+        for outage in self.plan.topology.outages:
+            self.after(outage.start, self._begin_outage, outage)
         if self.faults.crash:
             self.after(self.rng.expovariate(1 / self.faults.crash), self._crash)
         if self.faults.partition and len(self.nodes) > 1:
@@ -824,10 +866,34 @@ class Simulator:
         self.sides = {}
         self.links = self.links.heal()
         faults = (self._crash, self._crash_leader, self._partition, self._heal)
-        self.queue = sorted(event for event in self.queue if event[2] not in faults)
+        outages = (self._begin_outage, self._end_outage)
+        self.queue = sorted(event for event in self.queue if event[2] not in faults + outages)
         for node in self.nodes.values():
+            node.outages = 0
             node.clock_rate = 1.0
+            if node.writing and self.costs:  # a node that is merely busy has not stalled
+                self.after(0.0, self._on_sync, node, node.writing)
+        self.costs = {}
+        for node in self.nodes.values():
             self._restart(node)
+
+    def _begin_outage(self, outage: Outage) -> None:
+        node = self.nodes[outage.node]
+        if node.core and node.disk is None:  # its first start has to be on disk
+            self.after(RETRY_DELAY, self._begin_outage, outage)
+        elif self.now < outage.end and (node.core is None or self.can_restart(node)):
+            if self.leads(node):
+                self.former_leaders = {outage.node}
+                self.leader_crashed_at = self.now
+            if node.core:
+                self.stop(node)
+            node.outages += 1
+            self.outcome.outages.add(outage)
+            self.after(outage.end - self.now, self._end_outage, node)
+
+    def _end_outage(self, node: SimulatedNode) -> None:
+        node.outages -= 1
+        self._restart(node)
 
     def _crash(self) -> None:
         self.after(self.rng.expovariate(1 / self.faults.crash), self._crash)
@@ -888,7 +954,7 @@ class Simulator:
         inbox = core.inbox if self.plan.reliable else []
         # A step that was being synced may have reached the disk. If not, its message is still
         # unhandled.
-        if writing and self.rng.random() < self.faults.torn:
+        if writing and writing.persist and self.rng.random() < self.faults.torn:
             # a reliable network's outbox is in the same transaction
             self._complete(node, writing, send=self.plan.reliable)
         elif writing and writing.received and self.plan.reliable:
@@ -897,7 +963,7 @@ class Simulator:
         self.note("crash", node.address.name)
 
     def _restart(self, node: SimulatedNode) -> None:
-        if node.core is None:
+        if node.core is None and not node.outages:
             self.start(node)
 
     def set_sides(self, sides: dict[str, int]) -> None:

@@ -16,15 +16,16 @@ from __future__ import annotations
 
 import math
 from collections.abc import Hashable, Mapping
+from contextlib import suppress
 from dataclasses import replace
 from itertools import chain
 from typing import NamedTuple
 
 from spectrace.core.interface.search import Step, Trace, as_step, outcomes
-from spectrace.core.interface.spec import BEYOND, Instance, State, Value
+from spectrace.core.interface.spec import BEYOND, EvaluationError, Instance, State, Value
 from spectrace_impl.requests.pending import name_values
 from spectrace_impl.runtime.plan import ClusterPlan
-from spectrace_impl.runtime.protocol import NEVER, Timer
+from spectrace_impl.runtime.protocol import NEVER, Delay, Timer
 from spectrace_impl.runtime.simulation.faults import FaultRates
 from spectrace_impl.runtime.simulation.traces import has_fault, list_alike
 
@@ -74,6 +75,7 @@ class Schedule:
         self._max_delay = timing.max_delay
         self._switched_off = timing.list_switched_off()
         self.delayed: set[str] = set()  # the actions whose steps have had to wait for others
+        self._initial: State = {}
         self._state: State = {}
         self._steps: list[Step] = []
         self._gaps: list[Gap] = []
@@ -88,7 +90,7 @@ class Schedule:
             return trace
         if has_fault(trace):
             self._max_delay = None  # a fault delays messages too
-        self._state = trace.initial
+        self._state = self._initial = trace.initial
         todo = list(trace.steps)
         while todo:
             self._take_first(todo)
@@ -201,13 +203,29 @@ class Schedule:
                 due.append((step, self._enabled[key], self._max_delay))
             elif timer and not (timer.unless or timer.choose or timer.given):  # these may skip it
                 since = max(self._enabled[key], self._find_start(step, timer))
-                due.append((step, since, 0 if timer.eager else timer.high * (1 + self._drift)))
+                due.append((step, since, 0 if timer.eager else self._find_delay(step, timer).high))
         return sorted(due, key=lambda x: x[2])
+
+    def _find_delay(self, step: Step, timer: Timer) -> Delay:
+        """The bounds of the running timer of a step. A computed one got them when it started."""
+        low, high = timer.low, timer.high
+        if timer.computed:
+            start = self._find_start(step, timer)
+            state = self._steps[start - 1].state if start else self._initial
+            with suppress(EvaluationError):  # a node reports it
+                low = high = timer.computed(self._read_own(step, state), step.chosen.get("self"))
+        return Delay(low * (1 - self._drift), high * (1 + self._drift))
+
+    def _read_own(self, step: Step, state: State) -> dict[str, Value]:
+        """The variables of the node that takes a step."""
+        process, me = _find_node(step)
+        variables = [x for x in self.instance.vars.values() if x.process == process]
+        return {x.name: state[x.name][me] if x.keyed else state[x.name] for x in variables}
 
     def _find_start(self, step: Step, timer: Timer) -> int:
         """The number of the step that has last started the timer of this one."""
         key, node = self._identify(step), _find_node(step)
-        first = self._enabled.get(key, 0) if timer.per else 0
+        first = self._enabled.get(key, 0) if timer.per or timer.computed else 0
         is_once = not (timer.each or timer.given or timer.choose)  # at each expiry
         for number in range(len(self._steps), first, -1):
             other = self._steps[number - 1]
@@ -220,12 +238,7 @@ class Schedule:
 
     def _resets(self, other: Step, step: Step, timer: Timer) -> bool:
         """Does another step of the same node restart the timer of a step?"""
-        process, me = _find_node(step)
-        own = {
-            x.name: other.state[x.name][me] if x.keyed else other.state[x.name]
-            for x in self.instance.vars.values()
-            if x.process == process
-        }
+        own = self._read_own(other, other.state)
         if not (other.action in timer.resets and timer.resets_if(other.action, own)):
             return False
         bound = self._name_values(other) if timer.per else {}
@@ -244,7 +257,8 @@ class Schedule:
         gaps = [*self._gaps, Gap(number - 1, number, 0.0)]
         timer = self._get_timer(step)
         if timer and not timer.eager:
-            gaps.append(Gap(self._find_start(step, timer), number, timer.low * (1 - self._drift)))
+            start = self._find_start(step, timer)
+            gaps.append(Gap(start, number, self._find_delay(step, timer).low))
         times = [0.0] * (number + 1)
         _postpone(times, gaps, math.inf)
         for other, since, seconds in due:

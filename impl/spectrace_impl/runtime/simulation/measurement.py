@@ -1,0 +1,86 @@
+"""What a simulated run has measured after its warm-up.
+
+Requests are counted at the client, since a node never sees one that a cut link has lost. A request
+without an answer must not vanish from the latencies, or else slower servers would improve them. So
+it counts with the time that its client was willing to wait, or has waited until the run ended.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from typing import Protocol
+
+
+class Totals(Protocol):
+    """What a run has counted from its start."""
+
+    seconds: float
+    steps: int
+    counts: Counter[str]
+    overflowed: Counter[str]
+
+
+@dataclass
+class Wait:
+    """A request, with all its retries. `end` is None while the client still waits."""
+
+    start: float
+    end: float | None = None
+    is_answered: bool = False
+
+
+@dataclass
+class Measurement:
+    """All times are simulated seconds. The warm-up ends at `start`."""
+
+    start: float = 0.0
+    requests: int = 0
+    # The times until each answer, and the waits of the requests without one.
+    latencies: list[float] = field(default_factory=list)
+    unanswered: list[float] = field(default_factory=list)
+    # Answers per second, including those to requests of the warm-up.
+    throughput: float | None = None
+    # The time from each crash of the leader until another node led.
+    leaderless: list[float] = field(default_factory=list)
+    steps: int = 0
+    counts: Counter[str] = field(default_factory=Counter)
+    dropped: int = 0  # by full inboxes
+    _warm_up: tuple[int, Counter[str], int] = field(default_factory=lambda: (0, Counter(), 0))
+
+    def restart(self, outcome: Totals) -> None:
+        """Ends the warm-up."""
+        self._warm_up = outcome.steps, outcome.counts.copy(), outcome.overflowed.total()
+        self.leaderless.clear()
+
+    def add_open_period(self, seconds: float) -> None:
+        """The run ends without a leader. Like a request, that counts only if it is overdue."""
+        if seconds > max(self.leaderless, default=0.0):
+            self.leaderless.append(seconds)
+
+    def finish(self, outcome: Totals, waits: Iterable[Wait]) -> None:
+        if outcome.seconds < self.start:  # it has failed during the warm-up
+            self.restart(outcome)
+        steps, counts, dropped = self._warm_up
+        self.steps = outcome.steps - steps
+        self.counts = outcome.counts - counts
+        self.dropped = outcome.overflowed.total() - dropped
+        answers = 0
+        pending = []
+        for wait in waits:
+            self.requests += wait.start >= self.start
+            if wait.end is None:
+                pending.append(outcome.seconds - wait.start)
+                continue
+            answers += wait.is_answered and wait.end >= self.start
+            if wait.start >= self.start:
+                times = self.latencies if wait.is_answered else self.unanswered
+                times.append(wait.end - wait.start)
+        # The end of the run cuts off a request of each client. It counts only if it is overdue.
+        longest = max(self.latencies, default=0.0)
+        overdue = [seconds for seconds in pending if seconds > longest]
+        self.unanswered += overdue
+        self.requests += sum(seconds > outcome.seconds - self.start for seconds in overdue)
+        if self.requests and outcome.seconds > self.start:
+            self.throughput = answers / (outcome.seconds - self.start)
