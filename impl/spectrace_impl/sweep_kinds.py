@@ -9,17 +9,20 @@ import this package.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from dataclasses import replace
 from functools import partial
 from statistics import fmean, median, quantiles
 from typing import Any
 
 from spectrace.core.interface.errors import Exit, UsageError, suggest_name
 from spectrace.core.interface.runtime import enforce_limits, memory_limit, perf_counter
-from spectrace.core.interface.spec import Model
+from spectrace.core.interface.spec import Model, types
 from spectrace.experiments.sweeps.costs import message_figures
 from spectrace.experiments.sweeps.kind import (
     OMISSIONS,
+    SAMPLES,
+    UNANSWERED,
     Figure,
     Row,
     RunKind,
@@ -36,7 +39,7 @@ from spectrace_impl.compare.cluster import CONDITIONS
 from spectrace_impl.compare.families import measure_protocol
 from spectrace_impl.compare.figures import FIGURES, SPEC
 from spectrace_impl.compare.spec import measure_spec
-from spectrace_impl.runtime.account import list_unused_links
+from spectrace_impl.runtime.account import list_idle, list_unused_links, list_unused_timing
 from spectrace_impl.runtime.network_file import parse_network, with_network
 from spectrace_impl.runtime.simulation.api import plan_cluster
 from spectrace_impl.runtime.simulation.api import run as run_cluster
@@ -48,8 +51,6 @@ from spectrace_impl.runtime.simulation.result import result_of
 from spectrace_impl.runtime.timers import parse_timers
 
 EVENTS = {  # figure: (event that the simulation counts, label)
-    "requests": ("invoke", "requests of clients"),
-    "answers": ("return", "answers to clients"),
     "lost": ("lost", "messages lost"),
     "duplicated": ("duplicated", "messages duplicated"),
     "crashes": ("crash", "crashes"),
@@ -59,11 +60,17 @@ TIMES = {
     "latency": "time until a client is answered",
     "leaderless": "time without a leader after its crash",
 }
-STATISTICS = {
-    "median": " (median)",
-    "mean": " (mean)",
-    "99": " (99th percentile)",
-    "most": " (longest)",
+
+
+def _compute_percentile_99(times: Sequence[float]) -> float:
+    return quantiles(times, n=100, method="inclusive")[-1] if len(times) > 1 else times[0]
+
+
+STATISTICS: dict[str, tuple[str, Callable[[Sequence[float]], float]]] = {
+    "median": ("median", median),
+    "mean": ("mean", fmean),
+    "99": ("99th percentile", _compute_percentile_99),
+    "most": ("longest", max),
 }
 
 
@@ -96,7 +103,13 @@ def _measure_run(model: Model, run: SweepRun) -> Row:
     with enforce_limits(end, memory_limit(run.max_memory)):
         result = run_cluster(model, run.instance, run.sizes, **settings)
     sizes = sizes_of(result.plan.nodes.instance)
-    counts = result.outcome.counts
+    measured = result.outcome.measured
+    counts = measured.counts
+    samples = {
+        "latency": measured.latencies,
+        UNANSWERED: measured.unanswered,
+        "leaderless": measured.leaderless,
+    }
     actions = result.plan.nodes.instance.actions
     handlers = {action.name: action.receive.message for action in actions if action.receive}
     received = Counter[str]()
@@ -112,30 +125,32 @@ def _measure_run(model: Model, run: SweepRun) -> Row:
         "sizes": {
             n: v for n, v in sizes.items() if n in run.sizes or n not in result.plan.protocol.sizes
         },
-        "steps": result.outcome.steps,
+        "steps": measured.steps,
         **message_figures("messages", received),
         **{f"final.{name}": value for name, value in result.outcome.final.items()},
         **{f"time_to.{name}": value for name, value in result.outcome.time_to.items()},
         "simulated_seconds": result.outcome.seconds,
         "run_seconds": perf_counter() - started,
-        "length": result.outcome.steps if result.exit else None,
+        "length": result.count_steps() if result.exit else None,
+        "requests": measured.requests,
+        "answers": len(measured.latencies),
+        UNANSWERED: len(measured.unanswered),
+        "throughput": measured.throughput,
+        "dropped": measured.dropped,
         **{name: counts[event] for name, (event, _) in EVENTS.items()},
-        **_summarize_times("latency", result.outcome.latencies),
-        **_summarize_times("leaderless", result.outcome.leaderless),
+        **_summarize_times("latency", measured.latencies + measured.unanswered),
+        **_summarize_times("leaderless", measured.leaderless),
+        SAMPLES: {name: [round(1e6 * x) for x in times] for name, times in samples.items()},
     }
 
 
 def _summarize_times(name: str, times: Sequence[float]) -> Row:
-    """Simulated seconds: median, mean, 99th percentile and maximum."""
-    if not times:
-        return {}
-    percentile_99 = quantiles(times, n=100, method="inclusive")[-1] if len(times) > 1 else times[0]
-    return {
-        f"{name}_median": median(times),
-        f"{name}_mean": fmean(times),
-        f"{name}_99": percentile_99,
-        f"{name}_most": max(times),
-    }
+    return {f"{name}_{key}": compute(times) for key, (_, compute) in STATISTICS.items() if times}
+
+
+def _list_conditions(model: Model, run: SweepRun) -> list[str]:
+    expressions = read_metrics(FINAL, model, run.settings.get("final", ()))
+    return [f"final.{name}" for name, e in expressions.items() if e.type == types.BOOL]
 
 
 NETWORK = {"read": parse_with(parse_network)["read"]}
@@ -161,16 +176,23 @@ RUN = RunKind(
         Figure("length", "steps until the violation"),
         Figure("simulated_seconds", "simulated time", "s"),
         Figure("run_seconds", "time of the simulation", "s"),
+        Figure("requests", "requests of clients"),
+        Figure("answers", "answers to clients"),
+        Figure(UNANSWERED, "requests without an answer"),
+        Figure("throughput", "answers per second"),
+        Figure("dropped", "messages dropped by a full inbox"),
         *(Figure(name, label) for name, (_, label) in EVENTS.items()),
         *(
-            Figure(f"{name}_{statistic}", f"{label}{suffix}", "s")
+            Figure(f"{name}_{key}", f"{label} ({words})", "s", samples=name, statistic=compute)
             for name, label in TIMES.items()
-            for statistic, suffix in STATISTICS.items()
+            for key, (words, compute) in STATISTICS.items()
         ),
     ),
     _measure_run,
     has_limits=False,
     reserved="nodes seed faults timers duration clients workload bug check",
+    is_seeded=True,
+    list_conditions=_list_conditions,
 )
 
 # ── compare ──
@@ -188,8 +210,12 @@ def _measure_comparison(model: Model, run: SweepRun) -> Row:
         }
     plan = plan_cluster(model, run.instance, settings["nodes"], run.sizes)
     plan = with_network(plan, settings.get("network"))
+    outages = plan.topology.outages
+    plan = replace(plan, topology=replace(plan.topology, outages=()))
     figures, cluster = measure_protocol(plan, settings["seed"], settings["condition"])
+    cluster.outcome.omissions += list_idle([("crashes", outages, "`run --simulate`")])
     cluster.outcome.omissions += list_unused_links(cluster.links)
+    cluster.outcome.omissions += list_unused_timing(plan.topology, cluster.outcome.counts, ())
     result = result_of(plan, cluster.outcome, None, None, None)
     # These are the only figures if no client was ever answered, not even during the warm-up.
     silent = set(figures) == {"family", "answers"} and result.verdict == "nothing_found"
@@ -219,4 +245,5 @@ COMPARE = RunKind(
     _measure_comparison,
     has_limits=False,
     reserved="nodes seed condition",
+    is_seeded=True,
 )

@@ -161,3 +161,16 @@ def test_only_pre_votes_keep_the_leader_in_a_partial_partition(tmp_path: Path) -
 def test_without_a_leader_a_client_waits_for_its_third_nearest_peer(tmp_path: Path) -> None:
     _, leaderless = rows("wide_area", tmp_path, seed=1, clients=1, duration="4s")
     assert 0.09 < leaderless["latency_median"] < 0.1
+
+
+@pytest.mark.slow
+def test_two_choices_shorten_the_queues(tmp_path: Path) -> None:
+    """The formulas give 200 and 127."""
+    one, two = rows("two_choices", tmp_path, {}, vary={"load": 50}, seed=1, duration="8s")
+    assert 175 < one["final.time"] < 225 and 120 < two["final.time"] < 135
+
+
+@pytest.mark.slow
+def test_the_leader_of_raft_saturates(tmp_path: Path) -> None:
+    (row,) = rows("raft_load", tmp_path, clients=32, seed=1, duration="2s")
+    assert 230 < row["throughput"] < 260 and 0.07 < row["latency_mean"] < 0.09

@@ -61,7 +61,7 @@ EXPECTED_REPORT = """\
   s.toml:12: run 2, repeat: 0 is not a whole number from 1 to 10000
   s.toml:13: run 2, witness: two_phase_commit has no `reachable Comitted` (did you mean `Committed`?)
   s.toml:14: run 2, faults: stop(Tm): it names no process (did you mean `TM`?)
-  s.toml:15: run 2, more: unknown key (valid keys: command, spec, instance, sizes, time_limit, max_memory, repeat, \
+  s.toml:15: run 2, more: unknown key (valid keys: command, spec, instance, sizes, vary, time_limit, max_memory, repeat, \
 symmetry, reduce, deadlock, threads, engine, max_states, max_depth, witness, witnesses, crosscheck, faults, all, every, \
 watch, audit, profile, swarm, seed, early_liveness, depth_first, library, pluscal)
   s.toml:20: run 3, faults: los: no such fault (did you mean `loss`?)
@@ -200,7 +200,7 @@ def test_spec_paths_are_relative_to_the_sweep_file(tmp_path: Path) -> None:
 def test_files_in_the_guide() -> None:
     text = (Path(__file__).parents[2] / "docs" / "how-to" / "sweep.md").read_text(encoding="utf-8")
     blocks = re.findall(r"^```toml\n(.*?)^```", text, flags=re.M | re.S)
-    assert [len(read_plan(tomllib.loads(b)).runs) for b in blocks] == [12, 124, 40]
+    assert [len(read_plan(tomllib.loads(b)).runs) for b in blocks] == [12, 60, 40]
 
 
 @pytest.mark.parametrize(

@@ -13,8 +13,9 @@ import pytest
 
 import spectrace
 from spectrace.experiments.sweeps.plan import read_plan
-from spectrace.experiments.sweeps.plots import _format_power, collect_series, draw
+from spectrace.experiments.sweeps.plots import _format_power, draw
 from spectrace.experiments.sweeps.result import Sweep
+from spectrace.experiments.sweeps.series import collect_series
 
 FORMULA = '=HYPERLINK("http://a")'
 MARKUP = "<script>alert(1)</script> & $x^2$"
@@ -138,7 +139,7 @@ def test_plots(sweep: Sweep, tmp_path: Path) -> None:
     assert MARKUP in lines and {"states", "states up to symmetry", "number", "100"} <= set(lines)
     assert {"time to explore (ms)", "mean and standard deviation of 2 runs"} <= set(bars)
     assert fields.count("holds") == 6 and "three" in fields
-    assert draw(sweep.plan.plots[0], sweep.rows, "svg") == Path(files[0]).read_bytes()
+    assert draw(sweep.plan.plots[0], sweep._find_cells(), "svg") == Path(files[0]).read_bytes()
 
 
 @pytest.mark.parametrize(
@@ -159,11 +160,10 @@ def test_labels_of_logarithmic_axes(value: float, text: str) -> None:
 def test_rows_that_differ_are_on_different_lines(sweep: Sweep) -> None:
     """Only repetitions have a mean."""
     (plot,) = read_plan({"run": RUN, "plot": {"x": "RM", "y": "explore_seconds"}}).plots
-    series = collect_series(plot, sweep.rows)
+    series = collect_series(plot, sweep._find_cells())
     assert list(series) == ["symmetry = true", "symmetry = false"]
-    assert series["symmetry = true"][2].count == 2 and series["symmetry = true"][
-        2
-    ].value == pytest.approx(0.003)
+    _, mean, _ = series["symmetry = true"][1]
+    assert (mean.count, mean.value) == (2, pytest.approx(0.003))
 
 
 @pytest.mark.slow

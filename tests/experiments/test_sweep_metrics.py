@@ -9,11 +9,11 @@ import pytest
 
 import spectrace
 from spectrace.core.base.parameters import Parameters
+from spectrace.experiments.sweeps.means import compute_mean
 from spectrace.experiments.sweeps.options import COMMON, REFUSED
 from spectrace.experiments.sweeps.plan import read_plan
-from spectrace.experiments.sweeps.plots import collect_series
 from spectrace.experiments.sweeps.registry import kind_of
-from spectrace.experiments.sweeps.table import average_runs, compute_mean
+from spectrace.experiments.sweeps.series import collect_series
 
 ECHO = """protocol echo
 param n: int
@@ -67,7 +67,8 @@ def test_unfinished_searches_and_cut_walks_are_marked():
     runs = [both | {"max_states": 20, "swarm": False}, both | {"command": "simulate", "traces": 2}]
     plot = {"x": "n", "y": ["states", "delays"]}
     result = spectrace.sweep({"run": runs, "plot": plot}, jobs=1)
-    states, delays = collect_series(result.plan.plots[0], result.rows).values()
+    series = collect_series(result.plan.plots[0], result._find_cells()).values()
+    states, delays = ({point.x: point.mean for point in points} for points in series)
     assert (states[6].value, delays[6].value) == (8, 6)
     assert [x[n].caveat for x in (states, delays) for n in (6, 60)] == ["", "unfinished"] * 2
 
@@ -133,11 +134,6 @@ def test_a_mistake_is_found_before_any_run(line, message, tmp_path):
     (tmp_path / "s.toml").write_text(f'[[run]]\ncommand = "run"\nspec = "raft"\n{line}')
     with pytest.raises(spectrace.UsageError, match=f"s.toml:4: .*{message}"):
         read_plan(tmp_path / "s.toml")
-
-
-def test_repeating_a_seed_does_not_narrow_the_interval():
-    rows = [{"seed": 1, "steps": 10}, {"seed": 2, "steps": 20}]
-    assert average_runs(rows * 4, "steps", True) == average_runs(rows, "steps", True)
 
 
 @pytest.mark.slow

@@ -159,9 +159,9 @@ def test_a_sweep_finds_its_runs_in_the_store(tmp_path):
 def test_a_sweep_says_that_stored_simulations_are_biased(tmp_path):
     store = unpack("sweeps", "simulated.sqlite", tmp_path)
     stored = spectrace.sweep(SPECS / "simulated.toml", store=store, jobs=1)
-    assert stored.ran == 0 and "a release before 0.11" in str(stored)
+    assert stored.ran == 0 and "an earlier release has measured" in str(stored)
     repeated = spectrace.sweep(SPECS / "simulated.toml", store=store, jobs=1, retry=True)
-    assert repeated.ran == 2 and "a release before 0.11" not in str(repeated)
+    assert repeated.ran == 2 and "an earlier release has measured" not in str(repeated)
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,13 @@ from spectrace.core.base.lazy import import_on_use
 if TYPE_CHECKING:
     from spectrace.core.base import cache, spec_files
     from spectrace.core.base.cache import count_writes
-    from spectrace.core.base.data_inputs import find_changed_data, note_file, record_data
+    from spectrace.core.base.data_inputs import (
+        FILE,
+        find_changed_data,
+        locate_data,
+        note_file,
+        record_data,
+    )
     from spectrace.core.base.files import exists, is_dir, is_file, open_replacement
     from spectrace.core.base.files import replace as replace_file
     from spectrace.core.base.nesting import (

@@ -7,7 +7,7 @@ missing runs, in local processes or on a Ray cluster, and stores each as it fini
 interrupted or extended sweep does not repeat work.
 
 An upgrade of spectrace may change the text of a spec that it ships, and with it the keys. So a run
-is also looked up under the keys that it had in earlier releases.
+is also looked up under the keys that it had in earlier releases, which also resolved its paths.
 """
 
 from __future__ import annotations
@@ -22,8 +22,8 @@ from spectrace.core.interface.errors import Exit, arguments
 from spectrace.core.interface.loading import RELEASES
 from spectrace.core.interface.reports import DeclaredIn, NotChecked, Unchecked, mark_intended
 from spectrace.core.interface.runtime import count_cores, perf_counter
-from spectrace.experiments.sweeps.kind import OMISSIONS, Row, SweepRun, format_value
-from spectrace.experiments.sweeps.plan import SweepPlan, hash_spec, key_of, read_plan
+from spectrace.experiments.sweeps.kind import OMISSIONS, SAMPLES, Row, SweepRun, format_value
+from spectrace.experiments.sweeps.plan import SweepPlan, hash_spec, key_of, name_outputs, read_plan
 from spectrace.experiments.sweeps.registry import kind_of
 from spectrace.experiments.sweeps.result import Sweep
 from spectrace.experiments.sweeps.table import flatten_row
@@ -32,7 +32,7 @@ ProgressCallback = Callable[[int, int, str], None]  # finished runs, all runs, t
 BIASED = NotChecked(
     Unchecked.RESULT,
     "stored runs",
-    "a release before 0.11 has measured some, and its figures differ from today's",
+    "an earlier release has measured some, and its figures differ from today's",
     "repeat them with `sweep --retry`, or name a new --store",
 )
 
@@ -91,7 +91,7 @@ def run_plan(
     names = {source: model.name for source, model in plan.models.items()}
     count = len(plan.runs)
     with RunStore(path) as store:
-        releases = [_find_released_keys(plan, release) for release in RELEASES]
+        releases = [_find_released_keys(plan, release) for release in (None, *RELEASES)]
         stored = store.rows([*plan.runs, *(key for keys in releases for key in keys.values())])
         missing = []
         # For each run, the key of the row that stands for it: its own, or an earlier release's.
@@ -103,21 +103,44 @@ def run_plan(
                 continue
             row_keys.append(key)
             if not is_done(run, stored.get(key), retry):
-                missing.append((key, run))
+                missing.append((key, name_outputs(run)))
         report(count - len(missing), count, "")
         with _execute(plan, missing, jobs, ray) as results:
             for done, (key, run, measured) in enumerate(results, count - len(missing) + 1):
                 store.add(key, run, names[run.source], measured, shlex.join(command_line_of(run)))
                 report(done, count, describe_run(run))
         stored = store.rows(row_keys)
-    result = Sweep([flatten_row(stored[key]) for key in row_keys], plan, len(missing))
-    result.released = sum(key not in plan.runs for key in row_keys)
+    pairs = [(run, stored[key]) for run, key in zip(plan.runs.values(), row_keys, strict=True)]
+    result = Sweep([_make_row(plan, run, row) for run, row in pairs], plan, len(missing))
+    result.released = sum(not run.source.startswith(row["source"]) for run, row in pairs)
+    result.samples = {key: stored[key][SAMPLES] for key in row_keys if stored[key][SAMPLES]}
     result.omissions = {key: _read_omissions(stored[key]) for key in row_keys}
     for key in row_keys:
         if is_biased(stored[key]):
             result.omissions[key].append(BIASED)
     result.total = perf_counter() - started
     return result
+
+
+def _make_row(plan: SweepPlan, run: SweepRun, stored: Row) -> Row:
+    """The plan says what was run, since the stored run may be from another folder."""
+    keys = kind_of(run.command).keys
+    is_own = stored["key"] == key_of(run)  # earlier releases named a record after its whole path
+    named = _locate_files(name_outputs(run)) if is_own else name_outputs(_locate_files(run))
+    outputs = {key: path for key, path in named.settings.items() if keys[key].is_output}
+    planned = {
+        "spec": plan.names[run.source],
+        "settings": run.settings | outputs,
+        "repeated_by": shlex.join(command_line_of(named)),
+    }
+    return flatten_row(stored | planned, run.varied)
+
+
+def _locate_files(run: SweepRun) -> SweepRun:
+    """The same run with paths that are relative to the working directory."""
+    keys = kind_of(run.command).keys
+    settings = {key: keys[key].locate(value, run.folder) for key, value in run.settings.items()}
+    return replace(run, settings=settings, folder="")
 
 
 def _read_omissions(row: Row) -> list[NotChecked]:
@@ -131,13 +154,14 @@ def _read_omissions(row: Row) -> list[NotChecked]:
     return mark_intended(entries, (), DeclaredIn.CONFIGURATION if is_tla else DeclaredIn.INSTANCE)
 
 
-def _find_released_keys(plan: SweepPlan, release: str) -> dict[str, str]:
+def _find_released_keys(plan: SweepPlan, release: str | None) -> dict[str, str]:
     """Maps the key of each run to the one that it has with the shipped specs of a release.
 
     A store outlasts an upgrade, and each row names the version and the text that it measured.
     """
     hashes = {source: hash_spec(model, release) for source, model in plan.models.items()}
-    return {key: key_of(replace(run, source=hashes[run.source])) for key, run in plan.runs.items()}
+    released = {key: replace(run, source=hashes[run.source]) for key, run in plan.runs.items()}
+    return {key: key_of(name_outputs(_locate_files(run))) for key, run in released.items()}
 
 
 @contextmanager
@@ -177,7 +201,7 @@ def command_line_of(run: SweepRun) -> list[str]:
         argv += ["-i", run.instance]
     for name, value in run.sizes.items():
         argv += ["-D", f"{name}={format_value(value)}"]
-    for name, value in run.settings.items():
+    for name, value in _locate_files(run).settings.items():
         argv += kind.keys[name].to_arguments(value)
     if kind.has_limits and run.time_limit:
         argv += ["--time-limit", format_value(run.time_limit)]

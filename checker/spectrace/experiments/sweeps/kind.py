@@ -12,18 +12,21 @@ A sweep executes a command many times with different arguments, and makes a tabl
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.commands import parse_duration, parse_memory
 from spectrace.core.interface.errors import UsageError, suggest_name
-from spectrace.core.interface.files import note_file
+from spectrace.core.interface.files import locate_data, note_file
 from spectrace.core.interface.spec import Model
 
-# Two keys that are stored among the figures of a run, but are no measurements.
+# Three keys that are stored among the figures of a run, but are no measurements.
 DATA = "data_hashes"  # hashes of the files and environment variables that it has read
 OMISSIONS = "not_checked"  # what its verdict does not cover; rows of earlier releases lack it
+SAMPLES = "samples"  # by the name of a distribution, such as "latency", its values in microseconds
+UNANSWERED = "unanswered"  # the figure, and the samples, of requests that count with their wait
 CUT_WALKS = "cut_walks"  # a figure that marks a run as unfinished
 TIME_TO = "time_to"  # a figure that is None if its condition has never held
 SIMULATED = ("run", "compare")  # the commands that simulate a cluster
@@ -53,7 +56,12 @@ class SweepRun:
     repetition: int = 1
     time_limit: float | None = None  # seconds
     max_memory: int | None = None  # bytes
-    source: str = ""  # a hash of the spec's text
+    source: str = ""  # a hash of the spec's text, and its path if it has lemmas or settings
+    # That of the sweep's file. The paths in `settings` are relative to it; `spec` is resolved.
+    folder: str = ""
+    # Its numbers of `vary`, and the sizes and settings as they were before these were inserted.
+    varied: dict[str, float] = field(default_factory=dict)
+    templates: dict[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -78,6 +86,15 @@ class SweepSetting:
     is_output: bool = False
     # Whether the value is a tuple of texts NAME=EXPR, each of which gives the figure KEY.NAME.
     names_figures: bool = False
+
+    def locate(self, value: Any, folder: str) -> Any:
+        """The value with its paths resolved against the folder of the sweep's file."""
+        if self.is_output:
+            return str(Path(folder, value))
+        if not (self.is_input and isinstance(value, str)):
+            return value
+        parts = split_commas(value) if self.several else [value]
+        return ",".join(locate_data(part, folder) for part in parts)
 
     def to_arguments(self, value: Any) -> list[str]:
         """The command-line arguments that give the setting this value."""
@@ -106,6 +123,9 @@ class Figure:
     by_message: bool = False
     # Whether it is measured only under names that the user gives, as `final.NAME` is.
     by_name: bool = False
+    # For a statistic of `SAMPLES`: their name, and the function that computes it from them.
+    samples: str = ""
+    statistic: Callable[[Sequence[float]], float] | None = None
 
 
 @dataclass(frozen=True)
@@ -122,15 +142,19 @@ class RunKind:
     choose: Callable[[dict[str, list[Any]], set[str]], None] = lambda settings, measured: None
     has_limits: bool = True  # does the command have the flags --time-limit and --max-memory?
     reserved: str = ""  # names of columns that released programs expect as `sizes.NAME`
+    is_seeded: bool = False  # does the seed decide all figures but the time that a run takes?
+    # The figures of a run that are conditions, whose mean is a probability.
+    list_conditions: Callable[[Any, SweepRun], Collection[str]] = lambda model, run: ()
 
     def make_keywords(self, run: SweepRun) -> dict[str, Any]:
         """The settings of a run as arguments of the library. A changed input file outdates it."""
         keywords = {}
         for key, value in run.settings.items():
             setting = self.keys[key]
-            if setting.is_input and os.path.isfile(value):
-                note_file(value)
-            keywords[setting.keyword or key] = setting.convert(value)
+            located = setting.locate(value, run.folder)
+            if setting.is_input and os.path.isfile(located):
+                note_file(located, value)
+            keywords[setting.keyword or key] = setting.convert(located)
         return keywords
 
     def figure(self, name: str) -> Figure | None:

@@ -19,7 +19,7 @@ from typing import Any
 
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.errors import StopCause, UsageError, suggest_name
-from spectrace.core.interface.files import count_writes
+from spectrace.core.interface.files import count_writes, note_file
 from spectrace.core.interface.loading import with_faults
 from spectrace.core.interface.reports import SearchReport
 from spectrace.core.interface.search import Result, check
@@ -35,6 +35,7 @@ from spectrace.experiments.sweeps.kind import (
     SweepSetting,
     read_bool,
 )
+from spectrace.experiments.sweeps.modules import find_lemma_file
 from spectrace.experiments.sweeps.options import derive_settings
 
 TRACE_LENGTH = Figure("length", "steps of the counterexample")
@@ -149,10 +150,14 @@ CHECK = RunKind(
 # ── prove ──
 
 
-def _measure_prove(model: Model, run: SweepRun) -> Row:
+def _measure_prove(model: Model | Path, run: SweepRun) -> Row:
     from spectrace.proofs.api import prove
     from spectrace.proofs.result import Bounded, Inductive
 
+    path = str(model) if isinstance(model, Path) else model.source.name
+    if lemmas := find_lemma_file(path):
+        note_file(lemmas)
+        model = Path(path) if lemmas.is_file() else model  # a loaded one would go without them
     outcome = prove(
         model,
         run.instance,
@@ -278,4 +283,5 @@ SIMULATE = RunKind(
     _measure_simulate,
     _choose_for_walks,
     reserved="traces depth seed weights faults deadlock",
+    is_seeded=True,
 )

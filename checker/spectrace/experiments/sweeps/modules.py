@@ -8,6 +8,7 @@ against the spec's `Model` beforehand. `SweptModule` offers the same attributes 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError, suggest_name
@@ -71,3 +72,12 @@ class SweptModule:
 
 
 SweptSpec = Model | SweptModule
+
+
+def find_lemma_file(spec: str) -> Path | None:
+    """Where `prove` looks for the lemmas of a spec in either language."""
+    if spec_files.is_tla(spec):
+        from spectrace.proofs.tla.lemma_module import SUFFIX  # slow to import
+
+        return Path(spec).with_name(f"{Path(spec).stem}{SUFFIX}.tla")
+    return spec_files.lemma_file(spec)

@@ -73,7 +73,7 @@ def _derive(flag: Flag, annotation: Any) -> SweepSetting:
         value = flag.parse(given) if flag.parse else given
         return arguments.convert_argument(flag.parameter, value, annotation)
 
-    is_file = flag.metavar == "FILE" or flag.kind is Path
+    is_file = flag.metavar in ("FILE", "FOLDER") or flag.kind is Path
     return make(**parse_with(convert), several=several, is_input=is_file)
 
 

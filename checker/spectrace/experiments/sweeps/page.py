@@ -11,7 +11,8 @@ from base64 import b64encode
 from html import escape
 from typing import Any
 
-from spectrace.experiments.sweeps.kind import Row, format_label
+from spectrace.experiments.sweeps.cells import Cell
+from spectrace.experiments.sweeps.kind import format_label
 from spectrace.experiments.sweeps.plan import SweepPlan
 from spectrace.experiments.sweeps.plots import draw
 
@@ -34,27 +35,28 @@ th, td { padding: .2rem .7rem; text-align: left; border-bottom: 1px solid var(--
 th { color: var(--dim); font-weight: 600 }
 td.number { text-align: right }
 pre { font: 12.5px/1.45 ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", monospace;
-  overflow-x: auto; padding: .8rem; background: var(--soft) }
+  white-space: pre-wrap; padding: .8rem; background: var(--soft) }
 """
 
 Tables = list[tuple[str, list[list[str]]]]  # titles and cells
 
 
-def render_page(
-    plan: SweepPlan, rows: list[Row], tables: Tables, columns: dict[str, list[Any]]
-) -> str:
+def render_page(plan: SweepPlan, results: str, columns: dict[str, list[Any]]) -> str:
+    """results: the text of `render_results`."""
     title = plan.title or "Sweep"
     parts = [f"<h1>{escape(title)}</h1>"]
     if plan.about:
         parts.append(f"<p>{escape(plan.about)}</p>")
-    parts.append(render_results(plan, rows, tables))
+    parts.append(results)
     parts.append("<h2>Versions and machine</h2>")
-    parts += [_render_distinct(rows, "versions"), _render_distinct(rows, "machine")]
+    parts += [
+        f"<p>{escape(x)}</p>" for x in dict.fromkeys(columns["versions"] + columns["machine"])
+    ]
     if plan.text:
         parts.append(f"<h2>The file of this sweep</h2><pre>{escape(plan.text)}</pre>")
     cells = [[format_label(v) for v in row] for row in zip(*columns.values(), strict=True)]
     all_runs = _render_table([list(columns), *cells])
-    parts.append(f"<details><summary>All {len(rows):,} runs</summary>{all_runs}</details>")
+    parts.append(f"<details><summary>All {len(cells):,} runs</summary>{all_runs}</details>")
     head = f'<meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="{POLICY}">'
     head += '<meta name="viewport" content="width=device-width">'
     head += f"<title>{escape(title)}</title><style>{STYLE}</style>"
@@ -62,15 +64,15 @@ def render_page(
     return "\n".join(["<!doctype html>", top, *parts, "</body></html>\n"])
 
 
-def render_results(plan: SweepPlan, rows: list[Row], tables: Tables, plots: bool = True) -> str:
-    """The plots, and the tables that the terminal shows."""
+def render_results(plan: SweepPlan, plotted: list[Cell], tables: Tables, caveats: list[str]) -> str:
+    """The plots, if there are cells to plot, and all that the terminal shows."""
     parts = []
-    if plots:
-        for plot in plan.plots:
-            description = plot.title or f"{plot.x}, {', '.join(plot.y)}"
-            parts.append(_render_image(description, draw(plot, rows, "svg")))
+    for plot in plan.plots if plotted else ():
+        description = plot.title or ", ".join([plot.x, *plot.y])
+        parts.append(_render_image(description, draw(plot, plotted, "svg")))
     parts += [f"<h2>{escape(title)}</h2>{_render_table(cells)}" for title, cells in tables]
-    return "\n".join(parts)
+    text = "\n".join(caveats).strip()
+    return "\n".join([*parts, f"<pre>{escape(text)}</pre>"])
 
 
 def _render_table(cells: list[list[str]]) -> str:
@@ -82,13 +84,6 @@ def _render_table(cells: list[list[str]]) -> str:
 def _render_cell(text: str) -> str:
     number = ' class="number"' if text[:1].isdigit() else ""
     return f"<td{number}>{escape(text)}</td>"
-
-
-def _render_distinct(rows: list[Row], name: str) -> str:
-    """The distinct values of a column, one paragraph each."""
-    return "".join(
-        f"<p>{escape(str(value))}</p>" for value in dict.fromkeys(row[name] for row in rows)
-    )
 
 
 def _render_image(title: str, svg: bytes) -> str:

@@ -10,7 +10,8 @@
 
 Each setting of a [[run]] table is an axis, and the runs are their product: two instances with
 `sizes = { N = "1..3" }` make six. A run is identified by a hash that includes the spec's text, so
-equal runs are made once, and a changed spec makes new ones.
+equal runs are made once, and a changed spec makes new ones. `vary = { p = [0.01, 0.1] }` adds an
+axis of numbers, which other values of the table mention, as in `faults = "loss=$p"`.
 
 All errors are found before the first run. So `PlanReader` does not stop at an invalid value: it
 notes the error under the value's `path` of keys (file_errors.py), and goes on with a default.
@@ -19,13 +20,14 @@ notes the error under the value's `path` of keys (file_errors.py), and goes on w
 from __future__ import annotations
 
 import hashlib
+import math
 import os
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
+from decimal import Decimal
 from functools import partial
 from itertools import product
-from math import prod
 from pathlib import Path
 from typing import Any
 
@@ -50,14 +52,17 @@ from spectrace.experiments.sweeps.kind import (
     read_seconds,
     read_size,
 )
-from spectrace.experiments.sweeps.modules import SweptModule, SweptSpec
+from spectrace.experiments.sweeps.modules import SweptModule, SweptSpec, find_lemma_file
 from spectrace.experiments.sweeps.options import REFUSED
 from spectrace.experiments.sweeps.registry import MEASURED, figures_of_commands, kind_of
 
 MAX_RUNS = 100_000
+CUMULATIVE = "cumulative"
+PLOT_KINDS = ("line", "bar", "grid", CUMULATIVE)
+VARIANT = "variant"  # the column that tells runs apart if nothing else does
 MAX_INVALID = 10  # invalid values reported for one key
 LIMITS = {"time_limit": read_seconds, "max_memory": read_size, "repeat": integer_reader(1, 10_000)}
-RUN_KEYS = ("command", "spec", "instance", "sizes", *LIMITS)
+RUN_KEYS = ("command", "spec", "instance", "sizes", "vary", *LIMITS)
 TOP_KEYS = ("title", "about", "measure", "confidence", "run", "plot", *LIMITS)
 RANGE = re.compile(r"\s*(-?\d{1,18})\s*\.\.\s*(-?\d{1,18})\s*")
 MISSPELT_RANGE = re.compile(r"\s*(\d+)\s*(?:-|:|\.+|…|–|to)\s*(\d+)\s*")
@@ -107,6 +112,8 @@ class SweepPlan:
     plots: list[Plot] = field(default_factory=list)
     # The loaded specs by their `hash_spec`, which is the `source` of a run.
     models: dict[str, SweptSpec] = field(default_factory=dict)
+    # Their names in the results: that of the protocol, or as in the file if two have the same.
+    names: dict[str, str] = field(default_factory=dict)
 
 
 def key_of(run: SweepRun) -> str:
@@ -121,6 +128,7 @@ def key_of(run: SweepRun) -> str:
         sorted(run.sizes.items()),
         sorted(run.settings.items()),
         run.repetition,
+        *sorted(run.varied.items()),
     )
     return hashlib.sha256(msgspec.json.encode(identity)).hexdigest()[:32]
 
@@ -146,6 +154,10 @@ class PlanReader:
         self.loaded: dict[str, tuple[str, SweptSpec] | None] = {}
         # The columns that plots may use, as an ordered set.
         self.columns: dict[str, None] = dict.fromkeys(LEADING_COLUMNS)
+        self.samples: list[str] = []  # the distributions that a cumulative plot may show
+        # The numbers of `vary` that are being inserted, and what each key and value was before.
+        self.varied: dict[str, float] = {}
+        self.templates: dict[tuple[str | int, Any], str] = {}
 
     def read(self) -> SweepPlan:
         """Reads the whole sweep. Raises one UsageError that lists all errors."""
@@ -178,17 +190,25 @@ class PlanReader:
         needed = {*plan.measure, *self._plotted_columns()}
         default_limits = self._read_limits((), data)
         for index, table in enumerate(self._read_tables("run")):
-            for run in self._read_runs(("run", index), table, default_limits, needed):
-                plan.runs.setdefault(key_of(run), run)
+            for varied in self._read_varied(("run", index, "vary"), table):
+                self.varied = varied
+                self.templates = {}
+                for run in self._read_runs(("run", index), table, default_limits, needed):
+                    plan.runs.setdefault(key_of(run), run)
+                if self.varied and len(plan.runs) > MAX_RUNS:
+                    self.errors.note(("run", index), f"over {MAX_RUNS:,} runs, which is the limit")
+                    break
         if data.get("run", []) in ([], ()):
             hint = 'begin with [[run]] and spec = "two_phase_commit"'
             self.errors.note((), "there is nothing to run", hint)
 
         plan.models = dict(entry for entry in self.loaded.values() if entry)
+        plan.names = self._name_specs(plan.models)
         messages = sorted({name for model in plan.models.values() for name in model.messages})
         if self.loaded:
             self._check_messages(per_message, messages)
         self.columns |= dict.fromkeys([*figures, *plan.own_figures])
+        self.samples = [*dict.fromkeys(x.samples for x in figures.values() if x.samples)]
         for name, figure in figures.items():
             if figure.by_message:
                 self.columns |= dict.fromkeys(f"{name}.{message}" for message in messages)
@@ -200,6 +220,15 @@ class PlanReader:
         self._check_plot_names(plan.plots)
         self.errors.check()
         return plan
+
+    def _name_specs(self, models: Mapping[str, SweptSpec]) -> dict[str, str]:
+        written = {entry[0]: spec for spec, entry in reversed(self.loaded.items()) if entry}
+        names = {source: model.name for source, model in models.items()}
+        protocols = list(names.values())
+        for number, (source, name) in enumerate(names.items(), 1):
+            if protocols.count(name) > 1:
+                names[source] = f"{name} {number}" if "\n" in written[source] else written[source]
+        return names
 
     def _used_commands(self) -> list[str]:
         """The valid commands of the [[run]] tables, sorted."""
@@ -224,6 +253,23 @@ class PlanReader:
             self.errors.note(("measure",), text, hint)
 
     # ── runs ──
+
+    def _read_varied(self, path: KeyPath, table: dict[str, Any]) -> Iterator[dict[str, float]]:
+        """Yields each combination of the numbers in `vary`; without it, one that is empty."""
+        given = table.get("vary", {})
+        if not isinstance(given, Mapping):
+            hint = "for example vary = { p = [0.01, 0.1] }"
+            self.errors.note(path, f"{quote_value(given)} is not a table", hint)
+            return
+        self.varied = {}
+        axes = {name: self._read_axis((*path, name), x, _read_number) for name, x in given.items()}
+        users = [x for key, x in table.items() if key not in ("vary", "spec", "instance", *LIMITS)]
+        mentions = _find_mentions(axes).findall(repr(users)) if axes else []
+        for name in axes.keys() - {braced or plain for braced, plain in mentions}:
+            hint = f'mention it, as in faults = "loss=${name}"'
+            self.errors.note((*path, name), "no size or option uses it", hint)
+        for values in product(*axes.values()):
+            yield dict(zip(axes, values))
 
     def _read_runs(
         self,
@@ -267,37 +313,55 @@ class PlanReader:
             self.errors.note(path, "`spec` is missing", hint)
             return
         repetitions = range(1, limits.pop("repeat", 1) + 1)
+        # Without seeds of the user's, each repetition gets its own. The first has the default, 0.
+        needs_seeds = kind.is_seeded and "seed" not in table and len(repetitions) > 1
+        if needs_seeds:
+            self.columns["seed"] = None
         for name in self._read_axis((*path, "spec"), table["spec"], read_name):
-            loaded = self._load((*path, "spec"), name, settings.get("library", []))
+            folders = [
+                flags["library"].locate(x, str(self.folder)) for x in settings.get("library", [])
+            ]
+            loaded = self._load((*path, "spec"), name, folders)
             if not loaded:
                 continue
             source, model = loaded
             sizes = self._read_sizes((*path, "sizes"), table.get("sizes", {}), model)
-            self.columns |= {kind.column(x, settings): None for x in (*model.sorts, *model.params)}
+            own = [kind.column(x, settings) for x in (*model.sorts, *model.params)]
+            self.columns |= dict.fromkeys([*own, *self.varied])
+            for taken in self.varied:
+                if taken in own or kind.column(taken, [*settings, VARIANT]) != taken:
+                    text = "a size, option or metric has this name"
+                    self.errors.note((*path, "vary", taken), text, "choose another")
             instances = self._read_instances((*path, "instance"), table.get("instance"), model)
             for key, values in settings.items():
                 self._check_fit((*path, key), kind.keys[key].fits, model, values)
-            count = prod(map(len, (instances, *sizes.values(), *settings.values(), repetitions)))
+            count = math.prod(
+                map(len, (instances, *sizes.values(), *settings.values(), repetitions))
+            )
             if count > MAX_RUNS:
                 self.errors.note(path, f"{count:,} runs, but the limit is {MAX_RUNS:,}")
                 continue
             base = SweepRun(command, self._resolve_spec(name), source=source, **limits)
+            base = replace(base, folder=str(self.folder), varied=self.varied)
             grid = product(instances, _combinations(sizes), _combinations(settings), repetitions)
             for instance, run_sizes, run_settings, n in grid:
-                run = replace(
-                    base, instance=instance, sizes=run_sizes, settings=run_settings, repetition=n
+                given = (*run_sizes.items(), *run_settings.items())
+                run = replace(base, instance=instance, sizes=run_sizes, repetition=n)
+                yield replace(
+                    run,
+                    settings=run_settings | {"seed": n - 1} if needs_seeds else run_settings,
+                    templates={x[0]: self.templates[x] for x in given if x in self.templates},
                 )
-                yield _name_outputs(run)
 
     def _read_setting(self, setting: SweepSetting, value: Any) -> Any:
-        """Validates a value, and resolves a path against the folder of the sweep's file."""
+        """Validates a value. A path stays as it is written, so that the folder may be moved."""
         if setting.is_output:
             path = self.folder / setting.read(value)
             if self.errors.file and self.folder.resolve() not in path.resolve().parents:
                 raise UsageError(f"{quote_value(value)} is no file in the folder of the sweep")
-            return str(path)
-        is_path = setting.is_input and isinstance(value, str)
-        return setting.read(self._resolve_spec(value) if is_path else value)
+        given = os.fspath(value) if isinstance(value, Path) else value
+        read = setting.read(setting.locate(given, str(self.folder)))
+        return given if setting.is_input or setting.is_output else read
 
     def _read_limits(self, path: KeyPath, table: Mapping[str, Any]) -> dict[str, Any]:
         """The limits that a table sets."""
@@ -339,7 +403,7 @@ class PlanReader:
                     raise UsageError("a sweep reads specs from files")
                 file = self._resolve_spec(spec)
                 model = SweptModule(file, libraries) if spec_files.is_tla(file) else load(file)
-                self.loaded[spec] = hash_spec(model), model
+                self.loaded[spec] = _identify_spec(model, spec), model
             except Error as error:
                 hint = f"`spectrace check {spec}` shows them" if error.kind == "spec" else None
                 self.errors.note(path, error.text, error.hint or hint)
@@ -383,12 +447,15 @@ class PlanReader:
     def _read_plot(self, path: KeyPath, table: dict[str, Any]) -> Plot:
         names = tuple(Plot.__dataclass_fields__)
         self._check_keys(path, table, names)
-        kind = self._read_value(path, table, "kind", choice_reader("line", "bar", "grid"), "line")
+        kind = self._read_value(path, table, "kind", choice_reader(*PLOT_KINDS), "line")
+        allowed = [*self.columns, *(self.samples if kind == CUMULATIVE else ())]
         columns = {
-            k: tuple(self._read_columns((*path, k), table.get(k, []), self.columns))
+            k: tuple(self._read_columns((*path, k), table.get(k, []), allowed))
             for k in ("x", "y", "by", "value")
         }
-        for key in ("x", "y"):
+        if kind == CUMULATIVE and "y" in table:
+            self.errors.note((*path, "y"), "a cumulative plot has only `x`")
+        for key in ("x",) if kind == CUMULATIVE else ("x", "y"):
             if key not in table:
                 self.errors.note(
                     path, f"`{key}` is missing", "the name of a column, such as a size or a figure"
@@ -481,8 +548,11 @@ class PlanReader:
             try:
                 if isinstance(value, UsageError):
                     raise value
-                value = read(value)
-                distinct[type(value), value] = None
+                filled = _insert_numbers(value, self.varied)
+                result = read(filled)
+                distinct[type(result), result] = None
+                if filled != value and isinstance(value, str):
+                    self.templates[path[-1], result] = value
             except Error as error:
                 invalid += 1
                 # The validators name flags, and a sweep file has keys instead.
@@ -515,7 +585,7 @@ class PlanReader:
         return [name for name in names if name in allowed]
 
 
-def _name_outputs(run: SweepRun) -> SweepRun:
+def name_outputs(run: SweepRun) -> SweepRun:
     """Gives each run a file of its own: `a.ndjson` becomes `a-1f3c9e07b2d4.ndjson`."""
     settings = dict(run.settings)
     for key, value in run.settings.items():
@@ -523,6 +593,15 @@ def _name_outputs(run: SweepRun) -> SweepRun:
             stem, dot, suffixes = Path(value).name.partition(".")
             settings[key] = str(Path(value).parent / f"{stem}-{key_of(run)[:12]}{dot}{suffixes}")
     return replace(run, settings=settings)
+
+
+def _identify_spec(model: SweptSpec, written: str) -> str:
+    """Equal texts give the same runs, unless these may read other files beside them."""
+    name = model.source.name
+    lemmas = find_lemma_file(name)
+    has_more = (lemmas and lemmas.is_file()) or spec_files.run_file(name)
+    is_own = os.path.basename(name) == os.path.basename(written)  # not shipped, and no text
+    return hash_spec(model) + (f" {os.path.normpath(written)}" if has_more and is_own else "")
 
 
 def hash_spec(model: SweptSpec, release: str | None = None) -> str:
@@ -552,6 +631,30 @@ def _collect_texts(model: SweptSpec, release: str | None) -> list[str]:
     for refinement in model.refinements:
         texts += _collect_texts(refinement.spec, release)
     return texts
+
+
+def _find_mentions(names: Iterable[str]) -> re.Pattern[str]:
+    """Matches `${d}` and `$d`. The longest name wins, and a unit may follow, as in `$dms`."""
+    either = "|".join(re.escape(name) for name in sorted(map(str, names), key=len, reverse=True))
+    return re.compile(rf"\$(?:\{{({either})\}}|({either}))")
+
+
+def _insert_numbers(value: Any, numbers: Mapping[str, float]) -> Any:
+    """Replaces the mentions in a text, or in a table of texts. One on its own becomes a number."""
+    if numbers and isinstance(value, Mapping):
+        return {key: _insert_numbers(item, numbers) for key, item in value.items()}
+    if not (numbers and isinstance(value, str)):
+        return value
+    mentions = _find_mentions(numbers)
+    if whole := mentions.fullmatch(value):
+        return numbers[whole[1] or whole[2]]
+    return mentions.sub(lambda x: format(Decimal(str(numbers[x[1] or x[2]])), "f"), value)
+
+
+def _read_number(value: Any) -> float:
+    if isinstance(value, bool) or not isinstance(value, int | float) or not abs(value) < 1e18:
+        raise UsageError(f"{quote_value(value)} is not a number", "a unit belongs after the $NAME")
+    return value
 
 
 def _combinations(axes: Mapping[str, list[Any]]) -> list[dict[str, Any]]:

@@ -3,11 +3,12 @@
 A sweep runs a command over ranges of arguments. Each run gives a `Row`, a dict of its arguments,
 its verdict and its measured numbers. A `Figure` describes such a number (its label and unit), and
 is not matplotlib's class, which is called a canvas here. A `Plot` is a [[plot]] table of the
-sweep's file, and names columns of the rows. There are two layouts:
+sweep's file, and names columns of the rows. Each point shows one *cell* (cells.py), and series.py
+says which line it belongs to. There are three layouts:
 
-- Lines or bars show the columns `y` over the column `x`. Runs that differ only in their seed or
-  repetition are averaged, with error bars. Any other difference gives a separate line.
-- A grid has a cell for each `x` and `y`, which shows a third column, by default the verdict.
+- Lines or bars show the columns `y` over the column `x`, with error bars.
+- A cumulative plot has a curve for each cell: the fraction of its values up to each `x`.
+- A grid has a square for each `x` and `y`, which shows a third column, by default the verdict.
 
 The plots are fit for print in greyscale: lines differ in dashes and markers, and grid cells are
 labelled. matplotlib is optional, so it is imported only inside functions.
@@ -26,19 +27,20 @@ from importlib.util import find_spec
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError, suggest_install
-from spectrace.experiments.sweeps.kind import SIMULATED, Figure, Row, format_label
-from spectrace.experiments.sweeps.plan import Plot
-from spectrace.experiments.sweeps.registry import figures_of_commands
-from spectrace.experiments.sweeps.table import (
-    Mean,
-    average_runs,
-    axes_of,
-    choose_scale,
-    compute_mean,
-    describe_gaps,
-    format_number,
-    select_figures,
+from spectrace.experiments.sweeps.cells import Cell, group_by
+from spectrace.experiments.sweeps.kind import UNANSWERED, Figure, Row, format_label
+from spectrace.experiments.sweeps.means import Mean
+from spectrace.experiments.sweeps.plan import CUMULATIVE, Plot
+from spectrace.experiments.sweeps.series import (
+    Point,
+    collect_series,
+    find_figures,
+    find_numbers,
+    is_number,
+    label_of,
+    name_lines,
 )
+from spectrace.experiments.sweeps.table import choose_scale, format_number
 
 MARKERS = "osD^vPX*<>"
 DASHES = ("-", (0, (5, 2)), (0, (1, 1.5)), (0, (5, 1.5, 1, 1.5)))
@@ -50,6 +52,7 @@ CHARACTERS_PER_CM = 4.5  # label characters per centimetre of width; above this,
 DARKEST = 0.05
 LIGHTEST = 0.8
 CAVEAT_STYLE = {"textcoords": "offset points", "rotation": 90, "fontsize": 6.5}
+LOAD_STYLE = {"textcoords": "offset points", "ha": "right", "fontsize": 6.5}
 _STYLE_LOCK = threading.Lock()  # matplotlib has one style for all threads
 STYLE: Any = {
     "font.size": 9,
@@ -81,19 +84,22 @@ def check_installed() -> None:
         raise UsageError("plots need matplotlib", suggest_install("matplotlib>=3.8"))
 
 
-def draw(plot: Plot, rows: Sequence[Row], ending: str) -> bytes:
+def draw(plot: Plot, cells: Sequence[Cell], ending: str) -> bytes:
     """A plot as a file of this format: svg, png or pdf. Raises UsageError."""
     check_installed()
     from matplotlib import rc_context
     from matplotlib.backends.backend_agg import FigureCanvasAgg
     from matplotlib.figure import Figure as Canvas
 
-    chosen = [row for row in rows if _matches(row, plot.where)]
+    kept = (replace(x, rows=[row for row in x.rows if _matches(row, plot.where)]) for x in cells)
+    chosen = [cell for cell in kept if cell.rows]
     with _STYLE_LOCK, rc_context(STYLE):
         canvas = Canvas(figsize=(plot.width / 2.54, plot.height / 2.54), layout="constrained")
         FigureCanvasAgg(canvas)
         if plot.kind == "grid":
             _draw_grids(canvas, plot, chosen)
+        elif plot.kind == CUMULATIVE:
+            _draw_distributions(canvas, plot, chosen)
         else:
             _draw_series(canvas, plot, chosen)
         if plot.title:
@@ -114,18 +120,29 @@ def draw(plot: Plot, rows: Sequence[Row], ending: str) -> bytes:
 # ── lines and bars ──
 
 
-def _draw_series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
+def _draw_series(canvas: Any, plot: Plot, cells: Sequence[Cell]) -> None:
     from matplotlib.ticker import MaxNLocator
 
     axes = canvas.add_subplot()
-    figures = _figures_of_rows(rows)
-    lines = {name: points for name, points in collect_series(plot, rows).items() if points}
-    means = [m for points in lines.values() for m in points.values() if m.count]
+    figures = find_figures(cells)
+    lines = collect_series(plot, cells)
+    means = [point.mean for points in lines.values() for point in points if point.mean.count]
     if not means:
         _draw_placeholder(axes)
         return
-    xs = _sort_values(x for points in lines.values() for x in points)
-    numeric = plot.kind == "line" and all(_is_number(x) for x in xs)
+    xs = _sort_values(point.x for points in lines.values() for point in points)
+    x_label = label_of(plot.x, figures)
+    x_unit = figures[plot.x].unit if plot.x in figures else ""
+    places = dict(zip(xs, xs))
+    if plot.kind == "line" and (numbers := find_numbers(xs)):
+        x_label, x_unit, places = numbers
+    numeric = plot.kind == "line" and all(map(is_number, places.values()))
+    if numeric:
+        x_factor, x_unit = choose_scale(max(map(abs, places.values())), x_unit)
+        places = {x: place / x_factor for x, place in places.items()}
+        xs = sorted(places.values())
+    else:
+        places = {x: place for place, x in enumerate(xs)}
     # `logs` names the logarithmic axes, as in "xy". The y axis can be one only if all values are
     # positive.
     logs = plot.log if min(m.value for m in means) > 0 else plot.log.replace("y", "")
@@ -137,49 +154,70 @@ def _draw_series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
     # The values are shown in multiples of `factor`, such as minutes for a column of seconds.
     factor, unit_name = choose_scale(largest, unit)
     for index, (name, points) in enumerate(lines.items()):
-        # On an axis that is not numeric, the x values stand at 0, 1, 2 and so on.
-        positions = {x if numeric else xs.index(x): m.scaled(factor) for x, m in points.items()}
+        placed = [x._replace(x=places[x.x], mean=x.mean.scaled(factor)) for x in points]
         entry = textwrap.fill(name, math.ceil(CHARACTERS_PER_CM * plot.width))
-        _add_series(axes, plot.kind, entry, index, len(lines), positions, "y" in logs)
+        _add_series(axes, plot.kind, entry, index, len(lines), placed, "y" in logs)
     _set_scales(axes, logs, xs, numeric, round(CHARACTERS_PER_CM * plot.width))
-    if "y" not in logs and all(float(m.value).is_integer() for m in means) and factor == 1:
+    if "y" not in logs and min(m.value for m in means) >= 0:
+        axes.set_ylim(bottom=0)
+    if "y" not in logs and all(map(_is_whole, means)) and factor == 1:
         axes.yaxis.set_major_locator(MaxNLocator(integer=True, steps=[1, 2, 5, 10]))
-    axes.set_xlabel(plot.x_label or _label_of(plot.x, figures))
+    axes.set_xlabel(_add_unit(plot.x_label or x_label, x_unit if numeric else ""))
     if len(plot.y) == 1:
-        label = _label_of(plot.y[0], figures)
+        label = label_of(plot.y[0], figures)
     else:
         label = {"s": "time", "B": "memory"}.get(unit, "number")
-    axes.set_ylabel((plot.y_label or label) + (f" ({unit_name})" if unit_name else ""))
-    if len(lines) > 1:
-        columns = round(CHARACTERS_PER_CM * plot.width) // (max(map(len, lines)) + 4)
-        canvas.legend(fontsize=8, loc="outside lower center", ncols=max(1, columns))
+    axes.set_ylabel(_add_unit(plot.y_label or label, unit_name))
+    _add_legend(canvas, plot, list(lines))
     counts = {m.count for m in means}
     if max(counts) > 1:
         runs = f"up to {max(counts)}" if len(counts) > 1 else str(max(counts))
-        error = "95% confidence interval" if plot.confidence else "standard deviation"
-        text = f"mean and {error} of {runs} runs"
+        is_interval = plot.confidence or all(m.is_probability for m in means)
+        error = "95% confidence interval" if is_interval else "standard deviation"
+        is_pooled = all(y in figures and figures[y].samples for y in plot.y)
+        text = f"{'pooled value' if is_pooled else 'mean'} and {error} of {runs} runs"
         axes.annotate(text, (1, 1.01), xycoords="axes fraction", ha="right", fontsize=6.5)
 
 
+def _is_whole(mean: Mean) -> bool:
+    return float(mean.value).is_integer() and not mean.is_probability
+
+
+def _add_unit(label: str, unit: str) -> str:
+    return f"{label} ({unit})" if unit else label
+
+
+def _add_legend(canvas: Any, plot: Plot, names: Sequence[str]) -> None:
+    if len(names) > 1:
+        columns = round(CHARACTERS_PER_CM * plot.width) // (max(map(len, names)) + 4)
+        canvas.legend(fontsize=8, loc="outside lower center", ncols=max(1, columns))
+
+
 def _add_series(
-    axes: Any, kind: str, name: str, index: int, count: int, points: Mapping[Any, Mean], log: bool
+    axes: Any, kind: str, name: str, index: int, count: int, points: Sequence[Point], log: bool
 ) -> None:
     """Draws one line, or one set of bars, as number `index` of `count`.
 
-    points: the mean at each position on the x axis.
+    points: each with its position on the x axis.
     log: is the y axis logarithmic?
     """
-    xs = sorted(x for x in points if points[x].count)
-    values = [points[x].value for x in xs]
-    above = [points[x].deviation or 0.0 for x in xs]
-    below = above
+    # A line follows the load, if its points have one, even where that lowers the throughput.
+    ordered = points if any(point.load for point in points) else sorted(points, key=lambda p: p.x)
+    xs = [point.x for point in ordered if point.mean.count]
+    means = [point.mean for point in ordered if point.mean.count]
+    values = [mean.value for mean in means]
+    below = [max(0.0, mean.value - mean.find_ends()[0]) for mean in means]
+    above = [max(0.0, mean.find_ends()[1] - mean.value) for mean in means]
     if log:  # an error bar must not reach zero
-        below = [min(error, value * 0.999) for error, value in zip(above, values, strict=True)]
-    errors = [below, above] if any(above) else None
+        below = [min(error, value * 0.999) for error, value in zip(below, values, strict=True)]
+    errors = [below, above] if any(above + below) else None
     colour = _choose_colour(index, count)
     width = 0.8 / count
     offset = (index - (count - 1) / 2) * width if kind == "bar" else 0
-    for x, mean in points.items():
+    for x, mean, load in points:
+        if load and mean.count:
+            text = load if load == points[-1].load else load.partition(" = ")[2]
+            axes.annotate(text, (x, mean.value), (-3, 4), color=colour, **LOAD_STYLE)
         if mean.caveat:  # it stands above its point, or at the axis if there is no value
             place = (x + offset, mean.value if mean.count else 0)
             coordinates = "data", "data" if mean.count else "axes fraction"
@@ -215,50 +253,6 @@ def _add_series(
         )
 
 
-def collect_series(plot: Plot, rows: Sequence[Row]) -> dict[str, dict[Any, Mean]]:
-    """Returns the points of each line, by its legend entry and x value.
-
-    A point is the mean over repetitions. Rows that differ in anything else are on different lines.
-    """
-    series: dict[tuple[str, str], dict[Any, list[Row]]] = {}
-    figures = _figures_of_rows(rows)
-    for y in plot.y:
-        measured = [x for x in rows if x.get(y) is not None or x["command"] in SIMULATED]
-        complete = [row for row in measured if row.get(plot.x) is not None]
-        distinguishing = _find_distinguishing_columns(complete, plot)
-        by = [*plot.by, *(name for name in distinguishing if name not in plot.by)]
-        for row in complete:
-            names = [_format_legend_entry(row, name) for name in by if row.get(name) is not None]
-            if len(plot.y) > 1 or not by:
-                names.insert(0, _label_of(y, figures))
-            series.setdefault((", ".join(names), y), {}).setdefault(row[plot.x], []).append(row)
-    means = {
-        name: {x: _summarise(runs, y, plot.confidence) for x, runs in points.items()}
-        for (name, y), points in series.items()
-    }
-    return {name: {x: m for x, m in points.items() if m} for name, points in means.items()}
-
-
-def _summarise(rows: list[Row], figure: str, confidence: bool) -> Mean | None:
-    """The point for some repetitions. One with a caveat but without a value has the count 0."""
-    mean = average_runs(rows, figure, confidence)
-    caveat = describe_gaps(rows, figure)
-    return replace(mean or Mean(0, None, 0), caveat=caveat) if caveat else mean
-
-
-def _find_distinguishing_columns(rows: Sequence[Row], plot: Plot) -> list[str]:
-    """The columns that distinguish rows which would otherwise be averaged into one point."""
-    points: dict[tuple[str, ...], list[Row]] = {}
-    for row in rows:
-        points.setdefault(tuple(str(row.get(name)) for name in (plot.x, *plot.by)), []).append(row)
-    names = [name for name in ("command", "spec", *axes_of(rows)) if name != plot.x]
-    return [
-        name
-        for name in names
-        if any(len({str(row.get(name)) for row in same}) > 1 for same in points.values())
-    ]
-
-
 def _set_scales(axes: Any, logs: str, xs: list[Any], numeric: bool, max_characters: int) -> None:
     """Sets the scales and ticks of both axes.
 
@@ -269,12 +263,10 @@ def _set_scales(axes: Any, logs: str, xs: list[Any], numeric: bool, max_characte
     if "y" in logs:
         axes.set_yscale("log")
         _label_powers(axes.yaxis)
-    else:
-        axes.set_ylim(bottom=0)
     if numeric and "x" in logs and min(xs) > 0:
         axes.set_xscale("log")
         if len(xs) <= MAX_TICKS:
-            axes.set_xticks(xs, [format_label(x) for x in xs])
+            axes.set_xticks(xs, [format_number(x) for x in xs])
             axes.xaxis.set_minor_locator(NullLocator())
         else:
             _label_powers(axes.xaxis)
@@ -315,36 +307,89 @@ def _format_power(value: float) -> str:
     return f"10{exponent}" if abs(mantissa - 1) < 1e-6 else f"{mantissa:.3g}×10{exponent}"
 
 
+# ── cumulative plots ──
+
+
+def _draw_distributions(canvas: Any, plot: Plot, cells: Sequence[Cell]) -> None:
+    """A curve stays below 1 by the requests without an answer, or the runs without a value."""
+    axes = canvas.add_subplot()
+    figures = find_figures(cells)
+    curves = {
+        name: _list_values(cell, plot.x) for name, (cell,) in name_lines(cells, (), plot.by).items()
+    }
+    curves = {name: (values, total) for name, (values, total) in curves.items() if total}
+    if not any(values for values, _ in curves.values()):
+        _draw_placeholder(axes)
+        return
+    largest = max(abs(x) for values, _ in curves.values() for x in values)
+    factor, unit = choose_scale(largest, figures[plot.x].unit if plot.x in figures else "s")
+    for index, (name, (values, total)) in enumerate(curves.items()):
+        # It rises from 0 at its first value, and goes on to the right edge.
+        xs = [x / factor for x in (min(values, default=largest), *values, largest)]
+        ys = [count / total for count in (0, *range(1, len(values) + 1), len(values))]
+        style = {"color": _choose_colour(index, len(curves)), "ls": DASHES[index % len(DASHES)]}
+        entry = textwrap.fill(name, math.ceil(CHARACTERS_PER_CM * plot.width))
+        axes.step(xs, ys, where="post", label=entry, linewidth=1.3, **style)
+        if missing := total - len(values):
+            text = f"{missing:,} of {total:,} {'unanswered' if plot.x == 'latency' else 'missing'}"
+            axes.annotate(text, (xs[-1], ys[-1]), (0, -9), color=style["color"], **LOAD_STYLE)
+    for name, axis, set_scale in (
+        ("x", axes.xaxis, axes.set_xscale),
+        ("y", axes.yaxis, axes.set_yscale),
+    ):
+        if name in plot.log:
+            set_scale("log")
+            _label_powers(axis)
+    axes.set_ylim(None if "y" in plot.log else 0, 1.02)
+    axes.set_xlabel(_add_unit(plot.x_label or label_of(plot.x, figures), unit))
+    axes.set_ylabel(plot.y_label or "cumulative fraction")
+    _add_legend(canvas, plot, list(curves))
+
+
+def _list_values(cell: Cell, name: str) -> tuple[list[float], int]:
+    """The sorted samples, or else a column's value in each run; and how many there should be."""
+    if any(figure.samples == name for figure in cell.kind.figures):
+        values = [x for run in cell.list_samples(name) for x in run]
+        missing = sum(map(len, cell.list_samples(UNANSWERED))) if name == "latency" else 0
+        return sorted(values), len(values) + missing
+    column = [row[name] for row in cell.list_independent(name) if name in row]
+    return sorted(filter(is_number, column)), len(column)
+
+
 # ── grids ──
 
 
-def _draw_grids(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
-    """Draws a cell with its value for each x and y, and one such grid for each value of `by`."""
-    parts: dict[str, list[Row]] = {}
-    for row in rows:
-        has_position = row.get(plot.x) is not None and row.get(plot.y[0]) is not None
-        # Sizes that the spec's `assume` excludes get no cell.
-        if has_position and row["verdict"] != "impossible":
-            title = ", ".join(_format_legend_entry(row, name) for name in plot.by)
-            parts.setdefault(title, []).append(row)
+def _draw_grids(canvas: Any, plot: Plot, cells: Sequence[Cell]) -> None:
+    """Draws a square with its value for each x and y, and one such grid for each value of `by`."""
+    position = plot.x, plot.y[0]
+    figures = find_figures(cells)
+    # Sizes that the spec's `assume` excludes get no square.
+    placed = [
+        part
+        for cell in cells
+        for part in cell.split(position)
+        if part.axes.keys() >= set(position) and part.rows[0]["verdict"] != "impossible"
+    ]
+    # Numbers need a square for each cell, while one square can list several verdicts.
+    parts = name_lines(placed, position, plot.by, may_share=plot.value not in figures)
     if not parts:
         _draw_placeholder(canvas.add_subplot())
         return
-    figures = _figures_of_rows(rows)
-    sizes = [len({row[plot.x] for row in part}) for part in parts.values()]
+    sizes = [len({cell.rows[0][plot.x] for cell in part}) for part in parts.values()]
     all_axes = canvas.subplots(1, len(parts), squeeze=False, width_ratios=sizes)[0]
     for axes, (title, part) in zip(all_axes, parts.items(), strict=True):
-        xs = _sort_values(row[plot.x] for row in part)
-        ys = _sort_values(row[plot.y[0]] for row in part)
-        cells: dict[tuple[Any, Any], list[Any]] = {}
-        for row in part:
-            cells.setdefault((row[plot.x], row[plot.y[0]]), []).append(row.get(plot.value))
-        numbers = [m.value for values in cells.values() if (m := compute_mean(values))]
-        for (x, y), values in cells.items():
-            text, shade = _format_cell(values, numbers, figures.get(plot.value))
-            runs = [row for row in part if (row[plot.x], row[plot.y[0]]) == (x, y)]
-            if plot.value in figures and (gaps := describe_gaps(runs, plot.value)):
-                text += f"\n{gaps}"
+        squares = group_by(part, lambda cell: tuple(cell.rows[0][name] for name in position))
+        xs, ys = (_sort_values(cell.rows[0][name] for cell in part) for name in position)
+        means = [
+            cell.summarise(plot.value, False) if plot.value in figures else None
+            for cell, *_ in squares
+        ]
+        numbers = [mean.value for mean in means if mean and mean.count]
+        for square, mean in zip(squares, means, strict=True):
+            x, y = (square[0].rows[0][name] for name in position)
+            values = [row.get(plot.value) for cell in square for row in cell.rows]
+            text, shade = _format_square(mean, values, numbers, figures.get(plot.value))
+            text += f"\n{mean.caveat}" if mean and mean.caveat else ""
             at = xs.index(x), ys.index(y)
             axes.add_patch(_make_square(at, shade))
             colour = "white" if float(shade) < 0.5 else "black"
@@ -358,8 +403,8 @@ def _draw_grids(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
         axes.spines[:].set_visible(False)
         axes.tick_params(length=0)
         axes.set_title(title, fontsize=9)
-        axes.set_xlabel(plot.x_label or _label_of(plot.x, figures))
-    all_axes[0].set_ylabel(plot.y_label or _label_of(plot.y[0], figures))
+        axes.set_xlabel(plot.x_label or label_of(plot.x, figures))
+    all_axes[0].set_ylabel(plot.y_label or label_of(plot.y[0], figures))
 
 
 def _make_square(at: tuple[int, int], shade: str) -> Any:
@@ -370,13 +415,15 @@ def _make_square(at: tuple[int, int], shade: str) -> Any:
     )
 
 
-def _format_cell(values: list[Any], numbers: list[float], figure: Figure | None) -> tuple[str, str]:
-    """Returns the text of a grid cell, and its grey level from "0" (black) to "1".
+def _format_square(
+    mean: Mean | None, values: list[Any], numbers: list[float], figure: Figure | None
+) -> tuple[str, str]:
+    """Returns the text of a square, and its grey level from "0" (black) to "1".
 
-    values: those of the runs in this cell.
-    numbers: the means of all cells, which set the range of the logarithmic shading.
+    values: those of the runs in this square.
+    numbers: the means of all squares, which set the range of the logarithmic shading.
     """
-    if mean := compute_mean(values):
+    if mean and mean.count:
         factor, unit = choose_scale(mean.value, figure.unit if figure else "")
         lowest = min(numbers)
         span = max(numbers) - lowest
@@ -400,31 +447,10 @@ def _format_cell(values: list[Any], numbers: list[float], figure: Figure | None)
 # ── names and values ──
 
 
-def _figures_of_rows(rows: Sequence[Row]) -> Mapping[str, Figure]:
-    """Returns the `Figure` of each measured number that the rows may have, by its column."""
-    available = figures_of_commands(row["command"] for row in rows)
-    columns = dict.fromkeys(name for row in rows for name in row)
-    return available | select_figures(columns, available)
-
-
-def _label_of(name: str, figures: Mapping[str, Figure]) -> str:
-    return figures[name].label if name in figures else name
-
-
-def _format_legend_entry(row: Row, name: str) -> str:
-    """A legend entry: a string by itself, any other value as `name = value`."""
-    value = row.get(name)
-    return value if isinstance(value, str) and value else f"{name} = {format_label(value)}"
-
-
 def _sort_values(values: Iterable[Any]) -> list[Any]:
     """The distinct values: numbers in ascending order, then the others in their given order."""
     distinct = list(dict.fromkeys(values))
-    return sorted(filter(_is_number, distinct)) + [v for v in distinct if not _is_number(v)]
-
-
-def _is_number(value: Any) -> bool:
-    return isinstance(value, int | float) and not isinstance(value, bool)
+    return sorted(filter(is_number, distinct)) + [v for v in distinct if not is_number(v)]
 
 
 def _matches(row: Row, where: Mapping[str, Any]) -> bool:

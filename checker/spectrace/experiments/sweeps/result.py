@@ -28,6 +28,7 @@ from spectrace.core.interface.reports import (
 )
 from spectrace.core.interface.runtime import replace
 from spectrace.experiments.sweeps import table
+from spectrace.experiments.sweeps.cells import Cell, Samples, find_cells
 from spectrace.experiments.sweeps.kind import FAILED, Row
 from spectrace.experiments.sweeps.plan import SweepPlan
 
@@ -53,7 +54,12 @@ class Sweep(CommandResult):
     omissions: dict[str, list[NotChecked]] = field(default_factory=dict, repr=False)
     """What each run has not checked, by its `key`."""
 
+    samples: Samples = field(default_factory=dict, repr=False)
+
     verdict = "done"
+
+    def _find_cells(self) -> list[Cell]:
+        return find_cells(self.plan, self.rows, self.samples)
 
     @property
     def not_checked(self) -> list[NotChecked]:
@@ -75,7 +81,9 @@ class Sweep(CommandResult):
 
     def tables(self) -> list[tuple[str, list[list[str]]]]:
         """Titles and cells, with repetitions aggregated."""
-        return table.build_tables(self.rows, table.figures_of(self.plan), self.plan.confidence)
+        return table.build_tables(
+            self._find_cells(), table.figures_of(self.plan), self.plan.confidence
+        )
 
     def verbose(self) -> list[str]:
         return self.lines(verbose=True)
@@ -93,6 +101,11 @@ class Sweep(CommandResult):
             lines += table.fit_table(shown, keys=shown[0].index("verdict"))
             if rest > 0:
                 lines.append(f"  … and {rest:,} more lines; -o FILE.csv writes all")
+        return lines + self._format_caveats(verbose)
+
+    def _format_caveats(self, verbose: bool) -> list[str]:
+        """All that follows the tables, in the terminal and on a page."""
+        lines = []
         for row in find_distinct_failures(row for row in self.rows if row["verdict"] in FAILED):
             lines += ["", f"{row['verdict']}: {row['message']}", f"  {row['repeated_by']}"]
         for row in self.rows:
@@ -137,7 +150,8 @@ class Sweep(CommandResult):
         from spectrace.experiments.sweeps.page import render_results
         from spectrace.experiments.sweeps.plots import is_installed
 
-        return render_results(self.plan, self.rows, self.tables(), plots=is_installed())
+        cells = self._find_cells() if is_installed() else []
+        return render_results(self.plan, cells, self.tables(), self._format_caveats(True))
 
     def save(self, output: str | Path) -> list[str]:
         """Writes a file in the format of its extension: csv, json, parquet, html, svg, png or pdf.
@@ -155,7 +169,7 @@ class Sweep(CommandResult):
                 for p in self.plan.plots
             }
             for file, plot in files.items():
-                spec_files.write(file, draw(plot, self.rows, path.suffix[1:]))
+                spec_files.write(file, draw(plot, self._find_cells(), path.suffix[1:]))
             return [str(file) for file in files]
         match path.suffix:
             case ".csv" | "":
@@ -169,9 +183,7 @@ class Sweep(CommandResult):
             case _:
                 from spectrace.experiments.sweeps.page import render_page
 
-                spec_files.write(
-                    path, render_page(self.plan, self.rows, self.tables(), self.columns)
-                )
+                spec_files.write(path, render_page(self.plan, self._repr_html_(), self.columns))
         return [str(path)]
 
 

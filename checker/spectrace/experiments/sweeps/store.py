@@ -24,11 +24,22 @@ from pathlib import Path
 
 from spectrace.core.interface.commands import __version__
 from spectrace.core.interface.errors import Exit, UsageError
-from spectrace.core.interface.files import find_changed_data
+from spectrace.core.interface.files import FILE, find_changed_data
 from spectrace.core.interface.runtime import lock_file, name_processor
-from spectrace.experiments.sweeps.kind import DATA, FAILED, OMISSIONS, SIMULATED, Row, SweepRun
+from spectrace.experiments.sweeps.kind import (
+    DATA,
+    FAILED,
+    OMISSIONS,
+    SAMPLES,
+    SIMULATED,
+    Row,
+    SweepRun,
+)
+from spectrace.experiments.sweeps.modules import find_lemma_file
 
-FORMAT = 1  # the version of the schema, stored as SQLite's `user_version`
+# Stored as SQLite's `user_version`. Version 2 has the columns of 1, but its runs may have samples,
+# and its paths are relative to the sweep's file. A store gets it when a run is added.
+FORMAT = 2
 COLUMNS = {
     "key": "TEXT PRIMARY KEY",  # see `plan.key_of`
     "command": "TEXT",
@@ -118,7 +129,7 @@ class RunStore:
         (stored_format,) = self.db.execute("PRAGMA user_version").fetchone()
         tables = [name for (name,) in self.db.execute("SELECT name FROM sqlite_master")]
         # A new database has the version 0. One that has it and also has tables is not a store.
-        if stored_format not in (0, FORMAT) or (tables and not stored_format):
+        if stored_format not in range(FORMAT + 1) or (tables and not stored_format):
             raise sqlite3.DatabaseError(
                 "it was written by another program, or by a later version of spectrace"
             )
@@ -140,10 +151,10 @@ class RunStore:
             row = dict(zip(COLUMNS, values, strict=True))
             if row["key"] in wanted:
                 row |= {name: json.loads(row[name]) for name in ("sizes", "settings", "figures")}
-                # Two entries are stored among the figures, but are no measurements: the hashes of
-                # what the run has read, and what its verdict does not cover.
+                # These entries are stored among the figures, but are none.
                 row[DATA] = row["figures"].pop(DATA, {})
                 row[OMISSIONS] = row["figures"].pop(OMISSIONS, None)
+                row[SAMPLES] = row["figures"].pop(SAMPLES, None)
                 rows[row["key"]] = row
         return rows
 
@@ -196,6 +207,7 @@ class RunStore:
             with self._reporting_errors("write", hint), self.db:
                 self.db.execute("BEGIN IMMEDIATE")
                 self.db.executemany(insert, self._pending)
+                self.db.execute(f"PRAGMA user_version = {FORMAT}")
             self._pending.clear()
             self._commit_seconds += time.monotonic() - started
 
@@ -214,7 +226,7 @@ def is_done(run: SweepRun, row: Row | None, retry: bool) -> bool:
     """
     if row is None or (retry and (row["verdict"] in FAILED or row["exit"] == Exit.BUG)):
         return False
-    if (retry and is_biased(row)) or find_changed_data(row.get(DATA, {})):
+    if (retry and is_biased(row)) or find_changed_data(_relocate_data(run, row), run.folder):
         return False
     if row["stopped_by"] == "time":
         return not _is_raised(row["time_limit"], run.time_limit)
@@ -227,11 +239,40 @@ def is_done(run: SweepRun, row: Row | None, retry: bool) -> bool:
     return True
 
 
+def _relocate_data(run: SweepRun, row: Row) -> dict[str, str]:
+    """The hashes of a row's inputs, under the names of the files that the run would read now.
+
+    Releases before 0.12 stored the absolute paths of networks and objects, which stay behind when a
+    folder is copied. Those of the run's own settings, and beside its spec, take their place.
+    """
+    hashes: dict[str, str] = row.get(DATA, {})
+    if run.command == "prove" and _is_older(row, 12) and (lemmas := find_lemma_file(run.spec)):
+        return hashes | {f"{FILE}{lemmas.absolute()}": "missing"}  # they did not record it
+    if not (hashes and row["command"] in SIMULATED and _is_older(row, 12)):
+        return hashes
+    given = {Path(x).name: x for x in run.settings.values() if isinstance(x, str)}
+    relocated = {}
+    for name, old in hashes.items():
+        file = Path(name.removeprefix(FILE))
+        beside = Path(run.spec).absolute().with_name(file.name)
+        is_beside = os.path.isfile(run.spec) and os.path.isfile(beside)
+        relocated[f"{FILE}{given.get(file.name) or (beside if is_beside else file)}"] = old
+    return relocated
+
+
 def is_biased(row: Row) -> bool:
-    """Was it measured by a release whose simulations, or counts of message delays, were wrong?"""
-    is_old = re.match(r"spectrace 0\.(\d|10)\.", row["versions"])
-    has_delays = any(name.endswith("delays") for name in row["figures"])
-    return bool(is_old) and (row["command"] in SIMULATED or has_delays)
+    """Has a release measured it whose simulations, message delays or latencies were wrong?"""
+    figures = row["figures"]
+    has_delays = any(name.endswith("delays") for name in figures)
+    has_samples = figures.get("requests") or "leaderless_median" in figures
+    if row["command"] == "run" and has_samples:
+        return _is_older(row, 12)
+    return (row["command"] in SIMULATED or has_delays) and _is_older(row, 11)
+
+
+def _is_older(row: Row, minor_version: int) -> bool:
+    release = re.match(r"spectrace 0\.(\d+)\.", row["versions"])
+    return bool(release and int(release[1]) < minor_version)
 
 
 def _is_raised(old_limit: float | None, new_limit: float | None) -> bool:

@@ -5,8 +5,8 @@ A sweep executes a command many times, and each run gives a `Row`, a dict by col
 numbers such as `states`. Which is which depends on the command (`kind_of`).
 
 The files have one line for each run. A text table is a summary for one command and spec: axes with
-a single value move to its title, and runs that differ only in their seed or repetition share a
-line, with means such as `12.3 ± 0.4 ms`.
+a single value move to its title, and each *cell* (cells.py) has a line, with means such as
+`12.3 ± 0.4 ms`.
 """
 
 from __future__ import annotations
@@ -16,29 +16,25 @@ import io
 import shutil
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
-from statistics import fmean, stdev
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError, suggest_install
+from spectrace.experiments.sweeps.cells import Cell, list_varied
 from spectrace.experiments.sweeps.kind import (
     CUT_WALKS,
-    LEADING_COLUMNS,
-    SIMULATED,
-    TIME_TO,
     TRAILING_COLUMNS,
+    UNANSWERED,
     Figure,
     Row,
     find_figure,
     format_label,
     format_value,
 )
+from spectrace.experiments.sweeps.means import Mean
 from spectrace.experiments.sweeps.plan import SweepPlan
 from spectrace.experiments.sweeps.registry import figures_of_commands, kind_of
 
 INDENT = "  "
-FIRST_T = (12.706, 4.303, 3.182, 2.776, 2.571)  # of `compute_t`, where its expansion is too rough
-REPEATED = ("seed", "repetition")  # runs that differ only in these are repetitions
 # a spreadsheet reads a cell that starts with one of these as a formula
 FORMULA = ("=", "+", "-", "@", "\t", "\r")
 UNITS = {
@@ -47,7 +43,7 @@ UNITS = {
 }
 
 
-def flatten_row(stored: Mapping[str, Any]) -> Row:
+def flatten_row(stored: Mapping[str, Any], varied: Row) -> Row:
     """Turns a record of the store, with its nested sizes, settings and figures, into a flat row."""
     kind = kind_of(stored["command"])
     row = {name: stored[name] for name in ("command", "spec", "instance")}
@@ -55,6 +51,7 @@ def flatten_row(stored: Mapping[str, Any]) -> Row:
     for name, value in stored["settings"].items():
         if kind.keys[name].flag and not kind.keys[name].names_figures:
             row[name] = value
+    row |= varied
     for name in ("repetition", "verdict", "property", "message", "stopped_by"):
         row[name] = stored[name]
     row |= stored["figures"]
@@ -87,79 +84,14 @@ def to_columns(
         kinds = [kind_of(command) for command in {row["command"] for row in rows}]
         settings = {name for row in rows for name in kind_of(row["command"]).keys if name in row}
         kept = {*figures, *settings, CUT_WALKS}
+        if any("latency" in name for name in figures):
+            kept |= {"requests", UNANSWERED}
         names = [n for n in names if n in kept or not any(kind.figure(n) for kind in kinds)]
     names += [name for name in TRAILING_COLUMNS if name in present]
     return {name: _unify_types([row.get(name) for row in rows]) for name in names}
 
 
-# ── repetitions ──
-
-
-@dataclass(frozen=True)
-class Mean:
-    """The mean of a figure over repetitions."""
-
-    value: float
-    # the standard deviation, or half of the confidence interval; None for a single value
-    deviation: float | None = None
-    count: int = 1  # the number of values
-    caveat: str = ""  # see `describe_gaps`
-
-    def scaled(self, factor: float) -> Mean:
-        """The mean and the deviation divided by `factor`."""
-        deviation = None if self.deviation is None else self.deviation / factor
-        return replace(self, value=self.value / factor, deviation=deviation)
-
-
-def compute_mean(values: Sequence[Any], confidence: bool = False) -> Mean | None:
-    """The mean of the numeric values, or None if there are none."""
-    numbers = [v for v in values if isinstance(v, int | float) and not isinstance(v, bool)]
-    count = len(numbers)
-    if count < 2:
-        return Mean(numbers[0]) if numbers else None
-    value = numbers[0] if len(set(numbers)) == 1 else fmean(numbers)
-    factor = compute_t(count - 1) / count**0.5 if confidence else 1.0
-    return Mean(value, factor * stdev(numbers), count)
-
-
-def average_runs(rows: Sequence[Row], figure: str, confidence: bool) -> Mean | None:
-    """Repetitions of one seed are not independent, so an interval over seeds counts them once."""
-    by_seed: dict[Any, list[Any]] = {}
-    for row in rows:
-        by_seed.setdefault(row.get("seed"), []).append(row.get(figure))
-    if confidence and len(by_seed) > 1:
-        means = filter(None, map(compute_mean, by_seed.values()))
-        return compute_mean([mean.value for mean in means], confidence)
-    return compute_mean([row.get(figure) for row in rows], confidence)
-
-
-def compute_t(freedom: int) -> float:
-    """The 97.5% quantile of Student's t, by its expansion around the normal one."""
-    if freedom <= len(FIRST_T):
-        return FIRST_T[freedom - 1]
-    return 1.95996 + 2.37227 / freedom + 2.8225 / freedom**2 + 2.5559 / freedom**3
-
-
-def describe_gaps(rows: Sequence[Row], figure: str) -> str:
-    """What the mean of a figure over these runs would hide: `never in 3 of 20`, `unfinished`."""
-    if figure.startswith("witness_"):  # a shortest trace is final, however the search has ended
-        return ""
-    unfinished = sum(map(_is_unfinished, rows))
-    missing = [row for row in rows if row.get(figure) is None and not _is_unfinished(row)]
-    never = sum(figure in row for row in missing) if figure.startswith(f"{TIME_TO}.") else 0
-    if not never and all(row.get(figure) is None for row in rows):
-        return ""
-    gaps = {"unfinished": unfinished, "never": never, "no value": len(missing) - never}
-    return ", ".join(
-        text if n == len(rows) else f"{text} in {n} of {len(rows)}" for text, n in gaps.items() if n
-    )
-
-
-def _is_unfinished(row: Row) -> bool:
-    """Has a limit ended it, or a failure before the end of a simulation?"""
-    is_simulated = row["command"] in SIMULATED
-    has_failed = is_simulated and row["verdict"] != "nothing_found"
-    return bool(has_failed or row.get("stopped_by") or row.get(CUT_WALKS))
+# ── numbers ──
 
 
 def choose_scale(largest: float, unit: str) -> tuple[float, str]:
@@ -174,32 +106,12 @@ def format_quantity(mean: Mean, unit: str) -> str:
     factor, unit_name = choose_scale(mean.value, unit)
     scaled = mean.scaled(factor)
     text = format_number(scaled.value)
-    if scaled.deviation:
+    if mean.is_probability:
+        text += " ({:.2g} to {:.2g})".format(*mean.find_ends())
+    elif scaled.deviation:
         two_digits = float(f"{scaled.deviation:.2g}")
         text += f" ± {format_number(two_digits)}"
     return f"{text} {unit_name}" if unit_name else text
-
-
-def axes_of(rows: Sequence[Row]) -> list[str]:
-    """The columns that identify what was run: instance, sizes and settings.
-
-    Seed and repetition are left out.
-    """
-    present = dict.fromkeys(name for row in rows for name in row)
-    others = {*TRAILING_COLUMNS, *LEADING_COLUMNS, *REPEATED} - {"instance"}
-    if any("seed" in row and "--seed" not in row.get("repeated_by", "--seed") for row in rows):
-        others.remove("seed")  # a parameter of the spec
-    for command in {row["command"] for row in rows}:
-        others.update(key for key, setting in kind_of(command).keys.items() if setting.is_output)
-    return [name for name in present if name not in others and not _is_figure(name, rows)]
-
-
-def _is_figure(name: str, rows: Sequence[Row]) -> bool:
-    """Is this column a measured figure rather than a size or setting?"""
-    commands_with_column = {row["command"] for row in rows if name in row}
-    if any(name in kind_of(command).keys for command in commands_with_column):
-        return False
-    return any(kind_of(command).figure(name) for command in {row["command"] for row in rows})
 
 
 def format_number(value: float) -> str:
@@ -213,15 +125,15 @@ def format_number(value: float) -> str:
 
 
 def build_tables(
-    rows: Sequence[Row], figures: Mapping[str, Figure], confidence: bool = False
+    cells: Sequence[Cell], figures: Mapping[str, Figure], confidence: bool = False
 ) -> list[tuple[str, list[list[str]]]]:
-    """One table for each command and spec, as a title and cells.
+    """One table for each command and spec, as a title and lines of texts.
 
-    The title has the values that all runs share. The first row of the cells is the header.
+    The title has the values that all runs share. The first line is the header.
     """
-    parts: dict[tuple[str, str], list[Row]] = {}
-    for row in rows:
-        parts.setdefault((row["command"], row["spec"]), []).append(row)
+    parts: dict[tuple[str, str], list[Cell]] = {}
+    for cell in cells:
+        parts.setdefault((cell.axes["command"], cell.axes["spec"]), []).append(cell)
     return [
         _build_table(command, spec, part, figures, confidence)
         for (command, spec), part in parts.items()
@@ -229,36 +141,19 @@ def build_tables(
 
 
 def _build_table(
-    command: str, spec: str, rows: list[Row], figures: Mapping[str, Figure], confidence: bool
+    command: str, spec: str, cells: list[Cell], figures: Mapping[str, Figure], confidence: bool
 ) -> tuple[str, list[list[str]]]:
-    shared = {}
-    varied = []
-    for name in axes_of(rows):
-        values = [row[name] for row in rows if row.get(name) is not None]
-        if len(set(map(str, values))) > 1:
-            varied.append(name)
-        elif values:
-            shared[name] = values[0]
-
-    kind = kind_of(command)
-    measured = [
-        figure
+    varied = list_varied(cells)
+    shared = {x: v for x, v in cells[0].axes.items() if x not in ("command", "spec", *varied)}
+    columns = {
+        name: [_format_figure(cell, figure, confidence) for cell in cells]
         for name, figure in figures.items()
-        if kind.figure(name)
-        and (any(row.get(name) is not None for row in rows) or describe_gaps(rows, name))
-    ]
-    groups: dict[tuple[str, ...], list[Row]] = {}
-    for row in rows:
-        groups.setdefault(tuple(format_label(row.get(name)) for name in varied), []).append(row)
-    cells = [[*varied, "verdict", *(figure.name for figure in measured)]]
-    for labels, repetitions in groups.items():
-        line = [*labels, _format_verdicts(repetitions)]
-        for figure in measured:
-            mean = average_runs(repetitions, figure.name, confidence)
-            gaps = describe_gaps(repetitions, figure.name)
-            caveat = f" ({gaps})" if gaps else ""
-            line.append(format_quantity(mean, figure.unit) + caveat if mean else gaps)
-        cells.append(line)
+        if kind_of(command).figure(name)
+    }
+    measured = {name: texts for name, texts in columns.items() if any(texts)}
+    lines = [[*varied, "verdict", *measured]]
+    for cell, *texts in zip(cells, *measured.values(), strict=True):
+        lines.append([*map(cell.format_axis, varied), _format_verdicts(cell.rows), *texts])
 
     title = f"{command} {spec}"
     if instance := shared.pop("instance", None):
@@ -267,7 +162,14 @@ def _build_table(
         title += ": " + ", ".join(f"{name} = {format_label(v)}" for name, v in shared.items())
     if confidence:
         title += "; means with 95% confidence intervals"
-    return title, cells
+    return title, lines
+
+
+def _format_figure(cell: Cell, figure: Figure, confidence: bool) -> str:
+    mean = cell.summarise(figure.name, confidence)
+    if not (mean and mean.count):
+        return mean.caveat if mean else ""
+    return format_quantity(mean, figure.unit) + (f" ({mean.caveat})" if mean.caveat else "")
 
 
 def _format_verdicts(rows: list[Row]) -> str:

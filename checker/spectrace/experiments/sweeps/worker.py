@@ -63,7 +63,7 @@ def measure_run(model: Model | Path, run: SweepRun) -> Row:
     """Executes a run and returns its figures. An exception becomes a verdict."""
     started = perf_counter()
     when = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
-    with record_data() as hashes:
+    with record_data(run.folder) as hashes:
         try:
             figures = kind_of(run.command).measure(model, run)
         except Exception as error:

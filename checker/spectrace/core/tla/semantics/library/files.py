@@ -16,7 +16,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base.data_inputs import FILE, VARIABLE, VARIABLE_NAMES, note_data
+from spectrace.core.base.data_inputs import FILE, VARIABLE, VARIABLE_NAMES, locate_data, note_data
 from spectrace.core.base.files import exists
 from spectrace.core.base.nesting import NestingError, limit_json
 from spectrace.core.base.source import decode_text
@@ -69,7 +69,7 @@ def _locate_input(context: Context, path: Value) -> Path:
     file = _locate(context, path)
     note_inputs(file)
     note_data(context.model.data_hashes, f"{FILE}{file}")
-    return file
+    return Path(locate_data(str(file)))
 
 
 def _read(context: Context, path: Value) -> str:
