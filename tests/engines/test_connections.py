@@ -129,6 +129,39 @@ def test_a_waiting_message_holds_up_no_other_connection(engine):
     assert spectrace.check(text, engine=engine).verdict == "holds"
 
 
+ENDLESS = """\
+protocol endless
+network tcp
+message Ping(is_old: bool)
+message Pong
+single process Client
+    var started: bool = false
+    fair action Start
+        require not started
+        started := true
+        send Ping(true)
+    fair on disconnect(Server)
+        send Ping(false)
+    fair on Pong
+        send Ping(false)
+single process Server
+    fair on Ping(is_old)
+        if not is_old
+            send Pong
+liveness Drains: eventually always not sent Ping(true)
+terminal: true
+instance each: fault disconnect <= 1
+instance together: fault disconnect <= 1, jointly fair on Ping
+"""
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("engine", ["python", "native", "symbolic"])
+def test_endless_traffic_starves_no_older_connection(engine):
+    assert spectrace.check(ENDLESS, "each", engine=engine).verdict == "holds"
+    assert spectrace.check(ENDLESS, "together", engine=engine).verdict == "violated"
+
+
 def test_a_message_that_waits_on_a_broken_connection_is_a_deadlock():
     text = WAITING.replace("connection == 1 or", "").replace(" or taken == {}", " or 1 in taken")
     text = text.replace("        posts := 0\n", "        pass\n")

@@ -22,7 +22,7 @@ from spectrace.core.report.diagrams.layout import (
     is_long,
 )
 from spectrace.core.report.diagrams.text import escape_markup, render_line
-from spectrace.core.report.trace.events import NETWORK_FAULTS
+from spectrace.core.report.trace.events import NETWORK_FAULTS, split_call
 
 DOT_RADIUS = 5.5
 MARK_CLASSES = {"crash": "crash", "stop": "crash", "byzantine": "byz"}  # by kind of step
@@ -139,6 +139,9 @@ def _draw_arrow(layout: DiagramLayout, index: int, arrow: Arrow) -> Iterator[Svg
                 x = to_x - math.copysign(layout.gap / 2, to_x - from_x)
             if arrow.start == arrow.end:  # it was sent on a broken connection
                 to_y += 2 * SMALL_LINE_HEIGHT
+                position = f'x="{coord(x)}" y="{coord(to_y - 9)}" text-anchor="middle"'
+                name = escape_markup(split_call(arrow.text)[0])
+                yield SvgElement(to_y, to_y, f'<text class="did crash" {position}>{name}</text>')
             yield _draw_line(index, "lost", (from_x, start_y or to_y - 12), (x, to_y))
             yield _draw_cross(x, to_y)
     elif to_x is None:
