@@ -256,6 +256,22 @@ def test_an_impossible_scenario_names_its_cause(lines, reason):
     assert reason in " ".join(str(spectrace.check(tell(lines), engine="python")).split())
 
 
+def test_a_hang_suggests_a_fair_handler():
+    text = (
+        SHOP.replace("        pass", "        done := 0") + "liveness Done: eventually done >= 0\n"
+    )
+    text = text.replace("    action", "    fair action").replace("    on Done", "    fair on Done")
+    text = text.replace("    on Order", "    fair on Order")
+    result = spectrace.check(text, engine="python")
+    assert "`fair on disconnect(Server)` would exclude it" in " ".join(str(result).split())
+
+
+def test_a_deadlock_says_why_no_break_is_noticed():
+    text = " ".join(str(spectrace.check(SHOP.replace("terminal: true", ""))).split())
+    assert "on disconnect(Server) — the connection is not broken" in text
+    assert "missing" not in text
+
+
 def test_nothing_waits_for_a_stopped_process():
     lines = ["Server stops", LEARNS, BUY, "expect sent Order"]
     text = tell(lines, False, "stops", SHOP + "instance stops: fault stop(Server) <= 1\n")

@@ -18,7 +18,11 @@ from spectrace.core.spec.typed.instance import Instance, Var
 
 MAX_SHOWN = 6
 IN_FLIGHT = "in_flight"  # how a spec writes the number of messages in the network
-NETWORK_NAMES = {"bag": "messages in the network", "fifo": "messages in a channel"}
+NETWORK_NAMES = {
+    "bag": "messages in the network",
+    "fifo": "messages in a channel",
+    "tcp": "messages in a channel",
+}
 
 Sizes = Mapping[str, int]  # by the name of a capacity
 

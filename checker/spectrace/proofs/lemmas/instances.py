@@ -267,7 +267,7 @@ def _list_offsets(model: Model) -> set[str]:
 
 def _can_use_slots(instance: Instance, has_quorums: bool) -> bool:
     """Slots know neither forgeries nor channel ghosts, and are too few for quorums of messages."""
-    if instance.network == "fifo" or any(x.kind == "byzantine" for x in instance.actions):
+    if instance.has_channels or any(x.kind == "byzantine" for x in instance.actions):
         return False
     if has_quorums and instance.network == "set":
         return sum(types.card(x.full) for x in instance.messages.values()) > MAX_MESSAGES

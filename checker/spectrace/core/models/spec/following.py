@@ -185,7 +185,7 @@ class _Follower:
             return f"the instance {self.instance.name} has no `{meta.get('action')}`"
         if not action.receive:
             return "no such step has these values"
-        where = "at the head of its channel" if self.instance.network == "fifo" else "to receive"
+        where = "at the head of its channel" if self.instance.has_channels else "to receive"
         return f"there is no such {action.receive.message} {where}"
 
 

@@ -56,7 +56,7 @@ Cycles = tuple[ReferenceGraph, list[set[int]], list[set[int]]]
 
 def is_failure(action: Transition) -> bool:
     """Whether an action's name says that it models a failure, as `Crash` and `LoseMessage` do."""
-    if action.receive:
+    if action.kind == "handler":
         return False
     words = [word.lower() for word in CAMEL_CASE_WORD.findall(base_name(action.name))]
     return any(map(FAILURE.fullmatch, words)) and not any(map(REACTION.fullmatch, words))

@@ -91,7 +91,11 @@ def _format_fair_action(display: Display, condition: FairnessCondition) -> str:
         message_or_sender = condition.given[-1]
         if isinstance(message_or_sender, Rec):
             return f"{actor} receives {display.message(message_or_sender, ends=False)}"
-        return f"{actor} receives {action.receive.message} from {display.value(message_or_sender)}"
+        text = f"{actor} receives {action.receive.message} from {display.value(message_or_sender)}"
+        is_tcp = display.instance.network == "tcp"
+        return f"{text} on connection {condition.given[-2]}" if is_tcp else text
+    if action.ends:
+        return display.format_break(action, condition.given)
     text = base_name(action.name)
     if arguments := [*values.values(), *condition.given[len(action.params) :]]:
         text += f"({', '.join(map(display.value, arguments))})"
@@ -100,7 +104,7 @@ def _format_fair_action(display: Display, condition: FairnessCondition) -> str:
 
 def _format_declaration(action: Transition) -> str:
     """The start of an action's declaration: `action Prepare`, `on Commit`."""
-    return action.name.split("#")[0] if action.receive else f"action {action.name}"
+    return action.name.split("#")[0] if action.kind == "handler" else f"action {action.name}"
 
 
 def _list_neglected(instance: Instance, trace: Trace) -> list[ActionName]:

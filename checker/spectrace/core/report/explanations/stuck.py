@@ -23,6 +23,7 @@ from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.source import Span, line_name
 from spectrace.core.engines.results import State, Step
 from spectrace.core.report.display import Display
+from spectrace.core.report.explanations.connections import OTHER_CONNECTION, describe_guard
 from spectrace.core.report.explanations.explain import Explainer, leaf_operands, operands
 from spectrace.core.report.explanations.reasons import BlockedAction, Pairs, format_pairs, snippet
 from spectrace.core.spec.semantics.interpreter import (
@@ -210,7 +211,7 @@ class StuckStateExplainer:
     def blocked(self, state: State) -> list[BlockedAction]:
         """Why each action is disabled in a state."""
         unique = {}
-        for action in self.instance.actions:
+        for action in (x for x in self.instance.actions if not x.is_implicit):
             for row in self._explain_action(action, state):
                 unique[row.label, row.why] = row
         return list(unique.values())
@@ -259,11 +260,14 @@ class StuckStateExplainer:
                 continue
             if end.kind == "nothing to receive":
                 assert action.receive
-                is_ordered = self.instance.network == "fifo"
-                where = "at the head of a channel" if is_ordered else "to receive"
+                where = "at the head of a channel" if self.instance.has_channels else "to receive"
                 yield identity, f"no {action.receive.message} {where}", ""
             elif end.kind == "blocked" and end.statement and end.statement.span:
                 yield identity, *_describe_guard(self.explainer, end)
+            elif end.kind == "blocked" and action.ends:
+                # Each number of a connection has a run, and all but one stop at the same guard.
+                if (why := describe_guard(action, end.statement)) != OTHER_CONNECTION:
+                    yield identity, why, ""
             elif end.kind == "blocked":
                 yield identity, self._describe_fault_guard(action, end.statement), ""
 
