@@ -139,12 +139,22 @@ def read_calls(columns: Columns, process_fields: tuple[str, ...]) -> list[Client
     # These need `split_call` for each line: a call inside an object, a record, a `cas` with fields
     # for its old and new value, and an operation that is numbered or not named.
     if is_nested or columns.has_any(("number", *OLD)) or set(map(type, names)) != {str}:
-        return list(map(_operation, columns.rows, columns.lines, processes))
+        operations = list(map(_operation, columns.rows, columns.lines, processes))
+        _check_codes(operations)
+        return operations
     # The first name for the new value of a `cas` also serves as a name for any argument.
     given = columns.first_filled((*ARGUMENTS, NEW[0]))
     keys = columns.first(KEYS)
     # The 0 is a placeholder for `call`, the position of the call in real time.
     return list(map(ClientOperation, names, keys, given, processes, repeat(0), columns.lines))
+
+
+def _check_codes(operations: list[ClientOperation]) -> None:
+    """An append of nothing changes nothing, so it would hide a delete that has had no effect."""
+    appends = [op for op in operations if op.f == "append" and split_call(op.at.data)[0] == 2]
+    if empty := [op for op in appends if op.given in ("", None, MISSING)]:
+        what = "what is the operation 2? It would be Porcupine's `append`, but has no value"
+        raise UsageError(f"{empty[0].at.place}: {what}", "log the names of the operations")
 
 
 def _operation(data: dict[str, Any], line: LogLine, process: Any) -> ClientOperation:

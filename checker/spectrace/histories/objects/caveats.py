@@ -20,6 +20,7 @@ the `kind` "txn", and consists of Jepsen's *micro-operations*, such as `["r", ke
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from itertools import islice
 from typing import Any
 
 from spectrace.core.interface.machine import normalize
@@ -54,7 +55,7 @@ def why_vacuous(history: History) -> str | None:
         return "every operation failed, so there is nothing to check"
     if not any(operation.known for operation in operations):
         return "no operation has a known outcome, so any results would be linearizable"
-    if _all_overlap(operations):
+    if are_all_concurrent(operations):
         # `order_lost` says that only the uncertainty of the clocks makes all operations overlap.
         # Other overlaps are mere doubts (`list_doubts`), unless even the calls are simultaneous.
         if history.order_lost:
@@ -203,7 +204,7 @@ def list_doubts(history: History) -> Iterator[NotChecked]:
     if is_empty and not all(is_query(x) or only_reads(x) for x in (*operations, *history.aborted)):
         reason = "no update is known to have succeeded, and every read is empty or zero"
         yield NotChecked(Unchecked.EVENT, "updates", reason, "let some succeed")
-    if _all_overlap(operations):
+    if are_all_concurrent(operations):
         reason = "all operations overlap in time, so their order was not checked"
         yield doubt(Unchecked.ORDER, "order", reason)
     reads = select_named(operations, is_read)
@@ -214,10 +215,24 @@ def list_doubts(history: History) -> Iterator[NotChecked]:
     if "" in answers and None in answers and all(op.given != "" for op in operations):
         reason = 'reads return both "" and null, which may both count as no value'
         yield doubt(Unchecked.RESULT, reads[0].title, reason)
+    yield from islice(_list_guessed_contents(operations), 1)
     if not history.has_custom_object and (read := _find_repeated_element(operations, reads)):
         reason = "it returns an element of a set twice, which was taken for once"
         subject = f"duplicates of {read.title}"
         yield doubt(Unchecked.RESULT, subject, reason, place=results.place_of(read))
+
+
+def _list_guessed_contents(operations: list[ClientOperation]) -> Iterator[NotChecked]:
+    """Yields an entry for each reply whose `value` was not taken for a value of the object."""
+    for op in operations:
+        if not isinstance(op.envelope, dict):
+            continue
+        value = op.envelope.get("value")
+        is_flag = kind(op.f) == "cas" and type(value) is int and len(op.envelope) == 1
+        if is_flag or (value and op.answer is None and is_read(op.f)):
+            meaning = "whether it has succeeded" if is_flag else "no value"
+            reason = f"its reply {value_text(op.envelope):.60} was read as {meaning}"
+            yield doubt(Unchecked.RESULT, op.title, reason, place=results.place_of(op))
 
 
 def _finds_nothing(op: ClientOperation) -> bool:
@@ -266,7 +281,7 @@ def _reads_object(operation: ClientOperation) -> bool:
     )
 
 
-def _all_overlap(operations: list[ClientOperation]) -> bool:
+def are_all_concurrent(operations: list[ClientOperation]) -> bool:
     """Are there several operations, of which none returns before another is called?"""
     if len(operations) < 2:
         return False

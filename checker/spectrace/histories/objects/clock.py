@@ -167,6 +167,15 @@ class HistoryClock:
             )
         return _scale(round(seconds * 1e9), 9)
 
+    def find_guessed_unit(self, line: LogLine, names: tuple[str, str, str]) -> str | None:
+        """The start, end or duration whose guessed unit may have stretched an operation, if any."""
+        units = self.units[line.file]
+        bare = [x for x in names if x not in units and _number(line.data.get(x)) is not None]
+        if names[2] in bare:
+            return names[2] if self.places != 9 else None
+        has_unit = any(x in units for x in names[:2])
+        return bare[0] if bare and has_unit and not self.dated else None
+
     def check_unit(self, line: LogLine, name: str) -> None:
         """Raises UsageError if an uncertainty is given, but the unit of the times is unknown."""
         if self.uncertainty and name not in self.units[line.file] and not self.dated:

@@ -31,6 +31,7 @@ that is the same for 1, 1.0 and "1". `history.omissions` lists what the verdict 
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
@@ -220,6 +221,11 @@ def read_lock_names(history: History, are_named: bool) -> None:
                 f"{operations[0].at.place}: {value_text(names[0]):.40} may be the name of a lock "
                 "(--object named_locks), or an owner or token of a single lock (--whole)"
             )
+        elif not are_named and len(set(names)) > 1 and all(str(x)[0].isdigit() for x in names):
+            reason = "numbers were taken for the names of locks, and not for the length of a lease"
+            remedy = "pass --object named_locks, or --whole for a single lock"
+            place = operations[0].at.place
+            history.omissions.append(doubt(Unchecked.ARGUMENT, "locks", reason, remedy, place))
     for name, operation in zip(names, operations):
         operation.key = canonical(name)
         history.unread = ()  # the report need not suggest other fields as keys
@@ -271,3 +277,20 @@ def read_decrements(history: History) -> None:
                 operation.answer = None
             operation.given = -amount
             operation.f = "add"
+
+
+def read_absent_counters(
+    history: History, operations: list[ClientOperation], initial: Sequence[Any]
+) -> None:
+    """A store has no such key before the first addition, so a read of null is one of 0."""
+    reads = _select_actions(operations, "read")
+    absent = [op for op in reads if op.known and op.answer is None]
+    for operation in absent:
+        operation.answer = 0
+    amounts = [normalize(op.given) for op in _select_actions(operations, "add")]
+    may_return = any(initial) or any(type(x) is int and x <= 0 for x in amounts)
+    if absent and (may_return or _select_actions(operations, "decrement")):
+        reason = "null was taken for 0, although it may mean that the counter was lost"
+        place = results.place_of(absent[0])
+        subject = f"{absent[0].title} null"
+        history.omissions.append(doubt(Unchecked.RESULT, subject, reason, place=place))

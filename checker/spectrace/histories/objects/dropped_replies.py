@@ -45,6 +45,8 @@ ABSENT = re.compile(r"^404$|not.?found|not.exist|no.?such.?key", re.IGNORECASE)
 ERROR_WORDS = ("error", "failed", "failure", "exception")  # a client may say so for a missing key
 # Errors of the transport, which say nothing about the object.
 NO_REPLY = re.compile(r"^(5\d\d|408)$|time[d\W_]*out|deadline|connect|unavailable", re.IGNORECASE)
+# A database's own timeouts, after which it has undone the update.
+ROLLED_BACK = re.compile(r"roll(ed)?.?back|lock|statement", re.IGNORECASE)
 
 
 @dataclass(frozen=True)
@@ -239,7 +241,8 @@ def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | No
     if any(ABSENT.search(str(x)) for x in said):
         return str(said[0])
     # An error of the transport matters only if a value came with it all the same.
-    if any(NO_REPLY.search(str(x)) for x in (*statuses, *said)):
+    is_undone = not is_query(operation) and any(ROLLED_BACK.search(str(x)) for x in said)
+    if not is_undone and any(NO_REPLY.search(str(x)) for x in (*statuses, *said)):
         # A text that comes with a numeric error code is taken for an error page, and not for a
         # value.
         is_error_page = any(type(x) is int for x in said) and type(answer) is str
@@ -251,10 +254,13 @@ def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | No
         is_result = not (is_word or fields.is_blank(answer) or data.get("unknown"))
         if (operation.explicit and is_result) or _has_value(operation):
             said.append(value_text(answer))
+    elif is_word and operation.failed and "cas" in possible_actions(operation.f):
+        return None if "fail" in statuses else str(answer)  # its comparison may be what has failed
     elif operation.failed or data.get("unknown") or "info" in statuses or "unknown" in statuses:
         return None  # the client has stated the outcome of this update
-    elif "cas" in possible_actions(operation.f):  # its comparison may be what has failed
-        said += [x for x in statuses if str(x).lower() in ("failed", "failure")]
+    else:  # its comparison may be what has failed, or it may have been rolled back
+        words = [*statuses, fields.first(data, fields.KINDS), answer if is_word else None]
+        said += [x for x in words if str(x).lower() in (*ERROR_WORDS, "cancelled")]
     if any(fields.parse_bool(x) is False for x in (*statuses, data.get("ok"), operation.changed)):
         said.append("not ok")
     return str(said[0]) if said else None

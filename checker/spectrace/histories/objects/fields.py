@@ -109,7 +109,7 @@ UNIT = re.compile(rf"(?<=_)({'|'.join(UNITS)})$")
 BEGIN = {"invoke", "call", "invocation", "start", "begin", "request"}
 END = dict.fromkeys(("ok", "return", "response", "end", "success", "succeeded"), "ok")
 END |= dict.fromkeys(("done", "complete", "completed", "finish"), "ok")
-END |= {"fail": "fail"}
+END |= {"committed": "ok", "fail": "fail", "aborted": "fail"}
 # With these outcomes, the operation may have taken effect.
 END |= dict.fromkeys(("info", "unknown", "timeout", "timed_out", "timedout", "error"), "info")
 END |= dict.fromkeys(("failed", "failure", "exception", "crash", "crashed", "cancelled"), "info")

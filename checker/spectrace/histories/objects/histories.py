@@ -43,6 +43,7 @@ from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.histories.objects.calls import read_calls, read_responses, settle_columns, split_call
 from spectrace.histories.objects.clock import (
+    UNIT_HINT,
     HistoryClock,
     check_not_rounded,
     find_interval_fields,
@@ -71,11 +72,12 @@ from spectrace.histories.objects.fields import (
     is_operation,
     normalize_fields,
     outcome_of,
+    parse_outcome,
     possible_actions,
     unit_of,
 )
 from spectrace.histories.objects.history_files import HINT, read_lines
-from spectrace.histories.objects.history_values import read_values, split_keys
+from spectrace.histories.objects.history_values import list_guessed_keys, read_values, split_keys
 from spectrace.histories.objects.json_values import value_text
 from spectrace.histories.objects.operations import (
     ClientOperation,
@@ -181,6 +183,7 @@ def _read(
         )
     if not whole:
         split_keys(history.operations, history.aborted)
+        history.omissions += list_guessed_keys(history.operations)
     # If no operation has a key, note the unread fields that could have been meant as one.
     if all(operation.key is None for operation in history.operations):
         history.unread = tuple(find_unread_keys([op.at.data for op in history.operations]))
@@ -256,6 +259,8 @@ def _event_kind(data: dict[str, Any]) -> str | None:
     kind = first(data, KINDS)
     if kind in (0, 1) and "id" in data:  # as Porcupine writes events
         return "return" if kind else "call"
+    if kind in ("committed", "aborted") and first(data, CLIENTS) is None:
+        return None  # a server's own event
     return kind.lower() if isinstance(kind, str) else None
 
 
@@ -331,7 +336,7 @@ def _read_events(
     # lines are narrowed twice. `kinds`, `has_kind` and `is_of_client` have an item for each line.
     # `events`, `positions` and `ids` have one for each line with such a kind. `calls` and `spans`
     # have one for each call of a client; a span's time of 0 is replaced below.
-    kinds = columns.derive((*KINDS, "id"), lambda line: _event_kind(line.data) or "")
+    kinds = columns.derive((*KINDS, *CLIENTS, "id"), lambda line: _event_kind(line.data) or "")
     has_kind = [kind in BEGIN or kind in END for kind in kinds]
     is_of_client = _find_client_events(history, columns, kinds, has_kind)
     events = columns.select(has_kind)
@@ -519,6 +524,11 @@ def _read_complete(
             begins[index] = end - duration
         elif duration is not None and (begin := begins[index]) is not None:
             ends[index] = begin + duration
+    for line in columns.lines if duration_field or any(clock.units.values()) else ():
+        if name := clock.find_guessed_unit(line, names):
+            reason = f"the unit of `{name}` was guessed"
+            history.omissions.append(doubt(Unchecked.CLOCK, name, reason, UNIT_HINT, line.place))
+            break
 
     columns.names -= set(names)  # `response` may be a time, and is no result then
     operations = read_calls(columns, CLIENTS)
@@ -531,6 +541,12 @@ def _read_complete(
             raise UsageError(f"{operation.at.place}: {what}", HINT)
         if end is not None and end < (begin or 0):
             raise UsageError(f"{operation.at.place}: it returns before it is called")
+    for span in [span for span in spans if span.end is None and span.status == "ok"]:
+        if any(parse_outcome(span.operation.at.data.get(x)) == "ok" for x in (*OUTCOMES, "ok")):
+            reason = "this operation has succeeded, but counts as unknown since it has no end"
+            name, place = end_field or duration_field, span.operation.at.place
+            history.omissions.append(doubt(Unchecked.CLOCK, name, reason, "give its time", place))
+            break
     return spans
 
 

@@ -37,6 +37,7 @@ from itertools import chain
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.histories.objects.columns import have_types
 from spectrace.histories.objects.envelopes import WrittenObjects, content, resolve_sole_fields
 from spectrace.histories.objects.fields import (
@@ -45,8 +46,13 @@ from spectrace.histories.objects.fields import (
     parse_outcome,
     possible_actions,
 )
-from spectrace.histories.objects.json_values import canonical, is_nan, value_text
-from spectrace.histories.objects.operations import ClientOperation, TimedOperation, select_named
+from spectrace.histories.objects.json_values import canonical, identity_name, is_nan, value_text
+from spectrace.histories.objects.operations import (
+    ClientOperation,
+    TimedOperation,
+    doubt,
+    select_named,
+)
 from spectrace.histories.objects.results import is_echo
 from spectrace.histories.objects.transactions import (
     from_micro_operations,
@@ -227,6 +233,32 @@ def split_keys(operations: list[ClientOperation], aborted: list[ClientOperation]
                 f"{operation.done.place}: {what}, "
                 f"but its call at {operation.at.place} has {value_text(operation.key):.60}"
             )
+
+
+def list_guessed_keys(operations: list[ClientOperation]) -> list[NotChecked]:
+    """Pairs may also be values, such as [client, number], and then each writer became a key.
+
+    Likewise, a field `path` may say that an operation took the fast path of a protocol.
+    """
+    named = [op for op in operations if "path" in op.at.data and op.key == op.at.data["path"]]
+    if len({str(op.key) for op in named if "/" not in str(op.key)}) > 1:
+        reason, remedy = "it was taken for the key", "pass --whole if it is none, or name it `key`"
+        return [doubt(Unchecked.FIELD, "path", reason, remedy, named[0].at.place)]
+    paired = [op for op in operations if op.has_paired_key]
+    if any(map(_shows_key, paired)):
+        return []
+    if len({identity_name(op.key) for op in paired}) < 2:
+        return []
+    remedy = "pass --whole if a pair is one value, or else give the key in a field `key`"
+    place = paired[0].at.place
+    return [doubt(Unchecked.ARGUMENT, "pairs", "each was read as [key, value]", remedy, place)]
+
+
+def _shows_key(operation: ClientOperation) -> bool:
+    """Does a key stand alone, as in Jepsen's call `read [3, null]`, or before a pair in a `cas`?"""
+    if kind(operation.f) in ("cas", "txn"):
+        return not _is_pair(operation.key)
+    return operation.given is None and not operation.has_result_as_argument
 
 
 def _pair_bare_keys(operations: list[ClientOperation]) -> None:
