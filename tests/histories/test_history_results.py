@@ -61,7 +61,6 @@ READ_TXN = [["r", "a", None]]
     ("rows", "message"),
     [
         (in_turn(op("add", 1), op("get", result="OK")), '"OK" is no'),
-        (in_turn(op("incr"), op("get", result=None)), "null is no"),
         (in_turn(op("push", 1), op("pop", item=2)), "the result of `pop` is missing"),
         (in_turn(op("add", 1), op("contains", 1)), "the result of `contains` is missing"),
         (in_turn(PUT, op("cas", [4, 5], result="maybe")), "neither true nor false"),

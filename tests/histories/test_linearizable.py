@@ -434,7 +434,8 @@ def test_exit_codes_and_json(capsys: Any, write: Any) -> None:
     assert run(["linearizable", write(STALE_READ), "--json"]) == 14
     data = json.loads(capsys.readouterr().out)
     assert data["verdict"] == "reject" and data["witness"]["states"] == ["value = 2"]
-    assert run(["linearizable", write(STALE_READ), "--max-states", "1"]) == 20
+    repeated = [event(0, kind, "write", 1) for kind in ("invoke", "ok")] * 2
+    assert run(["linearizable", write(repeated), "--max-states", "1"]) == 20
     assert "INCONCLUSIVE" in capsys.readouterr().out
     assert run(["linearizable", write([event(0, "ok", "read", 1)])]) == 1
     assert "gets a response without a call" in capsys.readouterr().err

@@ -69,10 +69,13 @@ def test_the_quick_search_changes_no_result(count, tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
-def test_only_the_key_with_a_stale_read_needs_the_spec(tmp_path):
+def test_only_a_key_with_a_stale_read_and_repeated_values_needs_the_spec(tmp_path):
     lines = list(simulate(random.Random(1), 1200, range(10**9), "put"))
     result = check(tmp_path / "h.ndjson", lines)
     assert (result.verdict, result.parts) == ("accept", {})
     lines.append({"op": "get", "key": "l", "result": None, "start": 600, "end": 601})
+    result = check(tmp_path / "h.ndjson", lines)
+    assert (result.witness.operation["call"], result.parts) == (1201, {})
+    lines += [{"op": "put", "key": "l", "value": 1, "start": 700, "end": 701}] * 2
     result = check(tmp_path / "h.ndjson", lines)
     assert (result.witness.operation["call"], list(result.parts)) == (1201, ['"l"'])

@@ -4,6 +4,8 @@ clients, for linearizability or, with `--isolation`, for an isolation level of t
     lines ─ objects/ ─▶ operations ─ choice.py ─▶ subhistories ─ objects/linearize.py ─▶ result.py
                             └─ isolation/ ─▶ dependencies and their cycles ─▶ isolation_result.py
 
+Where written values are distinct, distinct_values.py uses that graph in place of the search.
+
 The sequential object is built in (objects/), or a spec of the user's (spec/, tla.py). The part
 `logs` reads the files.
 

@@ -2,8 +2,9 @@
 
 The *object* is the sequential specification, such as a register. The check reads the logs
 (objects/histories.py), chooses the object and splits the operations by key (choice.py), and
-searches each such *subhistory* for a linearization (objects/linearize.py). With `isolation`, it
-checks transactions for a weaker level instead (isolation/).
+searches each such *subhistory* for a linearization (objects/linearize.py), unless its written
+values are distinct (distinct_values.py). With `isolation`, it checks transactions for another
+level instead (isolation/).
 
 The meaning of a log is partly guessed, and a wrong guess must not lead to ACCEPT. So the history
 may be read and checked again, under another *reading*. From the inside out:
@@ -36,8 +37,15 @@ from spectrace.core.interface.runtime import (
 )
 from spectrace.core.interface.spec import Model
 from spectrace.histories.accounted import INTERRUPTED, format_row
-from spectrace.histories.audit import audit_history, describe_states
-from spectrace.histories.choice import QUEUES, choose_objects, decide_collections, make_subhistories
+from spectrace.histories.audit import audit_history, audit_rejection, describe_states
+from spectrace.histories.choice import (
+    QUEUES,
+    choose_objects,
+    decide_collections,
+    is_searched,
+    make_subhistories,
+)
+from spectrace.histories.isolation.anomalies import PROCESS, REALTIME, split_level
 from spectrace.histories.isolation_result import IsolationResult, check_isolation, parse_level
 from spectrace.histories.objects.clock import length_of
 from spectrace.histories.objects.decided import DecidedKey
@@ -63,7 +71,6 @@ from spectrace.logs.validation.explanation import INSTANCE_KEY
 # first search of each key, and its factor for each retry.
 FIRST_SEARCH_STATES = 5_000
 RETRY_FACTOR = 10
-MAX_EXPLAINED = 100
 STATES_PER_OPERATION = 4  # in addition, as even an easy history needs about two
 
 
@@ -102,7 +109,7 @@ def linearizable(
         initial: the initial value, or a dict of values by key (None: every other key).
         uncertainty: the maximum clock skew, in seconds or as "5ms".
         isolation: check transactions for "serializable", "snapshot-isolation" or "read-committed"
-            instead of strict serializability.
+            instead of strict serializability, also with the prefix "strong-session-" or "strong-".
         null_reply: statuses or error texts, such as 404, that mean that a read has returned null.
         not_checked: the entries of the result's `not_checked` that are intended.
 
@@ -119,6 +126,10 @@ def linearizable(
     validate_output_path(output, names)
     budget = parse_budget(audit)
     level = parse_level(isolation)
+    order = split_level(level)[0] if level else REALTIME
+    needs_times = order == REALTIME
+    if order == PROCESS:
+        skew = 0.0  # a client's own clock orders its session
     module = find_tla_options(object, LoadOptions(instance, **tla))
     if level and (object or instance):
         raise UsageError("--isolation takes neither --object nor --instance")
@@ -133,7 +144,7 @@ def linearizable(
     def read(meanings: ReplyMeanings) -> History:
         meanings = replace(meanings, has_drains=object in (None, *QUEUES))
         with _before_search(deadline):
-            return read_history(logs, whole, skew, first_values.values, meanings, not level)
+            return read_history(logs, whole, skew, first_values.values, meanings, needs_times)
 
     def check(reading: History) -> HistoryResult:
         parts: dict[str, Subhistory] = {}
@@ -145,9 +156,9 @@ def linearizable(
             )
             for obj, groups in objects:
                 decided.update(() if instance else decide_collections(obj, groups, first_values))
-                rest = {k: group for k, group in groups.items() if _is_searched(decided.get(k))}
+                rest = {k: group for k, group in groups.items() if is_searched(decided.get(k))}
                 parts |= make_subhistories(obj, rest, first_values)
-        if any(key.violation for key in decided.values()):
+        if any(key.is_rejected for key in decided.values()):
             bound = min(bound, FIRST_SEARCH_STATES)
         results = {key: LinearizationResult("inconclusive", 0) for key in parts}
         interrupted = False
@@ -200,6 +211,8 @@ def linearizable(
         except KeyboardInterrupt:
             result.verdict = "inconclusive"
             result.reason = INTERRUPTED
+    if result.verdict == "reject" and budget:
+        audit_rejection(result)
     if result.verdict == "accept":
         result.explanation = result.list_order() if explain else None
         if output is not None:
@@ -222,13 +235,6 @@ def _encode_order(result: HistoryResult | IsolationResult) -> dict[str, Any]:
         states.append({"#meta": meta, **{name: row[name] for name in variables}})
     meta = {INSTANCE_KEY: None, "format": "ITF", "description": result.history.name}
     return {"#meta": meta, "vars": variables, "states": states}
-
-
-def _is_searched(key: DecidedKey | None) -> bool:
-    """A short rejected history is searched too, as that shows how far a linearization gets."""
-    if key and key.object and key.object.name == TOTAL_QUEUE:
-        return False
-    return key is None or (key.violation is not None and len(key.operations) <= MAX_EXPLAINED)
 
 
 def _find_own_results(result: HistoryResult) -> set[tuple[str, str]]:

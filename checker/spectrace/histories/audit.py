@@ -23,11 +23,11 @@ from spectrace.core.interface.runtime import (
     enforce_deadline,
     report_bug,
 )
-from spectrace.histories.isolation.audit import audit_execution
+from spectrace.histories.isolation.audit import audit_cycle, audit_execution
 from spectrace.histories.isolation_result import IsolationResult
 from spectrace.histories.objects import results
 from spectrace.histories.objects.decided import CollectionCall, DecidedKey
-from spectrace.histories.objects.fields import is_drain, possible_actions
+from spectrace.histories.objects.fields import is_drain, old_and_new, possible_actions
 from spectrace.histories.objects.json_values import format_key, identity_name, value_text
 from spectrace.histories.objects.linearize import Subhistory
 from spectrace.histories.objects.operations import ClientOperation
@@ -69,6 +69,12 @@ def audit_history(
     return LogAudit(replayed, total, replayed == total, replayed == total, [])
 
 
+def audit_rejection(result: HistoryResult | IsolationResult) -> None:
+    """Raises AuditError."""
+    if result.anomaly:
+        audit_cycle(result.anomaly)
+
+
 def describe_states(result: HistoryResult) -> dict[int, str]:
     """The state of the object after each operation of the linearization, by the operation's id."""
     states = {}
@@ -104,6 +110,8 @@ def _replay(
     if isinstance(part, DecidedKey):
         if part.object and part.object.name == TOTAL_QUEUE:
             return _replay_deliveries(part.calls)
+        if isinstance(part.object, StoreObject):
+            return part.object.replay(order)
         if part.calls and part.object:
             return _replay_collection(part.object, part.calls)
         return _replay_register(order, part.initial, result.object.name == "append_register")
@@ -199,7 +207,7 @@ def _replay_register(order: list[ClientOperation], value: Any, is_text: bool) ->
         if "read" in actions:
             fits = is_value(operation.answer)
         elif "cas" in actions:
-            old, new = operation.given
+            old, new = old_and_new(operation.given)
             fits = not operation.known or results.succeeded(operation) == is_value(old)
             value = new if is_value(old) else value
         else:

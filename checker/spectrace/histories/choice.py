@@ -32,6 +32,7 @@ from spectrace.core.interface.loading import TlaOptions, load, locating_errors, 
 from spectrace.core.interface.machine import normalize
 from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
 from spectrace.core.interface.spec import Model
+from spectrace.histories.distinct_values import decide_register, decide_transactions
 from spectrace.histories.objects import conventions, quick_search
 from spectrace.histories.objects.columns import have_types
 from spectrace.histories.objects.decided import CollectionCall, DecidedKey, NotLinearizable
@@ -71,6 +72,7 @@ ALGORITHMS = {
 }
 QUEUES = ("fifo_queue", TOTAL_QUEUE)
 STACK_OPERATIONS = {"push", "pop", "peek", "top"}
+MAX_EXPLAINED = 100
 NAMED_LOCKS = "named_locks"  # a `mutex` for each argument
 
 
@@ -145,7 +147,7 @@ def choose_objects(
     initial: InitialValues,
     tla: TlaOptions | None,
     max_states: int,
-    accepted: dict[str, DecidedKey],
+    decided: dict[str, DecidedKey],
 ) -> list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]]:
     """Returns the objects, each with its operations by key, or by group of connected keys.
 
@@ -161,8 +163,7 @@ def choose_objects(
     spec: the object that the user has named, if any; `tla` is set if that is a TLA+ module.
     instance: the name of the spec's `instance` to use, if any.
     whole: do not split the history by key.
-    accepted: an output. The keys of a long register history that a quick search in plain Python
-        linearizes go there instead, and need no further search.
+    decided: an output. It gets the keys of registers and stores that need no search with a spec.
     """
     operations = history.operations
     if spec in (None, NAME) and are_transactions(operations):
@@ -178,13 +179,19 @@ def choose_objects(
         spec = "mutex"
     if spec is None and (spec := _find_matching_object(operations)) == STACK:
         spec = _choose_container(history, operations)
+    if spec == "counter":
+        conventions.read_absent_counters(history, operations, initial.values)
     if spec == NAME:
         history.omissions += resolve_outer_keys(operations, whole)
         store = StoreObject(operations, initial)
         # An unanswered operation is left out if nobody has read or expected what it writes.
         operations = list(filter(store.matters, operations))
         connected = [operations] if whole else components(store, operations)
-        return [(store, {store.names(g): g for g in connected})]
+        groups = {store.names(group): group for group in connected}
+        for k, group in groups.items():
+            if found := decide_transactions(store, group, initial, history.aborted):
+                decided[k] = found
+        return [(store, groups)]
     groups = {"": operations} if whole and operations else _group_by_key(operations)
     if tla:
         from spectrace.histories.tla import TlaObject
@@ -201,12 +208,13 @@ def choose_objects(
         return [(queue, groups)]
     is_long = len(operations) >= quick_search.MIN_OPERATIONS
     # The keys of ACTIONS are the shipped registers that plain_register.py implements.
-    if is_long and spec in tuple(ACTIONS) and not instance:
+    if spec in tuple(ACTIONS) and not instance:
         register = PlainRegister(str(spec), initial)
         for k, group in groups.items():
-            if found := register.search(group, max_states):
-                accepted[k] = found
-        groups = {k: group for k, group in groups.items() if k not in accepted}
+            found = register.search(group, max_states) if is_long else None
+            if found := found or decide_register(register, group, history.aborted):
+                decided[k] = found
+        groups = {k: group for k, group in groups.items() if is_searched(decided.get(k))}
         remaining = set(map(id, chain.from_iterable(groups.values())))
         operations = [op for op in operations if id(op) in remaining] if remaining else []
     # One spec serves all keys. Without operations any will do.
@@ -229,6 +237,8 @@ def choose_objects(
         own_operations = [operation for group in own_groups.values() for operation in group]
         if name == STACK:
             name = _choose_container(history, own_operations)
+        if name == "counter":
+            conventions.read_absent_counters(history, own_operations, initial.values)
         objects.append((_load_object(name, own_operations, instance, initial), own_groups))
     return objects
 
@@ -320,6 +330,13 @@ def decide_collections(
                 yield key, DecidedKey(group, len(order), operations, object=obj, calls=order)
         except NotLinearizable as violation:
             yield key, DecidedKey(group, 0, [], violation, obj)
+
+
+def is_searched(key: DecidedKey | None) -> bool:
+    """A short rejected history is searched too, as that shows how far a linearization gets."""
+    if key and key.object and key.object.name == TOTAL_QUEUE:
+        return False
+    return key is None or (key.is_rejected and len(key.operations) <= MAX_EXPLAINED)
 
 
 def make_subhistories(

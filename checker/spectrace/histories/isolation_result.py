@@ -3,13 +3,8 @@
 The input is a recorded history of database transactions, and the question is whether it satisfies
 read committed, snapshot isolation or serializability. `check_isolation`, at the end of this file,
 lets isolation/ search for an *anomaly*, the evidence of a violation. That is a read that nothing
-explains, or a cycle of dependencies (REASONS), as in this write skew:
-
-    T1 -rw-> T2  T1 read x without the write of T2
-    T2 -rw-> T1  T2 read y without the write of T1
-
-An edge is *inferred*, and marked with `*`, if it rests on an order of two writes that no read
-shows. The base class adds the list of what the log contains and the verdict does not cover.
+explains, or a cycle of dependencies. The base class adds the list of what the log contains and the
+verdict does not cover.
 """
 
 from __future__ import annotations
@@ -25,23 +20,35 @@ from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline
 from spectrace.histories.accounted import INTERRUPTED, AccountedResult, format_row
 from spectrace.histories.isolation.anomalies import (
     LEVELS,
+    PREFIXES,
+    PROCESS,
     READ_COMMITTED,
+    REALTIME,
     SERIALIZABLE,
     SNAPSHOT_ISOLATION,
     Anomaly,
-    Dependency,
+    split_level,
 )
 from spectrace.histories.isolation.any_initial import find_anomaly_from_any_start
 from spectrace.histories.isolation.audit import Execution
 from spectrace.histories.isolation.check import decide_level
+from spectrace.histories.isolation.explanation import (
+    encode_anomaly,
+    explain_anomaly,
+    format_anomaly,
+    list_facts,
+    name_transactions,
+)
 from spectrace.histories.isolation.runs import TooManyOrders
 from spectrace.histories.isolation.transactions import (
     Transaction,
     abbreviate,
     has_observed_write,
     key_text,
+    list_sessions,
     read_transactions,
 )
+from spectrace.histories.objects import caveats
 from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.histories.objects.operations import History, doubt
 from spectrace.logs.api.text import Report, section
@@ -63,14 +70,6 @@ TITLES = {
     SNAPSHOT_ISOLATION: "snapshot isolation",
     SERIALIZABLE: "serializability",
 }
-REASONS = {
-    "ww": "{after} wrote {key} after {before} did",
-    "wr": "{after} read what {before} wrote to {key}",
-    "rw": "{before} read {key} without the write of {after}",
-}
-# What is printed after a transaction, by its status.
-OUTCOMES = {"ok": "", "fail": ", aborted", "info": ", outcome unknown"}
-OPEN_ORDER = "* No read shows the order of these writes, but every other order also gives a cycle."
 
 
 def parse_level(text: str | None) -> str | None:
@@ -79,10 +78,13 @@ def parse_level(text: str | None) -> str | None:
     For strict serializability it is None, as the ordinary search for a linearization checks that.
     """
     name = re.sub(r"[\s_]+", "-", (text or STRICT).strip().lower())
-    name = SPELLINGS.get(name, name)
-    if name not in (*LEVELS, STRICT):
-        hint = suggest_name(name, (*LEVELS, STRICT)) or f"there are {', '.join(LEVELS)}, {STRICT}"
-        raise UsageError(f"`{text}` is not an isolation level", hint)
+    prefix = next(filter(name.startswith, PREFIXES), "")
+    base = name.removeprefix(prefix)
+    name = prefix + SPELLINGS.get(base, base)
+    names = [*(prefix + level for prefix in ("", *PREFIXES) for level in LEVELS), STRICT]
+    if name not in names:
+        listed = f"there are {', '.join(LEVELS)}, each also with {' or '.join(PREFIXES)} before it"
+        raise UsageError(f"`{text}` is not an isolation level", suggest_name(name, names) or listed)
     return None if name == STRICT else name
 
 
@@ -138,13 +140,9 @@ class IsolationResult(AccountedResult):
                 rows[-1]["state"] = state
         return rows
 
-    def _names(self) -> dict[Transaction, str]:
-        """Names the transactions of the anomaly T1, T2, and so on."""
-        transactions = dict.fromkeys(self.anomaly.transactions if self.anomaly else ())
-        return {transaction: f"T{i}" for i, transaction in enumerate(transactions, 1)}
-
     def _claim(self) -> str:
-        title = TITLES[self.isolation]
+        _, base = split_level(self.isolation)
+        title = self.isolation.removesuffix(base).replace("-", " ") + TITLES[base]
         if self.anomaly:
             return f"violates {title}: {self.anomaly.description} ({self.anomaly.name})"
         return self.reason or f"the history satisfies {title}"
@@ -157,48 +155,18 @@ class IsolationResult(AccountedResult):
         if self.history.ignored:
             facts.append(f"{format_count(self.history.ignored, 'other line')} ignored")
         # An inferred edge need not exist at a weaker level, where writes may have another order.
-        is_certain = self.anomaly and not any(edge.is_inferred for edge in self.anomaly.cycle)
-        if self.anomaly and is_certain and self.anomaly.level != self.isolation:
-            facts.append(f"{TITLES[self.anomaly.level]} forbids this, too")
-        if self.anomaly and self.anomaly.name == "garbage-read":
-            facts.append("if a register began with this value, give --initial or --any-initial")
+        if anomaly := self.anomaly:
+            is_open = any(x.is_inferred or x.kind in (PROCESS, REALTIME) for x in anomaly.cycle)
+            if not is_open and anomaly.level != self.isolation:
+                facts.append(f"{TITLES[anomaly.level]} forbids this, too")
+            facts += list_facts(anomaly)
         size = format_count(counts.total(), "transaction")
         return [*facts, f"{size}, {format_seconds(self.seconds)}"]
-
-    def _describe(self, edge: Dependency) -> str:
-        names = self._names()
-        key = key_text(edge.key)
-        return REASONS[edge.kind].format(
-            before=names[edge.before], after=names[edge.after], key=key
-        )
-
-    def _explanation(self) -> list[str]:
-        anomaly = self.anomaly
-        assert anomaly is not None
-        names = self._names()
-        if not anomaly.cycle:
-            # Without a cycle, `explanation` is a template for these two names and the details.
-            first, last = (names[anomaly.transactions[i]] for i in (0, -1))
-            return [anomaly.explanation.format(first, last, *anomaly.details)]
-        lines = []
-        for edge in anomaly.cycle:
-            arrow = f"{names[edge.before]} -{edge.kind}-> {names[edge.after]}"
-            lines.append(f"{arrow}  {self._describe(edge)}{' *' if edge.is_inferred else ''}")
-        if any(edge.is_inferred for edge in anomaly.cycle):
-            lines.append(OPEN_ORDER)
-        return lines
 
     def report(self, verbose: bool = False) -> Report:
         report = self._make_report(self.isolation, self._claim(), self._list_details(), verbose)
         if anomaly := self.anomaly:
-            rows = []
-            for transaction, name in self._names().items():
-                rows.append(f"{name}  {transaction.place}{OUTCOMES[transaction.status]}")
-                rows += [f"      {access}" for access in transaction.accesses]
-            heading = "why:"
-            if anomaly.cycle:
-                heading = "shortest cycle:" if anomaly.is_shortest else "a short cycle:"
-            report.body = section(heading, self._explanation()) + section("transactions:", rows)
+            report.body = format_anomaly(anomaly)
             report.place = anomaly.transactions[0].place
         elif self.explanation:
             report.body = section("an execution:", list(map(format_row, self.explanation)))
@@ -223,36 +191,9 @@ class IsolationResult(AccountedResult):
             "guesses": self.history.guesses,
             "warnings": self.warnings,
             "not_checked": self.not_checked_data(),
-            "anomaly": self.anomaly and self._anomaly_data(self.anomaly),
+            "anomaly": self.anomaly and encode_anomaly(self.anomaly),
             "audit": self.audit and self.audit._asdict(),
             "explanation": self.explanation,
-        }
-
-    def _anomaly_data(self, anomaly: Anomaly) -> dict[str, Any]:
-        names = self._names()
-        return {
-            "name": anomaly.name,
-            "description": anomaly.description,
-            "explanation": self._explanation(),
-            "transactions": [
-                {
-                    "name": name,
-                    "place": t.place,
-                    "status": t.status,
-                    "value": [*map(list, t.accesses)],
-                }
-                for t, name in names.items()
-            ],
-            "cycle": [
-                {
-                    "from": names[e.before],
-                    "to": names[e.after],
-                    "kind": e.kind,
-                    "key": e.key,
-                    "inferred": e.is_inferred,
-                }
-                for e in anomaly.cycle
-            ],
         }
 
     def pictured(self) -> bool:
@@ -279,7 +220,7 @@ class IsolationResult(AccountedResult):
             events = [TraceEvent(str(row["process"]), "action", row["label"]) for row in rows]
             drawn = list(map(DrawnStep, map(format_row, rows), events))
             return Diagram(report.files, report.claim, False, report.facts, steps=drawn)
-        names = self._names()
+        names = name_transactions(self.anomaly)
         cycle = self.anomaly.cycle
         steps = []
         # A cycle ends with its first transaction once more, so that the last arrow has a target.
@@ -288,9 +229,8 @@ class IsolationResult(AccountedResult):
             arrow = None
             if cycle and i:
                 edge = cycle[i - 1]
-                arrow = TakenMessage(
-                    f"{edge.kind} {key_text(edge.key)}", names[edge.before], name, i
-                )
+                key = "" if edge.kind in (PROCESS, REALTIME) else f" {key_text(edge.key)}"
+                arrow = TakenMessage(edge.kind + key, names[edge.before], name, i)
             label = f"{name}: {', '.join(map(str, transaction.accesses))}"
             if i == len(names):
                 label = f"{name} again: it would have to come before itself"
@@ -303,7 +243,7 @@ class IsolationResult(AccountedResult):
             report.facts,
             processes=list(names.values()),
             steps=mark_failure(steps),
-            why=self._explanation(),
+            why=explain_anomaly(self.anomaly),
             begin="the cycle" if cycle else "the transactions",
         )
 
@@ -324,6 +264,10 @@ def check_isolation(
     """
     transactions = read_transactions(history, whole)
     result = IsolationResult(history, transactions, level)
+    order, _ = split_level(level)
+    is_unordered = order == PROCESS and not list_sessions(transactions)
+    if order == REALTIME:
+        is_unordered = caveats.are_all_concurrent(history.operations)
     assumptions: list[str] = []
     try:
         with enforce_deadline(deadline):
@@ -352,12 +296,15 @@ def check_isolation(
     # A doubt is an entry for the list of what the verdict does not cover, which `_settle`
     # completes.
     doubts = [doubt(Unchecked.ASSUMPTION, "initial", x) for x in assumptions]
-    # These levels ignore real time, so a reader may be ordered before all writers. A history that
+    # Without real time, a reader may be ordered before all writers. A history that
     # reads only initial values is therefore accepted even if the store loses every write.
     if result.verdict == "accept" and not has_observed_write(transactions):
         reason = "no transaction reads a value that another one wrote"
         remedy = "let the clients read what they write"
         doubts.append(NotChecked(Unchecked.EVENT, "unobserved", reason, remedy))
+    if result.verdict == "accept" and is_unordered:
+        reason = "no transaction follows another in time or within a session, as the level asks"
+        doubts.append(doubt(Unchecked.ORDER, "order", reason))
     result._settle(keys, initial, doubts)
     result.seconds = perf_counter() - started
     return result

@@ -30,16 +30,20 @@ taken effect. Otherwise `ret` is later than everything.
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from collections import Counter
+from dataclasses import dataclass, field, replace
 from itertools import accumulate
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.reports import NotChecked, format_count, format_seconds
+from spectrace.core.interface.runtime import report_bug
 from spectrace.histories.accounted import INTERRUPTED, AccountedResult
+from spectrace.histories.isolation.anomalies import Anomaly
+from spectrace.histories.isolation.explanation import encode_anomaly, format_anomaly, list_facts
 from spectrace.histories.objects import caveats
-from spectrace.histories.objects.decided import DecidedKey
+from spectrace.histories.objects.decided import DecidedKey, NotLinearizable
 from spectrace.histories.objects.drains import NOT_DRAINED
 from spectrace.histories.objects.fields import is_drain, possible_actions
 from spectrace.histories.objects.initial_values import InitialValues
@@ -81,6 +85,10 @@ MAX_DRAWN = 40  # linearized operations that a diagram shows
 # The searches for `Witness.without` begin and end this many responses from the rejected one.
 RESPONSES_BEFORE = 40
 RESPONSES_AFTER = 100
+ADVICE = (
+    "raise --max-states or --time-limit, or record fewer clients and timeouts on each key; "
+    "registers and transactions need no search if each write has a new value"
+)
 MAX_REMOVALS = 10  # for `Witness.without`: removals that are tried
 
 
@@ -104,6 +112,8 @@ class Witness:
     because: str | None = None
     related: list[dict[str, Any]] = field(default_factory=list)
     lost: list[str] = field(default_factory=list)
+    replaced: dict[str, Any] | None = None  # the operation that ended the state after `fitted`
+    anomaly: dict[str, Any] | None = None  # as for an isolation level, if the values are distinct
 
 
 class HistoryResult(AccountedResult):
@@ -146,8 +156,12 @@ class HistoryResult(AccountedResult):
             both = {**self.all_parts, **accepted}.items()
             self.all_parts = dict(sorted(both, key=lambda item: _locate_first(item[1])))
             for key, part in accepted.items():
-                if key not in result or result[key].verdict != "reject":
-                    verdict = "reject" if part.violation else "accept"
+                searched = result[key].verdict if key in result else None
+                if part.anomaly and searched == "accept":
+                    finding = f"it has found a {part.anomaly.name}, but the search has an order"
+                    raise report_bug(history.name, "the graph of dependencies", finding, [])
+                if searched != "reject":
+                    verdict = "reject" if part.is_rejected else "accept"
                     result[key] = LinearizationResult(verdict, part.configurations)
         self.seconds = seconds
         self.max_states = max_states
@@ -155,7 +169,15 @@ class HistoryResult(AccountedResult):
         verdicts = {f.verdict for f in result.values()}
         self.verdict = next((v for v in ("reject", "inconclusive") if v in verdicts), "accept")
         deciding = [k for k, f in result.items() if f.verdict == self.verdict]
+        anomalies: dict[str, Anomaly] = {
+            k: x.anomaly for k, x in (accepted or {}).items() if x.anomaly
+        }
+        deciding.sort(key=lambda k: len(anomalies[k].cycle) if k in anomalies else 0)
         self.bad = [] if self.verdict == "accept" else deciding
+        if anomaly := anomalies.get(deciding[0]) if self.bad else None:
+            counts = (x.counts or Counter([x.name]) for x in anomalies.values())
+            anomaly.counts = sum(counts, Counter[str]())
+        self.anomaly = anomaly
         # Parts may have different objects. The report uses that of the first bad key.
         objects: dict[str, Any] = {key: part.object or obj for key, part in self.all_parts.items()}
         self.object: SpecObject | StoreObject = objects[self.bad[0]] if self.bad else obj
@@ -228,12 +250,17 @@ class HistoryResult(AccountedResult):
         part = self.all_parts[k]
         if isinstance(part, Subhistory):
             return self._search_witness(k)
-        violation = part.violation
-        assert violation is not None and part.object is not None
+        violation = part.violation or _as_violation(part.anomaly)
         row = self._describe(part, violation.operation)
         witness = Witness(self._key(part), row, len(part.operations), 0, [], [], [], None, [])
         if self.found[k].ends:
             witness = self._search_witness(k)
+        if part.anomaly:
+            related = [self._describe(part, x) for x in (*violation.related, violation.operation)]
+            if isinstance(part.object, StoreObject) and not witness.prefix:
+                witness.key = part.object.key_values([violation.operation])
+            return replace(witness, related=related, anomaly=encode_anomaly(part.anomaly))
+        assert isinstance(part.object, SpecObject)
         items = list(map(part.object.value, violation.items))
         witness.lost = items if violation.are_lost else []
         more = f" and {len(items) - MAX_NAMED:,} more" if len(items) > MAX_NAMED else ""
@@ -269,6 +296,7 @@ class HistoryResult(AccountedResult):
         if isinstance(self.object, StoreObject):
             classes = [c for _, c, _, _ in at.pending]
             reads = self.object.find_contradicting_reads(dict(ends), classes, part.operations)
+        fitted, replaced = self._find_last_possible(part, order, at.number)
         return Witness(
             self._key(part),
             row(part, at.number),
@@ -280,10 +308,11 @@ class HistoryResult(AccountedResult):
             ],
             [row(part, i) for _, _, i, _ in at.pending if i != at.number],
             list(dict.fromkeys(self.object.state(s) for s, _ in ends)),
-            self._last_possible_after(part, order, at.number),
+            fitted,
             [row(part, i) for i in self._blocking(part, result)],
             self._possible_initial(part, at.number),
             [row(part, i) for i in reads if i != at.number],
+            replaced=replaced,
         )
 
     def _possible_initial(self, part: Subhistory, number: int) -> str | None:
@@ -316,23 +345,24 @@ class HistoryResult(AccountedResult):
             return self.object.key_values(part.operations)
         return part.operations[0].key
 
-    def _last_possible_after(
+    def _find_last_possible(
         self, part: Subhistory, order: list[OrderLink], number: int
-    ) -> dict[str, Any] | None:
-        """Returns the row of the operation that made the last state in which `number` is possible.
+    ) -> tuple[dict[str, Any] | None, dict[str, Any] | None]:
+        """The rows of the operations that made and ended the last state that allows `number`.
 
-        Only the states after the operations of `order` count. Returns None if none of them allows
-        it.
+        Either is None if there is none in `order`, as for the initial state.
         """
         c = part.classes[number]
+        states = [next(iter(part.initial)), *(link.state for link in order)]
         last = next(
-            (n for n in range(len(order) - 1, -1, -1) if self.object.after(order[n].state, c)), None
+            (n for n in reversed(range(len(states))) if self.object.after(states[n], c)), -1
         )
+        replaced = self._row(part, order[last].number) if 0 <= last < len(order) else None
         # Go back over operations that changed nothing, such as reads, to the one that made the
         # state.
-        while last and order[last - 1].state == order[last].state:
+        while last > 1 and states[last - 1] == states[last]:
             last -= 1
-        return None if last is None else self._row(part, order[last].number)
+        return self._row(part, order[last - 1].number) if last > 0 else None, replaced
 
     def _blocking(self, part: Subhistory, result: LinearizationResult) -> list[int]:
         """Returns each operation near the rejected one whose removal lets the search get further.
@@ -354,6 +384,23 @@ class HistoryResult(AccountedResult):
             for i in near[: -MAX_REMOVALS - 1 : -1]
             if part.passes_without(result, i, start, until)
         ]
+
+    def _find_furthest(self) -> dict[str, Any] | None:
+        """Where the search of the first undecided key stood when it was stopped."""
+        if self.verdict != "inconclusive" or not self.bad or self.bad[0] not in self.parts:
+            return None
+        part, level = self.parts[self.bad[0]], self.found[self.bad[0]].level
+        if not part.levels:
+            return None
+        at = part.levels[level]
+        # The oldest of those that have timed out are the least likely to matter.
+        pending = [*(i for _, _, i, _ in at.pending), *reversed(part.unanswered[: at.unanswered])]
+        return {
+            "explained": level,
+            "of": len(part.levels),
+            "operation": self._row(part, at.number),
+            "pending": [self._row(part, i) for i in pending if i != at.number],
+        }
 
     def _row(self, part: Subhistory, i: int) -> dict[str, Any]:
         return self._describe(part, part.operations[i])
@@ -415,9 +462,10 @@ class HistoryResult(AccountedResult):
             return Timeline(report.files, claim, facts, bars, [])
         part = self.all_parts[self.bad[0]]
         before = ""
-        if isinstance(part, DecidedKey) and part.violation and not self.found[self.bad[0]].ends:
-            bars = [self._make_bar(part, x) for x in part.violation.related[:MAX_DRAWN]]
-            bars.append(self._make_bar(part, part.violation.operation, stuck=True))
+        if isinstance(part, DecidedKey) and not self.found[self.bad[0]].ends:
+            violation = part.violation or _as_violation(part.anomaly)
+            bars = [self._make_bar(part, x) for x in violation.related[:MAX_DRAWN]]
+            bars.append(self._make_bar(part, violation.operation, stuck=True))
         else:
             bars, before = self._draw_search()
         claim = f"{report.place}: {claim}"
@@ -494,6 +542,7 @@ class HistoryResult(AccountedResult):
             "warnings": self.warnings,
             "not_checked": self.not_checked_data(),
             "seconds": round(self.seconds, 3),
+            "furthest": self._find_furthest(),
             "witness": dict(vars(self.witness)) if self.witness else None,
             "audit": self.audit and self.audit._asdict(),
             "explanation": self.explanation,
@@ -511,12 +560,19 @@ class HistoryResult(AccountedResult):
         if verbose:
             configurations = sum(found.configurations for found in self.found.values())
             size += f", {format_count(configurations, 'configuration')}"
+        details += list_facts(self.anomaly) if self.anomaly else []
         details.append(f"{size}, {format_seconds(self.seconds)}")
         report = self._make_report(self.names, self._claim(), details, verbose)
         if witness := self.witness:
             row = witness.operation
             report.place = f"{row.get('file', history.name)}:{row['return'] or row['call']}"
             report.body = self._explain(witness, report.place)
+        elif furthest := self._find_furthest():
+            explained = f"{furthest['explained']:,} of {furthest['of']:,} responses"
+            heading = f"the search has explained {explained}, and got no further than:"
+            report.body = section(heading, _table([furthest["operation"]]))
+            report.body += section("pending there:", _list_pending(furthest["pending"]))
+            report.body += ["", ADVICE]
         elif self.explanation:
             rows = [row | {"operation": row["label"]} for row in self.explanation]
             report.body = section("a linearization:", _table(rows))
@@ -533,6 +589,8 @@ class HistoryResult(AccountedResult):
                 if is_drain(witness.operation["operation"].partition("(")[0]):
                     return f"{witness.because}{format_key(witness.key)}"
                 operation += f": {witness.because}"
+            if self.anomaly and not witness.prefix:
+                operation += f": {self.anomaly.description} ({self.anomaly.name})"
             return f"cannot linearize {operation}"
         if self.verdict == "accept" and self.names == TOTAL_QUEUE:
             return "no item is known to be lost or invented"
@@ -549,23 +607,25 @@ class HistoryResult(AccountedResult):
         if fitted := witness.fitted:
             when = f"`{fitted['operation']}` of {_line_range(fitted)}"
             rejected.append(f"it was last possible right after {when}")
+        if replaced := witness.replaced:
+            rejected.append(
+                f"`{replaced['operation']}` of {_line_range(replaced)} has changed that"
+            )
         states = " or ".join(witness.states[:VALUE_ROWS])
         if len(witness.states) > VALUE_ROWS:
             states += f" or {len(witness.states) - VALUE_ROWS} others"
-        pending = _table(witness.concurrent[:CONCURRENT_ROWS])
-        if len(witness.concurrent) > CONCURRENT_ROWS:
-            pending.append(f"and {len(witness.concurrent) - CONCURRENT_ROWS} more")
         longest = f"the longest partial linearization has {witness.length:,} of {witness.of:,}"
+        cause = section(_format_cause(witness), _table(witness.related))
         blocking = _table(witness.without[:CONCURRENT_ROWS])
         lines = [
             *section(
                 f"the operation that cannot be linearized against {self.object.name}:", rejected
             ),
-            *section(_format_cause(witness), _table(witness.related)),
+            *(format_anomaly(self.anomaly) if self.anomaly else cause),
             *section("reads that fix the order of the appends:", _table(witness.reads)),
             *section("possible states of the object at that point:", [states] if states else []),
             *section(f"{longest} operations; it ends with:", _table(witness.prefix)),
-            *section("concurrent operations, still pending:", pending),
+            *section("concurrent operations, still pending:", _list_pending(witness.concurrent)),
             *section("the search gets further without any one of:", blocking),
         ]
         if names := ", ".join(f"`{name}`" for name in self._list_unread_fields()):
@@ -582,6 +642,16 @@ class HistoryResult(AccountedResult):
             hint = f"if {names} tells which one, name that field `key`"
             lines += ["", f"all operations are on one object; {hint}"]
         return lines
+
+
+def _as_violation(anomaly: Anomaly) -> NotLinearizable:
+    """The operation to blame is the reader that has answered last."""
+    readers = [t for t in anomaly.transactions if any(x.kind == "r" for x in t.accesses)]
+    blamed = max(
+        readers or anomaly.transactions, key=lambda t: (t.operation.known, t.operation.ret)
+    )
+    others = [t.operation for t in anomaly.transactions if t is not blamed and t.status != "fail"]
+    return NotLinearizable(blamed.operation, anomaly.description, [], others)
 
 
 def _may_compute(other: ClientOperation, read: ClientOperation) -> bool:
@@ -622,6 +692,11 @@ def _format_cause(witness: Witness) -> str:
 def _shorten(text: str) -> str:
     half = MAX_WIDTH // 2
     return text if len(text) <= MAX_WIDTH else f"{text[:half]} … {text[-half:]}"
+
+
+def _list_pending(rows: list[dict[str, Any]]) -> list[str]:
+    more = len(rows) - CONCURRENT_ROWS
+    return _table(rows[:CONCURRENT_ROWS]) + ([f"and {more:,} more"] if more > 0 else [])
 
 
 def _table(rows: list[dict[str, Any]]) -> list[str]:

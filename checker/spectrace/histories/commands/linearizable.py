@@ -78,7 +78,8 @@ FLAGS = [
     Flag("--uncertainty TIME", "Maximum clock skew between clients, such as 5ms.", default="0"),
     Flag(
         "--isolation LEVEL",
-        "Check transactions for serializable, snapshot-isolation or read-committed.",
+        "Check transactions for serializable, snapshot-isolation or read-committed; "
+        "the prefix strong-session- adds the order of each client, and strong- real time.",
     ),
     Flag("--audit TIME", "How long the linearization is replayed: 10s, `full` or `off`."),
     Flag("--explain", "Also print the order of the operations."),

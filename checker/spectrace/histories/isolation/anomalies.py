@@ -10,12 +10,17 @@ of dependencies. A cycle is named by its "rw" edges, the *anti-dependencies*:
     several, none adjacent    G-nonadjacent   snapshot isolation
     two in a row              G2-item         serializability
 
+The prefix `strong-session-` of a level adds an edge between the transactions of one client, and
+`strong-` from each to those that begin after its end. As in Elle, a cycle that needs such an edge
+has the suffix `-process` or `-realtime`.
+
 Anomalies without a cycle, such as the read of an aborted write, come from versions.py. `Anomaly` is
 an exception so that it can be raised wherever it is discovered.
 """
 
 from __future__ import annotations
 
+from collections import Counter
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
@@ -25,6 +30,15 @@ READ_COMMITTED = "read-committed"
 SNAPSHOT_ISOLATION = "snapshot-isolation"
 SERIALIZABLE = "serializable"
 LEVELS = (READ_COMMITTED, SNAPSHOT_ISOLATION, SERIALIZABLE)  # the weakest first
+PROCESS = "process"
+REALTIME = "realtime"
+PREFIXES = {"strong-session-": PROCESS, "strong-": REALTIME}  # with the kind of edge that each adds
+
+
+def split_level(level: str) -> tuple[str | None, str]:
+    """Returns the kind of edge that its prefix adds, if it has one, and the rest of a level."""
+    prefix = next(filter(level.startswith, PREFIXES), "")
+    return PREFIXES.get(prefix), level.removeprefix(prefix)
 
 
 class Dependency(NamedTuple):
@@ -32,7 +46,7 @@ class Dependency(NamedTuple):
 
     kind: str
     """What `after` did: "ww" if it overwrote the write of `before`, "wr" if it read that write,
-    and "rw" if it overwrote what `before` read."""
+    and "rw" if it overwrote what `before` read. Or else PROCESS or REALTIME, without a key."""
     before: Transaction
     after: Transaction
     key: Any
@@ -58,15 +72,33 @@ class Anomaly(Exception):
     cycle: list[Dependency] = field(default_factory=list)
     is_shortest: bool = True
     """False if the search for a shorter cycle reached its limit."""
+    counts: Counter[str] = field(default_factory=Counter)
+    """By name, the cycles of its graph that were found to share no transaction."""
 
 
 def name_cycle(cycle: list[Dependency], is_shortest: bool = True) -> Anomaly:
     """Returns the anomaly that a cycle is, with the cycle rotated to its earliest transaction."""
+    cycle = _join_sessions(cycle)
     first = min(range(len(cycle)), key=lambda i: cycle[i].before.number)
     cycle = cycle[first:] + cycle[:first]
     transactions = [edge.before for edge in cycle]
     name, description, level = _classify(cycle)
+    for order in {edge.kind for edge in cycle} & {PROCESS, REALTIME}:
+        is_stale = name == "G-single" and len(cycle) <= 3
+        description = "stale read" if is_stale else f"cycle with the {order} order"
+        name += f"-{order}"
     return Anomaly(name, description, level, transactions, cycle=cycle, is_shortest=is_shortest)
+
+
+def _join_sessions(cycle: list[Dependency]) -> list[Dependency]:
+    """Leaves out the transactions that a client has merely run in between."""
+    start = next(i for i, edge in enumerate(cycle) if edge.kind != PROCESS)
+    joined: list[Dependency] = []
+    for edge in cycle[start:] + cycle[:start]:
+        if edge.kind == PROCESS and joined[-1].kind == PROCESS:
+            edge = joined.pop()._replace(after=edge.after)
+        joined.append(edge)
+    return joined
 
 
 def _classify(cycle: list[Dependency]) -> tuple[str, str, str]:

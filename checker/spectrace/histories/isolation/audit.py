@@ -3,6 +3,8 @@
 This knows nothing of dependencies. A transaction reads from the store when it starts, and writes
 when it commits. Under snapshot isolation others may commit in between, unless they write one of its
 keys. Under read committed, a read may return any version that has been committed.
+
+Of a rejection, it checks the edges that say when, or by whom, the transactions were run.
 """
 
 from __future__ import annotations
@@ -12,7 +14,14 @@ from dataclasses import dataclass
 from typing import Any
 
 from spectrace.core.interface.runtime import report_bug
-from spectrace.histories.isolation.anomalies import READ_COMMITTED, SNAPSHOT_ISOLATION
+from spectrace.histories.isolation.anomalies import (
+    PROCESS,
+    READ_COMMITTED,
+    REALTIME,
+    SNAPSHOT_ISOLATION,
+    Anomaly,
+    split_level,
+)
 from spectrace.histories.isolation.transactions import Transaction, hashable
 from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.logs.events.expressions import MISSING
@@ -52,10 +61,13 @@ class _Key:
 
 def audit_execution(execution: Execution, transactions: list[Transaction], level: str) -> None:
     """Raises AuditError unless the execution has the level, and gives the logged reads."""
+    order, level = split_level(level)
     commits = {transaction: time for time, transaction in enumerate(execution.order)}
     for transaction in transactions:
         wrong_status = "fail" if transaction in commits else "ok"
         _require(transaction.status != wrong_status, transaction, "has another outcome")
+    if order:
+        _check_order(execution.order, commits, order)
     store = defaultdict[Any, _Key](_Key)
     running: dict[Transaction, tuple[int, dict[_Key, list[Any]]]] = {}
     for time, transaction in enumerate(execution.order):
@@ -69,6 +81,33 @@ def audit_execution(execution: Execution, transactions: list[Transaction], level
                 key.committed_at = time
                 key.written += values
                 key.versions.add(_identify(values[-1]))
+
+
+def audit_cycle(anomaly: Anomaly) -> None:
+    """Raises AuditError unless the lines bear out each edge of a session or of real time."""
+    for edge, following in zip(anomaly.cycle, anomaly.cycle[1:] + anomaly.cycle[:1]):
+        _require(edge.after is following.before, edge.after, "does not continue the cycle")
+        if edge.kind in (PROCESS, REALTIME):
+            fits = _precedes(edge.before, edge.after, edge.kind)
+            _require(fits, edge.after, f"does not follow {edge.before.place}")
+
+
+def _precedes(one: Transaction, other: Transaction, order: str) -> bool:
+    a, b = one.operation, other.operation
+    if order == REALTIME:
+        return a.ret < b.call
+    is_earlier = a.ret <= b.call + 1 and (a.call, a.ret, one.number) < (b.call, b.ret, other.number)
+    return is_earlier and hashable(a.process) == hashable(b.process)
+
+
+def _check_order(events: list[Transaction], commits: dict[Transaction, int], order: str) -> None:
+    """None may commit after the start of one that it precedes."""
+    latest: dict[Any, Transaction] = {}  # by client, or for all: the latest call that has started
+    for time, t in enumerate(events):
+        group = hashable(t.operation.process) if order == PROCESS else None
+        other = latest.setdefault(group, t)
+        _require(time != commits[t] or not _precedes(t, other, order), t, "commits too late")
+        latest[group] = max(other, t, key=lambda x: (x.operation.call, x.operation.ret, x.number))
 
 
 def _run(

@@ -20,32 +20,40 @@ Runs come from reads of lists, which show the order of their appends, and from t
 read a key and then write it. If T1 writes x, T2 reads that version and writes x, and T3 writes x
 without reading it, the runs are (T1, T2) and (T3). They follow the initial version in either order.
 
-Strict serializability implies every level, so a search for it is a shortcut where choices are many.
+Strict serializability implies every level, if it keeps the order of each client, so a search for it
+is a shortcut where choices are many.
 """
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator
 from functools import cache, partial
-from itertools import pairwise, product
+from itertools import accumulate, filterfalse, pairwise, product
+from operator import itemgetter
 
+from spectrace.core.interface.errors import UsageError
 from spectrace.histories.isolation.anomalies import (
     LEVELS,
+    PROCESS,
     READ_COMMITTED,
+    REALTIME,
+    SERIALIZABLE,
     SNAPSHOT_ISOLATION,
     Anomaly,
     Dependency,
     name_cycle,
+    split_level,
 )
 from spectrace.histories.isolation.audit import Execution
 from spectrace.histories.isolation.graph import DependencyGraph
 from spectrace.histories.isolation.orders import order_runs
-from spectrace.histories.isolation.runs import Run, TooManyOrders
-from spectrace.histories.isolation.transactions import Transaction, key_text
+from spectrace.histories.isolation.runs import Run, TooManyOrders, list_entangled
+from spectrace.histories.isolation.transactions import Transaction, key_text, list_sessions
 from spectrace.histories.isolation.versions import KeyVersions, Writer, find_versions
 from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.histories.objects.linearize import Subhistory
+from spectrace.histories.objects.operations import NEVER
 from spectrace.histories.objects.store import StoreObject, components
 
 # The limit on the choices of sources that are tried, times the number of transactions.
@@ -71,7 +79,9 @@ def decide_level(
         keys = find_versions(transactions, initial)
     except Anomaly as direct:
         return direct
-    search_strictly = partial(_find_strict_execution, transactions, initial)
+    order, _ = split_level(level)
+    sessions = list_sessions(transactions) if order == PROCESS else []
+    search_strictly = partial(_find_strict_execution, transactions, sessions, initial)
     find_strict = cache(lambda: search_strictly(MAX_CONFIGURATIONS))
     # If every choice of sources has an anomaly, the mildest is reported: the one that the fewest
     # levels forbid. An anomaly's `level` is the weakest that forbids it, and LEVELS begins with the
@@ -97,15 +107,46 @@ def decide_level(
             return execution
         raise
     history, anomaly = mildest[0]
-    if is_ambiguous:
+    if is_ambiguous or any(edge.kind == order for edge in anomaly.cycle):
         return anomaly
     # An anomaly that a weaker level forbids as well says more.
     weaker = (history.check(other, solve=False) for other in LEVELS[: LEVELS.index(anomaly.level)])
-    return next(filter(None, weaker), anomaly)
+    shown = next(filter(None, weaker), anomaly)
+    shown.counts = anomaly.counts | shown.counts
+    return shown
+
+
+def decide_strictly(
+    transactions: list[Transaction], initial: InitialValues, solve: bool
+) -> Anomaly | Execution | None:
+    """Decides strict serializability if the values are distinct and the orders are easy to find.
+
+    Without `solve`, it only looks for an anomaly.
+    """
+
+    def give_up() -> None:
+        raise TooManyOrders
+
+    try:
+        keys = find_versions(transactions, initial)
+        if any(len(read.sources) > 1 for key in keys for read in key.reads):
+            return None
+        (readers,) = _choose_sources(keys, len(transactions))
+        history = _History(transactions, keys, readers, None, give_up)
+        if anomaly := history.check(f"strong-{SERIALIZABLE}", solve):
+            return anomaly
+        return Execution(initial, history.list_order()) if solve else None
+    except Anomaly as direct:
+        return direct
+    except (TooManyOrders, UsageError):
+        return None
 
 
 def _find_strict_execution(
-    transactions: list[Transaction], initial: InitialValues, limit: int
+    transactions: list[Transaction],
+    sessions: list[tuple[Transaction, Transaction]],
+    initial: InitialValues,
+    limit: int,
 ) -> Execution | None:
     """Searches for a serial order that respects real time, which implies every level."""
     if initial.anything:  # some keys may start with any value
@@ -113,13 +154,20 @@ def _find_strict_execution(
     operations = [t.operation for t in transactions if t.status != "fail"]
     store = StoreObject(operations, initial)
     by_operation = {id(t.operation): t for t in transactions}
-    order = []
+    timed: list[tuple[int, Transaction]] = []
     for group in components(store, list(filter(store.matters, operations))):
         part = Subhistory(store, group)
         found = part.search(limit)
         if found.verdict != "accept":
             return None
-        order += [by_operation[id(operation)] for operation in part.list_linearization(found)]
+        linear = part.list_linearization(found)
+        times = accumulate((operation.call for operation in linear), max)
+        timed += [(time, by_operation[id(x)]) for time, x in zip(times, linear)]
+    # Each group is in the order of real time. Merged by the time so far, all are.
+    order = [transaction for _, transaction in sorted(timed, key=itemgetter(0))]
+    position = {transaction: n for n, transaction in enumerate(order)}
+    if any(position[a] > position.get(b, len(order)) for a, b in sessions):
+        return None  # a client's transactions are concurrent if they meet at one instant
     return Execution(initial, order)
 
 
@@ -164,7 +212,9 @@ class _History:
 
         Without `solve`, only cycles that need no search for an order are found.
         """
-        graph = self.graph = DependencyGraph(level)
+        order, level = split_level(level)
+        graph = self.graph = DependencyGraph(level, self.transactions if order == REALTIME else ())
+        self._lost_updates: list[Anomaly] = []
         for transaction in self.transactions:
             if transaction in self.committed:
                 graph.add_transaction(transaction)
@@ -175,12 +225,33 @@ class _History:
                 if len(runs) > 1:
                     groups.append(runs)
         except Anomaly as direct:
-            return direct
-        if anomaly := graph.find_anomaly():
+            return next(iter(self._lost_updates), direct)
+        for before, after in list_sessions(self.transactions) if order == PROCESS else ():
+            if after in self.committed:
+                graph.add(Dependency(PROCESS, before, after, None))
+        if order == REALTIME:
+            self._add_real_time(graph, groups)
+        if anomaly := self._find_anomaly(graph):
             return anomaly
         if not solve or level == READ_COMMITTED:  # any topological order of the writes will do
             return None
         return order_runs(graph, groups, self.transactions, self.deadline, self._is_strict)
+
+    def _add_real_time(self, graph: DependencyGraph, groups: list[list[Run]]) -> None:
+        graph.add_moments(self.committed)
+        for group in groups if graph.level != READ_COMMITTED else ():
+            for older, newer in list_entangled(group):
+                for edge in older.precede(newer):
+                    graph.add(edge)
+
+    def _find_anomaly(self, graph: DependencyGraph) -> Anomaly | None:
+        """Lost updates are the shortest cycles, and were found without the graph."""
+        found = graph.find_anomaly()
+        for anomaly in self._lost_updates[:1]:
+            anomaly.counts = Counter({anomaly.name: len(self._lost_updates)})
+            anomaly.counts |= found.counts if found else Counter()
+            return anomaly
+        return found
 
     def _is_strict(self) -> bool:
         self.strict = self._find_strict()
@@ -188,7 +259,8 @@ class _History:
 
     def list_order(self) -> list[Transaction]:
         """The starts and commits, after a `check` that has found no anomaly."""
-        return [self.transactions[node // 2] for node in self.graph.sort() or ()]
+        nodes = filterfalse(self.graph.is_moment, self.graph.sort() or ())
+        return [self.transactions[node // 2] for node in nodes]
 
     def _add_key(self, graph: DependencyGraph, key: KeyVersions, readers: Readers) -> list[Run]:
         """Adds the known dependencies of a key, and returns the runs whose order is open.
@@ -211,17 +283,21 @@ class _History:
         steps = list(pairwise([None, *key.observed]))
         successors = {}
         if graph.level != READ_COMMITTED:
-            successors = _find_successors(key, readers, set(unordered))
+            successors = _find_successors(key, readers, set(unordered), self._lost_updates)
         runs = []
         preceded = set(successors.values())
         # The first run has the initial version and the observed ones. Each other run starts at a
         # writer without a known predecessor. Runs are extended along `successors`.
         for first in [None, *(writer for writer in unordered if writer not in preceded)]:
             last = first or next(reversed(key.observed), None)
+            members = [first, *readers.get(first, ())] if first else []
             while last in successors:
                 steps.append((last, successors[last]))
                 last = successors.pop(last)
-            runs.append(Run(key.key, first, last, readers.get(last, [])))
+                members += readers.get(last, ())
+            first_end = min((t.operation.ret for t in members), default=0)
+            last_call = max((t.operation.call for t in members), default=0)
+            runs.append(Run(key.key, first, last, readers.get(last, []), first_end, last_call))
         # The successors that no run has used follow an earlier version than the last observed one,
         # or form a cycle.
         steps += successors.items()
@@ -235,19 +311,24 @@ class _History:
         # successors (`stale`). The edges are inferred if that run ends in a successor, whose place
         # no read of a list shows.
         stale = [Run(key.key, w, w, []) for w in successors.values()]
-        for run in others + stale:
+        # If real time counts, it puts those that begin after the end of another behind that one.
+        end = min((run.first.operation.ret for run in others if run.first), default=NEVER)
+        early = [
+            x for x in others if not (graph.timed and x.first and x.first.operation.call > end)
+        ]
+        for run in early + stale:
             for edge in initial.precede(run, is_inferred=initial.last in preceded):
                 graph.add(edge)
         return others
 
 
 def _find_successors(
-    key: KeyVersions, readers: Readers, unordered: set[Transaction]
+    key: KeyVersions, readers: Readers, unordered: set[Transaction], lost_updates: list[Anomaly]
 ) -> dict[Writer, Transaction]:
     """Maps each version to the transaction among `unordered` that read it and then wrote the key.
 
-    Above read committed, no other write can come between the two. Raises Anomaly if a version has
-    two such successors (a lost update), or a transaction has read two versions.
+    Above read committed, no other write can come between the two. A second such successor of a
+    version is added to `lost_updates`. Raises Anomaly if a transaction has read two versions.
     """
     successors: dict[Writer, Transaction] = {}
     sources: dict[Transaction, Writer] = {}
@@ -265,5 +346,6 @@ def _find_successors(
             ):
                 # Either order of the two rivals gives a cycle, so one of them is shown.
                 overwrites = Dependency("ww", rival, reader, key.key, is_inferred=True)
-                raise name_cycle([overwrites, Dependency("rw", reader, rival, key.key, True)])
+                misses = Dependency("rw", reader, rival, key.key, is_inferred=True)
+                lost_updates.append(name_cycle([overwrites, misses]))
     return successors

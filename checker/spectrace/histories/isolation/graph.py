@@ -12,17 +12,24 @@ level, such that exactly the forbidden ones remain:
   from a commit to a start. So only cycles without two anti-dependencies in a row remain (Cerone and
   Gotsman, *Analysing snapshot isolation*, 2016). Write skew, T1 -rw-> T2 -rw-> T1, is no cycle
   here, as no edge leaves either commit.
+
+An edge for each pair that real time orders would be too many. So a chain of further nodes, the
+*moments*, stands for time: each commit leads to the next moment, and the last moment before a call
+leads to its start.
 """
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Callable, Collection, Iterator
+import sys
+from collections import Counter, defaultdict
+from collections.abc import Callable, Collection, Iterator, Sequence
 from heapq import heapify, heappop, heappush
 
 from spectrace.core.interface.machine import graphs
 from spectrace.histories.isolation.anomalies import (
+    PROCESS,
     READ_COMMITTED,
+    REALTIME,
     SNAPSHOT_ISOLATION,
     Anomaly,
     Dependency,
@@ -31,16 +38,20 @@ from spectrace.histories.isolation.anomalies import (
 from spectrace.histories.isolation.transactions import Transaction
 
 MAX_VISITS = 3_000_000  # edges that are followed in search of a shorter cycle
+LENGTHS = (2, 4, sys.maxsize)  # up to which cycles are sought, in turn
+MAX_COUNTING = 500_000  # edges that are followed to count the cycles
 
 
 class DependencyGraph:
     """A graph whose nodes are numbers.
 
-    `edges[source][target]` is the dependency behind an edge, or None from a start to its commit.
+    `edges[source][target]` is the dependency behind an edge, or None from a start to its commit,
+    and to or from a moment. `timed` has the transactions if real time orders them.
     """
 
-    def __init__(self, level: str) -> None:
+    def __init__(self, level: str, timed: Sequence[Transaction] = ()) -> None:
         self.level = level
+        self.timed = timed
         self.edges: dict[int, dict[int, Dependency | None]] = defaultdict(dict)
         self._is_split = level == SNAPSHOT_ISOLATION
 
@@ -68,18 +79,39 @@ class DependencyGraph:
         source, target = self.ends(edge)
         present = self.edges[source].get(target)
         # Of parallel edges, keep one that is no anti-dependency: its cycle violates a weaker level.
-        if present is None or (present.kind == "rw" and edge.kind != "rw"):
+        if present is None or (present.kind == "rw" and edge.kind not in ("rw", PROCESS)):
             self.edges[source][target] = edge
+
+    def add_moments(self, committed: Collection[Transaction]) -> None:
+        """Orders these transactions by real time. The moments are numbered after all others."""
+        events = [(t.operation.call, t.number, False) for t in committed]
+        events += [(t.operation.ret, t.number, True) for t in committed if t.operation.known]
+        moment = 2 * len(self.timed)
+        self.edges[moment] = {}
+        has_calls = False  # has any followed this moment?
+        for _, number, is_end in sorted(events):
+            if is_end and has_calls:
+                self.edges[moment][moment + 1] = None
+                moment += 1
+                self.edges[moment] = {}
+            if is_end:
+                self.edges[self.commit(self.timed[number])][moment] = None
+            else:
+                self.edges[moment][self.start(self.timed[number])] = None
+            has_calls = not is_end
+
+    def is_moment(self, node: int) -> bool:
+        return 0 < 2 * len(self.timed) <= node
 
     def restrict(self, nodes: Collection[int]) -> DependencyGraph:
         """A copy with only these nodes."""
-        graph = DependencyGraph(self.level)
+        graph = DependencyGraph(self.level, self.timed)
         for node in nodes:
             graph.edges[node] = {n: e for n, e in self.edges[node].items() if n in nodes}
         return graph
 
     def copy(self) -> DependencyGraph:
-        graph = DependencyGraph(self.level)
+        graph = DependencyGraph(self.level, self.timed)
         graph.edges.update((node, targets.copy()) for node, targets in self.edges.items())
         return graph
 
@@ -106,34 +138,72 @@ class DependencyGraph:
         return order if len(order) == len(waiting) else None
 
     def find_anomaly(self) -> Anomaly | None:
-        """Returns the anomaly with the shortest cycle; None if there is no cycle.
+        """Returns the anomaly with the shortest cycle; None if there is no cycle."""
+        components = graphs.find_components(self.edges, self.edges.__getitem__, min_size=2)
+        # A lagging replica can make one component of the whole history, with many short cycles.
+        starts = {
+            node: component
+            for component in components
+            for node in component
+            if node % 2 == 0 and not self.is_moment(node)
+        }
+        starts = dict(sorted(starts.items()))
+        if not starts:
+            return None
+        found = (self._find_shortest(starts, most) for most in LENGTHS)
+        anomaly = next(filter(None, found))
+        anomaly.counts = self._count_cycles(starts, anomaly)
+        return anomaly
 
-        It searches breadth first from each start node. After MAX_VISITS, the best so far will do.
-        """
+    def _find_shortest(self, starts: dict[int, set[int]], most: int) -> Anomaly | None:
+        """Searches breadth first from each start. After MAX_VISITS, the best so far will do."""
         best: list[Dependency] = []
         visits = 0
-        for component in graphs.find_components(self.edges, self.edges.__getitem__, min_size=2):
-            for start in sorted(node for node in component if node % 2 == 0):
-                # No cycle is shorter than 2, as `add` ignores self-loops.
-                if best and (len(best) == 2 or visits > MAX_VISITS):
-                    return name_cycle(best, len(best) == 2)
-                cycle, work = self._cycle_through(start, component, len(best) or len(component) + 1)
-                best = cycle or best
-                visits += work
-                component.remove(start)  # all cycles through it are known now
-        return name_cycle(best) if best else None
+        for start, component in starts.items():
+            # No cycle is shorter than 2, as `add` ignores self-loops.
+            if len(best) == 2 or (visits > MAX_VISITS and (best or most < LENGTHS[-1])):
+                break
+            cycle, work = self._cycle_through(start, component, len(best) - 1 if best else most)
+            best = cycle or best
+            visits += work
+        has_sessions = any(edge.kind == PROCESS for edge in best)  # which may have shortcuts
+        is_shortest = len(best) == 2 or not (visits > MAX_VISITS or has_sessions)
+        return name_cycle(best, is_shortest) if best else None
+
+    def _count_cycles(self, starts: dict[int, set[int]], first: Anomaly) -> Counter[str]:
+        """Takes the cycles out of their components one by one, the short ones first."""
+        counts = Counter[str]()
+
+        def take(anomaly: Anomaly) -> None:
+            counts[anomaly.name] += 1
+            nodes = {node for edge in anomaly.cycle for node in self.ends(edge)}
+            starts[next(filter(starts.__contains__, nodes))].difference_update(nodes)
+
+        take(first)
+        visits = 0
+        for most in LENGTHS:
+            for start, component in starts.items():
+                if start in component and visits < MAX_COUNTING:
+                    cycle, work = self._cycle_through(start, component, most)
+                    visits += work
+                    if cycle:
+                        take(name_cycle(cycle))
+        return counts
 
     def _cycle_through(
-        self, start: int, nodes: set[int], bound: int
+        self, start: int, nodes: set[int], most: int
     ) -> tuple[list[Dependency], int]:
         """Returns a shortest cycle through `start` within `nodes`, and a count of the edges tried.
 
-        The cycle is empty if there is none with fewer than `bound` dependencies.
+        The cycle is empty if there is none with at most so many dependencies.
+
+        If A ends before B begins, and C before D, then A also ends before D, or C before B. So a
+        shortest cycle has only one edge of real time, and it suffices to try it as the last one.
         """
         reached_by: dict[int, tuple[int, Dependency]] = {}
         level = [start]
         work = 0
-        for _ in range(bound - 1):
+        for _ in range(most):
             next_level = []
             for node in level:
                 for target, edge in self._dependencies(node):
@@ -141,6 +211,10 @@ class DependencyGraph:
                     if target in nodes and target not in reached_by:
                         reached_by[target] = (node, edge)
                         next_level.append(target)
+            for node in level if self.timed and start not in reached_by else ():
+                before, after = self.timed[node // 2], self.timed[start // 2]
+                if before.operation.ret < after.operation.call:
+                    reached_by.setdefault(start, (node, Dependency(REALTIME, before, after, None)))
             if start in reached_by or not next_level:
                 break
             level = next_level
@@ -154,7 +228,7 @@ class DependencyGraph:
     def _dependencies(self, node: int) -> Iterator[tuple[int, Dependency]]:
         """Yields a node's targets and dependencies; for a start, also those of its commit."""
         for target, edge in self.edges[node].items():
-            if edge is None:
-                yield from self._dependencies(target)
-            else:
+            if edge is not None:
                 yield target, edge
+            elif not self.is_moment(target):
+                yield from self._dependencies(target)

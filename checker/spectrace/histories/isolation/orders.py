@@ -114,6 +114,8 @@ class _Part(OpenOrders):
 
     def _time(self, node: int) -> int:
         """Returns a node's real time: the response for a commit, if known, or else the call."""
+        if self.graph.is_moment(node):
+            return 0
         operation = self.transactions[node // 2].operation
         is_commit = node == self.graph.commit(self.transactions[node // 2])
         return operation.ret if is_commit and operation.known else operation.call
@@ -145,6 +147,9 @@ class _Part(OpenOrders):
 
         still_open = []
         for a, b in pairs:
+            # If both orders close a cycle, the one that real time suggests is shown.
+            if self.graph.timed and a.first_end < b.first_end:
+                a, b = b, a
             if closes_cycle(a, b):
                 forced = self.dependencies(b, a)
             elif closes_cycle(b, a):

@@ -18,21 +18,22 @@ execution. `find_conflict` repairs that order in rounds:
 3. If the constraints form a cycle, Z3 chooses the cheapest set of them to reverse that avoids all
    cycles so far. If there is none, these pairs of runs are a *conflict*.
 
-Real time only guides the choices, so wrong times cannot cause a wrong answer. The node n belongs to
-the transaction n // 2.
+Unless the level includes it, real time only guides the choices, so wrong times cannot cause a wrong
+answer. The node n belongs to the transaction n // 2, or is a moment.
 """
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field, replace
-from itertools import pairwise
+from itertools import filterfalse, pairwise
 from typing import Any, Self
 
 from spectrace.core.interface.machine import graphs
 from spectrace.histories.isolation.anomalies import Dependency
 from spectrace.histories.isolation.graph import DependencyGraph
 from spectrace.histories.isolation.transactions import Transaction
+from spectrace.histories.objects.operations import NEVER
 
 MAX_ROUNDS = 150
 SOLVER_RESOURCES = 5_000_000  # Z3's `rlimit` in each round, which is about a second
@@ -58,6 +59,10 @@ class Run:
     last: Transaction | None
     readers: list[Transaction]
     """The transactions that read the last version."""
+    first_end: int = NEVER
+    """The earliest response of those who wrote or read its versions. It has begun by then."""
+    last_call: int = 0
+    """The latest call among them. It has not ended before that."""
 
     def precede(self, other: Run, is_inferred: bool = True) -> Iterator[Dependency]:
         """Yields the dependencies that arise if this run comes before another."""
@@ -69,6 +74,21 @@ class Run:
 
 
 Pair = tuple[Run, Run]
+
+
+def list_entangled(runs: list[Run]) -> Iterator[Pair]:
+    """Yields pairs of one key's runs that real time allows in neither order, the older one first.
+
+    A can precede B if A's last call is before B's first end. Sorted by the sum of both times, each
+    pair is in an order that is possible, if it has one (Gibbons and Korach, *Testing shared
+    memories*, 1997). For a single key, that decides everything.
+    """
+    longest = None  # the run with the latest call so far
+    for run in sorted(runs, key=lambda run: run.first_end + run.last_call):
+        if longest and longest.last_call > run.first_end:
+            yield (longest, run) if longest.first_end <= run.first_end else (run, longest)
+        if not longest or run.last_call > longest.last_call:
+            longest = run
 
 
 @dataclass
@@ -153,8 +173,11 @@ class OpenOrders:
 
         Each pair comes in its better order, with the cost of the other one. `order` is topological.
         """
-        earliest = {node: self.transactions[node // 2].operation.call for node in order}
-        latest = {node: self.transactions[node // 2].operation.ret for node in order}
+        earliest = dict.fromkeys(order, 0)
+        latest = dict.fromkeys(order, NEVER)
+        for node in filterfalse(graph.is_moment, order):
+            operation = self.transactions[node // 2].operation
+            earliest[node], latest[node] = operation.call, operation.ret
         for node in order:
             for target in graph.edges[node]:
                 if earliest[target] < earliest[node]:

@@ -96,6 +96,29 @@ def read_transactions(history: History, whole: bool) -> list[Transaction]:
     return [_read(number, operation, written) for number, operation in enumerate(operations)]
 
 
+def list_sessions(transactions: list[Transaction]) -> list[tuple[Transaction, Transaction]]:
+    """Pairs each transaction with the last committed one of its client. Raises UsageError.
+
+    None follows one with an unknown outcome, since that may commit after its client has gone on.
+    """
+    pairs = []
+    latest: dict[Any, Transaction] = {}
+    started = (t for t in transactions if t.status != "fail")
+    for t in sorted(started, key=lambda t: (t.operation.call, t.operation.ret)):
+        if t.operation.process is None:
+            what = "this transaction has no `client` or `process`"
+            raise UsageError(f"{t.place}: {what}", "the order of a session needs one")
+        client = hashable(t.operation.process)
+        if earlier := latest.get(client):
+            if earlier.operation.ret > t.operation.call + 1:  # at the same time, it is 1 more
+                what = f"this transaction overlaps that of the same client at {earlier.place}"
+                raise UsageError(f"{t.place}: {what}", "give each session a `client` of its own")
+            pairs.append((earlier, t))
+        if t.status == "ok":
+            latest[client] = t
+    return pairs
+
+
 def has_observed_write(transactions: list[Transaction]) -> bool:
     """Does any read return a value, or a list with an item, that another transaction wrote?"""
     writers: dict[Any, set[Transaction]] = defaultdict(set)

@@ -12,7 +12,8 @@ package is about reading them. ../api.py ties the stages together for `spectrace
               deletes and locks, and `drains` the end of a test of a queue.
     Objects   `spec_calls` and `spec_object` run a spec, from `initial_values`. `store`,
               `transactions` and `replies` are the key-value store.
-    Search    `linearize`, with the shortcuts `quick_search`, `plain_register` and `queue`.
+    Search    `linearize`, with the shortcuts `quick_search`, `plain_register`,
+              `distinct_register` and `queue`.
               `growing_set`, `distinct_queue` and `total_queue` need no search; `decided` is their
               result.
     Report    `account`, `unread` and `caveats` say what the verdict does not cover.

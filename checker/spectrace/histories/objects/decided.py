@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from spectrace.core.interface.machine import Value
 from spectrace.histories.objects.operations import ClientOperation
 from spectrace.histories.objects.spec_object import SpecObject
+from spectrace.histories.objects.store import StoreObject
 
 
 class CollectionCall(NamedTuple):
@@ -43,6 +44,11 @@ class DecidedKey:
     configurations: int
     order: list[ClientOperation]
     violation: NotLinearizable | None = None
-    object: SpecObject | None = None  # None for a register, whose spec is not run
+    object: SpecObject | StoreObject | None = None  # None for a register, whose spec is not run
     initial: Any = None  # the first value of a register
     calls: list[CollectionCall] = field(default_factory=list)  # `order`, for a set or queue
+    anomaly: Any = None  # an `Anomaly` of the graph of dependencies, in place of a `violation`
+
+    @property
+    def is_rejected(self) -> bool:
+        return bool(self.violation or self.anomaly)

@@ -20,7 +20,7 @@ from typing import Any
 from spectrace.histories.objects import results
 from spectrace.histories.objects.columns import have_types
 from spectrace.histories.objects.decided import DecidedKey
-from spectrace.histories.objects.fields import possible_actions
+from spectrace.histories.objects.fields import old_and_new, possible_actions
 from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.histories.objects.json_values import value_text
 from spectrace.histories.objects.operations import NEVER, ClientOperation
@@ -31,10 +31,6 @@ from spectrace.logs.look_alikes import is_same
 ACTIONS = {"register": ("read", "write", "cas"), "append_register": ("read", "write", "append")}
 
 Call = tuple[str, Any, Any]  # the action, the value that it compares, and the one that it writes
-
-
-class _NotPlain(Exception):
-    """An operation needs the spec, if only for its error message."""
 
 
 @dataclass
@@ -49,9 +45,7 @@ class PlainRegister:
 
         Returns None if it gave up. Raises UsageError for a result that is not understood.
         """
-        try:
-            intervals = self._read(operations)
-        except _NotPlain:
+        if (intervals := self.read_calls(operations)) is None:
             return None
         calls = [interval[3] for interval in intervals]
         has_texts = self.name == "append_register"
@@ -61,14 +55,15 @@ class PlainRegister:
         elif state is MISSING and calls and not has_texts:
             state = calls[0][1]  # a guess
         values = [state, *[call[1] for call in calls], *[call[2] for call in calls]]
-        if not have_types(values, str, str if has_texts else int) or MISSING in set(values):
+        if not have_types(values, str, str if has_texts else int) or state is MISSING:
             return None
         found = find_order(_answer(intervals), state, _after_text if has_texts else _after, limit)
         return DecidedKey(operations, *found, initial=state) if found and found[0] else None
 
-    def _read(self, operations: list[ClientOperation]) -> list[Interval]:
-        """Returns the intervals of the operations, without unanswered reads. Raises _NotPlain.
+    def read_calls(self, operations: list[ClientOperation]) -> list[Interval] | None:
+        """Returns the intervals of the operations, without unanswered reads.
 
+        Returns None if an operation needs the spec, if only for its error message.
         It sets `parameters` as the spec would, so that account.py sees what was compared.
         """
         names = {operation.f for operation in operations}
@@ -78,6 +73,8 @@ class PlainRegister:
             action = actions.get(operation.f)
             given = operation.given
             call: Call
+            if action == "cas" and isinstance(given, dict) and len(given) == 2:
+                given = old_and_new(given)
             if action == "read":
                 if operation.ret == NEVER:
                     continue
@@ -91,7 +88,9 @@ class PlainRegister:
                 call = action, None, given
                 operation.parameters = ("v",)
             else:
-                raise _NotPlain
+                return None
+            if call[1] is MISSING or call[2] is MISSING:
+                return None
             reads_only = call[0] in ("read", "differ")
             intervals.append((operation.ret, operation.call, reads_only, call, operation))
         return intervals
@@ -105,7 +104,7 @@ def format_call(operation: ClientOperation) -> str:
     if "cas" not in actions:
         return f"{operation.title}({value_text(operation.given)})"
     answer = f" → {value_text(results.succeeded(operation))}" if operation.known else ""
-    return f"{operation.title}({', '.join(map(value_text, operation.given))}){answer}"
+    return f"{operation.title}({', '.join(map(value_text, old_and_new(operation.given)))}){answer}"
 
 
 def _may_have_failed(operation: ClientOperation) -> bool:

@@ -69,6 +69,7 @@ class StoreObject:
     ) -> None:
         written = list_written(operations)
         replies = [read_transaction(operation, written) for operation in operations]
+        self.replies = dict(zip(map(id, operations), replies, strict=True))
         # Only a history with appends has lists. In any other, a JSON array is a single value.
         self.lists = any(step[0] == "append" for txn, _ in replies for step in txn.steps)
         # The tables that give values, keys and classes their numbers, each with its inverse.

@@ -111,9 +111,9 @@ def _body(expects: tuple[tuple[Any, Any], ...], body: list[Any]) -> Txn | None:
     for part in body:
         if not isinstance(part, list) or not part:
             return None
-        if is_delete(part[0]) and len(part) > 1 and part[2:] in ([], [None]):
-            part = ["w", part[1], None]
         step_kind = kind(part[0]) or ""
+        if not step_kind and is_delete(part[0]) and len(part) > 1 and part[2:] in ([], [None]):
+            step_kind, part = "w", ["w", part[1], None]
         if len(part) not in MICRO_OPERATION_LENGTHS.get(step_kind, ()):
             return None
         steps.append((step_kind, part[1], part[2] if len(part) > 2 else None))
