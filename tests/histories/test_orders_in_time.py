@@ -350,3 +350,12 @@ def test_other_forms_of_a_register_need_no_search(form, last, verdict, tmp_path)
             lines.append(line("cas", 2 * n + 2, value=change, result=True))
     path = write_lines(tmp_path / "h.ndjson", [*lines, line("get", 99, result=last)])
     assert spectrace.linearizable(path, max_states=1).verdict == verdict
+
+
+def test_a_tie_within_a_session_is_listed_at_a_strong_level(tmp_path):
+    steps = [(0, 5, ["append", "x", 1]), (5, 9, ["r", "x", []]), (10, 11, ["r", "x", [1]])]
+    lines = [{"client": 0, "op": "txn", "start": a, "end": b, "value": [x]} for a, b, x in steps]
+    path = write_lines(tmp_path / "h.ndjson", lines)
+    result = spectrace.linearizable(path, isolation="strong-snapshot-isolation", strict=True)
+    assert [entry.title for entry in result.not_checked] == ["order ties"] and result.exit == 20
+    assert spectrace.linearizable(path, isolation="strong-session-si").verdict == "reject"

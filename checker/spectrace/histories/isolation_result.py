@@ -43,6 +43,7 @@ from spectrace.histories.isolation.runs import TooManyOrders
 from spectrace.histories.isolation.transactions import (
     Transaction,
     abbreviate,
+    find_tie,
     has_observed_write,
     key_text,
     list_sessions,
@@ -57,6 +58,7 @@ if TYPE_CHECKING:
     from spectrace.core.interface.diagrams import Diagram
 
 STRICT = "strict-serializable"
+TIME_LIMIT = "time limit reached"
 SPELLINGS = {
     "serializability": SERIALIZABLE,
     "serialisable": SERIALIZABLE,
@@ -152,6 +154,8 @@ class IsolationResult(AccountedResult):
         facts = [
             f"{counts['ok']:,} committed, {counts['fail']:,} aborted, {counts['info']:,} unknown"
         ]
+        if self.reason == TIME_LIMIT:
+            facts.append("it is quicker if transactions append to lists, or read what they write")
         if self.history.ignored:
             facts.append(f"{format_count(self.history.ignored, 'other line')} ignored")
         # An inferred edge need not exist at a weaker level, where writes may have another order.
@@ -281,7 +285,7 @@ def check_isolation(
         else:
             result.execution = evidence
     except TimeLimitExceeded:
-        result.reason = "time limit reached"
+        result.reason = TIME_LIMIT
     except KeyboardInterrupt:
         result.reason = INTERRUPTED
     except TooManyOrders as limit:
@@ -305,6 +309,10 @@ def check_isolation(
     if result.verdict == "accept" and is_unordered:
         reason = "no transaction follows another in time or within a session, as the level asks"
         doubts.append(doubt(Unchecked.ORDER, "order", reason))
+    if result.verdict == "accept" and order == REALTIME and (tied := find_tie(transactions)):
+        reason = "this transaction begins as its client's last one ends, so the two are concurrent"
+        remedy = "log finer times, or check strong-session- as well"
+        doubts.append(doubt(Unchecked.ORDER, "ties", reason, remedy, tied.place))
     result._settle(keys, initial, doubts)
     result.seconds = perf_counter() - started
     return result

@@ -119,6 +119,15 @@ def list_sessions(transactions: list[Transaction]) -> list[tuple[Transaction, Tr
     return pairs
 
 
+def find_tie(transactions: list[Transaction]) -> Transaction | None:
+    """One that begins at the very time at which a committed one of its client has ended."""
+    ends = {(hashable(t.operation.process), t.operation.ret): t for t in transactions}
+    for t in (t for t in transactions if t.status == "ok" and t.operation.process is not None):
+        if ends.get((hashable(t.operation.process), t.operation.call + 1), t) is not t:
+            return t
+    return None
+
+
 def has_observed_write(transactions: list[Transaction]) -> bool:
     """Does any read return a value, or a list with an item, that another transaction wrote?"""
     writers: dict[Any, set[Transaction]] = defaultdict(set)

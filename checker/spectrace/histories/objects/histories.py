@@ -383,9 +383,9 @@ def _read_events(
         elif END[kind] == "info":  # Jepsen reports other things as `info`, too
             _ignore(history, [line])
         else:
-            raise UsageError(
-                f"{line.place}: process {call_id} gets a response without a call", HINT
-            )
+            hint = HINT if any(is_call) else "real time needs the calls too, or `start` and `end`"
+            what = f"process {call_id} gets a response without a call"
+            raise UsageError(f"{line.place}: {what}", hint)
     _read_event_responses(answered, Columns(responses, columns.names))
     return spans
 
@@ -540,7 +540,8 @@ def _read_complete(
             what = f"the time of the call (`{start_field or duration_field}`) is missing"
             raise UsageError(f"{operation.at.place}: {what}", HINT)
         if end is not None and end < (begin or 0):
-            raise UsageError(f"{operation.at.place}: it returns before it is called")
+            hint = "if it has not returned, its end is null"
+            raise UsageError(f"{operation.at.place}: it returns before it is called", hint)
     for span in [span for span in spans if span.end is None and span.status == "ok"]:
         if any(parse_outcome(span.operation.at.data.get(x)) == "ok" for x in (*OUTCOMES, "ok")):
             reason = "this operation has succeeded, but counts as unknown since it has no end"
