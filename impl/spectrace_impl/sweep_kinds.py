@@ -140,6 +140,7 @@ def _measure_run(model: Model, run: SweepRun) -> Row:
         **{name: counts[event] for name, (event, _) in EVENTS.items()},
         **_summarize_times("latency", measured.latencies + measured.unanswered),
         **_summarize_times("leaderless", measured.leaderless),
+        **({"ends_leaderless": 1} if measured.ends_leaderless else {}),
         SAMPLES: {name: [round(1e6 * x) for x in times] for name, times in samples.items()},
     }
 
@@ -179,6 +180,7 @@ RUN = RunKind(
         Figure("requests", "requests of clients"),
         Figure("answers", "answers to clients"),
         Figure(UNANSWERED, "requests without an answer"),
+        Figure("ends_leaderless", "1 if the run ends without a leader"),
         Figure("throughput", "answers per second"),
         Figure("dropped", "messages dropped by a full inbox"),
         *(Figure(name, label) for name, (_, label) in EVENTS.items()),

@@ -236,7 +236,16 @@ def test_a_timer_is_computed_only_while_its_action_is_enabled(tmp_path):
 def test_a_failover_that_never_ends_is_measured():
     network = 'crashes = [{ node = "Server", during = "1s.." }]'
     outcome = spectrace.run("raft", network=network, duration=3, explore=0, check=False).outcome
-    assert outcome.leaderless == [2]
+    assert outcome.leaderless == [2] and outcome.measured.ends_leaderless
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(4))
+def test_a_failover_also_ends_if_the_old_leader_is_elected_again(seed):
+    network = 'crashes = [{ node = "Server", during = "1s..2s" }]'
+    options = {"network": network, "duration": 3, "explore": 0, "check": False, "seed": seed}
+    (seconds,) = spectrace.run("raft", **options).outcome.leaderless
+    assert 1 < seconds < 2
 
 
 @pytest.mark.slow

@@ -74,6 +74,8 @@ class Cell:
         caveats = [_describe_gaps(rows, name)]
         if "latency" in name:
             caveats.append(_describe_unanswered(rows))
+        if name.startswith("leaderless") and (n := sum("ends_leaderless" in x for x in rows)):
+            caveats.append(f"no leader at the end in {n} of {len(rows)}")
         if mean and not pooled and (figure := self.kind.figure(name)) and figure.samples:
             caveats.append("measured by an earlier release")
         if caveat := ", ".join(filter(None, caveats)):

@@ -42,8 +42,9 @@ class Measurement:
     unanswered: list[float] = field(default_factory=list)
     # Answers per second, including those to requests of the warm-up.
     throughput: float | None = None
-    # The time from each crash of the leader until another node led.
+    # The time from each crash of the leader until there was a new one.
     leaderless: list[float] = field(default_factory=list)
+    ends_leaderless: bool = False  # the last of these lasted until the end
     steps: int = 0
     counts: Counter[str] = field(default_factory=Counter)
     dropped: int = 0  # by full inboxes
@@ -58,6 +59,7 @@ class Measurement:
         """The run ends without a leader. Like a request, that counts only if it is overdue."""
         if seconds > max(self.leaderless, default=0.0):
             self.leaderless.append(seconds)
+            self.ends_leaderless = True
 
     def finish(self, outcome: Totals, waits: Iterable[Wait]) -> None:
         if outcome.seconds < self.start:  # it has failed during the warm-up

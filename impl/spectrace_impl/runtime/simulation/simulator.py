@@ -267,8 +267,8 @@ class Simulator:
             self.clients = [self.make_client(n, self, rng, workload) for n, rng in named.items()]
         self.store = StoreCheck(plan) if self.clients else None
         self.monitor = LockMonitor(self.clients, self.report_violation)
-        # the leaders at the last leader crash; cleared when another node leads
-        self.former_leaders: set[str] = set()
+        # the leaders at the last leader crash, with their `boots`; cleared when a new one leads
+        self.former_leaders: set[tuple[str, int]] = set()
         self.leader_crashed_at = 0.0  # time of that crash
         self.changed_at = 0.0  # when a step other than a restart last changed a variable
         self.changed_by: dict[str, float] = {}  # the same for each action and handler
@@ -524,7 +524,7 @@ class Simulator:
             self.store.step(ready)
         if (
             self.former_leaders
-            and node.address.name not in self.former_leaders
+            and (node.address.name, node.boots) not in self.former_leaders
             and self.leads(node)
         ):
             self.former_leaders = set()
@@ -883,7 +883,7 @@ class Simulator:
             self.after(RETRY_DELAY, self._begin_outage, outage)
         elif self.now < outage.end and (node.core is None or self.can_restart(node)):
             if self.leads(node):
-                self.former_leaders = {outage.node}
+                self.former_leaders = {(outage.node, node.boots)}
                 self.leader_crashed_at = self.now
             if node.core:
                 self.stop(node)
@@ -905,7 +905,7 @@ class Simulator:
         self.after(self.rng.expovariate(1 / self.faults.leader), self._crash_leader)
         leaders = [n for n in self.nodes.values() if n.disk is not None and self.leads(n)]
         if leaders:
-            self.former_leaders = {leader.address.name for leader in leaders}
+            self.former_leaders = {(leader.address.name, leader.boots) for leader in leaders}
             self.leader_crashed_at = self.now
             self.crash(self.rng.choice(leaders))
 
