@@ -14,11 +14,11 @@ The report should still look like that of an ordinary validation, which takes tw
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from contextlib import suppress
 from dataclasses import replace
 from functools import reduce
-from itertools import takewhile
+from itertools import starmap, takewhile
 from operator import or_
 from typing import Any
 
@@ -37,7 +37,7 @@ from spectrace.logs.spec.keys.keyed_search import KeyedSearch, Stop
 from spectrace.logs.validation.coverage import Coverage
 from spectrace.logs.validation.line_uses import LineUse
 from spectrace.logs.validation.reasons import Reasons
-from spectrace.logs.validation.validate import LogResult, StopPoint
+from spectrace.logs.validation.validate import LogResult, OpenGoal, StopPoint
 
 MAX_OVERLAPPING = 5  # OpenTelemetry spans that a diagnosis names
 
@@ -89,6 +89,7 @@ def run_per_key(
     if stop is None:
         result.events = result.explained  # spans that still wait at an interruption do not count
         report = KeyedReport(traces, result, None, len(search.keys), None)
+        report.unfinished = _list_unfinished(search)
         last = search.last.candidates[0]
         if search.audit and not last.is_wrong_start:
             report.audit = search.audit.summarise(last.state)
@@ -98,6 +99,19 @@ def run_per_key(
     result.explanations = len(stop.state.node.candidates)
     diagnosis = _diagnose(model, search, stop, result, instance)
     return KeyedReport(traces, result, diagnosis, len(search.keys), stop.key)
+
+
+def _list_unfinished(keyed: KeyedSearch) -> list[OpenGoal]:
+    """Judges the last state of each key. Keys in the same state are judged once."""
+    goals: dict[int, list[OpenGoal]] = {}
+    ids = defaultdict[str, list[str]](list)
+    for name, key in keyed.keys.items():
+        if id(key.node) not in goals:
+            end = replace(key.node.candidates[0], trail=None)
+            goals[id(key.node)] = keyed.validation.list_unfinished(keyed.search, end)
+        for goal in goals[id(key.node)]:
+            ids[goal.name].append(name)
+    return list(starmap(OpenGoal, ids.items()))
 
 
 def whole_binding(search: KeyedSearch) -> Binding:

@@ -72,9 +72,14 @@ class Progress:
         self._next_report = perf_counter() + PROGRESS_SECONDS
 
     def show_furthest(self, validation: Validation) -> None:
-        if self.show and (last := validation.furthest.last) and perf_counter() > self._next_report:
+        if self.show and perf_counter() > self._next_report:
             self._next_report = perf_counter() + PROGRESS_SECONDS
-            self.show(f"{last.place}: explained up to here")
+            last = validation.furthest.last
+            text = f"{last.place}: explained up to here" if last else "still at the first lines"
+            if names := ", ".join(f"`{name}`" for name in sorted(validation.linking)):
+                text += f"; silent {names} links lines about different ids"
+                text += " (log it, or limit it with `when`)"
+            self.show(text)
         is_new = validation.furthest.suspect is not self._shown
         if self.show and is_new and (suspect := describe_suspect(validation)):
             self._shown = validation.furthest.suspect
@@ -278,7 +283,8 @@ def _is_decided_early(binding: Binding) -> bool:
     It is not if the events may be taken in another order than that of the file, if later lines can
     enlarge the instance, or if the binding has `unlogged` steps.
     """
-    return binding.order.by == "file" and not (_has_growing_sizes(binding) or binding.unlogged.do)
+    needs_all = _has_growing_sizes(binding) or binding.unlogged.do
+    return binding.order.by == "file" and not (needs_all or (binding.per and binding.at_end))
 
 
 def _follow(binding: Binding, options: ValidateOptions) -> LogReport:
@@ -367,6 +373,8 @@ def _validate_per_key(
     """
     log = logs[0]
     model = options.spec.require_model("`per`")
+    if binding.at_end and isinstance(log, FollowedLog):
+        raise binding.error("`at_end` with --per needs a finished file", "at_end")
     if options.explains and options.follow:
         raise UsageError("--follow with --per keeps no steps for --explain or --output")
 
@@ -387,6 +395,8 @@ def _validate_per_key(
         order = search.search.order
         if search.is_order_open and (report.verdict != "accept" or order.misordered):
             # The order of each node links the keys, so other orders are searched for all together.
+            return _validate_whole(whole_binding(search), logs, options)
+        if binding.at_end and report.verdict == "accept":  # it may be about all keys together
             return _validate_whole(whole_binding(search), logs, options)
         if options.explains:  # one trace needs one instance, with all keys
             whole = _validate_whole(whole_binding(search), logs, options)

@@ -43,13 +43,14 @@ from spectrace.logs.validation.coverage import Coverage
 from spectrace.logs.validation.explanation import Explanation
 from spectrace.logs.validation.line_uses import describe_absent
 from spectrace.logs.validation.sizes import UsedInstance
-from spectrace.logs.validation.validate import LogResult, choose_config
+from spectrace.logs.validation.validate import LogResult, OpenGoal, choose_config
 
 if TYPE_CHECKING:
     from spectrace.core.interface.diagrams import Diagram, DrawnStep
     from spectrace.core.interface.spec import SpecCoverage
 
 
+MAX_IDS = 5  # that are named as unfinished, unless the report is verbose
 MAX_LINES = 40  # of the report of a rejection, unless it is verbose
 
 
@@ -176,8 +177,11 @@ class LogReport(Validated):
         self._absent = count_absent(result) if has_totals else {}
         last = choose_config(result.search.frontier)
         if result.verdict == "accept" and result.audit and last.trail and not last.is_wrong_start:
-            result.audit.add(last.trail, result.events)
+            result.audit.add(last.trail, result.events + result.has_end)
             self.audit = result.audit.summarise(last.state)
+        self.unfinished: list[OpenGoal] = []
+        if result.verdict == "accept" and not result.binding.at_end:
+            self.unfinished = result.validation.list_unfinished(result.search, last)
         if result.verdict == "inconclusive":
             self.suspect = describe_suspect(result.validation)
         if result.validation.explains:
@@ -255,6 +259,7 @@ class LogReport(Validated):
             "scope": result.validation.list_scope_data(result),
             "totals": self._totals,
             "absent": self._absent,
+            "unfinished": [goal._asdict() for goal in self.unfinished],
             "guesses": self._list_guesses(),
             "coverage": self.coverage.data(),
             "diagnosis": asdict(self.diagnosis) if self.diagnosis else None,
@@ -280,6 +285,8 @@ class LogReport(Validated):
         if (d := self.diagnosis) and (stopped := self.result.stopped):
             places = ", from ".join(dict.fromkeys([d.place, stopped.event.origin]))
             rows = [f"--> {places}", json_text(d.line), f"reads as {d.reads_as}"]
+            if stopped.event.is_end:
+                rows = [rows[0], "the log ends after this line"]
             body = section("the event:", rows) + _explain(d)
             handlers = {x.name for x in stopped.search.machine.actions if x.kind == "handler"}
             if not d.property and handlers - {x.action.name for x in self.result.rules.calls()}:
@@ -308,6 +315,8 @@ class LogReport(Validated):
 
     def _claim(self) -> str:
         result = self.result
+        if result.verdict == "reject" and result.stopped and result.stopped.event.is_end:
+            return f"`at_end` does not hold after {format_count(result.events, 'event')}"
         if result.verdict == "reject":
             return f"{result.validation.name} does not allow event {result.explained + 1:,}"
         if result.verdict != "accept":
@@ -332,6 +341,9 @@ class LogReport(Validated):
         held = [x for x in result.validation.list_held() if x not in partly]
         if held and result.verdict == "accept" and result.events:
             scope.append(f"properties checked: {join_properties(held, verbose)}")
+        if result.has_end and result.verdict == "accept":
+            scope.append("`at_end` holds")
+        scope += [_describe_goal(goal, verbose) for goal in self.unfinished]
         if result.stopped and not verbose:
             scope = [truncate(line, COLUMNS - 2) for line in scope]
         states = format_count(result.explanations, "possible end state")
@@ -355,6 +367,12 @@ class LogReport(Validated):
         details += result.validation.list_notes()
         details += [self.audit.describe()] if self.audit else []
         return list(dict.fromkeys([*scope, *details]))
+
+
+def _describe_goal(goal: OpenGoal, verbose: bool) -> str:
+    text = f"unfinished at the end: {goal.name} is {'false' if goal.name == 'terminal' else 'open'}"
+    shown = goal.ids if verbose or len(goal.ids) <= MAX_IDS else [*goal.ids[:MAX_IDS], "…"]
+    return f"{text} for {format_count(len(goal.ids), 'id')}: {', '.join(shown)}" if shown else text
 
 
 def _draw_rejected(

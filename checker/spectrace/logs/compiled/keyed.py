@@ -21,14 +21,14 @@ ways too. For the example, it is `{"held": {"a", "b"}}`.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
-from itertools import product
+from itertools import permutations, product
 
 from spectrace.core.spec.semantics.interpreter import EvaluationError, State
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Instance, Transition
 from spectrace.core.spec.typed.operators.table import both
 from spectrace.core.spec.typed.subtyping import is_subtype
-from spectrace.core.spec.typed.traversal import conjuncts, free_names, parts
+from spectrace.core.spec.typed.traversal import conjuncts, free_names, parts, statements
 from spectrace.core.spec.typed.types import MapOf, Set, Sort, card, values
 from spectrace.core.spec.typed.values import Id, Map, Sparse, Value
 from spectrace.logs.compiled.clauses import MAX_CASES, Cells, PropertyClause, find_cells
@@ -244,17 +244,41 @@ def find_id_guards(instance: Instance, action: Transition) -> dict[str, ir.Expr]
         if isinstance(t, Sort) and FEW_IDS < card(t) <= MAX_FILTERED
     }
     guards: dict[str, ir.Expr] = {}
+    for e in _list_first_guards(action):
+        names = frozenset(free_names(e) - {""})
+        is_by_id = None not in find_cells(instance, [e], names).values()
+        if len(names) == 1 and (name := min(names)) in many and is_by_id:
+            guards[name] = both(guards[name], e) if name in guards else e
+    return guards
+
+
+def find_entry_guard(action: Transition) -> tuple[str, str, str] | None:
+    """The names in a guard such as `busy[w] == j`, by which one id determines another."""
+    ids = {x for x, t in action.params if isinstance(t, Sort) and card(t) <= MAX_FILTERED}
+    # An argument would also fix a choice of the same name.
+    choices = {ir.base_name(s.name) for s in statements(action.body) if type(s) is ir.Choose}
+    ids = {x for x in ids if ir.base_name(x) not in choices}
+    for e in _list_first_guards(action):
+        sides = e.args if isinstance(e, ir.Apply) and e.op == "eq" else ()
+        for entry, other in permutations(sides, 2):
+            match entry, other.value if isinstance(other, ir.Fit) else other:
+                case (
+                    ir.Apply(op="index", args=(ir.Read(var=var), ir.Local(name=key))),
+                    ir.Local(name=value),
+                ) if key != value and ids >= {key, value}:
+                    return var, ir.base_name(key), ir.base_name(value)
+    return None
+
+
+def _list_first_guards(action: Transition) -> Iterator[ir.Expr]:
+    """Yields the conditions that an action requires before anything in it can fail."""
     for s in () if action.receive else action.body:
         if not isinstance(s, ir.Require):
-            break
+            return
         for e in conjuncts(s.cond):
             if not _is_total(e):
-                return guards
-            names = frozenset(free_names(e) - {""})
-            is_by_id = None not in find_cells(instance, [e], names).values()
-            if len(names) == 1 and (name := min(names)) in many and is_by_id:
-                guards[name] = both(guards[name], e) if name in guards else e
-    return guards
+                return
+            yield e
 
 
 def _leading_guards(body: ir.Expr) -> Iterator[ir.Expr]:

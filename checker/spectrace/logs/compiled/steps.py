@@ -48,7 +48,7 @@ from spectrace.core.spec.typed.instance import Instance, MessageType, Transition
 from spectrace.core.spec.typed.ir import Require, base_name
 from spectrace.core.spec.typed.types import MapOf, Type, card, values
 from spectrace.core.spec.typed.values import Rec, Value
-from spectrace.logs.compiled.keyed import GuardFilter, find_id_guards
+from spectrace.logs.compiled.keyed import FEW_IDS, GuardFilter, find_entry_guard, find_id_guards
 from spectrace.logs.compiled.layered import layer_large_maps
 from spectrace.logs.compiled.properties import PropertyChecker
 from spectrace.logs.compiled.valuations import Valuations, is_overflow, refusing_large_domains
@@ -160,6 +160,8 @@ class CompiledMachine(SpecMachine):
         self, action: Transition, state: State, given: Mapping[str, Value], message: Rec | None
     ) -> Iterator[Any]:
         """Of an open parameter's many ids, this tries only those that pass its guard."""
+        if rows := self._follow_entry_guard(action, state, given):
+            return chain.from_iterable(self._run_all(action, state, x, message) for x in rows)
         for name, guard in self._id_filters[id(action)].items():
             if name not in given:
                 passing = guard.update(state)
@@ -169,6 +171,27 @@ class CompiledMachine(SpecMachine):
                 return chain.from_iterable(self._run_all(action, state, x, message) for x in rows)
         self.check_open_parameters(action, given)
         return self.compiled.run_all(self.code[id(action)], state, given, message)
+
+    def _follow_entry_guard(
+        self, action: Transition, state: State, given: Mapping[str, Value]
+    ) -> list[dict[str, Value]]:
+        """The arguments that pass a guard `busy[w] == j`; none if it does not give an open j."""
+        guard = self._entry_guards[id(action)]
+        if guard is None or guard[2] in given:
+            return []
+        var, key, value = guard
+        sorts = {base_name(name): t for name, t in action.params}
+        if card(sorts[key]) * card(sorts[value]) <= FEW_IDS:
+            return []
+        keys = [given[key]] if key in given else list(values(sorts[key]))
+        pairs = [(x, y) for x in keys if (y := state[var].get(x)) is not None]
+        # If none passes, one is tried, so that coverage sees the guard refuse a step.
+        pairs = pairs or [(keys[0], next(iter(values(sorts[value]))))]
+        return [{**given, key: x, value: y} for x, y in pairs]
+
+    @cached_property
+    def _entry_guards(self) -> dict[int, tuple[str, str, str] | None]:
+        return {id(action): find_entry_guard(action) for action in self.instance.actions}
 
     @cached_property
     def _id_filters(self) -> dict[int, dict[str, GuardFilter]]:

@@ -97,7 +97,11 @@ class Diagnoser:
 
     def __init__(self, validation: Validation, stopped: StopPoint, logs: list[Log]) -> None:
         self._validation = validation
-        self.stopped = stopped
+        # The end of the log is no line that a remedy could move, or has to explain.
+        ahead = [x for x in stopped.ahead if not x[0].is_end]
+        later = [x for x in stopped.later if not x[0].is_end]
+        self.stopped = replace(stopped, ahead=ahead, later=later)
+        self._logs = logs
         self.search: LogSearch = stopped.search
         self.reasons = validation.make_reasons(self.stopped, logs)
         # The first decoding of each event, by its `seq`. It is reused, since it has caches.
@@ -137,7 +141,7 @@ class Diagnoser:
             ],
             self.reasons.list_differences(notes, MAX_CANDIDATES),
             self.reasons.enabled(self.configs[0], s.event),
-            self._last_events(),
+            self._describe_writers(broken or notes) or self._last_events(),
             self.reasons.list_related(),
             [r[0] for r in remedies],
             # The `what` of a note of the kind "property" is a `BrokenProperty`.
@@ -256,6 +260,20 @@ class Diagnoser:
             return bool(decoded and search.happen(self.configs, decoded))
         return False
 
+    def _describe_writers(self, notes: list[RejectionNote]) -> list[str]:
+        """The last lines that changed what the reason reads. Old ones are read again."""
+        positions = sorted(self.reasons.list_writers(notes))[-MAX_CANDIDATES:]
+        events = {p.event.seq: p.event for p in self.stopped.past}
+        if self._logs and not events.keys() >= set(positions):
+            self._validation.follow(False)
+            order = self._validation.search(False).order
+            order.max_read_ahead = self.search.order.max_read_ahead
+            first = islice(order.events(self._logs), positions[-1] + 1)
+            with suppress(UsageError):
+                events |= {e.seq: e for e in first if e.seq in positions}
+        found = [(events[n], self.search.rules.kind(events[n])) for n in positions if n in events]
+        return [f"{e.origin}  {self.reasons.name_steps(e, kind)}" for e, kind in found if kind]
+
     def _last_events(self) -> list[str]:
         """The last events of the same node, or of all nodes if the binding names none."""
         node = self.stopped.event.node
@@ -279,6 +297,7 @@ class Diagnoser:
             self._try_missing_step,
             self._try_drop,
         ]
+        tests = [self._try_missing_step] if event[0].is_end else tests
         remedies = [x for test in tests for x in islice(test(event, after), 2)]
         yield from remedies[:4]
 

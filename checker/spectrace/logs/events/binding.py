@@ -43,6 +43,7 @@ WITHOUT_FIELDS = {
     "not_checked",
     "definitions",
     "values",
+    "at_end",
 }
 # The groups have the field of `_["a"]` or `a`. Strings, and parts such as `.a`, are skipped.
 FIELD_TOKEN = re.compile(r"""\b_\[\s*['"](\w+)['"]|"[^"]*"|'[^']*'|\.\w+|(\w+)""")
@@ -221,6 +222,7 @@ class Binding(TomlFile):
     ignore: list[str] = field(default_factory=list)  # conditions on lines that are skipped
     before: Texts = field(default_factory=dict)
     after: Texts = field(default_factory=dict)
+    at_end: list[str] = field(default_factory=list)  # conditions on the state after the last line
     message: dict[str, dict[str, Any]] = field(default_factory=dict)
     send: Sends = field(default_factory=Sends)
     receive: Receives = field(default_factory=Receives)

@@ -22,7 +22,8 @@ from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Fields, key_of
 from spectrace.logs.files.lines import LogLine
 
-TEXT_PLACE = re.compile(r"(?![\d\s:.T/+-]+$).+:\d+")  # a file and a line, but no time of day
+# a file, a line and perhaps an item of it, but no time of day
+TEXT_PLACE = re.compile(r"(?![\d\s:.T/+-]+$).+:\d+(#\d+)?")
 
 
 @dataclass(slots=True)
@@ -49,6 +50,7 @@ class LogEvent:
     queue: Any = None  # the queue where it waits for its turn
     finished: bool = False  # it has left its queue
     log_truncated: bool = False  # its clock counts an event that no log has: a log is truncated
+    is_end: bool = False  # it stands for the end of the logs, and its line is their last
 
     @property
     def place(self) -> str:
@@ -62,6 +64,10 @@ class LogEvent:
         at = self.data.get("at")
         is_extracted = "i" in self.data and type(at) is str and TEXT_PLACE.fullmatch(at)
         return str(at) if is_extracted else self.place
+
+
+def make_end_event(last: LogLine, position: int) -> LogEvent:
+    return LogEvent([last], {}, seq=position, time=inf, is_end=True)
 
 
 @dataclass

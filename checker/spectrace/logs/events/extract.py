@@ -98,6 +98,7 @@ def extract_events(
     by_log = _group_rotated(readers)
     with limit_search_time():
         logs = [_events_of(pieces, report) for pieces in by_log]
+        _align_days(logs, report)
         if not report.lines:
             raise UsageError(f"there is nothing in {', '.join(names)}")
         if not any(logs):
@@ -141,13 +142,22 @@ def _keep_times_apart(events: list[ExtractedEvent]) -> None:
 def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[ExtractedEvent]:
     """Returns the events of one log, from its rotated files in order.
 
-    If a line holds a batch of events (`each` in the rules), they are sorted by time, as batches
-    have no order.
+    If a line holds a batch of events (`each` in the rules), they are sorted by time, unless the
+    rules say otherwise. If they say nothing, the events that this moves are listed.
     """
-    events = [event for reader in pieces for event in reader.events()]
+    events: list[ExtractedEvent] = []
+    for reader in pieces:
+        reader.time = events[-1].time if events else 0.0  # a time without a date follows it
+        events += reader.events()
     if not events:
         report.empty_logs.append(pieces[-1].name)
+    if report.rules.sort is False:
+        return events
     if report.rules.each is not None and all(event.written_time is not None for event in events):
+        for before, event in pairwise(events) if report.rules.sort is None else ():
+            if event.moment < before.moment:
+                problem = "events that are moved back to their time, unless `sort = false`"
+                report.note("sorted", problem, event.fields["at"])
         return sorted(events, key=lambda event: event.moment)
     for before, event in pairwise(events):
         if event.time < before.time:
@@ -157,6 +167,30 @@ def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[Extra
                 event.fields["at"],
             )
     return events
+
+
+def _align_days(logs: list[list[ExtractedEvent]], report: ExtractionReport) -> None:
+    """Lists each log without dates that may begin a day later than another, and perhaps moves it.
+
+    Each log counts its own days. If one runs from 23:59 to 00:02, one that begins at 00:03 is moved
+    to the next day. If no log shows that midnight has passed, none is moved. Years are alike.
+    """
+    times = report.rules.times
+    timed = list(filter(None, ([x for x in log if x.written_time is not None] for log in logs)))
+    spans = [(x[0].time, x[-1].time, times.after(x[-1].written_time, 0)) for x in timed]
+    for log, (start, end, _) in zip(timed, spans, strict=True):
+        period = times.find_period(log[0].written_time)
+        crossing = [(first, last) for first, last, plain in spans if last != plain]
+        distances = [x - start for x, _, _ in spans] + [last - end for _, last in crossing]
+        if not period or max(distances) <= period / 2:
+            continue
+        if any(end < first and start + period - last < first - end for first, last in crossing):
+            problem = "logs without full dates that are taken to begin after the others' midnight"
+            for event in log:
+                event.time = event.fields["ts"] = event.time + period
+        else:
+            problem = "logs without full dates that are taken to begin on the others' first day"
+        report.note("midnight", problem, log[0].fields["at"])
 
 
 def _log_names(paths: list[Path]) -> list[str]:
@@ -264,7 +298,9 @@ class _LogReader:
         if objects is None:
             self.report.unreadable.add(place, record.lines)
         is_used = False
-        for groups in objects or ():
+        for number, groups in enumerate(objects or (), 1):
+            if objects and len(objects) > 1:
+                place = f"{self.name}:{record.number}#{number}"
             applicable = self._find_rule(groups, place)
             if applicable is None:
                 self.report.unmatched.add(place)

@@ -34,7 +34,9 @@ KEYS = (
     "line",
     "json",
     "logfmt",
+    "csv",
     "each",
+    "sort",
     "file",
     "encoding",
     "time",
@@ -113,6 +115,8 @@ class ExtractionRules:
     events: list[ExtractionRule]
     pairs: list[MessagePairing]
     not_checked: list[str]  # the gaps that the user declares as intended
+    csv: list[str]  # the names of the columns, if the log is a table without a header
+    sort: bool | None  # are the events of `each` sorted by time? None: yes, and moves are listed
 
     @property
     def name(self) -> str:
@@ -242,10 +246,18 @@ class _RuleParser:
         line = self.patterns(self.data["line"], "line") if "line" in self.data else []
         line = [re.compile(p.pattern, re.MULTILINE) if spans_lines(p) else p for p in line]
         logfmt = self.names("logfmt", [])
-        json = self.names("json", [] if line or logfmt else ["line"])
+        csv = self.names("csv", [])
+        if "csv" in self.data and (line or not csv or len(set(csv)) < len(csv)):
+            raise self.source.error(
+                "`csv` needs a different name for each column, and no `line`", "csv"
+            )
+        sort = self.data.get("sort")
+        if sort is not None and not (isinstance(sort, bool) and "each" in self.data):
+            raise self.source.error("`sort` should be true or false, and needs `each`", "sort")
+        json = self.names("json", [] if line or logfmt or csv else ["line"])
         time: Getter | None = None
         # Without a key `time`, the time is in a field with a usual name, or in the group `time`.
-        if "time" not in self.data and (json or logfmt):
+        if "time" not in self.data and (json or logfmt or set(csv) & set(TIMES)):
             time = _usual_time
         elif "time" in self.data or any("time" in p.groupindex for p in line):
             time = self.reader.read(self.text("time", "time"))
@@ -266,6 +278,8 @@ class _RuleParser:
             list(map(self.rule, events, self.source.find_tables("event"))),
             [self.pair(p) for p in pairs],
             self.names("not_checked", []),
+            csv,
+            sort,
         )
         self.check_groups(rules)
         self.check_pairs(rules, pairs)
@@ -284,14 +298,13 @@ class _RuleParser:
         # fails on that null then gives MISSING, and not an error.
         self.reader.optional = set(of_line)
         of_line |= {table for rule in rules.events for table in rule.learn}
-        if not rules.line:
-            of_line.add("line")
+        of_line.update(rules.csv or ([] if rules.line else ["line"]))
         known = of_line | {
             name for rule in rules.events for _, p in rule.match for name in p.groupindex
         }
         common = list(self.table(self.data, "give").values())
         is_complete = not (rules.json or rules.logfmt or rules.each)  # no fields come from the log
-        is_whole_line = self.data.keys().isdisjoint(("line", "json", "logfmt", "each"))
+        is_whole_line = self.data.keys().isdisjoint(("line", "json", "logfmt", "csv", "each"))
         for rule, data in zip(rules.events, self.data["event"], strict=True):
             learned = [x for entry in data.get("learn", {}).values() for x in entry.values()]
             own = [*data.get("give", {}).values(), *learned, data.get("when")]

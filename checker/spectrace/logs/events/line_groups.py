@@ -2,9 +2,9 @@
 
 This is the first stage of `spectrace extract`, whose rules then make events from the groups. A
 record is a single line, or several that belong together: the match of a pattern with line breaks,
-or an indented JSON object. Its groups come from the regular expression `line` of the rules, and
-from parsing some of these as JSON or logfmt (`key=value` pairs). With `each`, a record holds a list
-of objects, and yields one set of groups for each.
+an indented JSON object, or a row of CSV. Its groups are its columns, or come from the regular
+expression `line` of the rules, and from parsing some of these as JSON or logfmt (`key=value`
+pairs). With `each`, a record holds a list of objects, and yields one set of groups for each.
 
 For example, `line` may split `12:00 term=3` into the groups `time` and `rest`. If the rules list
 `rest` under `logfmt`, the group `term` is added, with the text "3". Without a pattern, the whole
@@ -16,6 +16,7 @@ Setting `WATCHDOG.pattern` puts a match under the time limit of regex.py, and ra
 
 from __future__ import annotations
 
+import csv
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -30,6 +31,8 @@ from spectrace.logs.events.regex import WATCHDOG
 from spectrace.logs.files.lines import decode_line, json_text
 
 PAIR = re.compile(r'([\w.@/-]+)=("(?:[^"\\]|\\.)*"|[^\s"]*)')
+# whole cells of CSV, and then one whose closing quote is missing
+OPEN_ROW = re.compile(r'(?:(?:"(?:[^"]|"")*+"|(?!")[^,]*+),)*+"(?:[^"]|"")*+')
 COLOUR = re.compile(r"\x1b\[[0-9;]*m")
 
 
@@ -56,6 +59,8 @@ class LineGroups:
 
     def split(self, text: str) -> Fields | None:
         """The groups of `line` in a text; None if no pattern matches."""
+        if self.rules.csv:
+            return _split_row(text, self.rules.csv)
         if not self.line_patterns:
             return {"line": text}
         for match, pattern in self.line_patterns:
@@ -105,7 +110,17 @@ class LineGroups:
                 self.repeated_name = next((k for k, v in found if _value(v) != pairs[k]), "")
             groups.update(pairs)
             added |= bool(pairs)
-        return added or bool(self.line_patterns)
+        return added or bool(self.line_patterns or self.rules.csv)
+
+
+def _split_row(text: str, names: list[str]) -> Fields | None:
+    """Names the first cells of a row. None if it has too few, or its quotes are broken."""
+    csv.field_size_limit(max(len(text), csv.field_size_limit()))
+    try:
+        cells = next(csv.reader([text], strict=True), [])
+    except csv.Error:
+        return None
+    return dict(zip(names, cells)) if len(cells) >= len(names) else None
 
 
 def lookup(groups: Fields, name: str) -> Any:
@@ -177,8 +192,12 @@ class TextRecords:
         if any(map(spans_lines, self.rules.line)):
             yield from self._matches(list(lines))
             return
+        if self.rules.each and self.rules.json and not (self.rules.line or self.rules.csv):
+            lines = _join_document(list(lines))
         numbered: Iterable[tuple[int, str]] = enumerate(lines, 1)
-        if self.rules.json and not self.rules.line:
+        if self.rules.csv:
+            numbered = _join_quoted_breaks(numbered)
+        elif self.rules.json and not self.rules.line:
             numbered = _join_indented_objects(iter(numbered))
         for self.number, text in numbered:
             if text and not text.isspace():
@@ -211,6 +230,24 @@ class TextRecords:
             WATCHDOG.pattern = ""
             yield record
             index += record.lines
+
+
+def _join_document(lines: list[str]) -> list[str]:
+    """Joins all lines if they are one JSON object, however it is laid out."""
+    text = "\n".join(lines)
+    return [text] if any(lines[1:]) and _object(text) else lines
+
+
+def _join_quoted_breaks(lines: Iterable[tuple[int, str]]) -> Iterator[tuple[int, str]]:
+    """Joins the lines of each row of a table. A row goes on while a quoted cell is open."""
+    pending: list[tuple[int, str]] = []
+    for number, text in lines:
+        goes_on = OPEN_ROW.fullmatch(f'"{text}' if pending else text)
+        pending.append((number, text))
+        if not goes_on:
+            yield pending[0][0], "\n".join(x for _, x in pending)
+            pending = []
+    yield from pending  # the row was cut off
 
 
 def _join_indented_objects(lines: Iterator[tuple[int, str]]) -> Iterator[tuple[int, str]]:

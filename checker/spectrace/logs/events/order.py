@@ -523,7 +523,7 @@ class Ordering:
         """May e, which was yielded before f, happen after f?"""
         # `unsent_id` is an id that e receives, although its clock knows no send of it. Such a
         # receipt must not wait for a later send of that id.
-        if not self.reorders or f.time > e.deadline or e.unsent_id in f.sent_ids:
+        if not self.reorders or f.is_end or f.time > e.deadline or e.unsent_id in f.sent_ids:
             return False
         # An event of no node keeps its place in its file, and by time also among all events.
         if e.node is None or f.node is None:

@@ -183,6 +183,12 @@ class AnyTimeReader:
                 return t
         return None
 
+    def find_period(self, x: Any) -> float:
+        """The seconds after which such a time repeats, as it has no date or no year; else 0."""
+        forms = x, str(x).replace(",", ".")
+        readers = (r for form in forms for r in self.readers if r.read(form) is not None)
+        return next((reader.period for reader in readers), 0)
+
 
 def _zone(name: str) -> tzinfo | None:
     """A time zone by its name or offset. Raises UsageError."""

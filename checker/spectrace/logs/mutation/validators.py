@@ -17,8 +17,9 @@ from math import inf
 from typing import Any, Protocol
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.event import LogEvent, make_end_event
 from spectrace.logs.events.order import Ordering
+from spectrace.logs.files.lines import LogLine
 from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.failures import EventFailures
 from spectrace.logs.validation.rules import BindingRules, DecodedEvent
@@ -109,7 +110,12 @@ class LogValidator:
         return bool(self.frontier)
 
     def end(self) -> bool:
-        return bool(self.search.finish(self.frontier))
+        search = self.search
+        frontier = self.frontier
+        if search.rules.end:
+            event = make_end_event(LogLine("", 0, {}), search.position + 1)
+            frontier = search.advance(frontier, event, search.rules.end)
+        return bool(frontier and search.finish(frontier))
 
     def has_restart(self, events: list[LogEvent]) -> bool:
         try:

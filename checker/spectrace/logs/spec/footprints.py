@@ -49,6 +49,7 @@ from spectrace.core.interface.spec import (
     statements,
     types,
 )
+from spectrace.logs.compiled.keyed import find_entry_guard
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.spec.messages import ReceivedLine
 from spectrace.logs.spec.rules import SpecRules, name_fields
@@ -60,6 +61,7 @@ from spectrace.logs.validation.footprints import (
     Flow,
     Footprint,
     Footprints,
+    Link,
     Mode,
     Refusal,
     Refusals,
@@ -77,7 +79,9 @@ OTHER_PROCESS = object()
 class Argument:
     """Stands for a key until an event gives the value of this parameter or name."""
 
-    name: str | int  # a number is the position of a field in the received message
+    # A number is the position of a field in the received message. ("busy", "w") is the id in
+    # `busy[w]` before the step.
+    name: str | int | tuple[str, Any]
 
 
 @dataclass(frozen=True)
@@ -88,6 +92,7 @@ class Parts:
 
 
 Keys = dict[str, Any]  # local name → Argument, value or ANY; a name that is absent is ANY
+ASSIGNED = "assigned so far"  # in `Keys`: the variables that the action may have changed
 
 
 class SpecFootprints(Footprints):
@@ -116,6 +121,8 @@ class SpecFootprints(Footprints):
         self.left_out |= self.unread
         self.with_discards = exact or reads_network(rules)
         self.templates: dict[int, Footprint] = {}  # id of an action or expression → its accesses
+        # (id of an action, variable) → the keys and values that it assigns, except none
+        self._stored: dict[tuple[int, str], list[tuple[Any, Any]]] = defaultdict(list)
         self._topics = _find_topics(rules)
         if self._topics:
             self.notices = {**CONFLICTS, Mode.SEND: (Mode.RECEIVE,), Mode.RECEIVE: ()}
@@ -222,6 +229,30 @@ class SpecFootprints(Footprints):
             accesses.add(Access(("message", action.receive.message), ANY, Mode.RECEIVE))
         return frozenset(accesses)
 
+    def find_link(self, call: ActionCall) -> Link | None:
+        action = call.action.origin
+        template = self._action_template(action)
+        names = {x.key.name for x in template if type(x.key) is Argument}
+        links = [Link(*x, x) for x in sorted(x for x in names if isinstance(x, tuple))]
+        links += [Link(*guard)] if (guard := find_entry_guard(action)) else []
+        has_messages = any(x.mode not in (Mode.READ, Mode.WRITE) for x in template)
+        if not links or has_messages or any(self.of_kept_messages.values()):
+            return None
+        silent = calls_in(rule.plan for rule in self.rules.silent_rules)
+        return None if any(self._list_stored(x, links[0].variable) for x in silent) else links[0]
+
+    def list_stored(self, decoded: DecodedEvent, variable: str) -> list[tuple[Value, Value]]:
+        pairs = [(ANY, ANY)] if decoded.sets else []
+        for call in calls_in(decoded.kind.plans):
+            for key, value in self._list_stored(call, variable):
+                arguments = self._arguments(decoded, call)
+                pairs.append((_fill_in(key, arguments), _fill_in(value, arguments)))
+        return pairs
+
+    def _list_stored(self, call: ActionCall, variable: str) -> list[tuple[Any, Any]]:
+        self._action_template(call.action.origin)  # it collects them
+        return self._stored[id(call.action.origin), variable]
+
     def list_values(self, action: Action, name: str, limit: int) -> list[Value]:
         origin = action.origin
         t = {ir.base_name(x): t for x, t in origin.params}.get(name)
@@ -303,7 +334,7 @@ class SpecFootprints(Footprints):
     def _expression_template(self, e: ir.Expr) -> Footprint:
         if id(e) not in self.templates:
             keys = {name: Argument(name) for name in self.rules.phrase_reader.names}
-            self.templates[id(e)] = frozenset(_reads(self.instance, e, keys))
+            self.templates[id(e)] = frozenset(list_reads(self.instance, e, keys))
         return self.templates[id(e)]
 
     def _action_template(self, action: Transition) -> Footprint:
@@ -333,8 +364,20 @@ class SpecFootprints(Footprints):
     ) -> Iterator[Access]:
         """Yields the accesses of a block. `outer_keys` has the keys that local names stand for."""
         keys = dict(outer_keys)
+        changed = set[str]()  # by the statement before
         for s in body:
+            keys[ASSIGNED] = changed.union(keys.get(ASSIGNED, ()))
+            changed = {x.var for x in statements((s,)) if isinstance(x, ir.Assign)}
+            if isinstance(s, ir.ForAll):  # it sees its own earlier rounds
+                keys[ASSIGNED] |= changed
             if isinstance(s, ir.Assign):
+                match s.path:
+                    case (ir.Expr() as entry,):
+                        stored = _key(entry, keys), _key(s.value, keys)
+                    case _:
+                        stored = ANY, ANY
+                if stored[1] is not None:
+                    self._stored[id(action), s.var].append(stored)
                 if s.var in self.left_out or (
                     _removes_discarded(self.instance, action, s) and not self.with_discards
                 ):
@@ -342,7 +385,7 @@ class SpecFootprints(Footprints):
                 if items := _list_changed_items(s):
                     for item in items:
                         yield Access(s.var, _key(item, keys), Mode.WRITE)
-                        yield from _reads(self.instance, item, keys)
+                        yield from list_reads(self.instance, item, keys)
                     continue
                 # Only the first index of `x[i][j] := …` is a key. A string in the path is the field
                 # of a record, and "" stands for an empty path. Both count as writing the whole
@@ -355,7 +398,7 @@ class SpecFootprints(Footprints):
             elif isinstance(s, ir.Choose | ir.ForAll):
                 keys.pop(s.name, None)  # the name may have any value from here on
             for e in expressions_of(s):
-                yield from _reads(self.instance, e, keys)
+                yield from list_reads(self.instance, e, keys)
             if isinstance(s, ir.LetStmt):
                 keys[s.name] = _key(s.value, keys)
             for block in ("then", "orelse", "body"):
@@ -391,7 +434,7 @@ def _find_topics(rules: SpecRules) -> dict[str, int]:
 
 def variables_in(instance: Instance, expressions: Iterable[ir.Expr]) -> set[Hashable]:
     """The variables that these expressions read, those of the network included."""
-    return {access.target for e in expressions for access in _reads(instance, e, {})}
+    return {access.target for e in expressions for access in list_reads(instance, e, {})}
 
 
 def reads_network(rules: SpecRules) -> bool:
@@ -437,10 +480,16 @@ def _key(e: ir.Expr, keys: Keys) -> Any:
             return keys.get(e.name, ANY)
         case ir.Apply(op="tuple"):
             return Parts(tuple(_key(x, keys) for x in e.args))
+        case ir.Apply(op="the", args=(ir.Apply(op="index", args=(ir.Read() as read, index)),)):
+            key = _key(index, keys)
+            is_parameter = type(key) is Argument and isinstance(key.name, str)
+            is_id = isinstance(e.type, types.Sort) and isinstance(index.type, types.Sort)
+            if is_parameter and is_id and read.var not in keys.get(ASSIGNED, ()):
+                return Argument((read.var, key.name))
     return e.value if isinstance(e, ir.Const) else ANY
 
 
-def _reads(instance: Instance, e: ir.Expr, keys: Keys) -> Iterator[Access]:
+def list_reads(instance: Instance, e: ir.Expr, keys: Keys) -> Iterator[Access]:
     """Yields the reads of an expression: of one key for `x[i]` and `i in x`, and else of ANY."""
     whole = index = e
     if isinstance(e, ir.Apply) and e.op == "index":
@@ -449,19 +498,19 @@ def _reads(instance: Instance, e: ir.Expr, keys: Keys) -> Iterator[Access]:
         index, whole = map(_without_conversions, e.args)
     if whole is not e and isinstance(whole, ir.Read):
         yield Access(whole.var, _key(index, keys), Mode.READ)
-        yield from _reads(instance, index, keys)
+        yield from list_reads(instance, index, keys)
     elif isinstance(e, ir.Read):
         yield Access(e.var, ANY, Mode.READ)
     elif isinstance(e, ir.Let):
-        yield from _reads(instance, e.value, keys)
-        yield from _reads(instance, e.body, {**keys, e.name: _key(e.value, keys)})
+        yield from list_reads(instance, e.value, keys)
+        yield from list_reads(instance, e.body, {**keys, e.name: _key(e.value, keys)})
     else:
         if isinstance(e, ir.Sent):
             yield Access(instance.messages[e.message].var, ANY, Mode.READ)
         if isinstance(e, BINDERS) and e.name in keys:
             keys = {**keys, e.name: ANY}
         for part in parts(e):
-            yield from _reads(instance, part, keys)
+            yield from list_reads(instance, part, keys)
 
 
 def _with_places(call: ActionCall, arguments: dict[Any, Value]) -> dict[Any, Value]:

@@ -31,20 +31,21 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import cached_property, lru_cache
-from itertools import product
+from itertools import islice, product
 from typing import Any
 
 from spectrace.core.interface.errors import BindError, UsageError
 from spectrace.core.interface.files import line_name
 from spectrace.core.interface.machine import Action, TooManyOpenValues
 from spectrace.core.interface.reports import truncate
-from spectrace.core.interface.runtime import Same
+from spectrace.core.interface.runtime import Meter, Same, WorkLimitExceeded
 from spectrace.core.interface.search import Step
 from spectrace.core.interface.spec import (
     Display,
+    Env,
     EvaluationError,
     EvaluationScope,
     Explainer,
@@ -55,7 +56,9 @@ from spectrace.core.interface.spec import (
     Transition,
     Value,
     bind,
+    conjuncts,
     consume_message,
+    evaluate,
     ir,
     messages_in_network,
     obstacle,
@@ -66,22 +69,26 @@ from spectrace.core.interface.spec import (
     used_sizes,
     walk_with_definitions,
 )
-from spectrace.logs.compiled.steps import CompiledMachine
+from spectrace.logs.compiled.steps import MAX_VALUES, CompiledMachine
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.values import OutOfRange
 from spectrace.logs.files.lines import Log
+from spectrace.logs.spec.footprints import list_reads
 from spectrace.logs.spec.message_history import MessageHistory, message_history
 from spectrace.logs.spec.messages import WantedMessage, fits_any
 from spectrace.logs.spec.search import SpecSearch
 from spectrace.logs.spec.state_expressions import overlap
 from spectrace.logs.validation.configs import Config, RejectionNote
+from spectrace.logs.validation.footprints import Access
 from spectrace.logs.validation.plans import ActionCall
-from spectrace.logs.validation.reasons import EnabledStep, Reasons
+from spectrace.logs.validation.reasons import RANK, EnabledStep, Reasons
 from spectrace.logs.validation.rules import StateComparison
 from spectrace.logs.validation.sizes import suggest_size
 from spectrace.logs.validation.validate import StopPoint
 
+MAX_WORK = 1_000_000  # of the interpreter, to explain a condition: about a second
+MAX_GUARDS = 4  # of a step with open parameters, whose variables give the context
 IGNORED_HINT = (
     "if the code ignores such a message or keeps it for later, make the step optional, as in "
     "`receive?`; or `discard` the message in the spec"
@@ -152,6 +159,8 @@ class SpecReasons(Reasons):
                 arguments, message = n.what
                 with suppress(EvaluationError):
                     yield from self._describe_blocked(n.call, arguments, message, n.state)
+            case "property" if not n.what.violation.error:
+                yield self._describe_violation(n) + self._explain_property(n)
             case "received":
                 yield from self._describe_missing_message(n)
             case "astray":
@@ -217,24 +226,97 @@ class SpecReasons(Reasons):
         return None if is_constant else super()._record_difference(n)
 
     def _operands(self, comparison: StateComparison, n: RejectionNote) -> str:
-        """Returns the values of the parts of a compared expression, as a suffix for its reason."""
-        env = self.search.rules.phrase_reader.env(self.event)
-        pairs = self.explainer.values(
-            comparison.expr.origin, env, EvaluationScope(self.instance, n.state or {})
-        )
-        return ": " + ", ".join(f"{a} = {b}" for a, b in pairs) if pairs else ""
+        """Returns the values that make a condition of the binding false, as a suffix."""
+        # Its parts are quoted from one text, which also has the definitions that it uses.
+        text = "\n" * len(self.source.lines) + comparison.text
+        explainer = Explainer(self.instance)
+        explainer.source = replace(self.source, text=f"{self.source.text}\n{comparison.text}")
+        e = self.search.rules.phrase_reader.expr(text).origin
+        world = EvaluationScope(self.instance, n.state or {})
+        with _if_quick():
+            values = _format_values(explainer.condition(e, self._read_names(), world))
+            return f": {values}" if values else ""
+        return ""
+
+    def _read_names(self) -> Env:
+        return self.search.rules.phrase_reader.readable_env(self.event)
+
+    def _explain_property(self, n: RejectionNote) -> str:
+        """Returns a further line with the false parts of a property, and their values."""
+        with _if_quick():
+            reason = self.explainer.condition(*next(self._list_conditions(n)))
+            claims = ", and ".join(leaf.claim for leaf in reason.leaves())
+            return f"\n  {claims}, as {_format_values(reason)}".removesuffix(", as ")
+        return ""
+
+    def _list_conditions(self, n: RejectionNote) -> Iterator[tuple[ir.Expr, Env, EvaluationScope]]:
+        """Yields the expressions on which a step has failed, with what they were evaluated in."""
+        world = EvaluationScope(self.instance, n.state or {})
+        if n.kind in ("before", "after"):
+            yield n.what.comparison.expr.origin, self._read_names(), world
+        elif n.kind == "property":
+            violation, before = n.what
+            prop = next(x for x in self.instance.properties if x.name == violation.property.name)
+            if prop.kind == "step":
+                world = EvaluationScope(self.instance, before or world.state, world.state)
+            # The search has found a false case, which spares trying all.
+            known = {ir.base_name(name): value for name, value in violation.bindings}
+            e, env = prop.expr, {}
+            while type(e) is ir.Quant and e.kind == "forall" and ir.base_name(e.name) in known:
+                env[e.name] = known.pop(ir.base_name(e.name))
+                e = e.body
+            yield (prop.expr, {}, world) if evaluate(e, env, world) else (e, env, world)
+        elif n.kind == "blocked" and n.call and n.state:
+            for stop in self._list_stops(n.call, n.what.arguments, n.what.selection, n.state):
+                guard = stop.statement
+                if isinstance(guard, ir.Require):
+                    false = (
+                        e for e in conjuncts(guard.cond) if not evaluate(e, stop.env, stop.world)
+                    )
+                    yield next(false, guard.cond), stop.env, stop.world
+
+    def list_writers(self, notes: list[RejectionNote]) -> set[int]:
+        if not notes:
+            return set()
+        best = min(notes, key=lambda n: RANK.index(n.kind))
+        if best.config.trail:
+            self.search.writers.note(best.config.trail.unwind(to_checkpoint=True))
+        reads: list[Access] = []
+        with _if_quick():
+            for e, env, world in islice(self._list_conditions(best), MAX_GUARDS):
+                # A false `forall` is about its first counterexample.
+                while type(e) is ir.Quant and e.kind == "forall" and not evaluate(e, env, world):
+                    cases = self.display.sort(evaluate(e.domain, env, world))
+                    rows = [{**env, e.name: x} for x in cases]
+                    e = e.body
+                    env = next(row for row in rows if not evaluate(e, row, world))
+                reads += list_reads(self.instance, e, env)
+        return self.search.writers.find(reads) - {self.event.seq}
 
     def _describe_blocked(
         self, call: ActionCall, args: dict[str, Value], message: Rec | None, state: State
     ) -> Iterator[str]:
-        """Yields the guards that stop a step, found by running the action in the interpreter.
-
-        args: the arguments that the log gives. All values are tried for the other parameters.
-        message: the one that the step receives, or None if the action is no handler.
-        """
+        """Yields the guards that stop a step."""
         label = self._label(call, args)
         seen = False
-        for env in _assign_parameters(call.action.origin, args):
+        for stop in self._list_stops(call, args, message, state):
+            seen = True
+            yield self._name_indices(f"{label}: {obstacle(self.explainer, stop)}", stop.env)
+        if message is not None and self._could_be_ignored(call, args, message, state):
+            yield IGNORED_HINT
+        if not seen:
+            outside = [f"{k} = {self.value(v)}" for k, v in args.items()]
+            yield f"{label}: not possible with {', '.join(outside) or 'anything'}"
+
+    def _list_stops(
+        self, call: ActionCall, args: dict[str, Value], message: Rec | None, state: State
+    ) -> Iterator[Any]:
+        """Runs an action in the interpreter, and yields the ends of the runs that are blocked.
+
+        args: the arguments that the log gives. The other parameters get their first values.
+        message: the one that the step receives, or None if the action is no handler.
+        """
+        for env in islice(_assign_parameters(call.action.origin, args), MAX_VALUES):
             world = EvaluationScope(self.instance, state)
             if message is not None and call.action.origin.receive:
                 # The handler starts with the payload and sender bound, and the message consumed.
@@ -244,16 +326,7 @@ class SpecReasons(Reasons):
                 if not self.search.machine.network_outside:
                     rest = consume_message(world, self.instance.messages[message.name], message)
                     world = EvaluationScope(self.instance, rest)
-            for stop in run(call.action.origin.body, env, world):
-                if stop.kind == "blocked":
-                    seen = True
-                    reason = f"{label}: {obstacle(self.explainer, stop)}"
-                    yield self._name_indices(reason, stop.env)
-        if message is not None and self._could_be_ignored(call, args, message, state):
-            yield IGNORED_HINT
-        if not seen:
-            outside = [f"{k} = {self.value(v)}" for k, v in args.items()]
-            yield f"{label}: not possible with {', '.join(outside) or 'anything'}"
+            yield from (x for x in run(call.action.origin.body, env, world) if x.kind == "blocked")
 
     def _name_indices(self, reason: str, env: dict[str, Value]) -> str:
         """Adds the value of `n` to a reason that speaks of `term[n]` without giving it."""
@@ -491,3 +564,14 @@ def _assign_parameters(action: Transition, given: dict[str, Value]) -> Iterator[
         domains[name] = types.values(t) if value is MISSING else [value]
     for row in product(*domains.values()):
         yield dict(zip(domains, row, strict=True))
+
+
+@contextmanager
+def _if_quick() -> Iterator[None]:
+    """Gives up a detail of a diagnosis if the interpreter fails or takes too long."""
+    with suppress(EvaluationError, WorkLimitExceeded), Meter(MAX_WORK).running():
+        yield
+
+
+def _format_values(reason: Any) -> str:
+    return ", ".join(f"{text} = {truncate(value, 160)}" for text, value in reason.leaf_values())

@@ -142,6 +142,17 @@ class SpecRules(BindingRules):
     def list_message_fields(self) -> Iterable[str]:
         return self.messages.list_fields()
 
+    def list_open_fields(self, call: ActionCall, given: Iterable[str], e: LogEvent) -> list[str]:
+        """Those that the message of [receive] lacks are counted as absent instead."""
+        receive = call.action.origin.receive
+        if receive is None or self.reader.read_quietly(self.binding.receive.when)(e.data):
+            return []
+        places = {call.fields.get(name) for name in given}
+        names = {place: name for name, place in call.fields.items()}  # the declared ones are last
+        names |= {call.fields[name]: name for name in call.args if name in call.fields}
+        count = len(self.instance.messages[receive.message].payload.fields)
+        return [names[n] for n in range(count) if n in names and n not in places]
+
     def list_absent(self, decoded: DecodedEvent) -> tuple[str, ...]:
         absent = decoded.absent
         if decoded.sent is None and self.messages.sends and decoded.kind.rule.sends:

@@ -52,12 +52,14 @@ from spectrace.logs.events.values import ForeignValue
 from spectrace.logs.spec.delivery import Delivery
 from spectrace.logs.spec.direct import DirectSteps
 from spectrace.logs.spec.footprints import SpecFootprints
+from spectrace.logs.spec.goals import Goals, OpenCases
 from spectrace.logs.spec.in_flight import MessagesInFlight
 from spectrace.logs.spec.lemmas import LemmaChecker
 from spectrace.logs.spec.messages import WantedMessage, fits_any
 from spectrace.logs.spec.refused import RefusedMessages
 from spectrace.logs.spec.rules import SpecRules
 from spectrace.logs.spec.unlogged import after_unlogged_send, with_restart
+from spectrace.logs.spec.writers import Writers
 from spectrace.logs.validation.configs import (
     Attempt,
     Config,
@@ -86,6 +88,8 @@ class SpecSearch(LogSearch):
         self.direct = DirectSteps(self.delivery, self.machine.checker, self.statistics)
         self.refused = RefusedMessages(self.delivery)
         self._lemmas = LemmaChecker(self.machine)
+        self.writers = Writers(self.instance)
+        self._goals: Goals | None = None
         self._handles_kept = False  # True within `_run_with_kept`
         self._late_runs = 0  # the runs with a kept message that its current call has made
         # May a receipt need the last step of a killed process? That can only be noticed if ids pair
@@ -120,6 +124,16 @@ class SpecSearch(LogSearch):
     def check_lemmas(self, links: list[Trail]) -> None:
         if self.machine.left_to_caller:
             self._lemmas.check_links(links)
+
+    def note_writers(self, links: list[Trail]) -> None:
+        self.writers.note(links)
+
+    def follow_goals(self, links: list[Trail]) -> OpenCases:
+        return self.get_goals(links[0].state).follow(links)
+
+    def get_goals(self, state: State) -> Goals:
+        self._goals = self._goals or Goals(self.machine.valuations, self.binding.skip, state)
+        return self._goals
 
     def include_lemmas(self, end: Config) -> None:
         """Checks them on the way to a configuration, and from now on, as in a diagnosis."""

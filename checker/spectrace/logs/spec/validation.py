@@ -72,7 +72,14 @@ from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.explanation import Explanation
 from spectrace.logs.validation.rules import EventRule, calls_in
 from spectrace.logs.validation.sizes import UsedInstance
-from spectrace.logs.validation.validate import LogResult, StopPoint, Validation, choose_config
+from spectrace.logs.validation.trail import Trail
+from spectrace.logs.validation.validate import (
+    LogResult,
+    OpenGoal,
+    StopPoint,
+    Validation,
+    choose_config,
+)
 from spectrace.proofs.smt.lock import using_z3
 
 if TYPE_CHECKING:
@@ -305,6 +312,10 @@ class SpecValidation(Validation):
                 _, refused = out.get(text, (0, 0))
                 out[text] = steps.get(id(node)), refused + machine.refusals[i]
         return out
+
+    def list_unfinished(self, search: SpecSearch, end: Config) -> list[OpenGoal]:
+        links = (end.trail or Trail(None, end.state)).unwind(to_checkpoint=True)
+        return [OpenGoal(*x) for x in search.get_goals(end.state).list_unfinished(links)]
 
     def list_name_warnings(self) -> list[str]:
         sorts = self.instance.names.items()

@@ -333,7 +333,8 @@ def _list_arguments(result: LogResult) -> list[NotChecked]:
         step = call.action.name.partition("#")[0]
         # A parameter that the `where` condition reads is not open either.
         selected = [*given, *(call.where.names if call.where else ())]
-        for name in rules.planner.list_parameters(call.action):
+        fields = rules.list_open_fields(call, given, event)
+        for name in [*rules.planner.list_parameters(call.action), *fields]:
             if name in selected:
                 continue
             reason = "the line does not give it, so any value that fits is accepted"
@@ -437,7 +438,9 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
 
     for kind in result.rules.kinds:
         # A rule that is not in `binding.event` is the implicit one for received messages.
-        if not kind.seen and (kind.rule in binding.event or not has_receipts):
+        if not kind.seen and kind is result.rules.end:
+            supply(kind.title, "the end of the log was not reached", 0)
+        elif not kind.seen and (kind.rule in binding.event or not has_receipts):
             at = kind.rule.at
             is_repeated = sum(other.title == kind.title for other in result.rules.kinds) > 1
             subject = kind.rule.when if is_repeated else kind.title

@@ -38,6 +38,7 @@ class PendingEvent:
     horizon: float = 0  # the position of the last event for which it is worth waiting
     last_overtaker: float = 0  # and of the last one that may happen before it at all
     footprint: Footprint | None = None  # None: it may depend on any event
+    own_footprint: Footprint | None = None  # where a state says which silent steps it notices
     predecessors: set[int] = field(default_factory=set)  # must happen before it
     dependents: set[int] = field(default_factory=set)  # may have to wait for it
     rivals: set[int] = field(default_factory=set)  # are concurrent, and it may depend on them

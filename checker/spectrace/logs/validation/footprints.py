@@ -60,6 +60,14 @@ class Flow(NamedTuple):
     target: Hashable | None = None
 
 
+class Link(NamedTuple):
+    """A step finds one id in the entry of another, as in `busy[w] == j` or `j = the(busy[w])`."""
+
+    variable: str
+    key: str  # the parameter w
+    value: Any  # the name under which `of_step` takes j
+
+
 class RefusedMessage(NamedTuple):
     """A node may have kept a message with this name, and handle it in any of its events."""
 
@@ -154,6 +162,14 @@ class Footprints:
     def of_step(self, call: ActionCall, arguments: dict[str, Value]) -> Footprint:
         """The footprint of a silent step, of whose arguments these are known."""
         return self.WHOLE_STATE
+
+    def find_link(self, call: ActionCall) -> Link | None:
+        """The link of a silent step, if no silent step can put an id into its variable."""
+        return None
+
+    def list_stored(self, decoded: DecodedEvent, variable: str) -> list[tuple[Value, Value]]:
+        """The keys and ids that an event may put into the variable of a link. Each may be ANY."""
+        return [(ANY, ANY)]
 
     def list_values(self, action: Action, name: str, limit: int) -> list[Value]:
         """All values of a parameter; none if they are too many, or depend on the state."""

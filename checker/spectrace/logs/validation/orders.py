@@ -50,6 +50,7 @@ from spectrace.logs.validation.configs import Config, PendingEvent, SearchStatis
 from spectrace.logs.validation.failures import EventFailures
 from spectrace.logs.validation.footprints import ENABLING, Footprints, depends_on
 from spectrace.logs.validation.lookahead import VISIBLE, Lookahead
+from spectrace.logs.validation.postponing import Postponing
 from spectrace.logs.validation.rules import BindingRules, DecodedEvent
 
 MAX_WAITING = 256  # events that wait at the same time
@@ -82,6 +83,7 @@ class EventStepper(Protocol):
     tracker: Tracker[Config]
     position: int
     checks_properties: bool
+    postponing: Postponing | None
 
     def happen(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]: ...
 
@@ -395,6 +397,9 @@ class DeferredOrders(AllOrders):
         self.current = decoded.event
         before = _by_waiting(frontier)
         event = self._link(decoded, {w for waiting in before for w in waiting})
+        assert self.lookahead
+        if self.steps.postponing and not self.lookahead.has_wrong_start:
+            event.own_footprint = self.steps.postponing.find_own_footprint(decoded)
         groups = {(*waiting, event): configs for waiting, configs in before.items()}
         while groups and (chosen := self._choose_all(groups)):
             groups = self._step(groups, chosen)
@@ -408,10 +413,10 @@ class DeferredOrders(AllOrders):
 
     def _choose_all(self, groups: Groups) -> list[list[int]]:
         """A persistent set for each group; nothing if one of them needs more events."""
-        chosen = list(takewhile(bool, map(self._choose, groups)))
+        chosen = list(takewhile(bool, map(self._choose, groups, groups.values())))
         return chosen if len(chosen) == len(groups) else []
 
-    def _choose(self, waiting: Waiting) -> list[int]:
+    def _choose(self, waiting: Waiting, configs: list[Config]) -> list[int]:
         """Returns the indices of a smallest persistent set; none if each needs unread events.
 
         From each ready event, a set is grown by its *rivals*, the concurrent events on which it may
@@ -429,7 +434,7 @@ class DeferredOrders(AllOrders):
                 event = by_number[number]
                 if event.horizon > self.current.seq or len(numbers) >= (len(best) or inf):
                     break
-                for rival in sorted(event.rivals & by_number.keys()):
+                for rival in self._list_rivals(event, by_number, configs):
                     # A rival with a predecessor in the set cannot come first. Any other is replaced
                     # by its predecessors, until one is ready.
                     while rival not in ready and by_number[rival].predecessors.isdisjoint(numbers):
@@ -439,6 +444,17 @@ class DeferredOrders(AllOrders):
             else:
                 best = sorted(ready[number] for number in numbers)
         return best
+
+    def _list_rivals(
+        self, event: PendingEvent, waiting: dict[int, PendingEvent], configs: list[Config]
+    ) -> list[int]:
+        """The waiting rivals, without those that no silent step links to it here (links.py)."""
+        rivals = sorted(event.rivals & waiting.keys())
+        if event.own_footprint is None or not rivals:
+            return rivals
+        assert self.steps.postponing and self.lookahead
+        reach = self.steps.postponing.find_reach(event.decoded, [x.state for x in configs])
+        return [n for n in rivals if self.lookahead.depends(reach, waiting[n].own_footprint)]
 
     def _step(self, groups: Groups, chosen: list[list[int]]) -> Groups:
         """Lets each chosen event happen in its group, and returns the new groups.

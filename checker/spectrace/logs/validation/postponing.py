@@ -14,7 +14,7 @@ postponed is free of all budgets. That one misses none.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Hashable, Iterable
+from collections.abc import Hashable, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import cache
@@ -22,8 +22,9 @@ from itertools import chain, product
 from typing import NamedTuple
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.machine import Value
-from spectrace.logs.validation.footprints import ANY, Footprint, Footprints
+from spectrace.core.interface.machine import State, Value
+from spectrace.logs.validation.footprints import ANY, Footprint, Footprints, Mode
+from spectrace.logs.validation.links import LinkedCall
 from spectrace.logs.validation.lookahead import ALL_CELLS
 from spectrace.logs.validation.plans import ActionCall, PlanItem
 from spectrace.logs.validation.rules import BindingRules, DecodedEvent, calls_in
@@ -55,6 +56,11 @@ class SplitCall:
         """Without `options`, the call is never postponed."""
         self.whole = whole
         self.options = options
+        self.linked: LinkedCall | None = None
+        self.plans: dict[Value, list[PlanItem]] = {}  # with `linked`: for each of its keys
+        # Does a line that notices all of it conflict with lines about other ids?
+        is_global = any(x.key is ANY and x.mode is Mode.WRITE for x in whole.footprint)
+        self.may_link = len(options) > 1 or is_global
         self._index = defaultdict[Hashable, set[int]](set)  # by the accesses that notice them
         for n, option in enumerate(options):
             for target, key, mode in option.footprint:
@@ -62,7 +68,10 @@ class SplitCall:
                     self._index[target, key, other].add(n)
                     self._index[target, ALL_CELLS, other].add(n)
 
-    def list_noticed(self, accesses: Footprint) -> list[Option]:
+    def list_noticed(self, accesses: Footprint, states: Sequence[State]) -> list[Option]:
+        found = self.linked.find_noticed(accesses, states) if self.linked and states else None
+        if found is not None:
+            return [Option(self.plans[key], found[key]) for key in sorted(found)]
         parts = [
             self._index.get((target, cell, mode), ())
             for target, key, mode in accesses
@@ -87,6 +96,7 @@ class Postponing:
         self._min_options = min_options  # of a call that is postponed
         self._split = cache(self._split_call)
         self.postponed: dict[SplitCall, None] = {}
+        self.linking: set[str] = set()  # the actions that some event has noticed for all ids
         # Does every line allow the same steps? Then what it notices does not depend on the order.
         calls = list(calls_in(rule.plan for rule in rules.silent_rules))
         texts = [text for call in calls for _, _, text in call.args.values()]
@@ -98,18 +108,39 @@ class Postponing:
         """That of an event with its silent steps. With all of them, any two events conflict."""
         if not self._is_uniform:
             return self._footprints.of_event(decoded)
-        rules = self._rules.silent_rules
-        calls = [x for rule in rules for x in self._split_plan(rule.plan, decoded)]
-        return self._postpone(calls, decoded)[1]
+        return self.find_reach(decoded, states=())
 
-    def select(self, plans: SilentPlans, decoded: DecodedEvent, reorders: bool) -> list[Noticed]:
-        """Narrows the plans to the steps that an event can notice."""
+    def find_reach(self, decoded: DecodedEvent, states: Sequence[State]) -> Footprint:
+        """The footprint of an event with the silent steps that it notices in some states."""
+        return self._postpone(self._list_calls(decoded), decoded, states)[1]
+
+    def find_own_footprint(self, decoded: DecodedEvent) -> Footprint | None:
+        """That of an event with the linked steps that it makes possible; None without links."""
+        calls = self._list_calls(decoded) if self._is_uniform else []
+        linked = [call.linked for call in calls if call.linked]
+        if not linked:
+            return None
+        possible = (x for call in linked for x in call.list_made_possible(decoded))
+        return self._footprints.of_event(decoded, with_silent=False).union(*possible)
+
+    def _list_calls(self, decoded: DecodedEvent) -> list[SplitCall]:
+        rules = self._rules.silent_rules
+        return [x for rule in rules for x in self._split_plan(rule.plan, decoded)]
+
+    def select(
+        self,
+        plans: SilentPlans,
+        decoded: DecodedEvent,
+        reorders: bool,
+        states: Sequence[State] = (),
+    ) -> list[Noticed]:
+        """Narrows the plans to the steps that an event can notice, in these states or in any."""
         rules = {x: rule for rule, plan in plans for x in self._split_plan(plan, decoded)}
         if self._is_lenient and self._is_uniform and reorders:
             # An order that is skipped might have postponed any of them.
             self.postponed |= dict.fromkeys(x for x in rules if x.options)
         free = dict(self.postponed) if self._is_lenient else {}
-        noticed, _ = self._postpone(rules | free, decoded)
+        noticed, _ = self._postpone(rules | free, decoded, states)
         return [
             Noticed(rules.get(call), option.plan, call in free)
             for call, options in noticed.items()
@@ -117,15 +148,17 @@ class Postponing:
         ]
 
     def _postpone(
-        self, calls: Iterable[SplitCall], decoded: DecodedEvent
+        self, calls: Iterable[SplitCall], decoded: DecodedEvent, states: Sequence[State]
     ) -> tuple[dict[SplitCall, list[Option]], Footprint]:
         """Returns the options that an event notices, and what it accesses together with these."""
         accesses = self._footprints.of_event(decoded, with_silent=False)
         while True:
-            noticed = {call: call.list_noticed(accesses) for call in calls}
+            noticed = {call: call.list_noticed(accesses, states) for call in calls}
             more = accesses.union(*(x.footprint for x in chain(*noticed.values())))
             if more == accesses:
                 self.postponed |= dict.fromkeys(x for x in calls if noticed[x] != [x.whole])
+                whole = (x.whole.plan for x in calls if x.may_link and noticed[x] == [x.whole])
+                self.linking.update(call.action.name for call in calls_in(whole))
                 return noticed, accesses
             accesses = more
 
@@ -150,6 +183,14 @@ class Postponing:
         # Once a property has refused a step, the states between the steps matter.
         if footprints.refusals and footprints.is_visible(whole.footprint):
             return SplitCall(whole, [], footprints)
+        link = None if given else footprints.find_link(call)
+        if link and (keys := footprints.list_values(call.action, link.key, MAX_IDS)):
+            options = {key: make_option({link.key: key}) for key in keys}
+            if len(options) >= self._min_options:
+                split = SplitCall(whole, list(options.values()), footprints)
+                split.plans = {key: option.plan for key, option in options.items()}
+                split.linked = LinkedCall(call, link, footprints)
+                return split
         for name in [*self._rules.planner.list_parameters(call.action), *call.fields]:
             if call.fields.get(name, name) not in (call.fields.get(x, x) for x in rows[0]):
                 limit = (MAX_OPTIONS if given else MAX_IDS) // len(rows)

@@ -106,6 +106,10 @@ class Reasons(ABC):
         """Returns what other lines say about the message that the event receives."""
         return []
 
+    def list_writers(self, notes: list[RejectionNote]) -> set[int]:
+        """The positions of the last events that changed what the best reason reads."""
+        return set()
+
     def is_early(self, notes: list[RejectionNote]) -> bool:
         """Is the message that the event receives sent only later in the log?"""
         return False
@@ -164,7 +168,8 @@ class Reasons(ABC):
 
     def _describe_difference(self, n: RejectionNote) -> str:
         comparison, want, got = n.what
-        subject = f"{n.kind} the step `{truncate(' '.join(comparison.text.split()), 120)}`"
+        when = "at the end" if self.event.is_end else f"{n.kind} the step"
+        subject = f"{when} `{truncate(' '.join(comparison.text.split()), 120)}`"
         if isinstance(got, ModelError):
             return f"{subject} has no value: {got.message}"
         if comparison.want is None:
@@ -198,6 +203,8 @@ class Reasons(ABC):
         """The title of a rule with the values of a line: `Lead(e = 2)` for `Lead(e = epoch)`."""
         rules = self.search.rules
         title = kind.short_title
+        if e.is_end:
+            return title
         with suppress(UsageError), rules.without_records():
             decoded = rules.decode(e, kind)
             labels = {}
@@ -218,7 +225,7 @@ class Reasons(ABC):
         The text has the rule's title, its place in the binding, and the values of the names that it
         takes from the line.
         """
-        names = self.search.rules.phrase_reader.readable_env(e)
+        names = {} if e.is_end else self.search.rules.phrase_reader.readable_env(e)
         assignment = ", ".join(f"{n} = {self.value(v)}" for n, v in names.items())
         at = f", {self.search.binding.file}:{kind.rule.at}" if kind.rule.at else ""
         return f"{self.name_steps(e, kind)}{at}" + (f", with {assignment}" if assignment else "")

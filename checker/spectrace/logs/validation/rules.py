@@ -265,6 +265,8 @@ class BindingRules:
         if binding.receive.when != "false":
             self.kinds.append(self._kind(EventSection("receive", binding.receive.when, "receive?")))
         self._declared = tuple(self.kinds)  # `kinds` may grow by derived rules
+        self.end = self._compile_end() if binding.at_end else None
+        self.kinds += [self.end] if self.end else []
         # The rules that have had no line yet, not even an ignored one. A catch-all, which even
         # matches an empty line, is not meant for the ignored lines.
         conditions = [self.reader.read_quietly(rule.when) for rule in binding.event]
@@ -303,6 +305,16 @@ class BindingRules:
         )
         self._find_branches(rule)
         return rule
+
+    def _compile_end(self) -> EventRule:
+        """Compiles `at_end`, as the rule for an event that has no fields and takes no step."""
+        conditions = self._conditions(self.binding.at_end)
+        for x in conditions:
+            if x.expr.names or x.reads_next:
+                what = f"`{x.text}` of `at_end` can read only the last state, and no line"
+                raise self.binding.error(what, x.text, "quantify over the ids instead")
+        section = EventSection("at_end", "false", require=self.binding.at_end, sends=False)
+        return EventRule(section, self.reader.read(section.when), [[]], [], conditions, [])
 
     def _find_branches(self, rule: EventRule) -> None:
         """Sets `rule.branches` to the conditions that decide which fields the rule reads in a line.
@@ -354,7 +366,7 @@ class BindingRules:
 
     def is_restart(self, e: LogEvent) -> bool:
         """May a last step that left no line have come before this event?"""
-        return self.unlogged is not None and bool(self.unlogged.when(e.data))
+        return self.unlogged is not None and not e.is_end and bool(self.unlogged.when(e.data))
 
     def _compile_unlogged(self, section: UnloggedSteps) -> UnloggedRule:
         plans = [self.planner.plan(text, section.args, text) for text in _as_list(section.do)]
@@ -386,6 +398,8 @@ class BindingRules:
 
     def kind(self, e: LogEvent) -> EventRule | None:
         """The rule for an event, None if it is ignored. Raises UsageError if there is none."""
+        if e.is_end:
+            return self.end
         for text, when in self.ignore:
             if when(e.data):
                 self._note_ignored(e, text)
@@ -445,6 +459,11 @@ class BindingRules:
         before = self._wanted_values(e, kind.before, env, absent) if kind.before else []
         after = self._wanted_values(e, kind.after, env, absent)
         return DecodedEvent(e, kind, env, before, after, received, sent, sets, tuple(absent))
+
+    def decode_end(self, e: LogEvent) -> DecodedEvent:
+        assert self.end
+        wanted = [(condition, self.phrase_reader.true) for condition in self.end.after]
+        return DecodedEvent(e, self.end, {}, [], wanted, None, None, [])
 
     def _read_messages(self, e: LogEvent, kind: EventRule) -> tuple[Any, Any]:
         """What the event has received and sent."""
@@ -562,6 +581,10 @@ class BindingRules:
 
     def list_message_fields(self) -> Iterable[str]:
         return ()
+
+    def list_open_fields(self, call: ActionCall, given: Iterable[str], e: LogEvent) -> list[str]:
+        """The fields of a handler's message about which a line says nothing."""
+        return []
 
     def list_absent(self, decoded: DecodedEvent) -> tuple[str, ...]:
         """Returns the fields that would have been compared, if the event had them."""

@@ -118,6 +118,7 @@ class LogSearch(PlanRunner):
         # the cache of `list_read_variables`: what it was computed from, and the result
         self._read_variables: tuple[Hashable, list[str]] = None, []
         self.postponing: Postponing | None = None  # if set, it selects the silent steps to try
+        self.spares_silent_steps = False  # even if thorough, it tries them only where it is stuck
         self.greedy_order = GreedyOrder(self)
         self.all_orders: AllOrders | None = None
         # Times alone tell when an event can wait no longer, so this needs no `Lookahead`.
@@ -169,6 +170,13 @@ class LogSearch(PlanRunner):
     def check_lemmas(self, links: list[Trail]) -> None:
         """Checks a part of an explanation for the lemmas that the search has left out."""
 
+    def follow_goals(self, links: list[Trail]) -> frozenset[Any]:
+        """The cases of `leads_to` that are open after a part of an explanation."""
+        return frozenset()
+
+    def note_writers(self, links: list[Trail]) -> None:
+        """Remembers which events of a part of an explanation have changed which variables."""
+
     def is_past_lookahead(self) -> bool:
         """Was the last event written after the search had looked ahead?"""
         return self.lookahead is not None and (
@@ -196,6 +204,8 @@ class LogSearch(PlanRunner):
 
     def place(self, frontier: list[Config], decoded: DecodedEvent) -> list[Config]:
         """Returns the frontier in which a decoded event has happened, or waits."""
+        if decoded.event.is_end:
+            return self._place_end(frontier, decoded)
         if self._is_ordinary(frontier) and (after := self._take_directly(frontier[0], decoded)):
             if self.reorders:
                 self.failures.note_success(waiting=(), position=self.position)
@@ -205,6 +215,15 @@ class LogSearch(PlanRunner):
         if self.all_orders is None or self.is_past_lookahead():
             return self.greedy_order.advance(frontier, decoded)
         return self.all_orders.advance(frontier, decoded)
+
+    def _place_end(self, frontier: list[Config], decoded: DecodedEvent) -> list[Config]:
+        """Checks `at_end`. If events wait in every order, `finish` has to blame one of these."""
+        done = [config for config in frontier if not config.waiting]
+        if not done:
+            return frontier
+        self.failures.note_success(waiting=(), position=self.position - 1)
+        self.checks_properties = True
+        return self.happen(done, decoded)
 
     def _is_ordinary(self, frontier: list[Config]) -> bool:
         """Would the general search first run the event in one configuration, and stop at a match?
@@ -232,6 +251,8 @@ class LogSearch(PlanRunner):
         """Reads the next event. None if it contradicts other lines or the types of the spec."""
         self.position = e.seq
         self.replay_left.discard(e.seq)
+        if e.is_end:
+            return self.rules.decode_end(e)
         try:
             decoded = self.rules.decode(e, kind)
         except ForeignValue as error:
@@ -339,7 +360,7 @@ class LogSearch(PlanRunner):
         event's own process, after silent steps of any process, and after last steps as well. A
         thorough search gets only the last list, which includes the others.
         """
-        if not self.thorough:
+        if not self.thorough or self.spares_silent_steps:
             yield configs
         data = decoded.event.data
         rules = [(i, rule) for i, rule in enumerate(self.rules.silent_rules) if rule.when(data)]
@@ -367,7 +388,8 @@ class LogSearch(PlanRunner):
         Each rule has its own `run` limit.
         """
         if self.postponing:
-            noticed = self.postponing.select(plans, decoded, self.reorders)
+            states = [config.state for config in configs]
+            noticed = self.postponing.select(plans, decoded, self.reorders, states)
             plans = [(None if x.is_free else x.rule, x.plan) for x in noticed]
         if not plans and not restarts:
             return configs

@@ -30,6 +30,7 @@ class Checkpoint(NamedTuple):
     disagreement: str = ""
     postponed: tuple[Trail, ...] = ()  # the first links, which are replayed only after an ACCEPT
     uses: Mapping[Any, Any] = {}  # `CountedUses`
+    goals: frozenset[Any] = frozenset()  # the open cases of `leads_to`
 
 
 @dataclass(slots=True, eq=False, repr=False)

@@ -93,6 +93,7 @@ class Turns(Generic[Result]):
             if not isinstance(outcome, int):
                 raise Ended(outcome)
             self._solver_credit -= outcome
+            self._validation.show_furthest(self._validation)
 
     def resume_depth_first(self, steps: int, candidates: int) -> Result | None:
         accepted = self._resume(DepthFirst, steps, 0)

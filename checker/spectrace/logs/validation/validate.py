@@ -15,7 +15,10 @@ searches of growing cost run until the verdict is certain:
 
 Once any of these keeps many configurations, it takes turns with a search for a single explanation,
 and with the solver if the language has one (turns.py). Silent steps are first tried only where an
-event can notice them (postponing.py).
+event can notice them (postponing.py). If one links all ids, the deferring search first runs with
+the conflicts of the lines alone, and takes it only before a line that fails. That can only accept.
+
+The binding's `at_end` is one more event, without fields, which follows all others.
 
 A failure is inconclusive if the last search reached a limit, unless the event is *refuted*: wrong
 in every order and state, as with a value outside its type. A *position* (`seq`) is the index of an
@@ -55,7 +58,7 @@ from functools import partial
 from itertools import islice
 from math import inf
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Self
+from typing import TYPE_CHECKING, Any, NamedTuple, Self
 
 from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.files import TomlFile, read_toml, spec_files
@@ -63,7 +66,7 @@ from spectrace.core.interface.machine import Expression, Presenter, State, Step
 from spectrace.core.interface.reports import Account, NotChecked, Unchecked
 from spectrace.core.interface.runtime import Budget, perf_counter
 from spectrace.logs.events.binding import Binding
-from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.event import LogEvent, make_end_event
 from spectrace.logs.events.expressions import FieldCompiler
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log, LogLine, MemoryLog, no_lines_error
@@ -91,6 +94,7 @@ if TYPE_CHECKING:
 
 DIAGNOSIS_EVENTS = 48  # events kept for a diagnosis
 READ_AHEAD = 24  # events read ahead for a diagnosis
+SPARING_STEPS = 30  # for each event, after which a search that spares silent steps gives up
 KEPT_EVENTS = 32  # messages that nodes keep are tried in every way so many events before a failure
 FEW_STEPS = 1000  # a search with fewer steps is cheap to repeat
 # A frontier of this size is reported as progress. Each further report needs ten times as many.
@@ -123,6 +127,13 @@ class StopPoint:
     search: LogSearch
 
 
+class OpenGoal(NamedTuple):
+    """`terminal` or a `leads_to` that is not fulfilled at the end, and the ids for which not."""
+
+    name: str
+    ids: list[str]
+
+
 @dataclass
 class LogResult:
     """The result of a validation."""
@@ -135,6 +146,7 @@ class LogResult:
     survey: FieldSurvey
     lines: int = 0
     events: int = 0  # read and not ignored
+    has_end: bool = False  # the event for `at_end` was read too
     explained: int = 0  # how many of these the spec allows
     explanations: int = 0  # the number of configurations at the end
     last_explained: LogEvent | None = None  # the last event that the spec allows
@@ -212,6 +224,8 @@ class Validation(ABC):
         # That of each search so far, or None if all silent steps are tried before every event.
         self._postponing: list[Postponing] | None = None
         self._is_lenient = False
+        self._spares_silent_steps = False
+        self.linking: set[str] = set()  # the silent actions that make lines about any ids conflict
 
     @abstractmethod
     def describe_instance(self) -> UsedInstance: ...
@@ -305,6 +319,10 @@ class Validation(ABC):
         """Returns the lines of `list_scope` for JSON, with some of what was not checked."""
         return []
 
+    def list_unfinished(self, search: Any, end: Config) -> list[OpenGoal]:
+        """What the spec says should yet happen after an accepted log."""
+        return []
+
     def list_name_warnings(self) -> list[str]:
         """Warnings about names in the log that look alike."""
         return []
@@ -369,6 +387,7 @@ class Validation(ABC):
             result = ended.result
         self._postponing = None
         self.turns = Turns(self)  # frees the solver's formula
+        result.explained = min(result.explained, result.events)  # the end is no event of the log
         result.seconds = perf_counter() - started
         return result
 
@@ -393,6 +412,8 @@ class Validation(ABC):
         first = self._search(False)
         if _is_decided(first):
             return first
+        if accepted := self._search_sparingly(first):
+            return accepted
         searches.clear()
         result = self._search_completely(first)
         self._postponing = None
@@ -406,10 +427,40 @@ class Validation(ABC):
         self.turns.restart_depth_first()  # these have postponed steps too
         return self._search_completely(first)
 
+    def _search_sparingly(self, first: LogResult) -> LogResult | None:
+        """Tries all orders, but silent steps only at lines that fail. Returns an acceptance."""
+        is_open = self._is_growing() or self.needs_all_states or first.rules.unlogged
+        if not (self.linking and first.search.reorders) or is_open:
+            return None
+        other = self.fork()
+        other._postponing = []
+        other._spares_silent_steps = True
+        lookahead = other.look_ahead(None, exact=False)
+        steps = SPARING_STEPS * (lookahead.last.seq if lookahead.last else 0)
+        with suppress(TooManyInstances):
+            result = other._search_briefly(steps, lookahead, deferred=0)
+            return result if result and result.verdict == "accept" else None
+        return None
+
+    def _search_briefly(
+        self, steps: int, lookahead: Lookahead, deferred: int | None = None
+    ) -> LogResult | None:
+        """Runs a thorough search, which gives up after so many steps in costly events."""
+        turns = self.turns
+        self.turns = Turns(self, max_pauses=PATIENT_PAUSES + steps // PAUSE_STEPS)
+        try:
+            result: LogResult | None = self._search(True, lookahead, deferred)
+        except Ended as ended:
+            result = ended.result
+        finally:
+            self.turns = turns
+        return result
+
     def _make_postponing(self, rules: BindingRules, footprints: Footprints) -> Postponing | None:
         if self._postponing is None or rules.unlogged:
             return None
         self._postponing.append(Postponing(rules, footprints, self._is_lenient))
+        self._postponing[-1].linking = self.linking
         return self._postponing[-1]
 
     def fork(self) -> Self:
@@ -493,9 +544,11 @@ class Validation(ABC):
     def _search_deferred(self, first: LogResult, lookahead: Lookahead) -> LogResult | None:
         """Returns the result of the faster complete search, or None if the slower one is needed.
 
-        It is needed if the faster one does not apply, reaches a limit, or rejects after so few
-        steps that a better diagnosis is cheap. If the faster one only confirms the rejection of the
-        cheap search, `first`, or need not run at all, the result is `first`, marked as thorough.
+        It is needed if the faster one does not apply, or reaches a limit. After a quick rejection
+        it is tried briefly, as it always finds the earliest event to report.
+
+        If the faster one only confirms the rejection of the cheap search, `first`, or need not run
+        at all, the result is `first`, marked as thorough.
 
         Properties take most of the time. They hold in some order of the events that the cheap
         search has explained, so a rejection need not check them there again: they are checked from
@@ -513,7 +566,9 @@ class Validation(ABC):
         if result.verdict == "reject" and not self.refusals and _have_same_cause(first, result):
             return replace(first, thorough=True)  # all its states have passed the checks
         if result.verdict == "reject" and result.search.enabled_steps < FEW_STEPS:
-            return None  # the slower search always finds the earliest event to report
+            slower = self._search_briefly(FEW_STEPS, lookahead)
+            if slower and slower.verdict != "inconclusive":
+                return slower
         # The order that it has found may violate a property where the checks were skipped.
         if (
             checked_from
@@ -550,7 +605,9 @@ class Validation(ABC):
         footprints = search.make_footprints(exact)
         lookahead = Lookahead(search.rules, search.order, footprints, checked_from)
         lookahead.has_wrong_start = self.has_wrong_start
-        if search.rules.silent_rules and (
+        if self._spares_silent_steps:
+            lookahead.find_footprint = partial(footprints.of_event, with_silent=False)
+        elif search.rules.silent_rules and (
             postponing := self._make_postponing(search.rules, footprints)
         ):
             lookahead.find_footprint = postponing.find_footprint
@@ -580,6 +637,7 @@ class Validation(ABC):
         search = self.search(thorough)
         search.can_start_again = True
         search.kept_from = self.kept_from
+        search.spares_silent_steps = self._spares_silent_steps
         search.refusals = self.refusals
         has_hidden_steps = bool(search.rules.silent_rules)
         # States that differ only in variables that decide nothing may count as one.
@@ -758,7 +816,7 @@ class Validation(ABC):
         return valid or [replace(config, is_wrong_start=True) for config in initial]
 
     def events(self, search: LogSearch, result: LogResult) -> Iterator[tuple[LogEvent, EventRule]]:
-        """The events that are not ignored."""
+        """The events that are not ignored, and that for `at_end`."""
         for e in search.order.events(self.logs):
             result.lines += len(e.lines)
             kind = search.rules.kind(e)
@@ -767,6 +825,10 @@ class Validation(ABC):
                 yield e, kind
         if not result.lines:
             raise no_lines_error(self.logs)
+        is_whole = not (self.needs_all_states or any(log.interrupted for log in self.logs))
+        if search.rules.end and is_whole:
+            result.has_end = True
+            yield make_end_event(e.lines[-1], e.seq + 1), search.rules.end
 
 
 class TrailKeeper:
@@ -804,11 +866,14 @@ class TrailKeeper:
         self._last_cut = self._events
         self._links = 0
         follow = self._audit.follow if self._audit else _count_events
-        for trail in [config.trail for config in frontier if config.trail]:
+        for n, trail in enumerate([config.trail for config in frontier if config.trail]):
             if trail.checkpoint is None:
                 links = trail.unwind(to_checkpoint=True)
                 self._search.check_lemmas(links)
-                trail.checkpoint = follow(links)._replace(uses=self._uses.count(links))
+                if n == 0:  # one explanation is enough for the context of a diagnosis
+                    self._search.note_writers(links)
+                goals = self._search.follow_goals(links)
+                trail.checkpoint = follow(links)._replace(uses=self._uses.count(links), goals=goals)
                 if not self._keeps_all:
                     self._cut_off = links[0].previous
                     links[0].previous = None

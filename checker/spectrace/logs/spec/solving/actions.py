@@ -236,6 +236,10 @@ class StepBuilder(RuleBuilder):
         self.sent: list[tuple[Rec, Bit]] = []
         self.passed: list[Bit] = []  # the guard after each conjunct of a `require`
 
+    def run(self, body: tuple[ir.Stmt, ...], path: ExecutionPath) -> Iterator[ExecutionPath]:
+        yield from super().run(body, path)
+        self.start = None  # the builder is kept for the replay, and must not keep a whole state
+
     def _step(self, s: ir.Stmt, path: ExecutionPath) -> Iterator[ExecutionPath]:
         facts = path.env.get(FACTS, self._formula.facts)
         self.start = here = LogExpressions(facts, path.state)
