@@ -78,11 +78,11 @@ class Progress:
             text = f"{last.place}: explained up to here" if last else "still at the first lines"
             if names := ", ".join(f"`{name}`" for name in sorted(validation.linking)):
                 text += f"; silent {names} links lines about different ids"
-                text += " (log it, or limit it with `when`)"
+                text += " (logging it would help)"
             self.show(text)
-        is_new = validation.furthest.suspect is not self._shown
-        if self.show and is_new and (suspect := describe_suspect(validation)):
-            self._shown = validation.furthest.suspect
+        event, _ = validation.furthest.find_shown()
+        if self.show and event is not self._shown and (suspect := describe_suspect(validation)):
+            self._shown = event
             self.show("\n".join(suspect.lines()))
 
 
@@ -379,7 +379,8 @@ def _validate_per_key(
         raise UsageError("--follow with --per keeps no steps for --explain or --output")
 
     def make() -> Validation:
-        return validation_of_one_key(model, binding, logs, options.spec.instance)
+        without_end = replace(binding, at_end=[])  # `run` checks that for all keys together
+        return validation_of_one_key(model, without_end, logs, options.spec.instance)
 
     def run(validation: Validation) -> LogReport:
         assert isinstance(validation, SpecValidation)

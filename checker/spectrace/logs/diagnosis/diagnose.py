@@ -234,6 +234,9 @@ class Diagnoser:
         """Lifts all limits of a silent rule, and names those that the event needs lifted."""
         event = self.stopped.event, self.stopped.kind
         for n, rule in enumerate(self.search.rules.silent_rules):
+            if event[0].is_end and not rule.when(event[0].data):
+                yield f"no silent {rule.silent.do} can follow the last line, as its rule reads a line"
+                continue
             limits = _describe_limits(rule)
             if self._passes_without(n, set(limits), event):
                 for key in list(limits):
@@ -241,7 +244,8 @@ class Diagnoser:
                         del limits[key]
                 if limits:
                     how = ", and ".join(limits.values())
-                    yield f"this line would pass after a silent step {rule.silent.do} {how}"
+                    what = "the end" if event[0].is_end else "this line"
+                    yield f"{what} would pass after a silent step {rule.silent.do} {how}"
 
     def _passes_without(self, n: int, limits: set[str], event: RuledEvent) -> bool:
         """Tries an event without some limits of a silent rule, in a bounded search."""
@@ -407,13 +411,14 @@ def _on_other_nodes(e: LogEvent, others: list[LogEvent]) -> bool:
 
 def describe_suspect(validation: Validation) -> Suspect | None:
     """It uses a search of its own, so that those at work are not disturbed."""
-    if (event := validation.furthest.suspect) is None:
+    event, configs = validation.furthest.find_shown()
+    if event is None:
         return None
     search = validation.search(False)
     search.keep_few()
     rule = search.rules.kind(event)
     assert rule
-    stopped = StopPoint(event, rule, validation.furthest.configs, [], [], [], search)
+    stopped = StopPoint(event, rule, configs, [], [], [], search)
     diagnoser = Diagnoser(validation, stopped, [])
     notes, broken = diagnoser.find_reasons()  # neither it nor `describe` raises UsageError
     reasons = diagnoser.reasons.describe(broken or notes, 1)

@@ -22,6 +22,7 @@ from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Fields, key_of
 from spectrace.logs.files.lines import LogLine
 
+END_FIELDS: Fields = {}  # those of the end of the logs, which is known by this very object
 # a file, a line and perhaps an item of it, but no time of day
 TEXT_PLACE = re.compile(r"(?![\d\s:.T/+-]+$).+:\d+(#\d+)?")
 
@@ -67,7 +68,7 @@ class LogEvent:
 
 
 def make_end_event(last: LogLine, position: int) -> LogEvent:
-    return LogEvent([last], {}, seq=position, time=inf, is_end=True)
+    return LogEvent([last], END_FIELDS, seq=position, time=inf, is_end=True)
 
 
 @dataclass

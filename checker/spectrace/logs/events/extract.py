@@ -156,7 +156,7 @@ def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[Extra
     if report.rules.each is not None and all(event.written_time is not None for event in events):
         for before, event in pairwise(events) if report.rules.sort is None else ():
             if event.moment < before.moment:
-                problem = "events that are moved back to their time, unless `sort = false`"
+                problem = "events that are moved back to their time"
                 report.note("sorted", problem, event.fields["at"])
         return sorted(events, key=lambda event: event.moment)
     for before, event in pairwise(events):
@@ -176,21 +176,26 @@ def _align_days(logs: list[list[ExtractedEvent]], report: ExtractionReport) -> N
     to the next day. If no log shows that midnight has passed, none is moved. Years are alike.
     """
     times = report.rules.times
-    timed = list(filter(None, ([x for x in log if x.written_time is not None] for log in logs)))
-    spans = [(x[0].time, x[-1].time, times.after(x[-1].written_time, 0)) for x in timed]
-    for log, (start, end, _) in zip(timed, spans, strict=True):
-        period = times.find_period(log[0].written_time)
-        crossing = [(first, last) for first, last, plain in spans if last != plain]
-        distances = [x - start for x, _, _ in spans] + [last - end for _, last in crossing]
-        if not period or max(distances) <= period / 2:
-            continue
-        if any(end < first and start + period - last < first - end for first, last in crossing):
-            problem = "logs without full dates that are taken to begin after the others' midnight"
-            for event in log:
-                event.time = event.fields["ts"] = event.time + period
-        else:
-            problem = "logs without full dates that are taken to begin on the others' first day"
-        report.note("midnight", problem, log[0].fields["at"])
+    timed = [(log, [x for x in log if x.written_time is not None]) for log in logs]
+    timed = [(log, events) for log, events in timed if events]
+    spans = [(x[0].time, x[-1].time, times.after(x[-1].written_time, 0)) for _, x in timed]
+    for (log, events), (start, end, _) in zip(timed, spans, strict=True):
+        period = times.find_period(events[0].written_time)
+        is_doubtful = is_later = False
+        for first, last, last_as_written in spans if period else ():
+            passes_midnight = last != last_as_written
+            gap_a_day_later = max(0, start + period - last)
+            is_doubtful |= gap_a_day_later < first - start
+            is_doubtful |= passes_midnight and last - end > period / 2
+            is_later |= passes_midnight and gap_a_day_later < first - end
+        if is_doubtful:
+            day = "after the others' midnight" if is_later else "on the others' first day"
+            problem = f"logs without full dates that are taken to begin {day}"
+            report.note("midnight", problem, log[0].fields["at"])
+        for event in log if is_later else ():
+            if event.fields.get("ts") == event.time:  # otherwise the rules give it
+                event.fields["ts"] += period
+            event.time += period
 
 
 def _log_names(paths: list[Path]) -> list[str]:

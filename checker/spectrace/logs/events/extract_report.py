@@ -22,6 +22,8 @@ from spectrace.core.interface.reports import (
 from spectrace.logs.events.extract_rules import ExtractionRules
 from spectrace.logs.events.tally import Tally
 
+REMEDIES = {"midnight": "log the dates", "sorted": "set `sort` in the rules"}
+
 
 @dataclass
 class ExtractionReport:
@@ -48,7 +50,8 @@ class ExtractionReport:
         warnings = [(name, f"{name} has no events") for name in self.empty_logs]
         warnings += [(x, f"{problem}: {tally}") for (x, problem), tally in self.problems.items()]
         entries = [
-            NotChecked(Unchecked.EVENT, x, text, remedy, warning=text) for x, text in warnings
+            NotChecked(Unchecked.EVENT, x, text, REMEDIES.get(x, remedy), warning=text)
+            for x, text in warnings
         ]
         for index, rule in enumerate(self.rules.events):
             place = self.rules.place_of(rule)

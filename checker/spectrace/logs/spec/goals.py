@@ -17,7 +17,9 @@ from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.spec import Display, EvaluationError, State, Value, conjuncts, ir
 from spectrace.logs.compiled.clauses import find_cells
 from spectrace.logs.compiled.keyed import changed_ids
+from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.compiled.valuations import Valuations
+from spectrace.logs.spec.footprints import variables_in
 from spectrace.logs.validation.trail import Trail
 
 MAX_CASES = 1_000_000
@@ -73,14 +75,17 @@ class Goal:
 
 
 class Goals:
-    """The goals of an instance. One that cannot be evaluated is left out."""
+    """The goals of an instance. One that the states cannot decide is left out."""
 
-    def __init__(self, valuations: Valuations, skip: Iterable[str], state: State) -> None:
-        self._valuations = valuations
-        self._instance = instance = valuations.instance
+    def __init__(self, machine: CompiledMachine, skip: Iterable[str], state: State) -> None:
+        self._valuations = valuations = machine.valuations
+        self._instance = instance = machine.instance
+        networks = {x.var for x in instance.messages.values() if machine.network_outside}
+        self._has_terminal = networks.isdisjoint(variables_in(instance, [instance.terminal]))
         self._goals = []
         for prop in instance.temporal:
-            if prop.kind == "leads_to" and prop.name not in skip:
+            read = variables_in(instance, filter(None, [prop.first, prop.then]))
+            if prop.kind == "leads_to" and prop.name not in skip and networks.isdisjoint(read):
                 with suppress(EvaluationError, UsageError, KeyError):
                     self._goals.append(Goal(valuations, prop, state))
 
@@ -113,7 +118,7 @@ class Goals:
         """The values for which a `forall` in `terminal` is false. None unless it is false."""
         value = self._valuations.value
         terminal = self._instance.terminal
-        if isinstance(terminal, ir.Const) or value(terminal, {}, state):
+        if isinstance(terminal, ir.Const) or not self._has_terminal or value(terminal, {}, state):
             return None
         ids = []
         for e in conjuncts(terminal):

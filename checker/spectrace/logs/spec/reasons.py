@@ -228,12 +228,14 @@ class SpecReasons(Reasons):
     def _operands(self, comparison: StateComparison, n: RejectionNote) -> str:
         """Returns the values that make a condition of the binding false, as a suffix."""
         # Its parts are quoted from one text, which also has the definitions that it uses.
-        text = "\n" * len(self.source.lines) + comparison.text
+        text = "(" + "\n" * len(self.source.lines) + comparison.text + "\n)"
         explainer = Explainer(self.instance)
         explainer.source = replace(self.source, text=f"{self.source.text}\n{comparison.text}")
-        e = self.search.rules.phrase_reader.expr(text).origin
+        reader = self.search.rules.phrase_reader
+        reader = reader.without_names() if self.event.is_end else reader
         world = EvaluationScope(self.instance, n.state or {})
         with _if_quick():
+            e = reader.expr(text).origin
             values = _format_values(explainer.condition(e, self._read_names(), world))
             return f": {values}" if values else ""
         return ""
@@ -569,7 +571,7 @@ def _assign_parameters(action: Transition, given: dict[str, Value]) -> Iterator[
 @contextmanager
 def _if_quick() -> Iterator[None]:
     """Gives up a detail of a diagnosis if the interpreter fails or takes too long."""
-    with suppress(EvaluationError, WorkLimitExceeded), Meter(MAX_WORK).running():
+    with suppress(EvaluationError, UsageError, WorkLimitExceeded), Meter(MAX_WORK).running():
         yield
 
 

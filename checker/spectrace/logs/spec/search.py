@@ -132,7 +132,7 @@ class SpecSearch(LogSearch):
         return self.get_goals(links[0].state).follow(links)
 
     def get_goals(self, state: State) -> Goals:
-        self._goals = self._goals or Goals(self.machine.valuations, self.binding.skip, state)
+        self._goals = self._goals or Goals(self.machine, self.binding.skip, state)
         return self._goals
 
     def include_lemmas(self, end: Config) -> None:

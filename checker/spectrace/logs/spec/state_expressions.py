@@ -98,7 +98,7 @@ class SpecExpressionReader(StateExpressionReader):
 
     def _compile(self, text: str, parameters: Iterable[str]) -> Expression:
         try:
-            return self.machine.compile(text, self.model_types)
+            return self.machine.compile(text, {x: self.model_types[x] for x in self.names})
         except TypeMismatch as why:
             raise self.binding.error(f"`{text}`: {why}", text) from None
 

@@ -46,7 +46,7 @@ from spectrace.logs.events.binding import (
     Texts,
     UnloggedSteps,
 )
-from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.event import END_FIELDS, LogEvent
 from spectrace.logs.events.expressions import MISSING, Fields, Getter, Round, list_free_names
 from spectrace.logs.events.values import FieldReader
 from spectrace.logs.files.lines import json_text
@@ -308,11 +308,12 @@ class BindingRules:
 
     def _compile_end(self) -> EventRule:
         """Compiles `at_end`, as the rule for an event that has no fields and takes no step."""
-        conditions = self._conditions(self.binding.at_end)
+        reader = self.phrase_reader.without_names()
+        conditions = [StateComparison(x, reader.condition(x)) for x in self.binding.at_end]
         for x in conditions:
-            if x.expr.names or x.reads_next:
-                what = f"`{x.text}` of `at_end` can read only the last state, and no line"
-                raise self.binding.error(what, x.text, "quantify over the ids instead")
+            if x.expr.names or reader.reads_next(x.expr):
+                what = f"`{x.text}` of `at_end` can read only the last state"
+                raise self.binding.error(what, x.text)
         section = EventSection("at_end", "false", require=self.binding.at_end, sends=False)
         return EventRule(section, self.reader.read(section.when), [[]], [], conditions, [])
 
@@ -346,7 +347,19 @@ class BindingRules:
             raise self.binding.error("[[silent]] needs `do`: the steps that leave no line", s.at)
         own_plan = self.planner.plan(s.do, s.args, s.at, s.where)
         plan = without_names(own_plan, ["self"], frees_fields=True)
-        return SilentRule(s, self.reader.read(s.when), plan, own_plan)
+        when = self.reader.read(s.when)
+        if not self.binding.at_end:
+            return SilentRule(s, when, plan, own_plan)
+        # No line follows the end, so only a rule that reads nothing of one applies there.
+        texts = [s.when, *(text for x in calls_in([plan]) for _, _, text in x.args.values())]
+        reads_line = any(x.named for x in calls_in([plan])) or any(
+            map(self.reader.list_fields, texts)
+        )
+
+        def applies(data: Fields) -> Any:
+            return not (data is END_FIELDS and reads_line) and when(data)
+
+        return SilentRule(s, applies, plan, own_plan)
 
     def add_silent_rule(self, actions: list[Action]) -> None:
         """Lets one of these actions happen silently before each event."""

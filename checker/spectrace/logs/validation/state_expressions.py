@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable
+from copy import copy
 from functools import cached_property
 
 from spectrace.core.interface.errors import SpecErrors, UsageError
@@ -77,6 +78,12 @@ class StateExpressionReader(ABC):
 
     def condition(self, text: str, parameters: Iterable[str] = ()) -> Expression:
         return self.expr(text, parameters)
+
+    def without_names(self) -> StateExpressionReader:
+        """A reader for expressions that belong to no line, and so may bind these names."""
+        other = copy(self)
+        other.names = {}
+        return other
 
     def env(self, e: LogEvent) -> dict[str, Value]:
         """The values of the names for one event, without those whose field is missing."""

@@ -21,10 +21,18 @@ class Furthest:
     configs: list[Config] = field(default_factory=list)  # in which that event fails
     last: LogEvent | None = None  # the furthest that some search has passed, to show progress
     accused: int = -1  # a position
+    # Where the search that spares silent steps has failed. Earlier events may still have waited.
+    spared: tuple[LogEvent | None, list[Config]] = (None, [])
 
     @property
     def suspect(self) -> LogEvent | None:
         return self.dead_end if self.position == self.accused and not self.is_passed() else None
+
+    def find_shown(self) -> tuple[LogEvent | None, list[Config]]:
+        """The suspect for the user, and the configurations in which it fails."""
+        event, _ = self.spared
+        is_open = event and event.seq >= max(self.position, self.last.seq + 1 if self.last else 0)
+        return self.spared if is_open and not self.suspect else (self.suspect, self.configs)
 
     def is_passed(self) -> bool:
         """Has the solver a model for the dead end, which it has yet to replay?"""
@@ -51,6 +59,8 @@ class Furthest:
         if search.statistics.is_void or search.order.gave_up_waiting:
             return
         if search.all_orders:  # it may leave out the properties, so it can only clear a suspect
+            if self.spared[0] and search.failures.first_open > self.spared[0].seq:
+                self.spared = None, []
             self.dead_end = None if search.failures.first_open > self.position else self.dead_end
             return
         position = event.seq if stuck else event.seq + 1

@@ -437,10 +437,10 @@ class Validation(ABC):
         other._spares_silent_steps = True
         lookahead = other.look_ahead(None, exact=False)
         steps = SPARING_STEPS * (lookahead.last.seq if lookahead.last else 0)
-        with suppress(TooManyInstances):
-            result = other._search_briefly(steps, lookahead, deferred=0)
-            return result if result and result.verdict == "accept" else None
-        return None
+        result = other._search_briefly(steps, lookahead, deferred=0)
+        if result and result.verdict == "reject" and result.stopped:
+            self.furthest.spared = result.stopped.event, result.stopped.before[:1]
+        return result if result and result.verdict == "accept" else None
 
     def _search_briefly(
         self, steps: int, lookahead: Lookahead, deferred: int | None = None
@@ -452,6 +452,8 @@ class Validation(ABC):
             result: LogResult | None = self._search(True, lookahead, deferred)
         except Ended as ended:
             result = ended.result
+        except TooManyInstances:
+            result = None
         finally:
             self.turns = turns
         return result

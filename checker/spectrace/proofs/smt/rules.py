@@ -162,6 +162,7 @@ class RuleBuilder:
             return here.with_index(old, key, put(here.index(old, key), item_type, rest[1:]))
 
         new = put(path.state[s.var], self.vars[s.var], s.path)
+        del put  # it refers to itself, and would keep the old state until a garbage collection
         return replace(path, state={**path.state, s.var: new}, written=path.written | {s.var})
 
     def _if(

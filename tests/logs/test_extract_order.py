@@ -1,0 +1,66 @@
+"""`extract` changes no order without saying so, and reads tables without a header."""
+
+import pytest
+
+import spectrace
+
+EVENT = '\n[[event]]\ngive = { ev = "ev" }\n'
+HISTORY = '{"steps": [\n{"ev": "a", "time": 5},\n{"ev": "b", "time": 3}]}\n'
+CLOCK = "line = '(?P<time>\\S+) (?P<ev>.*)'"
+
+
+@pytest.fixture
+def extract(tmp_path):
+    def run(rules, logs):
+        (tmp_path / "rules.toml").write_text(rules + EVENT)
+        for name, text in logs.items():
+            (tmp_path / name).write_text(text)
+        found = spectrace.extract(tmp_path / "rules.toml", [tmp_path / name for name in logs])
+        listed = [x.subject for x in found.not_checked if not x.intended]
+        return [(x["ev"], x["at"]) for x in found.events], listed
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("sort", "order", "listed"),
+    [("", "ba", ["sorted"]), ("sort = true", "ba", []), ("sort = false", "ab", [])],
+)
+def test_the_items_of_each(extract, sort, order, listed):
+    places = {"a": "h.json:1#1", "b": "h.json:1#2"}
+    events = [(x, places[x]) for x in order]
+    assert extract(f'each = "steps"\n{sort}', {"h.json": HISTORY}) == (events, listed)
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "order", "listed"),
+    [
+        ("23:50:00 a\n00:10:00 c\n", "00:05:00 b\n", "abc", ["midnight"]),
+        ("23:50:00 a\n00:10:00 c\n", "23:55:00 b\n", "abc", []),
+        ("23:50:00 a\n", "00:05:00 b\n", "ba", ["midnight"]),
+        ("09:00:00 a\n23:59:00 c\n", "00:01:00 b\n", "bac", ["midnight"]),
+        ("09:00:00 a\n22:00:00 c\n", "09:05:00 b\n", "abc", []),
+    ],
+)
+def test_logs_without_dates(extract, first, second, order, listed):
+    events, found = extract(CLOCK, {"x.log": first, "y.log": second})
+    assert ("".join(ev for ev, _ in events), found) == (order, listed)
+
+
+def test_a_rotated_log_goes_on_after_midnight(extract):
+    _, listed = extract(CLOCK, {"x.log.1": "23:59:00 a\n", "x.log": "00:01:00 b\n"})
+    assert listed == []
+
+
+def test_a_table_without_a_header(extract):
+    table = '1,"two\n\nlines, ""quoted""",more\n2,5" disk\nshort\n3,"cut\n'
+    assert extract('csv = ["time", "ev"]', {"db.csv": table}) == (
+        [('two\n\nlines, "quoted"', "db.csv:1"), ('5" disk', "db.csv:4")],
+        ["unreadable"],
+    )
+
+
+@pytest.mark.parametrize("rules", ['csv = ["ev", "ev"]', f'csv = ["ev"]\n{CLOCK}', "sort = false"])
+def test_wrong_keys(extract, rules):
+    with pytest.raises(spectrace.UsageError, match=r"rules\.toml:1"):
+        extract(rules, {"x.log": "1 a\n"})
