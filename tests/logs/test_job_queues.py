@@ -61,6 +61,28 @@ LOSSES = {
     "choice": "action Lose(h: Hand)\n    choose t in Task\n"
     "    require holds[h] == t\n    lose(h, t)\n",
 }
+# Each worker holds up to two tasks, which stay lost until a second silent step finds them.
+SETS = {
+    "Task? = {h: none": "set[Task] = {h: {}",
+    "holds[hand] == none and": "len(holds[hand]) < 2 and",
+    "holds[hand] := task": "holds[hand] += {task}",
+    "holds[hand] == task": "task in holds[hand]",
+    "holds[hand] := none": "holds[hand] -= {task}",
+    "holds[hand] == none": "holds[hand] == {}",
+    "holds[h] := none": "holds[h] := {}",
+    "taken, done": "taken, done, lost",
+}
+LOSSES["set"] = """action Lose(h: Hand)
+    require holds[h] != {}
+    gone += {h}
+    for t in holds[h]
+        phase[t] := lost
+        losses[t] := min(losses[t] + 1, 2)
+    holds[h] := {}
+action Find(t: Task)
+    require phase[t] == lost
+    phase[t] := ready
+"""
 ENDS = {
     "forall t: Task. phase[t] != taken": lambda s: "taken" not in s.phase,
     "forall t: Task. phase[t] in {new, done}": lambda s: set(s.phase) <= {"new", "done"},
@@ -75,10 +97,11 @@ class Crew(NamedTuple):
     holds: tuple
     gone: frozenset
     losses: tuple
+    slots: int
 
 
-def start(tasks, hands):
-    return Crew(("new",) * tasks, (None,) * hands, frozenset(), (0,) * tasks)
+def start(tasks, hands, slots):
+    return Crew(("new",) * tasks, (frozenset(),) * hands, frozenset(), (0,) * tasks, slots)
 
 
 def put(items, n, value):
@@ -87,17 +110,20 @@ def put(items, n, value):
 
 def step(s, action, h, t):
     """The next state, or None."""
-    if action == "Add" and s.phase[t] == "new":
+    phase, held = s.phase[t], s.holds[h]
+    if (action, phase) in [("Add", "new"), ("Find", "lost")]:
         return s._replace(phase=put(s.phase, t, "ready"))
-    if action == "Take" and s.phase[t] == "ready" and s.holds[h] is None and h not in s.gone:
-        return s._replace(phase=put(s.phase, t, "taken"), holds=put(s.holds, h, t))
-    if action in ("Finish", "Yield", "Lose") and s.holds[h] == t:
-        phase = put(s.phase, t, "done" if action == "Finish" else "ready")
-        s = s._replace(phase=phase, holds=put(s.holds, h, None))
-        lost = {"gone": s.gone | {h}, "losses": put(s.losses, t, min(s.losses[t] + 1, 2))}
-        return s._replace(**lost) if action == "Lose" else s
-    is_seen = action == "See" and s.phase[t] == "taken"
-    return s if is_seen or (action == "Rest" and s.holds[h] is None) else None
+    if action == "Take" and phase == "ready" and len(held) < s.slots and h not in s.gone:
+        return s._replace(phase=put(s.phase, t, "taken"), holds=put(s.holds, h, held | {t}))
+    if action in ("Finish", "Yield") and t in held:
+        phases = put(s.phase, t, "done" if action == "Finish" else "ready")
+        return s._replace(phase=phases, holds=put(s.holds, h, held - {t}))
+    if action == "Lose" and held:
+        for x in held:
+            phases = put(s.phase, x, "ready" if s.slots == 1 else "lost")
+            s = s._replace(phase=phases, losses=put(s.losses, x, min(s.losses[x] + 1, 2)))
+        return s._replace(gone=s.gone | {h}, holds=put(s.holds, h, frozenset()))
+    return s if (action, phase) == ("See", "taken") or (action == "Rest" and not held) else None
 
 
 class Case(NamedTuple):
@@ -109,6 +135,7 @@ class Case(NamedTuple):
     at_end: str = ""
     loses_once: bool = False  # an invariant
     uncertainty: int = 0
+    slots: int = 1
 
     def explains(self, required=None):
         """Tries every order, and every silent step before each line and before the end."""
@@ -129,15 +156,21 @@ class Case(NamedTuple):
                     if after and search(after, done | {n}, used, 0):
                         return True
             may_lose = run < self.run and used < self.limit
-            lost = (step(s, "Lose", h, t) for h, t in enumerate(s.holds) if t is not None)
+            found = filter(None, (step(s, "Find", 0, t) for t in range(self.tasks)))
+            if any(search(x, done, used, run) for x in found):
+                return True
+            lost = filter(None, (step(s, "Lose", h, 0) for h in range(self.hands)))
             allowed = (x for x in lost if not (self.loses_once and 2 in x.losses))
             return may_lose and any(search(x, done, used + 1, run + 1) for x in allowed)
 
-        return search(start(self.tasks, self.hands), frozenset(), 0, 0)
+        return search(start(self.tasks, self.hands, self.slots), frozenset(), 0, 0)
 
     def validate(self, folder, form, **options):
         invariant = "invariant Once: forall t: Task. losses[t] < 2\n" * self.loses_once
-        (folder / "crew.spec").write_text(SPEC + LOSSES[form] + invariant)
+        text = SPEC
+        for old, new in SETS.items() if form == "set" else ():
+            text = text.replace(old, new)
+        (folder / "crew.spec").write_text(text + LOSSES[form] + invariant)
         rules = "".join(f'[[event]]\nwhen = "ev == \'{x}\'"\ndo = "{x}"\n' for x in ACTIONS)
         binding = f"""at_end = {json.dumps([self.at_end] if self.at_end else [])}
             sizes.Task = {json.dumps([f"t{n}" for n in range(self.tasks)])}
@@ -149,28 +182,30 @@ class Case(NamedTuple):
             run = {self.run}
             limit = {self.limit}
         """
+        binding += '[[silent]]\ndo = "Find"\nrun = 99' * (form == "set")
         rows = [{"ts": s, "ev": x, "node": f"h{h}", "task": f"t{t}"} for s, x, h, t in self.lines]
         log = write(folder / "log", rows)
         return spectrace.validate(folder / "crew.spec", log, parse_binding(binding), **options)
 
 
-def simulate(rng, tasks, hands, length, per_second, loss, actions=ACTIONS):
+def simulate(rng, tasks, hands, length, per_second, loss, actions=ACTIONS, slots=1):
     """The lines of a run. Within each second they are sorted by worker."""
-    s = start(tasks, hands)
+    s = start(tasks, hands, slots)
     lines = []
     for _ in range(300 * length):
-        action = "Lose" if rng.random() < loss else rng.choice(actions)
+        action = "Lose" if rng.random() < loss else rng.choice(actions + ["Find"] * (slots - 1))
         h, t = rng.randrange(hands), rng.randrange(tasks)
         is_idle = action in ("See", "Rest") and rng.random() < 0.8
         if len(lines) < length and not is_idle and (after := step(s, action, h, t)):
             s = after
-            lines += [(len(lines) // per_second, action, h, t)] * (action != "Lose")
+            lines += [(len(lines) // per_second, action, h, t)] * (action in ACTIONS)
     return sorted(lines, key=lambda x: (x[0], x[2]))
 
 
-def draw_case(rng):
+def draw_case(rng, slots):
     tasks, hands = rng.choice([(2, 3), (3, 3), (3, 4), (5, 4)])
-    lines = simulate(rng, tasks, hands, rng.randint(6, 15), rng.choice([1, 4, 8, 20]), 0.25)
+    shape = rng.randint(6, 15), rng.choice([1, 4, 8, 20])
+    lines = simulate(rng, tasks, hands, *shape, loss=0.25, slots=slots)
     if rng.random() < 0.5:
         n = rng.randrange(len(lines))
         time, action, h, t = lines[n]
@@ -178,7 +213,8 @@ def draw_case(rng):
         lines[n : n + 1] = rng.choice([[], [lines[n]] * 2, others[:1], others[1:]])
     budgets = rng.choice([1, 1, 3]), rng.choice([1, 99, 99])
     at_end = rng.choice(["", "", "", *ENDS])
-    return Case(tasks, hands, lines, *budgets, at_end, rng.random() < 0.3, rng.choice([0, 0, 1]))
+    loses_once = rng.random() < 0.3
+    return Case(tasks, hands, lines, *budgets, at_end, loses_once, rng.choice([0, 0, 1]), slots)
 
 
 @contextmanager
@@ -198,8 +234,8 @@ def test_random_logs_agree_with_brute_force(tmp_path):
     seen = Counter()
     for seed in range(*map(int, os.environ.get("SPECTRACE_LOG_SEEDS", "0:30").split(":"))):
         rng = Random(seed)
-        case = draw_case(rng)
-        form = rng.choice(["pair", "pair", "entry", "entry", "choice"])
+        form = rng.choice(["pair", "entry", "set", "set", "choice"])
+        case = draw_case(rng, slots=2 if form == "set" else 1)
         expected = "accept" if case.explains() else "reject"
         for search in [racing, deferring, *[solving_first] * (seed % 5 == 0)]:
             with search():
@@ -226,7 +262,7 @@ def make_busy_log():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("form", LOSSES)
+@pytest.mark.parametrize("form", ["pair", "entry", "choice"])
 def test_a_killed_worker_does_not_make_all_tied_lines_conflict(form, tmp_path):
     with without_solver():
         found = Case(31, 7, make_busy_log()).validate(tmp_path, form)
@@ -235,13 +271,21 @@ def test_a_killed_worker_does_not_make_all_tied_lines_conflict(form, tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("form", ["pair", "entry"])
+@pytest.mark.parametrize("form", ["pair", "entry", "set"])
 def test_a_killed_worker_that_goes_on_is_rejected(form, tmp_path):
     lines = [*make_busy_log(), (2, "Finish", 5, 30)]
     with without_solver():
         found = Case(31, 7, lines).validate(tmp_path, form)
     assert found.place.endswith(f":{len(lines)}")
     assert found.result.search.enabled_steps < 10_000
+
+
+@pytest.mark.slow
+def test_the_line_that_fails_with_few_silent_steps_is_a_suspect(tmp_path):
+    lines = [*make_busy_log(), (2, "Finish", 5, 30)]
+    with patch.object(Validation, "_search_completely", side_effect=KeyboardInterrupt):
+        found = Case(31, 7, lines).validate(tmp_path, "choice")
+    assert found.verdict == "inconclusive" and found.suspect.place.endswith(f":{len(lines)}")
 
 
 def test_a_guard_gives_the_second_id(tmp_path):

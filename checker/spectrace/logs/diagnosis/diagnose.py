@@ -235,7 +235,7 @@ class Diagnoser:
         event = self.stopped.event, self.stopped.kind
         for n, rule in enumerate(self.search.rules.silent_rules):
             if event[0].is_end and not rule.when(event[0].data):
-                yield f"no silent {rule.silent.do} can follow the last line, as its rule reads a line"
+                yield f"no silent {rule.silent.do} can follow the last line: its rule reads one"
                 continue
             limits = _describe_limits(rule)
             if self._passes_without(n, set(limits), event):

@@ -79,7 +79,7 @@ OTHER_PROCESS = object()
 class Argument:
     """Stands for a key until an event gives the value of this parameter or name."""
 
-    # A number is the position of a field in the received message. ("busy", "w") is the id in
+    # A number is the position of a field in the received message. ("busy", "w") is an id in
     # `busy[w]` before the step.
     name: str | int | tuple[str, Any]
 
@@ -371,13 +371,7 @@ class SpecFootprints(Footprints):
             if isinstance(s, ir.ForAll):  # it sees its own earlier rounds
                 keys[ASSIGNED] |= changed
             if isinstance(s, ir.Assign):
-                match s.path:
-                    case (ir.Expr() as entry,):
-                        stored = _key(entry, keys), _key(s.value, keys)
-                    case _:
-                        stored = ANY, ANY
-                if stored[1] is not None:
-                    self._stored[id(action), s.var].append(stored)
+                self._stored[id(action), s.var] += _list_stored_ids(s, keys)
                 if s.var in self.left_out or (
                     _removes_discarded(self.instance, action, s) and not self.with_discards
                 ):
@@ -396,7 +390,7 @@ class SpecFootprints(Footprints):
             elif isinstance(s, ir.Send):
                 yield from self._of_send(s, keys)
             elif isinstance(s, ir.Choose | ir.ForAll):
-                keys.pop(s.name, None)  # the name may have any value from here on
+                keys[s.name] = _key_in_entry(s.domain, keys)
             for e in expressions_of(s):
                 yield from list_reads(self.instance, e, keys)
             if isinstance(s, ir.LetStmt):
@@ -480,13 +474,41 @@ def _key(e: ir.Expr, keys: Keys) -> Any:
             return keys.get(e.name, ANY)
         case ir.Apply(op="tuple"):
             return Parts(tuple(_key(x, keys) for x in e.args))
-        case ir.Apply(op="the", args=(ir.Apply(op="index", args=(ir.Read() as read, index)),)):
-            key = _key(index, keys)
-            is_parameter = type(key) is Argument and isinstance(key.name, str)
-            is_id = isinstance(e.type, types.Sort) and isinstance(index.type, types.Sort)
-            if is_parameter and is_id and read.var not in keys.get(ASSIGNED, ()):
-                return Argument((read.var, key.name))
+        case ir.Apply(op="the"):
+            return _key_in_entry(e.args[0], keys)
     return e.value if isinstance(e, ir.Const) else ANY
+
+
+def _key_in_entry(e: ir.Expr, keys: Keys) -> Any:
+    """The key for an id in `busy[w]`, an option or a set that is as before the step; or ANY."""
+    entry = _without_conversions(e)
+    match entry, entry.type:
+        case (
+            ir.Apply(op="index", args=(ir.Read(var=var), ir.Expr(type=types.Sort()) as index)),
+            types.Option(elem=types.Sort()) | types.Set(elem=types.Sort()),
+        ) if var not in keys.get(ASSIGNED, ()):
+            key = _key(index, keys)
+            if type(key) is Argument and isinstance(key.name, str):
+                return Argument((var, key.name))
+    return ANY
+
+
+def _list_stored_ids(s: ir.Assign, keys: Keys) -> list[tuple[Any, Any]]:
+    """The w and j of `busy[w] := j` or `held[w] += {j}`. Taking ids away stores none."""
+    if len(s.path) != 1 or isinstance(s.path[0], str):
+        return [(ANY, ANY)]
+    key = _key(s.path[0], keys)
+    match value := _without_conversions(s.value):
+        case ir.Const(value=constant) if constant in (None, frozenset()):
+            return []
+        case ir.Apply(op="union" | "diff"):
+            match list(map(_without_conversions, value.args)):
+                case [
+                    ir.Apply(op="index", args=(ir.Read(var=s.var), index)),
+                    ir.Apply(op="set", args=items),
+                ] if key is not ANY and _key(index, keys) == key:
+                    return [(key, _key(x, keys)) for x in items if value.op == "union"]
+    return [(key, _key(value, keys) if isinstance(value.type, types.Sort) else ANY)]
 
 
 def list_reads(instance: Instance, e: ir.Expr, keys: Keys) -> Iterator[Access]:

@@ -61,7 +61,7 @@ class Flow(NamedTuple):
 
 
 class Link(NamedTuple):
-    """A step finds one id in the entry of another, as in `busy[w] == j` or `j = the(busy[w])`."""
+    """A step finds one id in the entry of another, as in `busy[w] == j` or `for j in held[w]`."""
 
     variable: str
     key: str  # the parameter w

@@ -11,7 +11,7 @@ that of the step which it makes possible. No silent step may do so.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from functools import lru_cache
 from typing import Any
 
@@ -58,15 +58,23 @@ class LinkedCall:
             for key in keys.union(*(self._keys.get(x, ()) for x in values)):
                 if key in entries:
                     # A step that finds no id touches none.
-                    value = VALUE if entries[key] is None else entries[key]
-                    accessed = self.find_footprint(key, value)
-                    noticed[key] |= {x for x in accessed if x.key is not VALUE}
+                    for value in _list_ids(entries[key]) or [VALUE]:
+                        accessed = self.find_footprint(key, value)
+                        noticed[key] |= {x for x in accessed if x.key is not VALUE}
         return noticed
 
     def _invert(self, entries: Any) -> None:
         old = self._entries
         for key, value in entries.items() if old is None else entries.new(old):
-            if old is not None:
-                self._keys[old[key]].discard(key)
-            self._keys[value].add(key)
+            for x in () if old is None else _list_ids(old[key]):
+                self._keys[x].discard(key)
+            for x in _list_ids(value):
+                self._keys[x].add(key)
         self._entries = entries
+
+
+def _list_ids(entry: Value) -> Collection[Value]:
+    """An entry is an id, none, or a set of ids."""
+    if isinstance(entry, frozenset):
+        return entry
+    return () if entry is None else (entry,)

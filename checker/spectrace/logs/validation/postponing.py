@@ -96,7 +96,7 @@ class Postponing:
         self._min_options = min_options  # of a call that is postponed
         self._split = cache(self._split_call)
         self.postponed: dict[SplitCall, None] = {}
-        self.linking: set[str] = set()  # the actions that some event has noticed for all ids
+        self.linking: set[str] = set()  # the actions by which lines about different ids conflict
         # Does every line allow the same steps? Then what it notices does not depend on the order.
         calls = list(calls_in(rule.plan for rule in rules.silent_rules))
         texts = [text for call in calls for _, _, text in call.args.values()]
@@ -157,8 +157,9 @@ class Postponing:
             more = accesses.union(*(x.footprint for x in chain(*noticed.values())))
             if more == accesses:
                 self.postponed |= dict.fromkeys(x for x in calls if noticed[x] != [x.whole])
-                whole = (x.whole.plan for x in calls if x.may_link and noticed[x] == [x.whole])
-                self.linking.update(call.action.name for call in calls_in(whole))
+                for x in calls:
+                    if x.linked or (x.may_link and noticed[x] == [x.whole]):
+                        self.linking.update(call.action.name for call in calls_in([x.whole.plan]))
                 return noticed, accesses
             accesses = more
 

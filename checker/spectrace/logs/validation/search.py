@@ -297,8 +297,20 @@ class LogSearch(PlanRunner):
         # where hidden steps are possible.
         for start in self._starts(configs, decoded):
             if successors := self.tracker.advance(start, lambda c: self.explain(c, decoded)):
-                return successors
+                return successors if start is configs else self._drop_needless(successors)
         return []
+
+    def _drop_needless(self, configs: list[Config]) -> list[Config]:
+        """Of many candidates, a search that can only accept keeps those with fewest silent steps.
+
+        A restart needs a silent kill. That the worker may first have claimed any of 400 jobs would
+        make 400 candidates, with each of which all orders would be tried.
+        """
+        is_complete = self.thorough and not self.spares_silent_steps
+        if is_complete or not self.reorders or len(configs) <= FEW_CANDIDATES:
+            return configs
+        fewest = min(sum(config.used) for config in configs)
+        return [config for config in configs if sum(config.used) == fewest]
 
     def _cannot_start(self, config: Config) -> bool:
         """Is this an initial state that violates a property, and that no line has corrected?"""

@@ -143,26 +143,11 @@ class RuleBuilder:
     def _assign(self, s: ir.Assign, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
         """Runs an assignment, which may be to a part of a variable.
 
-        For `x[k].f = v`, `s.path` is the expression k and the field name "f". `put` follows it into
-        the old value, and rebuilds each level around the new part.
+        For `x[k].f = v`, `s.path` is the expression k and the field name "f". `_put` follows it
+        into the old value, and rebuilds each level around the new part.
         """
         value = here.value(s.value, path.env)
-
-        def put(old: Sym, t: types.Type, rest: tuple[ir.Expr | str, ...]) -> Sym:
-            if not rest:
-                return value if s.value.type == t else here.convert(value, t)
-            at = rest[0]
-            if isinstance(at, str):
-                assert isinstance(t, types.Record)
-                i = t.index(at)
-                return here.with_part(old, i, put(here.part(old, i), t.fields[i][1], rest[1:]))
-            assert isinstance(t, types.MapOf | types.Seq)
-            key = here.value(at, path.env)
-            item_type = t.val if isinstance(t, types.MapOf) else t.elem
-            return here.with_index(old, key, put(here.index(old, key), item_type, rest[1:]))
-
-        new = put(path.state[s.var], self.vars[s.var], s.path)
-        del put  # it refers to itself, and would keep the old state until a garbage collection
+        new = _put(here, s, path.env, value, path.state[s.var], self.vars[s.var], s.path)
         return replace(path, state={**path.state, s.var: new}, written=path.written | {s.var})
 
     def _if(
@@ -227,6 +212,31 @@ def _find_identities(v: Value) -> Iterator[Id]:
     elif isinstance(v, Rec | tuple):
         for part in v.values if isinstance(v, Rec) else v:
             yield from _find_identities(part)
+
+
+def _put(
+    here: FiniteExpressions,
+    s: ir.Assign,
+    env: Env,
+    value: Sym,
+    old: Sym,
+    t: types.Type,
+    rest: tuple[ir.Expr | str, ...],
+) -> Sym:
+    """As a recursive closure, this would keep each old state until a garbage collection."""
+    if not rest:
+        return value if s.value.type == t else here.convert(value, t)
+    at = rest[0]
+    if isinstance(at, str):
+        assert isinstance(t, types.Record)
+        i = t.index(at)
+        part = _put(here, s, env, value, here.part(old, i), t.fields[i][1], rest[1:])
+        return here.with_part(old, i, part)
+    assert isinstance(t, types.MapOf | types.Seq)
+    key = here.value(at, env)
+    item_type = t.val if isinstance(t, types.MapOf) else t.elem
+    item = _put(here, s, env, value, here.index(old, key), item_type, rest[1:])
+    return here.with_index(old, key, item)
 
 
 def _has_single_path(body: tuple[ir.Stmt, ...]) -> bool:
