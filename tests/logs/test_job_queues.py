@@ -182,7 +182,7 @@ class Case(NamedTuple):
             run = {self.run}
             limit = {self.limit}
         """
-        binding += '[[silent]]\ndo = "Find"\nrun = 99' * (form == "set")
+        binding += '[[silent]]\ndo = "Find"\nrun = 5' * (form == "set")
         rows = [{"ts": s, "ev": x, "node": f"h{h}", "task": f"t{t}"} for s, x, h, t in self.lines]
         log = write(folder / "log", rows)
         return spectrace.validate(folder / "crew.spec", log, parse_binding(binding), **options)

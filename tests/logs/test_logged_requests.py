@@ -22,7 +22,8 @@ REPLIES = "".join(
     f"[[reply]]\nwhen = \"e == '{status}'\"\nstatus = '{status}'\nid = 'id'\nvalue = 'v'\n"
     for status in ("ok", "refused", "unknown")
 )
-BINDING = HEAD + EVENTS + REQUESTS + REPLIES
+OPEN = "not_checked = ['argument on Copy.v']\n"
+BINDING = OPEN + HEAD + EVENTS + REQUESTS + REPLIES
 RIGHT = (
     "write 1 a, stored, read 2, write 3 b, refused 3, get 3, copied, ok 3, acked, ok 1, looked, "
     "ok 2 a, write 4 b, unknown 4, stored"
@@ -99,7 +100,7 @@ def test_a_read_that_is_not_concurrent_sees_no_running_write(validate, tmp_path)
 )
 def test_a_missing_reply_fails_strictly_if_the_node_could_go_on(validate, end, subject, exit):
     result = validate(f"{RIGHT}, {end}", strict=True)
-    assert [entry.subject for entry in result.not_checked] == [subject]
+    assert [entry.subject for entry in result.not_checked] == [subject, "on Copy.v"]
     assert result.exit == exit
 
 
@@ -158,7 +159,7 @@ def test_what_a_binding_leaves_out_is_listed(validate):
         return {entry.subject for entry in result.not_checked}
 
     assert list_subjects("stored", HEAD + EVENTS) >= {"request write", "request get"}
-    assert list_subjects(RIGHT, BINDING.replace("value = 'v'\n", "")) == {"reply", "v"}
+    assert list_subjects(RIGHT, BINDING.replace("value = 'v'\n", "")) == {"reply", "v", "on Copy.v"}
     only_reads = BINDING.replace("name = 'write'", "name = 'get'")
     left_out = {"request write", "Linearizable", "reply refused"}
     assert list_subjects("stored, get 1, ok 1", only_reads) >= left_out
