@@ -22,7 +22,7 @@ from spectrace.logs.compiled.valuations import Valuations
 from spectrace.logs.spec.footprints import variables_in
 from spectrace.logs.validation.trail import Trail
 
-MAX_CASES = 1_000_000
+MAX_CASES = 200_000  # more are judged only where a step changes them
 MAX_CASES_OF_STEP = 64  # if a step may affect more, they are judged only in the last state
 
 Case = tuple[Value, ...]

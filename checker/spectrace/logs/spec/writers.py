@@ -44,9 +44,10 @@ class Writers:
 
 
 def _list_changed_keys(old: Value, new: Value) -> list[Value]:
-    if isinstance(new, Map) and not isinstance(new, Sparse):
+    # An optional map or set may have been none.
+    if isinstance(old, Map) and isinstance(new, Map) and Sparse not in (type(old), type(new)):
         keys = [key for key, _ in new.new(old)]
-    elif isinstance(new, frozenset):
+    elif isinstance(old, frozenset) and isinstance(new, frozenset):
         keys = list(new ^ old)
     else:
         keys = [WHOLE]
