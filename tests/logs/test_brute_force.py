@@ -127,6 +127,9 @@ class Case:
                     setup=replace(self.setup, silent=rules), lines=lines
                 ).explains()
             return "limits"
+        if text.startswith("  `"):  # the false parts of a property
+            assert self.answer.diagnosis.about == "property"
+            return "values"
         points = witness.attempts[line["n"]]
         me = identity(line["node"])
         worlds = [EvaluationScope(witness.instance, witness.state(point)) for point in points]

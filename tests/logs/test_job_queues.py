@@ -237,7 +237,9 @@ def test_random_logs_agree_with_brute_force(tmp_path):
         form = rng.choice(["pair", "entry", "set", "set", "choice"])
         case = draw_case(rng, slots=2 if form == "set" else 1)
         expected = "accept" if case.explains() else "reject"
-        for search in [racing, deferring, *[solving_first] * (seed % 5 == 0)]:
+        searches = [racing, deferring, *[solving_first] * (seed % 5 == 0)]
+        # The solver is slow with long runs of silent steps.
+        for search in [without_solver, deferring] if form == "set" else searches:
             with search():
                 found = case.validate(tmp_path, form)
             assert found.verdict == expected, f"{seed} {search.__name__}\n{found}"

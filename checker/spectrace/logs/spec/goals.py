@@ -12,6 +12,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from itertools import pairwise, product
 from math import prod
+from typing import Any
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.spec import Display, EvaluationError, State, Value, conjuncts, ir
@@ -32,7 +33,7 @@ OpenCases = frozenset[tuple[str, Case]]  # with the names of their properties
 class Goal:
     """`first` leads to `then`, for each case of the binders."""
 
-    def __init__(self, valuations: Valuations, prop: ir.Temporal, state: State) -> None:
+    def __init__(self, valuations: Valuations, prop: Any, state: State) -> None:
         assert prop.then
         self.name = prop.name
         self._first, self._then = map(valuations.function, (prop.first, prop.then))
@@ -61,7 +62,7 @@ class Goal:
         except EvaluationError:
             return None
 
-    def _list_changed(self, before: State, after: State) -> Iterator[Case]:
+    def _list_changed(self, before: State, after: State) -> Iterable[Case]:
         changed = changed_ids(self._cells, before, after)
         if changed is None:
             yield from self._list_cases({}, MAX_CASES_OF_STEP)

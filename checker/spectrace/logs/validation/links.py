@@ -44,7 +44,7 @@ class LinkedCall:
         self, accesses: Footprint, states: Iterable[State]
     ) -> dict[Value, Footprint] | None:
         """The keys of the steps that conflict with some accesses, or None if all may."""
-        keys, values = set(), set()
+        keys, values = set[Value](), set[Value]()
         for target, key, mode in accesses:
             for own in self._pattern:
                 if own.target == target and mode in CONFLICTS[own.mode]:

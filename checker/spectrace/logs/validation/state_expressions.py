@@ -14,6 +14,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable
 from copy import copy
 from functools import cached_property
+from typing import Self
 
 from spectrace.core.interface.errors import SpecErrors, UsageError
 from spectrace.core.interface.machine import Expression, State, Type, Value
@@ -79,7 +80,7 @@ class StateExpressionReader(ABC):
     def condition(self, text: str, parameters: Iterable[str] = ()) -> Expression:
         return self.expr(text, parameters)
 
-    def without_names(self) -> StateExpressionReader:
+    def without_names(self) -> Self:
         """A reader for expressions that belong to no line, and so may bind these names."""
         other = copy(self)
         other.names = {}
