@@ -12,10 +12,17 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from itertools import pairwise, product
 from math import prod
-from typing import Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.spec import Display, EvaluationError, State, Value, conjuncts, ir
+from spectrace.core.interface.spec import (
+    Display,
+    EvaluationError,
+    State,
+    Temporal,
+    Value,
+    conjuncts,
+    ir,
+)
 from spectrace.logs.compiled.clauses import find_cells
 from spectrace.logs.compiled.keyed import changed_ids
 from spectrace.logs.compiled.steps import CompiledMachine
@@ -33,7 +40,7 @@ OpenCases = frozenset[tuple[str, Case]]  # with the names of their properties
 class Goal:
     """`first` leads to `then`, for each case of the binders."""
 
-    def __init__(self, valuations: Valuations, prop: Any, state: State) -> None:
+    def __init__(self, valuations: Valuations, prop: Temporal, state: State) -> None:
         assert prop.then
         self.name = prop.name
         self._first, self._then = map(valuations.function, (prop.first, prop.then))
