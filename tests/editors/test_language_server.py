@@ -132,6 +132,7 @@ def test_verdicts(spec: File, editor: Editor) -> None:
         "show the counterexample",
         "check",
     ]
+    assert f"two: {lens_titles[0]}" in str(editor.told)
     spec.change(MUTEX + "\n# more\n")
     assert titles() == [f"before the last changes: {lens_titles[0]}", "check"]
     check()

@@ -27,7 +27,7 @@ async function start(): Promise<void> {
   } catch {
     client = undefined;
     const hint =
-      "Install it with `python -m pip install 'spectrace[lsp]'`, " +
+      "Install it with `python -m pip install '.[lsp]'` in its repository, " +
       "or set spectrace.command to its path.";
     void window.showErrorMessage(`Cannot start ${command}. ${hint}`);
   }

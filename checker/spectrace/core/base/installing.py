@@ -17,6 +17,8 @@ def suggest_install(*requirements: str) -> str:
     environment = Path(sys.prefix)
     if (environment / "pipx_metadata.json").exists():
         command = ["pipx", "inject", environment.name]
+    elif environment.parent.name.startswith("archive-v"):  # uvx makes it anew, in uv's cache
+        return f"add to `uvx`: {join_words([x for name in requirements for x in ('--with', name)])}"
     elif find_spec("pip"):
         command = [sys.executable, "-m", "pip", "install"]
     else:  # uv makes its environments without pip, also those of `uv tool`

@@ -64,7 +64,7 @@ class SpecServer(LanguageServer):
             "spectrace", __version__, text_document_sync_kind=lsp.TextDocumentSyncKind.Full
         )
         self.specs = Specs()
-        self.verdicts = Verdicts(self.specs, seconds, self.show_verdicts)
+        self.verdicts = Verdicts(self.specs, seconds, self.show_verdicts, self.announce)
         self.tla_texts: dict[str, str] = {}  # of open TLA+ modules, by path
         self.tla_documents: dict[str, TlaDocument] = {}
         self.uris: dict[str, str] = {}  # of open files, by path
@@ -236,6 +236,9 @@ class SpecServer(LanguageServer):
     def _publish_change(self, path: str, diagnostics: list[lsp.Diagnostic]) -> None:
         if diagnostics != self.published.get(self.uri(path)):
             self._publish(self.uri(path), diagnostics)
+
+    def announce(self, text: str) -> None:
+        self.window_show_message(lsp.ShowMessageParams(lsp.MessageType.Info, text))
 
     def show_verdicts(self) -> None:
         """Asks the editor to refresh the code lenses above instances."""

@@ -5,8 +5,8 @@ of others, and a name may be declared or used in another file. `Specs` caches th
 documents, drops those that an edit affects, and follows names across files. An open buffer takes
 precedence over its file.
 
-The dependencies of a file are found by a regular expression, so they need no parsing. Its
-dependents are looked for in its folder and in the workspace.
+A lemma file depends on its spec. Other dependencies are found by a regular expression,
+without parsing. The dependents of a file are looked for in its folder and in the workspace.
 
 A `Document` is one analysed file, whose `reading` has the result of the front end, or is None. A
 name is identified by its `Span`, the place where it is written. `document.declaration_of(span)`
@@ -26,12 +26,13 @@ from pathlib import Path
 
 from spectrace.core.base import spec_files
 from spectrace.core.base.errors import SpecErrors, UsageError
-from spectrace.core.base.source import Source, Span
+from spectrace.core.base.source import LEMMAS_ENDING, Source, Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.load import read_text
 from spectrace.core.spec.language.uses import ExternalDecl
 from spectrace.core.spec.typed.model import Model
 from spectrace.editors.lsp.document import Document
+from spectrace.editors.lsp.lemma_document import LemmaDocument
 
 # This matches `refines` or `import` with a quoted path (group 1) or a bare name (group 2).
 REFINES = re.compile(r'^ *(?:refines|import)\s+(?:"([^"\n]+)"|(\w+))', re.M)
@@ -78,10 +79,19 @@ class Specs:
         text = self.text(path)
         cached = self.documents.get(path)
         if cached is None or cached.text != text:
-            cached = self.documents[path] = Document(
-                path, text, self.encoding, self.load, self.module
-            )
+            reading = self.encoding, self.load, self.module
+            if spec := self._find_owner(path):
+                cached = LemmaDocument(path, text, self.document(spec), *reading)
+            else:
+                cached = Document(path, text, *reading)
+            self.documents[path] = cached
         return cached
+
+    def _find_owner(self, path: str) -> str | None:
+        """The spec that a lemma file belongs to; None for any other file."""
+        stem = path.removesuffix(LEMMAS_ENDING)
+        specs = (stem + ending for ending in spec_files.ENDINGS if stem != path)
+        return next((spec for spec in specs if spec in self.texts or os.path.isfile(spec)), None)
 
     def load(self, path: Path, above: tuple[Path, ...]) -> Model:
         """Returns the model of an abstract spec, cached. Raises UsageError or SpecErrors.
@@ -107,6 +117,8 @@ class Specs:
 
     def find_dependencies(self, path: str) -> dict[str, str]:
         """Maps the resolved path of each file that a spec refines or imports to its name there."""
+        if spec := self._find_owner(path):
+            return {spec: spec, **self.find_dependencies(spec)}
         try:
             text = self.text(path)
         except UsageError:
@@ -155,6 +167,10 @@ class Specs:
         for _ in range(MAX_SEARCHED):
             if isinstance(declaration, Span):
                 return document, declaration
+            if declaration.span:
+                document = self.document(declaration.spec)
+                declaration = document.declaration_of(declaration.span)
+                continue
             file = spec_files.find_abstract_spec(document.path, declaration.spec)
             if file is None:
                 return None
@@ -175,9 +191,15 @@ class Specs:
                 continue
             for span in other.all_names():
                 target = other.declaration_of(span)
-                if not isinstance(target, ExternalDecl) or target.spec != imported_as:
+                if not isinstance(target, ExternalDecl):
                     continue
-                if document.find_global(target.name) == declared:
+                if target.span:
+                    is_use = self.origin(other, span) == (document, declared)
+                else:
+                    is_use = (
+                        target.spec == imported_as and document.find_global(target.name) == declared
+                    )
+                if is_use:
                     by_file.setdefault(other.path, []).append(span)
         return by_file
 
@@ -200,7 +222,7 @@ def _find_specs(folder: str) -> Iterator[Path]:
                 continue
             if entry.is_dir(follow_symlinks=False):
                 queue.append(current / entry.name)
-            elif spec_files.is_named_spec(Path(entry.name)):
+            elif spec_files.is_named_spec(Path(entry.name)) or entry.name.endswith(LEMMAS_ENDING):
                 yield current / entry.name
 
 

@@ -48,9 +48,17 @@ class Verdicts:
 
     seconds: the time limit of a check.
     changed: called when there is something new to show.
+    announce: gets each new verdict as text, for the editors that do not refresh their lenses.
     """
 
-    def __init__(self, specs: Specs, seconds: float, changed: Callable[[], None]) -> None:
+    def __init__(
+        self,
+        specs: Specs,
+        seconds: float,
+        changed: Callable[[], None],
+        announce: Callable[[str], None],
+    ) -> None:
+        self.announce = announce
         self.specs = specs
         self.seconds = seconds
         self.changed = changed
@@ -89,6 +97,7 @@ class Verdicts:
             async with self.one_at_a_time:
                 result = await self.ask(key)
             self.latest[key] = InstanceVerdict(texts, result)
+            self.announce(f"{key[1]}: {self.latest[key].title(current=True)}")
         finally:
             if self.running.get(key) is asyncio.current_task():
                 del self.running[key]

@@ -19,6 +19,7 @@ from spectrace.editors.mcp.running import RESULT_CODES, Runner
 from spectrace.editors.mcp.strict import StrictServer, error_result
 
 MAX_LINES = 400  # in an answer of the tool `explain`
+FIRST_LINES = 150  # of a longer one; the others are from its end
 INSTRUCTIONS = """Checks specs of distributed protocols, in TLA+, PlusCal or spectrace's language.
 Call `guide` before you write one in the latter: it is neither Python nor TLA+.
 
@@ -108,8 +109,10 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
         inputs = runner.open(spec, config, modules, library, instance, sizes, faults)
         code, output, errors = await runner.run("check", inputs, limit)
         lines = (output + errors).splitlines()
-        if len(lines) > MAX_LINES:
-            lines[MAX_LINES:] = [f"… {len(lines) - MAX_LINES} lines left out"]
+        if len(lines) > MAX_LINES:  # the last steps and the reason matter most
+            lines[FIRST_LINES : FIRST_LINES - MAX_LINES] = [
+                f"… {len(lines) - MAX_LINES} lines left out"
+            ]
         text = "\n".join(lines)
         if code not in RESULT_CODES or not output:
             return cast(str, error_result(text, {"result": text}))

@@ -123,6 +123,8 @@ def read_text(
         loader = Loader(read.tree, here, report, module)
         refinements = Refinements(loader.names, loader.types, above, load) if load else None
         model = loader.model(refinements)
+        # `uses` is the index in which editors look up the declaration of a name.
+        loader.imports.mark_external(loader.names.uses)
         if here.lemmas and not report.errors and any(x.sender for x in model.messages.values()):
             from spectrace.core.spec.language.composition.lemma_file import check_messages
 
@@ -131,8 +133,6 @@ def read_text(
             report.errors += plain.errors
             if lemmas := loader.imports.read_lemmas():
                 check_messages(plain.model, model, lemmas, report)
-        # `uses` is the index in which editors look up the declaration of a name.
-        loader.imports.mark_external(loader.names.uses)
     errors: list[Diagnostic] = [*read.problems, *report.errors]
     # A placeholder stands for an expression that could not be typed, and must not reach an engine.
     if report.placeholders and not errors:

@@ -20,6 +20,7 @@ class ExternalDecl:
 
     spec: str  # as written after `refines` or `import`
     name: str  # its name there: `R.f` for a field of a record, empty for the spec itself
+    span: Span | None = None  # in place of the name, for the spec of a lemma file
 
 
 @dataclass

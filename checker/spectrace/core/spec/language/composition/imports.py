@@ -119,10 +119,14 @@ class Imports:
 
         `uses` is the index in which editors look up the declaration that a name refers to.
         """
+
+        def is_in_module(span: Span) -> bool:
+            return span.line > LINES_PER_MODULE and not self.report.source.lemma_file_of(span.line)
+
         for at, to in list(uses.references.items()):
-            if at.line > LINES_PER_MODULE:
+            if is_in_module(at):
                 del uses.references[at]
-            elif isinstance(to, Span) and to.line > LINES_PER_MODULE:
+            elif isinstance(to, Span) and is_in_module(to):
                 uses.references[at] = ExternalDecl(
                     self.written[to.line // LINES_PER_MODULE - 1], self.report.source.snippet(to)
                 )
