@@ -285,10 +285,18 @@ def _summarise_intended(entries: list[NotChecked]) -> str:
     if len(with_reasons) <= LINE_WIDTH:
         return with_reasons
     untaken = [x for x in entries if x.kind is Unchecked.ACTION and "never taken" in x.reason]
-    groups = _group_by_kind([x for x in entries if x not in untaken])
+    untaken = [x for x in untaken if not _is_off(x)]
+    groups = _group_by_kind([x for x in entries if x not in untaken and not _is_off(x)])
     names = [UNNAMED.get(group[0].kind) or _format_names(group, MAX_SUBJECTS) for group in groups]
     names += [f"{_format_names(untaken, MAX_SUBJECTS)} never ran"] if untaken else []
+    if off := _group_by_kind(list(filter(_is_off, entries))):
+        listed = ", ".join(_format_names(group, MAX_SUBJECTS) for group in off)
+        names.append(f"switched off in this instance: {listed}")
     return one_line(f"{INTENDED}: {'; '.join(names)}{covered} (see -v)")
+
+
+def _is_off(entry: NotChecked) -> bool:
+    return "switched off by" in entry.reason
 
 
 def _count_covered(entries: list[NotChecked]) -> list[str]:

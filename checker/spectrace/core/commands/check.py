@@ -67,8 +67,8 @@ def command(printer: Printer, follow: bool, **keywords: Any) -> int:
     TLA+ takes all flags but --faults, --witness and --crosscheck.
 
     Exit codes: 0 holds, 1 usage, 2 error in the spec, 10 assumption fails, 11 deadlock, 12
-    violated, 13 liveness violated, 20 unknown or a limit was hit, 71 the audit or --crosscheck
-    contradicts the search, 75 evaluation error, 130 interrupted.
+    violated, 13 liveness violated, 20 a limit was hit or --strict fails, 71 the audit or
+    --crosscheck contradicts the search, 75 evaluation error, 130 interrupted.
     """
     keeps_files = any(map(keywords.get, ("save", "resume", "disk", "ray")))
     # Unlike the library, the command uses all cores and the disk unless it is told otherwise.

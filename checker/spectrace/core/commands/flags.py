@@ -62,11 +62,12 @@ def split_commas(text: str) -> list[str]:
     return [name for name in map(str.strip, text.split(",")) if name]
 
 
+COMMON_FLAGS = "Common options"
 OTHER_FLAGS = "Other options"
 # The shared flags, under their headings in `--help`. A flag that a command declares itself appears
 # under the heading of the shared flag for the same parameter, or else under OTHER_FLAGS.
 GROUPS = {
-    "Common options": [
+    COMMON_FLAGS: [
         Flag("--instance -i NAME", "The instance to use (default: the first)."),
         Flag(
             "-D NAME=VALUE",

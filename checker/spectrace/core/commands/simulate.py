@@ -41,9 +41,10 @@ FLAGS = [
 def command(printer: Printer, output: Path | None = None, **keywords: Any) -> int:
     """Run random walks through an instance.
 
-    Exit code 0 means that no violation was found; it is not a proof. -o writes the failing walk as
-    ITF, or, if there is none, all walks in numbered files. Without --traces and --time-limit,
-    --swarm ends after 30 s, or when it finds no new states.
+    -o writes the failing walk as ITF, or, if there is none, all walks in numbered files. Without
+    --traces and --time-limit, --swarm ends after 30 s, or when it finds no new states.
+
+    Exit codes: those of check, where 0 means that no violation was found, which is not a proof.
     """
     aside = is_stdout(output, printer.json)
     with printer.relay_prints(aside) as on_print:

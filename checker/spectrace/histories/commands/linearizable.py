@@ -93,6 +93,7 @@ def command(printer: Printer, history: str, more: list[str] | None = None, **key
     """Is a history of clients linearizable?
 
     Exit codes: 0 accepted, 1 usage, a history that cannot be read, 14 rejected, 20 inconclusive: a
-    bound was hit, or no outcome or order is known, 71 the audit contradicts an ACCEPT.
+    bound was hit, or no outcome or order is known (also if --strict fails),
+    71 the audit contradicts an ACCEPT.
     """
     return printer.print(linearizable([history, *(more or ())], **keywords))
