@@ -69,9 +69,9 @@ ERROR_GROUPS = {
 }
 PUBLIC_MODULES = ("spectrace", "spectrace.testing", "spectrace.testing.concurrent")
 IN_PYTHON = {  # what a keyword takes, by the parser of its flag
-    parse_definitions: "It takes a dict.",
-    parse_duration: "It takes seconds.",
-    parse_memory: "It takes bytes.",
+    parse_definitions: "a dict",
+    parse_duration: "seconds",
+    parse_memory: "bytes",
 }
 ESCAPES = {"<": "&lt;", "[": "\\[", "*": "\\*"}
 
@@ -224,10 +224,12 @@ def find_flags(function: Callable[..., Any]) -> dict[str, Flag]:
     return {name: flag for name, flag in flags.items() if name in names and flag.spellings}
 
 
-def describe_keyword(name: str, flag: Flag) -> tuple[str, str, str]:
-    text = f"If False: {flag.help}" if flag.is_negated else flag.help
-    written = f"{flag.spellings[0]} {flag.metavar}".rstrip()
-    return f"`{name}`", f"`{written}`", f"{text} {IN_PYTHON.get(flag.parse, '')}"
+def describe_keyword(name: str, flag: Flag) -> str:
+    """A keyword, with what its flag does not tell."""
+    written = flag.spellings[0]
+    notes = [] if written == f"--{name.replace('_', '-')}" else [f"`{written}`"]
+    notes += [f"takes {IN_PYTHON[flag.parse]}"] if flag.parse in IN_PYTHON else []
+    return f"`{name}` ({', '.join(notes)})" if notes else f"`{name}`"
 
 
 def functions() -> str:
@@ -244,8 +246,8 @@ def functions() -> str:
             if inspect.isfunction(member):
                 parts += [f"### {name}", format_signature(name, member)]
                 parts += format_docstring(member.__doc__, "python")
-                if rows := [describe_keyword(*each) for each in find_flags(member).items()]:
-                    parts.append(format_table(("argument", "flag", "meaning"), rows))
+                if keywords := [describe_keyword(*each) for each in find_flags(member).items()]:
+                    parts.append(f"These are like [flags](flags.md): {', '.join(keywords)}.")
     return "\n\n".join(parts) + "\n"
 
 
