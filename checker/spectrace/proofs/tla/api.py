@@ -33,10 +33,11 @@ real violation), `cti`, `doubt`, and the verdict of `translated`. So setting a d
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from functools import partial
+from threading import Timer
 
 from spectrace.core.interface.errors import (
     STOPS,
@@ -122,6 +123,7 @@ from spectrace.proofs.tla.witnesses import Witnesses
 # `prove_and_audit`, called as `prover(options, progress)`. The keyword `budget=None` switches its
 # own audit off.
 Prover = Callable[..., object]
+QUIET_SECONDS = 3.0  # after which a translation says that it is at work
 PROVER_SHARE = 0.85  # of a time limit; the rest is for the audit, or for a search at other sizes
 NOT_CONFIRMED = "the TLA+ evaluator does not confirm the prover's counterexample"
 # A quantifier that TLC cannot evaluate. A found lemma with one is not stored.
@@ -802,6 +804,18 @@ def _may_overflow(result: TlaProof) -> bool:
     return not proof.interrupted and bool(kinds & {FAULT, START} or proof.unencoded)
 
 
+@contextmanager
+def _announcing_delay(request: Request) -> Iterator[None]:
+    note = Progress(0, 0, 0, 0, QUIET_SECONDS, 0, note="translating the module for the solver")
+    timer = Timer(QUIET_SECONDS, request.progress or (lambda _: None), [note])
+    timer.start()
+    try:
+        yield
+    finally:
+        timer.cancel()
+        timer.join()
+
+
 @with_wide_integers
 def prove_module(request: Request, prover: Prover, budget: Budget | None) -> TlaProof:
     """Proves the module, or checks it up to a bound, in the steps described above.
@@ -810,7 +824,8 @@ def prove_module(request: Request, prover: Prover, budget: Budget | None) -> Tla
     """
     first = None
     try:
-        first = translate(request)
+        with _announcing_delay(request):
+            first = translate(request)
         attempt, result = _prove(first, prover)
     except Untranslatable as error:
         if request.options.method == "bmc" and not request.limits_choices:

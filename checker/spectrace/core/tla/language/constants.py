@@ -14,6 +14,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from spectrace.core.base.meter import active_meter
 from spectrace.core.tla.semantics import terms, values
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
@@ -21,6 +22,7 @@ from spectrace.core.tla.semantics.model import Model
 from spectrace.core.tla.semantics.operands import expand
 from spectrace.core.tla.semantics.terms import Kind, Level, Location, Term, make
 
+TERM_UNITS = 20  # the work of making a term, and of what its user then does with it
 _BRANCHING = (Kind.OR, Kind.EXISTS)
 # The kinds of formula that may give a variable its value in an initial predicate or an action.
 _ASSIGNING = (Kind.AND, Kind.OR, Kind.EXISTS, Kind.FORALL, Kind.EQUAL, Kind.IN)
@@ -80,6 +82,8 @@ def quote_value(value: values.Value, evaluator: Evaluator, location: Location | 
     """Returns a constant term that evaluates to this value."""
 
     def write(part: values.Value) -> Term:
+        if meter := active_meter():
+            meter.spend(TERM_UNITS)
         part = expand(part)
         if isinstance(part, values.Boolean):
             return terms.TRUE if part is values.TRUE else terms.FALSE

@@ -42,6 +42,8 @@ from spectrace.proofs.tla.translation.paths import split_paths
 from spectrace.proofs.tla.translation.recursion import combine, read_fold, read_loop
 
 FOLDING_UNITS = 200_000  # of work, for the value of a constant expression
+MAX_MEMBERS = 5_000  # of a set of functions or subsets that is listed
+LARGE_SETS = (Kind.FUNCTION_SET, Kind.POWERSET)
 # Library operators with the arguments a, b, c and d. `a[x]` also calls an operator.
 DEFINITIONS = {
     "TLCEval": "a",
@@ -98,6 +100,7 @@ FOLDS = {
     "FoldRight": "FoldSet(LAMBDA x, y : a[b[x], y], c, 1..Len(b))",
 }
 BACKWARDS = "FoldSet(LAMBDA x, y : a[b[(Len(b) - x) + 1], y], c, 1..Len(b))"
+PARTIAL = r"DOMAIN a \subseteq b /\ \A x \in DOMAIN a : a[x] \in c"
 # The library operators that are evaluated on constants. Others may hide a CHOOSE, or read a file.
 EXACT_MODULES = ("Naturals", "Integers", "Sequences", "FiniteSets", "Bitwise", "Combinatorics")
 EXACT_OPERATORS = ("Max", "Min", "SumFunction", "Permutations", "BoundedSeq", *DEFINITIONS)
@@ -179,6 +182,9 @@ class Rewriter:
             case Kind.ENABLED:
                 paths = split_paths(operands[0], term.data)
                 return make(Kind.OR, *(x.as_condition() for x in paths), location=term.location)
+            case Kind.IN if sets := _read_partial_functions(operands[1]):
+                arguments = make(Kind.TUPLE, operands[0], *sets, location=term.location)
+                return self._expand(arguments, PARTIAL)
             case Kind.CHOOSE:
                 return self._rewrite_choose(term)
             case Kind.CALL if total := read_fold(term):
@@ -217,6 +223,8 @@ class Rewriter:
         if not all(map(_is_exact, walk([term]))):
             return None
         with suppress(EvaluationError, WorkLimitExceeded), Meter(FOLDING_UNITS).running():
+            if any(self._count_members(x) > MAX_MEMBERS for x in walk([term]) if not x.free):
+                return None
             value = self.evaluator.evaluate(term)
             is_listed = term.kind in (Kind.FILTER, Kind.MAP, Kind.DIFFERENCE, Kind.UNION, Kind.CAP)
             if isinstance(value, LazySet) and not value.is_finite():
@@ -227,6 +235,15 @@ class Rewriter:
             if is_atom or is_listed or any(x.kind is Kind.CALL for x in walk([term])):
                 return forms.rewrite(quote_value(value, self.evaluator, term.location), self._quote)
         return None
+
+    def _count_members(self, family: Term) -> int:
+        r"""The size of the largest set in `{[S -> T] : S \in K}`. Sorting them would list them."""
+        if family.kind is not Kind.MAP or family.operands[1].kind not in LARGE_SETS:
+            return 0
+        domain, member = family.operands
+        size = make(Kind.BUILTIN, member, data="FiniteSets!Cardinality")
+        sizes = self.evaluator.evaluate(make(Kind.MAP, domain, size, data=family.data))
+        return int(max(sizes, default=0))
 
     def _quote(self, term: Term) -> Term:
         """Turns the `:>` and `@@` of a quoted value into records, or else expands them."""
@@ -244,6 +261,18 @@ def _is_exact(term: Term) -> bool:
     if operator(term):
         return operator(term) in EXACT_OPERATORS or term.data.partition("!")[0] in EXACT_MODULES
     return term.kind is not Kind.CHOOSE and not forms.symbol_name(term)
+
+
+def _read_partial_functions(term: Term) -> tuple[Term, Term] | None:
+    r"""Recognises `UNION {[S -> T] : S \in SUBSET K}`, and returns K and T."""
+    if term.kind is not Kind.UNION or (family := term.operands[0]).kind is not Kind.MAP:
+        return None
+    domains, functions = family.operands
+    if (domains.kind, functions.kind) != (Kind.POWERSET, Kind.FUNCTION_SET):
+        return None
+    keys, values = functions.operands
+    is_partial = keys is family.data and keys not in values.free
+    return (domains.operands[0], values) if is_partial else None
 
 
 def _read_extreme(choose: Term) -> Term | None:
