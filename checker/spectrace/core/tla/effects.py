@@ -53,7 +53,7 @@ _ALWAYS_TRUE = frozenset(
 _SETTERS = ("TLC!TLCSet", "TLCExt!TLCGetAndSet")
 _GETTERS = (GET, "TLCExt!TLCGetOrDefault")
 # The beginnings of the keys for which `TLCGet` gives a setting of the run, not its progress.
-_SETTINGS = ("config", "revision", "-D")
+_SETTINGS = ("config", "spec", "revision", "-D")
 _FILE_READERS = ("CSV!CSVRead", "CSV!CSVRecords", "IOUtils!Deserialize")
 # These are no effects: they count as constants, which is wrong only if the model writes files.
 _JSON_READERS = ("Json!JsonDeserialize", "Json!ndJsonDeserialize")

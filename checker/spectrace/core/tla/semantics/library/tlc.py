@@ -30,6 +30,7 @@ from spectrace.core.tla.semantics.errors import (
     UnsupportedOperator,
 )
 from spectrace.core.tla.semantics.library.registry import Operator, define, refuse
+from spectrace.core.tla.semantics.library.specification import describe_specification
 from spectrace.core.tla.semantics.operands import (
     as_finite_set,
     as_mapping,
@@ -169,8 +170,6 @@ def get_register(context: Context, key: Value) -> Value:
         return "true"  # specs that use `\cdot` assume that it is switched on
     if as_string(key).startswith("-D"):
         return key  # a property of the JVM that is not set
-    if key == "spec":
-        raise UnsupportedOperator('TLCGet("spec") is not supported')
     known = ", ".join(["level", "diameter", "distinct", "generated", "queue", "duration", *_FACTS])
     raise EvaluationError(f"TLCGet does not know {show(key)}", f"it knows {known}")
 
@@ -224,6 +223,7 @@ def _all_registers(context: Context, kind: type) -> Value:
 _FACTS: dict[str, Callable[[Context], Value]] = {
     "stats": _statistics,
     "config": _configuration,
+    "spec": describe_specification,
     "action": lambda context: Function(name=context.action or "Init"),
     # Specs compare these numbers with the release that introduced a feature, so they are the
     # greatest possible.
