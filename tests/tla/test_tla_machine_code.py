@@ -52,7 +52,8 @@ def compare(
     module: str, config: str, tuning: Tuning | None = None, threads: int = 1
 ) -> TlaExploration | None:
     """Both searches store the same states in the same order, or find the same failure."""
-    expected = search(evaluator_for(module, config), TlaSearchOptions(max_states=MAX_STATES))
+    reference = evaluator_for(module, config)
+    expected = search(reference, TlaSearchOptions(max_states=MAX_STATES))
     if expected.outcome == "limit":
         return None
     with explore(module, config, tuning, threads=threads) as (exploration, outcome):
@@ -67,6 +68,11 @@ def compare(
         assert list(exploration.states()) == expected.states, module + config
         assert (outcome.generated, outcome.levels) == (expected.generated, expected.levels)
         assert outcome.search.cut == expected.cut
+        lost = [
+            [x.name for x in m.lost_updates.list_lost()]
+            for m in (reference.model, exploration.model)
+        ]
+        assert lost[0] == lost[1], module + config
         if tuning and not tuning.busy_runs:
             exploration.machine.optimise()
             for state in expected.states[:50]:

@@ -117,7 +117,7 @@ BRANCHES = {
     r"CASE x < 3 -> Turn [] x = 3 -> Jump(3) [] OTHER -> x' = 1": ["Jump", "Next at line 10"],
     r"LET Rest == y' = y IN Turn \/ (x = 7 /\ x' = 0 /\ Rest)": ["Next at line 10"],
     r"Turn \/ Jump(1) \/ Jump(7)": ["Next at line 10"],
-    r"Turn \/ (x' = x + 1 /\ UNCHANGED vars)": ["Next at line 10"],
+    r"Turn \/ (x' = x + 1 /\ UNCHANGED vars)": ["UNCHANGED x in Next", "Next at line 10"],
     r"(Turn \/ Jump(1)) /\ x' # x - 1": ["Jump"],
     r"Turn /\ \A n \in 1..2 : IF x = n + 5 THEN x' > n ELSE x' < 9": ["Next at line 10"],
     r"LET Go(n) == IF x < n THEN Turn ELSE Jump(x) IN Go(9) \/ Go(-1)": [],
@@ -519,7 +519,10 @@ def test_an_invariant_on_a_function_that_is_only_changed_outside_its_domain(chec
         "Next == Turn \\/ \\E k \\in 1..2 : x' = x /\\ y' = [y EXCEPT ![k] = <<k, x>>]\n"
         "Low == Len(y) < 2"
     )
-    assert list_entries(check(body, CONSTANTS + STEPS + "INVARIANT Low")) == ["Low"]
+    assert list_entries(check(body, CONSTANTS + STEPS + "INVARIANT Low")) == [
+        "Low",
+        "EXCEPT ![k] in Next",
+    ]
 
 
 def test_the_declaration_of_a_branch_survives_a_new_line(check):

@@ -154,7 +154,9 @@ def _run(
     run: TlcResult, settings: Settings, writer: MessageWriter, print_line: Callable[[str], None]
 ) -> None:
     """Runs the search or the simulation, and fills in `run`."""
+    from spectrace.tlc_cli.failures import Status
     from spectrace.tlc_cli.session import Session  # slow to import
+    from spectrace.tlc_cli.warnings import write_escalated
 
     session = Session(settings, writer, print_line)
     try:
@@ -179,3 +181,7 @@ def _run(
     run.result = session.result
     run.omissions = session.list_omissions()
     session.write_omissions(run.omissions, run.fails_strictly)
+    for code, entry in session.list_escalated():
+        write_escalated(code, entry, writer)
+        if not run.status:
+            run.status, run.verdict = Status.ERROR, "error"

@@ -94,6 +94,7 @@ class Settings:
     difftrace: bool = False
     warnings: bool = True
     suppressed: list[int] = field(default_factory=list)
+    escalated: list[int] = field(default_factory=list)  # the codes of -messagesAsErrors
     user_file: Path | None = None
     progress_seconds: int = 60
     width: int = 80
@@ -216,6 +217,12 @@ def _read_codes(settings: Settings, words: Words) -> None:
     settings.suppressed += map(words.parse_number, words.take("message codes").split(","))
 
 
+def _read_escalated(settings: Settings, words: Words) -> None:
+    settings.escalated += map(words.parse_number, words.take("message codes").split(","))
+    for code in sorted(set(settings.escalated) - WARNING_CODES):
+        raise UsageError(f"{words.flag}: spectrace gives no warning {code}", WARNINGS_HINT)
+
+
 def _read_folders(words: Words) -> list[Path]:
     """The folders of a search path. As in TLC, an entry that does not exist is skipped."""
     return [Path(entry) for entry in words.take().split(os.pathsep) if os.path.isdir(entry)]
@@ -254,6 +261,10 @@ def _read_time_limit(words: Words) -> int | None:
 
 
 NO_TRACE_SPEC = "spectrace writes no spec for a trace; `spectrace explore --from` reads this output"
+# The warnings of TLC and SANY that spectrace gives too, or whose causes it does not have.
+WARNING_CODES = {2139, 2140, 2143, 2144, 2149, 2255, 2257, 2258, 2259, 2279, 2400, 2402, 2403}
+WARNING_CODES |= {4800, 4801, 4803, 4804, 4805}
+WARNINGS_HINT = "`spectrace docs tlc#warnings` lists them"
 FINAL_ONLY = ("final", "seqfinal", "off")  # the values of -lncheck that wait for the whole search
 TUNING = ignored(Words.take)
 
@@ -277,6 +288,7 @@ FLAGS = {
     "-userFile": stores("user_file", Words.take_path),
     "-nowarning": stores("warnings", lambda _: False),
     "-suppressMessages": supported(_read_codes),
+    "-messagesAsErrors": supported(_read_escalated),
     "-lncheck": stores("early_liveness", lambda words: words.take().lower() not in FINAL_ONLY),
     "-coverage": stores("coverage_minutes", Words.take_number),
     "-dump": stores("dump", _read_dump),
@@ -304,7 +316,6 @@ FLAGS = {
     "-debugger": refused("`spectrace explore` steps through a spec"),
     "-dfid": refused("without it, the search is breadth first, and continues on disk"),
     "-view": refused("an ALIAS in the configuration changes what a trace shows"),
-    "-messagesAsErrors": refused("spectrace does not give all of TLC's warnings"),
     # Options of the JVM. A `*` stands for any text; the first row that matches counts.
     "-cp": stores("class_path", Words.take),
     "-classpath": stores("class_path", Words.take),
@@ -380,6 +391,8 @@ def parse_arguments(arguments: Sequence[str]) -> Settings:
             modules.append(word)
     for word in overrides:
         _read_flag(word, settings, words)
+    if set(settings.suppressed) & set(settings.escalated):
+        raise UsageError("a code is given to both -suppressMessages and -messagesAsErrors")
     if not modules:
         raise UsageError("Missing input TLA+ module.")
     if len(modules) > 1:

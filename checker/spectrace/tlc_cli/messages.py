@@ -35,6 +35,8 @@ class Code(IntEnum):
     BEHAVIOUR = 2121
     BACK_TO_STATE = 2122
     ASSERT_FAILED = 2132
+    UNCHANGED_CHANGED = 2143
+    MISSING_KEY = 2144
     INVARIANT_LEVEL = 2146
     STARTING = 2185
     FINISHED = 2186
@@ -61,6 +63,7 @@ class Code(IntEnum):
     SANY_START = 2220
     CONSTANT_WITHOUT_VALUE = 2222
     NOT_DEFINED = 2229
+    NO_FAIRNESS = 2259
     VERSION = 2262
     COUNTEREXAMPLE = 2264
     TEMPORAL_CHECKED = 2267
@@ -115,9 +118,9 @@ class MessageWriter:
     def write_error(self, code: int, text: str) -> None:
         self.write(code, text, Severity.ERROR)
 
-    def write_warning(self, text: str, is_urgent: bool = False) -> None:
+    def write_warning(self, text: str, is_urgent: bool = False, code: int = Code.GENERAL) -> None:
         if self._warnings or is_urgent:
-            self.write(Code.GENERAL, text, Severity.WARNING)
+            self.write(code, text, Severity.WARNING)
 
     @contextmanager
     def warn_if_slow(self, work: str) -> Iterator[None]:

@@ -333,7 +333,7 @@ class Search:
             status = Exit.BUG
         elif result.verdict is Verdict.HOLDS and self._has_continued:
             writer.write(Code.GENERAL, CONTINUED)
-        elif result.verdict is Verdict.HOLDS:
+        elif result.verdict is Verdict.HOLDS and not self.session.list_escalated():
             self.session.verdict = "holds"
             writer.write(Code.SUCCESS, SUCCESS)
         if self._dump:

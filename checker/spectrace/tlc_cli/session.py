@@ -49,7 +49,7 @@ from spectrace.core.tla.algorithms.loading import CHOICES
 from spectrace.core.tla.replay import Failure, rehearse
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Model
-from spectrace.tlc_cli import failures
+from spectrace.tlc_cli import failures, warnings
 from spectrace.tlc_cli.failures import Outcome, Status
 from spectrace.tlc_cli.flags import EXTENDED_STATISTICS, Settings
 from spectrace.tlc_cli.layout import wrap_values
@@ -250,6 +250,8 @@ class Session(TlaLoader):
             printer = TracePrinter(self.evaluator, self.settings)
             outcome = failures.describe_failure(failure, printer)
         status = self.write_outcome(outcome)
+        if failure.kind == "temporal_property" and not failure.bad_prefix:
+            warnings.write_missing_fairness(self.evaluator.model, self.writer)
         if failure.behaviour and self.settings.trace_files:
             from spectrace.tlc_cli.trace_files import write_trace_files
 
@@ -290,6 +292,11 @@ class Session(TlaLoader):
             [*entries, *self._omissions], model.intended if model else (), DeclaredIn.CONFIGURATION
         )
 
+    def list_escalated(self) -> list[tuple[int, NotChecked]]:
+        """The entries that -messagesAsErrors makes errors of, each with its code."""
+        entries = [x for x in self.list_omissions() if not x.intended]
+        return [(code, x) for x in entries for code in x.codes if code in self.settings.escalated]
+
     def write_omissions(self, entries: list[NotChecked], fails: bool) -> None:
         """Warns of the omissions that are not intended, unless that has been done after loading.
 
@@ -297,6 +304,10 @@ class Session(TlaLoader):
         """
         written = self.opened.model.warnings if self.opened and not fails else ()
         new = [entry for entry in entries if not (entry.intended or entry.warning in written)]
+        if self.opened:
+            warnings.write_lost_updates(self.opened.model, self.writer)
+        if not fails:
+            new = [entry for entry in new if set(entry.codes).isdisjoint(warnings.LOST_UPDATES)]
         # Even -nowarning must not hide that a property of the user's is in doubt.
         doubted = {entry.subject for entry in new if entry.kind is Unchecked.PROPERTY}
         is_urgent = fails or bool(doubted - {NO_PROPERTY.subject})

@@ -97,6 +97,8 @@ class NotChecked:
     """Has the user declared that it need not be checked?"""
     warning: str = field(default="", repr=False, compare=False)
     """Its text in the result's `warnings`, if programs look for it there."""
+    codes: tuple[int, ...] = field(default=(), repr=False, compare=False, kw_only=True)
+    """The numbers of the warnings that TLC or SANY gives for the same cause."""
     covered_by: str | None = field(default=None, repr=False, compare=False)
     """The bare kind or wildcard that has made it intended, if no declaration names it."""
     declare_as: tuple[str, ...] | None = field(default=None, repr=False, compare=False)

@@ -75,7 +75,9 @@ def describe_reached(
 
 def describe_constant(name: str, place: str | None) -> NotChecked:
     reason = "holds vacuously: it is true whatever values the variables have"
-    return NotChecked(Unchecked.PROPERTY, name, reason, "complete it, or remove it", place)
+    return NotChecked(
+        Unchecked.PROPERTY, name, reason, "complete it, or remove it", place, codes=(2149,)
+    )
 
 
 def describe_idle_refinement(name: str) -> NotChecked:

@@ -88,6 +88,7 @@ class DistributedTlaExploration(TlaExploration):
         if saved:
             sizes = saved[1]["sizes"]
             counters = SearchCounters.from_saved(saved[1])
+            self.model.lost_updates.saved.update(saved[1].get("lost", []))
             serialiser = Serialiser.of_frozen(DICTIONARY_MEMORY, saved[1]["dictionary"])
         else:
             if folder:
@@ -138,6 +139,7 @@ class DistributedTlaExploration(TlaExploration):
             more: dict[str, Any] = {
                 "counts": coordinator.counts,
                 "dictionary": coordinator.dictionary,
+                "lost": coordinator.lost,
             }
             coordinator.record = partial(
                 write_checkpoint, self.cluster, folder, self._hash_layout(), **more

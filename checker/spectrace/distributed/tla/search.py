@@ -50,12 +50,15 @@ class TlaCoordinator(DistributedSearch):
         super().__init__(*settings)
         self.counts = counts
         self.dictionary = dictionary
+        self.lost: list[str] = []  # the names of the lost updates so far, for a checkpoint
         self._machine = machine
         self._has_keys = False
 
     def _run_level(self) -> list[LevelFindings]:
         self._distribute_keys()
         findings = self._run_phases("expand")
+        self._machine.model.lost_updates.saved.update(*self.shares.all("list_lost_updates"))
+        self.lost[:] = [update.name for update in self._machine.model.lost_updates.list_lost()]
         if any(one.new for one in findings):
             self.counts.append([one.new for one in findings])
         return findings

@@ -324,6 +324,9 @@ class TlaShare:
         assert self._expander
         return list_atoms(self._expander.machine)
 
+    def list_lost_updates(self) -> list[str]:
+        return [update.name for update in self._model.lost_updates.list_lost()]
+
     def pending_events(self) -> LevelFindings:
         """Returns the events of a level that a limit interrupted.
 

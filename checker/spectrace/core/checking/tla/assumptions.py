@@ -101,6 +101,7 @@ def _decide_natively(
         actions=(Action("Next", (), (), (), nothing, assumption.location),),
         invariants=(replace(assumption, term=make(Kind.EQUAL, holds, TRUE)),),
         data_hashes=given.data_hashes,
+        lost_updates=given.lost_updates,
         find_definition=given.find_definition,
     )
     seed = evaluator.context.random.getrandbits(32)  # or two assumptions would draw the same

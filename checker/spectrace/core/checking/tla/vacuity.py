@@ -9,7 +9,7 @@ because P is never true. The result lists such a *part* as not checked. There ar
     Spellings    a property's comparisons with a string that `Init` and `Next` do not mention
     Subscripts   the v of each `[][A]_v` in a property, which may never change
 
-An invariant is also listed if no step changes any of its variables.
+An invariant is also listed if no step changes any of its variables, or those of one conjunct.
 
 The *route* to a part is a formula that is true when the part is used. It is turned into a state
 predicate, and a stored state that satisfies this is a *witness*. A *sweep* looks for the witnesses
@@ -66,6 +66,7 @@ from spectrace.core.tla.vacuity.parts import (
     is_placeholder,
     list_actions,
     list_assignments,
+    list_claims,
 )
 
 if TYPE_CHECKING:
@@ -268,7 +269,10 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
                 entries += report.list_misspelt(name, spellings[name], is_used[spellings[name]])
             is_invariant = all(formula in model.invariants for formula in properties[name])
             if is_invariant and not entries and is_static(parts.root):
-                entries = [report.describe_static(properties[name][0], parts.root.free)]
+                entries = [report.describe_static(properties[name][0], parts.root, True)]
+            elif is_invariant and all(entry.intended for entry in entries):
+                static = filter(is_static, list_claims(parts.root))
+                entries += [report.describe_static(properties[name][0], x, False) for x in static]
             conclusion.result.omit(*entries)
 
 

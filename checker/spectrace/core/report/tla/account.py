@@ -23,6 +23,7 @@ from spectrace.core.report.account import (
     intend,
 )
 from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.lost_updates import Update
 from spectrace.core.tla.semantics.model import Action, Formula, Model
 from spectrace.core.tla.semantics.terms import walk
 
@@ -50,6 +51,21 @@ def list_omitted_formulas(model: Model, used: Collection[Formula | None]) -> Ite
     if model.periodic:
         reason = "evaluated only now and then, in a long run"
         yield intend(Unchecked.CONFIGURATION, model.periodic.name, reason, "use a POSTCONDITION")
+
+
+def describe_lost_update(update: Update) -> NotChecked:
+    location, name = update
+    line = location.span.line
+    owner = location.definition or "ASSUME"
+    if name:
+        subject, code = f"UNCHANGED {name} in {owner}", 2143
+        reason = f"{name} is both assigned and UNCHANGED at line {line}, so some steps never happen"
+        remedy = f"take {name} out of the UNCHANGED"
+    else:
+        subject, code = f"EXCEPT {location.text.partition('=')[0].strip()} in {owner}", 2144
+        reason = f"the update at line {line} had no effect, as its key was not in the domain"
+        remedy = "correct the key, or add it with `@@`"
+    return NotChecked(Unchecked.ACTION, subject, reason, remedy, location.place, codes=(code,))
 
 
 def list_cut_states(model: Model, result: Result) -> Iterator[NotChecked]:

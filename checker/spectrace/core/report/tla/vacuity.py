@@ -329,12 +329,13 @@ class VacuityReport:
                 return True
         return False
 
-    def describe_static(self, invariant: Formula, variables: frozenset[Term]) -> NotChecked:
-        """Returns the entry for an invariant whose variables never change."""
-        names = ", ".join(sorted(variable.data.name for variable in variables))
-        reason = f"holds vacuously: no step changes {names} {describe_scope(self._result)}".strip()
+    def describe_static(self, invariant: Formula, claim: Term, is_whole: bool) -> NotChecked:
+        """Returns the entry for an invariant, or a conjunct, whose variables never change."""
+        names = ", ".join(sorted(variable.data.name for variable in claim.free))
+        finding = f"no step changes {names} {describe_scope(self._result)}".strip()
+        reason = f"holds vacuously{'' if is_whole else ' in part'}: {finding}"
         remedy = "correct the invariant, or the action that should change what it reads"
-        place = invariant.location.place
+        place = (claim.location or invariant.location).place
         return NotChecked(Unchecked.PROPERTY, invariant.name, reason, remedy, place)
 
     def list_misspelt(

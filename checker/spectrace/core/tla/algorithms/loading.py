@@ -116,9 +116,9 @@ class AlgorithmReader:
             else:
                 continue
             place = each.location.place
-            yield NotChecked(
-                Unchecked.ALGORITHM, "PlusCal", reason, CHOICES, place, is_chosen, warning
-            )
+            entry = NotChecked(Unchecked.ALGORITHM, "PlusCal", reason, CHOICES, place, is_chosen)
+            codes = (4803, 4804, 4805) if each.translation == "stale" else ()
+            yield replace(entry, warning=warning, codes=codes)
 
     def read(self, source: Source, start: int) -> Module:
         if "--algorithm" not in source.text and "--fair" not in source.text:

@@ -54,6 +54,7 @@ from spectrace.core.tla.language.levels import DESCRIPTIONS
 from spectrace.core.tla.language.modules import ModuleLoader, ModuleReader, read_module
 from spectrace.core.tla.language.omissions import (
     decide_assumptions,
+    list_assumed,
     list_choices,
     list_skipped_assumptions,
     list_unused_entries,
@@ -66,6 +67,7 @@ from spectrace.core.tla.language.text import locate_offset, make_source, read_so
 from spectrace.core.tla.language.tlc_order import order_strings, order_variables
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.lost_updates import LostUpdates
 from spectrace.core.tla.semantics.model import Action, Formula, Model
 from spectrace.core.tla.semantics.terms import (
     FALSE,
@@ -598,7 +600,7 @@ class LoadedSpec:
                 location = spec.subscript.location
                 remedy = "name all variables there"
                 entry = NotChecked(Unchecked.STATES, "states", reason, remedy, location.place)
-                self._loader.omit(replace(entry, warning=f"{location}: {reason}"))
+                self._loader.omit(replace(entry, warning=f"{location}: {reason}", codes=(2140,)))
         return spec
 
     def _check_specification(self, spec: formulas.Specification) -> None:
@@ -636,7 +638,7 @@ class LoadedSpec:
                 warning = f"{formula.location}: the PROPERTY {formula.name} {reason}; {remedy}"
                 place = formula.location.place
                 entry = NotChecked(Unchecked.PROPERTY, formula.name, f"it {reason}", remedy, place)
-                self._loader.omit(replace(entry, warning=warning))
+                self._loader.omit(replace(entry, warning=warning, codes=(2255,)))
         return properties
 
     def _read_conditions(self) -> tuple[tuple[Formula, ...], ...]:
@@ -724,9 +726,17 @@ class LoadedSpec:
             data_hashes=self._data_hashes,
             constant_draws=self._constant_draws,
         )
+        tested = [*model.properties, *model.fairness, *model.action_constraints]
+        model = replace(model, lost_updates=LostUpdates(relation, [x.term for x in tested]))
         self._unused = list(list_unused_entries(self._expander))
         choices = list(list_choices(self._expander))
-        omissions = (*self._loader.omissions, *self._unused, *skipped, *choices)
+        omissions = (
+            *self._loader.omissions,
+            *self._unused,
+            *skipped,
+            *choices,
+            *list_assumed(model),
+        )
         return replace(model, omissions=omissions, skips_choices=bool(choices))
 
 

@@ -146,6 +146,7 @@ class ModuleLoader:
             reason = "is not loaded: the definitions in TLA+ are used"
             remedy = "make sure that they mean the same"
             entry = NotChecked(Unchecked.CONFIGURATION, compiled.name, f"it {reason}", remedy)
+            entry = replace(entry, codes=(2400, 2402, 2403))
             self.omit(replace(entry, place=str(compiled), warning=f"{compiled} {reason}"))
         self._open.append(module.name)
         self.resolve(module)

@@ -5,6 +5,7 @@ A user who writes them expects them to count, so the report lists each as a `Not
 - An AXIOM, or an ASSUME in a module that is only instantiated. TLC evaluates neither. Where such an
   ASSUME is quick to evaluate and true, `decide_assumptions` takes it off the list again.
 - An entry of CONSTANT that another one overrules, or whose value no checked formula reads.
+- A PROPERTY that the SPECIFICATION assumes.
 - The values of Apalache's `Gen` and `Guess`, other than the one that TLC takes.
 
 What was used is known from the `Expander` (expand.py), which notes every symbol that it inlines. A
@@ -20,6 +21,7 @@ from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.tla.language import syntax
 from spectrace.core.tla.language.config import Word, format_assignment
 from spectrace.core.tla.language.expand import Expander
+from spectrace.core.tla.semantics.model import Model
 from spectrace.core.tla.semantics.terms import Kind, make
 
 
@@ -99,6 +101,17 @@ def list_choices(expander: Expander) -> Iterator[NotChecked]:
         reason = f"Apalache may choose any value, but it is evaluated to {value}, as in TLC"
         remedy = "choose with `\\E` or `\\in` to check them all"
         yield NotChecked(Unchecked.STATES, name, reason, remedy, location.place)
+
+
+def list_assumed(model: Model) -> Iterator[NotChecked]:
+    """Yields an entry for each PROPERTY that only repeats fairness conditions of the spec."""
+    assumed = {formula.term for formula in model.fairness}
+    claimed = {formula.name for formula in model.properties if formula.term not in assumed}
+    for formula in {x.name: x for x in model.temporal_properties if x.name not in claimed}.values():
+        reason = "holds vacuously: the SPECIFICATION assumes it"
+        remedy = "remove it from one of the two"
+        place = formula.location.place
+        yield NotChecked(Unchecked.PROPERTY, formula.name, reason, remedy, place, codes=(2258,))
 
 
 def describe_entry(name: Word, reason: str, remedy: str, warning: str = "") -> NotChecked:

@@ -212,7 +212,9 @@ class Resolver:
                 raise errors.error(errors.DECLARED_TWICE, message, location, "rename one")
             reason = f"{message}; the first is used"
             entry = (Unchecked.CONFIGURATION, symbol.name, reason, "rename one", location.place)
-            self.omit(NotChecked(*entry, warning=f"{location}: {reason}"), location)
+            self.omit(
+                NotChecked(*entry, warning=f"{location}: {reason}", codes=(4800, 4801)), location
+            )
         if not is_local:
             self.module.exports[symbol.name] = known
 

@@ -36,7 +36,6 @@ from spectrace.core.tla.semantics.closures import (
     conjoin,
     locate,
 )
-from spectrace.core.tla.semantics.comparison import equal
 from spectrace.core.tla.semantics.errors import EvaluationError, IncompleteState, MissingValue
 from spectrace.core.tla.semantics.expressions import Expressions
 from spectrace.core.tla.semantics.operands import expand
@@ -147,6 +146,7 @@ class Actions:
         """Returns the step for `x' = e`, which assigns `x'`, or compares it if it has a value."""
         name = term.operands[0]
         code = self._expressions.value(term.operands[1])
+        equal = self._expressions.find_equality(term)
 
         def assign(env: Environment) -> bool:
             try:

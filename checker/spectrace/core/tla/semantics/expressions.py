@@ -89,7 +89,6 @@ _NEVER_LAZY = frozenset(
 )
 """Terms whose value is no lazy set, or one that has been settled before."""
 _STRICT: dict[Kind, Callable[..., Any]] = {
-    Kind.EQUAL: equal,
     Kind.SUBSETEQ: sets.is_subset,
     Kind.CUP: sets.cup,
     Kind.CAP: sets.cap,
@@ -192,6 +191,8 @@ class Expressions:
         if kind in LITERALS:
             literal = literal_value(term)
             return lambda env: literal
+        if kind is Kind.EQUAL:
+            return strict(term, self.find_equality(term), list(map(self.value, term.operands)))
         if kind in _STRICT:
             return strict(term, _STRICT[kind], [self.value(part) for part in term.operands])
         if kind in (Kind.ENABLED, Kind.COMPOSE):
@@ -518,16 +519,33 @@ class Expressions:
         lazy.test = self.test  # type: ignore[method-assign]  # a condition is never applied
         return lazy
 
+    def find_equality(self, equation: Term) -> Callable[[Value, Value], bool]:
+        """Returns `equal`, or a variant that notes a lost update."""
+        flag = self.context.model.lost_updates.find_flag(equation)
+        if flag is None:
+            return equal
+
+        def compare(left: Value, right: Value) -> bool:
+            is_equal = equal(left, right)
+            flag.value |= not is_equal
+            return is_equal
+
+        return compare
+
     def _translate_except(self, term: Term) -> Code:
         """Translates EXCEPT. For a key outside the domain, the new value is not even evaluated."""
         function_code, key_code = map(self.value, term.operands[:2])
         item = self.item(term.operands[2])
+        flag = self.context.model.lost_updates.find_flag(term)
 
         def replace(env: Environment) -> Value:
             try:
                 function = function_code(env)
                 key = key_code(env)
-                if operators.look_up(function, key) is None:
+                # An empty function counts as a sequence, which would accept only numbers.
+                if function == () or operators.look_up(function, key) is None:
+                    if flag is not None:
+                        flag.value = 1
                     return function
                 return operators.replace(function, key, item(env))
             except FAILURES as error:

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Literal, NamedTuple
 from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.source import Source
+from spectrace.core.tla.semantics.lost_updates import LostUpdates
 from spectrace.core.tla.semantics.terms import FALSE, Location, Term, Variable
 
 if TYPE_CHECKING:
@@ -153,6 +154,7 @@ class Model:
     """The hashes of the files and environment variables read so far. Copies share the dict."""
     constant_draws: list[Term] = field(default_factory=list, compare=False)
     """The random definitions that were replaced by one value while it was loaded."""
+    lost_updates: LostUpdates = field(default_factory=LostUpdates, compare=False)
     skips_choices: bool = False
     """Does it take only one value of Apalache's `Gen` or `Guess`?"""
     mark_definitions: Callable[[], Term] = lambda: FALSE

@@ -35,6 +35,7 @@ for IF, CASE, `=>` and `~>`.
 
 from __future__ import annotations
 
+import re
 from abc import ABC, abstractmethod
 from collections.abc import Iterator, Sequence
 from functools import cache
@@ -64,6 +65,7 @@ _WITHOUT_ROUTES = (
     Kind.WEAK_FAIRNESS,
     Kind.STRONG_FAIRNESS,
 )
+_TYPE_NAME = re.compile(r"type_?(ok|inv|correct)|^types?$", re.IGNORECASE)
 _WRITTEN_OUT = (Kind.RECORD, Kind.TUPLE, Kind.SET)  # values whose operands are their components
 
 
@@ -408,6 +410,24 @@ def list_assignments(actions: Sequence[Term], variables: frozenset[Term]) -> Ite
         may_assign = term.kind in (Kind.EQUAL, Kind.IN, Kind.SUBSETEQ, Kind.CALL)
         if may_assign and not (primed.isdisjoint(term.operands) or is_unchanged(term)):
             yield term
+
+
+def list_claims(invariant: Term) -> Iterator[Term]:
+    r"""Yields the conjuncts of an invariant, also those under `\A`, unless they state a type.
+
+    A variable with a type may be a parameter that `Init` chooses once, on purpose. All of a
+    definition such as `TypeOK` counts as a type.
+    """
+    if invariant.location and _TYPE_NAME.search(invariant.location.definition):
+        return
+    if invariant.kind in (Kind.AND, Kind.ALWAYS):
+        for part in invariant.operands:
+            yield from list_claims(part)
+    elif invariant.kind is Kind.FORALL:
+        for claim in list_claims(invariant.operands[1]):
+            yield with_operands(invariant, [invariant.operands[0], claim])
+    elif invariant.kind not in (Kind.IN, Kind.SUBSETEQ) or invariant.operands[1].free:
+        yield invariant
 
 
 def is_denial(claim: Term) -> bool:

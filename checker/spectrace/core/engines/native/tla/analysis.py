@@ -371,12 +371,12 @@ def are_parallel_tuples(left: Term, right: Term) -> bool:
     return is_tuple and len(left.operands) == len(right.operands)
 
 
-def list_updates(term: Term) -> tuple[Term, list[tuple[Term, Term]]]:
-    """The function within nested EXCEPT terms, and their keys and values, innermost first."""
+def list_updates(term: Term) -> tuple[Term, list[Term]]:
+    """The function within nested EXCEPT terms, and these terms, innermost first."""
     updates = []
     while term.kind is Kind.EXCEPT:
-        term, key, value = term.operands
-        updates.append((key, value))
+        updates.append(term)
+        term = term.operands[0]
     return term, updates[::-1]
 
 

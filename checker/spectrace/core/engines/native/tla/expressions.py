@@ -18,8 +18,10 @@ such as a CHOOSE without a witness, the code calls `doubt`, and the reference ev
 
 from __future__ import annotations
 
+from ctypes import addressof
 from functools import partial
 
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.tla.analysis import (
     are_parallel_tuples,
     find_written_part,
@@ -69,7 +71,20 @@ def _test_equal(code: Emitter, term: Term) -> Operand:
     # The special kernels take the empty value or the atom as their second operand.
     if _choose_equality(left) != "equal":
         left, right = right, left
-    return code.compare_later(left, right, _choose_equality(right))()
+    is_equal = code.compare_later(left, right, _choose_equality(right))()
+    if code.units.lost_updates.find_flag(term) is not None:
+        code.choose(is_equal, lambda: 0, partial(_note_lost_update, code, term, 0))
+    return is_equal
+
+
+def _note_lost_update(code: Emitter, term: Term, result: Operand) -> Operand:
+    """Raises the flag of a term, and returns `result`. After a doubt, operands may be wrong."""
+    if (flag := code.units.lost_updates.find_flag(term)) is not None:
+        pointer = f"inttoptr (i64 {addressof(flag)} to ptr)"
+        state = code.compute(f"or i64 {code.load(pointer)}, {code.load(code.word(h.STATUS))}")
+        with code.when(code.compare("eq", state, 0)):
+            code.store(pointer, 1)
+    return result
 
 
 def _choose_equality(term: Term) -> str:
@@ -253,10 +268,12 @@ def _evaluate_updates(code: Emitter, term: Term) -> Operand:
     original, updates = list_updates(term)
     function = code.value(original)
     changes = []
-    for key, value in updates:
+    for update in updates:
+        _, key, value = update.operands
         position = code.call("locate", function, code.value(key))
         is_inside = code.compare("sge", position, 0)
-        changes.append((position, code.choose(is_inside, partial(code.value, value), lambda: 0)))
+        miss = partial(_note_lost_update, code, update, 0)
+        changes.append((position, code.choose(is_inside, partial(code.value, value), miss)))
     first = code.mark()
     code.call("push_values", function)
     for change in changes:
@@ -283,7 +300,8 @@ def _evaluate_except(code: Emitter, term: Term) -> Operand:
             code.known[old] = code.call("item", function, position)
         return code.call("replace", function, position, code.value(term.operands[2]))
 
-    return code.choose(code.compare("sge", position, 0), replace, lambda: function)
+    miss = partial(_note_lost_update, code, term, function)
+    return code.choose(code.compare("sge", position, 0), replace, miss)
 
 
 TESTS: dict[Kind | str, Rule] = {

@@ -563,7 +563,8 @@ class PartsEmitter(FlatEmitter):
 
     def apply_test(self, term: Term) -> Operand:
         r"""Emits `\in`, `\subseteq` or `=` on the parts of a split operand, if possible."""
-        if term.kind not in (Kind.IN, Kind.SUBSETEQ, Kind.EQUAL) or term.has_effects:
+        is_plain = not term.has_effects and self.units.lost_updates.find_flag(term) is None
+        if term.kind not in (Kind.IN, Kind.SUBSETEQ, Kind.EQUAL) or not is_plain:
             return super().apply_test(term)
         left, right = term.operands
         if term.kind is Kind.IN and (partition := self._find(right)):

@@ -199,6 +199,7 @@ class Machine:
         # that field will name. The initial predicate has a rewriter of its own, for its level.
         self._rewriter = self.make_rewriter(analysis, level)
         for_init = self.make_rewriter(analysis, number(0))
+        self._rewriter.lost_updates = for_init.lost_updates = model.lost_updates
         if self.may_flatten:  # in a walk, even an unused effect decides how branches are drawn
             self._rewriter.evaluator = for_init.evaluator = evaluator
         self._roots = self._rewrite_model(for_init)
@@ -243,6 +244,7 @@ class Machine:
         in_background = 1 < threads <= count_cores() or (is_spare and address_space == UNLIMITED)
         self.units.is_stateful = self._rewriter.is_stateful or for_init.is_stateful
         self.units.has_effects = self.has_effects
+        self.units.lost_updates = model.lost_updates
         # Code is *stateful* if it uses registers or random values. Only then is there a `bank`,
         # which the evaluator borrows whenever it takes over, so that both see the same registers.
         self._first_registers = dict(evaluator.context.registers)

@@ -37,6 +37,7 @@ from spectrace.core.engines.native.tla.heap import NotCompilable
 from spectrace.core.tla.effects import drop_dead_effects, uses_register
 from spectrace.core.tla.semantics.builtins import FACTORIAL_AT, GET_RECENT
 from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.lost_updates import LostUpdates
 from spectrace.core.tla.semantics.terms import (
     BINDERS,
     FALSE,
@@ -60,7 +61,7 @@ SET = "TLC!TLCSet"
 LEVEL = string("level")
 EXIT = string("exit")
 # These never change during a search, so reading one is no side effect.
-_STEADY_REGISTERS = frozenset({"config", "revision"})
+_STEADY_REGISTERS = frozenset({"config", "spec", "revision"})
 _SEARCH_OPERATORS = frozenset(
     {"TLCExt!Trace", "TLCExt!CounterExample", "Toolbox!_TETrace", "Toolbox!_TEPosition"}
 )
@@ -95,6 +96,8 @@ class Rewriter:
         self.may_exit = False
         self.evaluator: Evaluator | None = None
         """If it is set, the effects that a constant switches off are dropped."""
+        self.lost_updates = LostUpdates()
+        """The terms that have a flag there keep their locations."""
 
     def rewrite(self, term: Term) -> Term:
         """Returns a term without locations, simplified from its operands upwards."""
@@ -110,7 +113,8 @@ class Rewriter:
             data = self._rewrite_function(term.data) if term.kind is Kind.CALL else term.data
             # The further operands of an ACTION are only the arguments that a trace shows.
             operands = term.operands[:1] if term.kind is Kind.ACTION else term.operands
-            plain = make(term.kind, *map(self.rewrite, operands), data=data)
+            location = None if self.lost_updates.find_flag(term) is None else term.location
+            plain = make(term.kind, *map(self.rewrite, operands), data=data, location=location)
             if self.evaluator:
                 plain = drop_dead_effects(plain, self.evaluator)
             try:
@@ -271,15 +275,21 @@ def _merge_updates(term: Term) -> Term:
         return term
     old = make(Kind.APPLY, earlier, key)  # the `@` of the last clause
     function, earlier_key, earlier_value = earlier.operands
-    if key is earlier_key and value.kind is Kind.EXCEPT and list_updates(value)[0] is old:
+    # The merged term has one flag for a missing key, so both must be in one definition.
+    is_near = len({x.location and x.location.definition for x in (term, earlier)}) == 1
+    if (
+        is_near
+        and key is earlier_key
+        and value.kind is Kind.EXCEPT
+        and list_updates(value)[0] is old
+    ):
         merged = replace_part(value, old, earlier_value)
-        return _merge_updates(make(Kind.EXCEPT, function, key, merged))
+        return _merge_updates(with_operands(earlier, [function, key, merged]))
     function = earlier
     while function.kind is Kind.EXCEPT and _are_distinct(key, function.operands[1]):
         function = function.operands[0]
-    return make(
-        Kind.EXCEPT, earlier, key, replace_part(value, old, make(Kind.APPLY, function, key))
-    )
+    value = replace_part(value, old, make(Kind.APPLY, function, key))
+    return with_operands(term, [earlier, key, value])
 
 
 def _are_distinct(left: Term, right: Term) -> bool:

@@ -168,6 +168,7 @@ class FolderWithHeap(SearchFolder):
                     "start the search again in a new folder",
                 )
             self.heap_file.machine.initial_generated = values.get("initial")
+            self.heap_file.machine.model.lost_updates.saved.update(values.get("lost", []))
             # A resumed search must choose canonical forms under symmetry as the saved one did. A
             # checkpoint without this entry compared functions by their ids.
             self.heap_file.machine.heap.words[h.FUNCTIONS_BY_ID] = values.get("by_id", 1)
@@ -187,4 +188,5 @@ class FolderWithHeap(SearchFolder):
         values["by_id"] = self.heap_file.machine.heap.words[h.FUNCTIONS_BY_ID]
         values["partitions"] = [own.to_json() for own in self.heap_file.machine.partitions.listed]
         values["data"] = self.heap_file.machine.model.data_hashes.copy()
+        values["lost"] = [x.name for x in self.heap_file.machine.model.lost_updates.list_lost()]
         super().write(version, layout_hash, {**search, FILE: values})

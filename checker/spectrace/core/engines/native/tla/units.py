@@ -27,6 +27,7 @@ from spectrace.core.engines.native.tla.composition import expand_composition
 from spectrace.core.engines.native.tla.heap import NotCompilable
 from spectrace.core.engines.native.tla.layout import Layout
 from spectrace.core.engines.native.tla.partition import Partitions
+from spectrace.core.tla.semantics.lost_updates import LostUpdates
 from spectrace.core.tla.semantics.terms import Kind, Term, Variable, new_bound, sort_terms
 
 ACTION_NUMBER = new_bound("action")  # reads the number of the current action, which is not an id
@@ -114,6 +115,7 @@ class Units:
         """Does the code use registers or chance? Then it matters how often a term is evaluated."""
         self.has_effects = False
         """Does any term of the model have side effects, such as output?"""
+        self.lost_updates = LostUpdates()
         self.uses: Counter[Term] = Counter()
         """How often each term is an operand."""
         self.homes: dict[Term, Unit] = {}
