@@ -8,6 +8,7 @@ import pytest
 from test_names_in_editors import unknown
 
 from spectrace.core.base import spec_files
+from spectrace.core.base.errors import UsageError
 from spectrace.editors.lsp.renaming import apply_edits, rename
 from spectrace.editors.lsp.specs import Specs
 
@@ -76,3 +77,19 @@ def test_a_shipped_lemma_file_has_no_errors_and_no_unknown_names(spec):
     document = Specs().document(str(spec.with_suffix(".lemmas")))
     assert not [x for x in document.problems if x.severity == "error"]
     assert not [x for x in unknown(document) if "channel_" not in x]
+
+
+@pytest.mark.parametrize(
+    ("lemmas", "old", "new"),
+    [
+        ("ghost latest: 0..2 = 0\nlemma Zero: latest == 0", "drawn", "latest"),
+        (LEMMAS + "lemma Cut: forall", "drawn", "taken"),
+    ],
+)
+def test_a_rename_that_would_break_the_lemma_file_is_refused(lemmas, old, new, folder):
+    (folder / "desk.lemmas").write_text(lemmas)
+    specs = Specs()
+    document = specs.document(str(folder / "desk.spec"))
+    name = next(x for x in document.all_names() if document.source.snippet(x) == old)
+    with pytest.raises(UsageError, match="cannot rename"):
+        rename(specs, document, name, new)

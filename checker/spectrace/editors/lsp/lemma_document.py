@@ -28,6 +28,7 @@ class LemmaDocument(Document):
     ) -> None:
         super().__init__(path, text, encoding, load, module)
         self._spec = spec
+        self.is_merged = False  # are the names of the spec known in it?
         # where each name is declared, without the shift of lines
         self._targets: dict[Span, Span | ExternalDecl] = dict(self._match_heads())
         source = Source(spec.path, spec.text, (Source(path, text),))
@@ -44,6 +45,7 @@ class LemmaDocument(Document):
                 to = _unshift(to) if is_own(to.line) else ExternalDecl(spec.path, "", to)
             if is_own(at.line):
                 self._targets.setdefault(_unshift(at), to)
+                self.is_merged = True
 
     @cached_property
     def names(self) -> dict[int, list[Span]]:

@@ -16,8 +16,10 @@ from pathlib import Path
 from spectrace.core.base import spec_files
 from spectrace.core.base.errors import Diagnostic, UsageError
 from spectrace.core.base.source import Span
+from spectrace.core.spec.language.composition.lemma_file import AFTER_STEP
 from spectrace.core.spec.language.syntax import RESERVED
 from spectrace.editors.lsp.document import Document, indent_of
+from spectrace.editors.lsp.lemma_document import LemmaDocument
 from spectrace.editors.lsp.specs import Specs, list_implicit_mappings
 
 
@@ -58,6 +60,8 @@ def rename(specs: Specs, document: Document, name: Span, new: str) -> dict[str, 
         raise UsageError(f"`{new}` cannot be a name", hint)
     if new == old:
         return {}
+    if AFTER_STEP in (old, new) and isinstance(owner, LemmaDocument):
+        raise UsageError(f"the name `{AFTER_STEP}` makes a block run after every step")
     if _is_protocol(owner, declared):  # other specs refer to it by its file name
         return {owner.path: [TextChange(declared, new)]}
     edits = {
@@ -66,7 +70,13 @@ def rename(specs: Specs, document: Document, name: Span, new: str) -> dict[str, 
     }
     for path, line in _added_mappings(specs, owner, declared, old, new):
         edits.setdefault(path, []).append(line)
-    _verify(specs, {path: changes for path, changes in edits.items() if changes}, new)
+    edits = {path: changes for path, changes in edits.items() if changes}
+    others = [other for path in edits for other, _ in specs.find_dependents(path)]
+    lemma_files = [other for other in others if isinstance(other, LemmaDocument)]
+    for other in lemma_files:
+        if not other.is_merged and re.search(rf"\b{old}\b", other.text):
+            raise UsageError(f"cannot rename `{old}` while {other.path} has errors")
+    _verify(specs, {other.path: [] for other in lemma_files} | edits, new)
     return edits
 
 

@@ -144,7 +144,8 @@ class Specs:
         wanted = str(Path(path).resolve())
         for name in self._list_nearby(path):
             if written := self.find_dependencies(name).get(wanted):
-                yield self.document(name), written
+                with suppress(UsageError):  # an empty or unreadable file has no names
+                    yield self.document(name), written
 
     def _list_nearby(self, path: str) -> list[str]:
         """The open files, and the specs below the folder of `path` and the workspace folders."""

@@ -103,13 +103,14 @@ class Flow:
         owners = {self.procedure_at_line.get(span.line) for span in (first, at)}
         if owners != {self.inside}:
             return
+        line = self.report.source.place(first)[1].line
         self.report.error(
             "E406",
             f"`{self.user_name[var]}` is assigned again, but the value from line "
-            f"{first.line} was never read",
+            f"{line} was never read",
             at,
             "one assignment on each path",
-            f"remove the assignment in line {first.line}",
+            f"remove the assignment in line {line}",
         )
 
     def _assigns_whole(self, st: ir.Assign) -> bool:
