@@ -19,7 +19,10 @@ FLAGS = [
 
 @derive_flags(fmt, FLAGS)
 def command(specs: list[str], check: bool, output: Path | None, json: bool) -> int:
-    """Format specs in place."""
+    """Format specs in place.
+
+    Exit codes: 0 done, 1 usage or --check has found a difference, 2 syntax error.
+    """
     # rejects --json before the work starts
     is_stdout(output or (Path("-") if "-" in specs and not check else None), json)
     return print_document(fmt(specs, write=not check, output=None if check else output), json)

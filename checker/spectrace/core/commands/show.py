@@ -22,5 +22,8 @@ FLAGS = [
 
 @derive_flags(show, FLAGS)
 def command(json: bool, **keywords: Any) -> int:
-    """Show the structure of a spec, or the steps of a trace."""
+    """Show the structure of a spec, or the steps of a trace.
+
+    Exit codes: 0 done, 1 usage, 2 error in the spec.
+    """
     return print_document(show(**keywords), json)

@@ -39,8 +39,8 @@ def command(printer: Printer, spec: str, **keywords: Any) -> int:
     changes a comparison, or leaves a variable unchanged. Changes that affect no reachable state or
     step do not count.
 
-    Exit codes: 0 done; 1 usage, or the instance does not hold; 20 a limit was hit before the last
-    change.
+    Exit codes: 0 done; 1 usage, or the instance does not hold; 2 error in the spec; 10 assumption
+    fails; 20 a limit was hit before the last change.
     """
     from spectrace.experiments.sweeps.progress import ProgressBar
 
