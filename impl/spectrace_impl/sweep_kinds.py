@@ -212,8 +212,8 @@ def _measure_comparison(model: Model, run: SweepRun) -> Row:
         }
     plan = plan_cluster(model, run.instance, settings["nodes"], run.sizes)
     plan = with_network(plan, settings.get("network"))
-    outages = plan.topology.outages
-    plan = replace(plan, topology=replace(plan.topology, outages=()))
+    if outages := plan.topology.outages:
+        plan = replace(plan, topology=replace(plan.topology, outages=()))
     figures, cluster = measure_protocol(plan, settings["seed"], settings["condition"])
     cluster.outcome.omissions += list_idle([("crashes", outages, "`run --simulate`")])
     cluster.outcome.omissions += list_unused_links(cluster.links)
