@@ -257,11 +257,10 @@ def draw_chart(models: Rows) -> Iterator[str]:
 def generate_files(results: dict[str, Any]) -> dict[Path, str]:
     long = select_long(results["models"])
     blocks = make_blocks(results)
-    ratio, extent = summarise_ratios(long, "wall")
+    ratio, _ = summarise_ratios(long, "wall")
     headline = (
         f"With one worker, it checks {len(long)} public TLA+ models that it was never tuned on "
-        f"[a median of {ratio} times as fast as TLC](benchmarks/README.md#beside-tlc) ({extent}). "
-        f"{describe_growth(results['large'])}"
+        f"[a median of {ratio} times as fast as TLC](benchmarks/README.md#beside-tlc)."
     )
 
     def fill(block: re.Match[str]) -> str:

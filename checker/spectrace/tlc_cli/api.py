@@ -156,7 +156,6 @@ def _run(
     """Runs the search or the simulation, and fills in `run`."""
     from spectrace.tlc_cli.failures import Status
     from spectrace.tlc_cli.session import Session  # slow to import
-    from spectrace.tlc_cli.warnings import write_escalated
 
     session = Session(settings, writer, print_line)
     try:
@@ -182,6 +181,7 @@ def _run(
     run.omissions = session.list_omissions()
     session.write_omissions(run.omissions, run.fails_strictly)
     for code, entry in session.list_escalated():
-        write_escalated(code, entry, writer)
+        what = f"{entry.title} ({entry.place})" if entry.place else entry.title
+        writer.write_error(code, f"Warning {code} is an error: {what}: {entry.reason}")
         if not run.status:
             run.status, run.verdict = Status.ERROR, "error"

@@ -49,7 +49,7 @@ from spectrace.core.tla.algorithms.loading import CHOICES
 from spectrace.core.tla.replay import Failure, rehearse
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Model
-from spectrace.tlc_cli import failures, warnings
+from spectrace.tlc_cli import failures
 from spectrace.tlc_cli.failures import Outcome, Status
 from spectrace.tlc_cli.flags import EXTENDED_STATISTICS, Settings
 from spectrace.tlc_cli.layout import wrap_values
@@ -58,6 +58,7 @@ from spectrace.tlc_cli.sany import render_parsing
 from spectrace.tlc_cli.traces import TracePrinter
 
 INTERRUPTED = 130
+LOST_UPDATES = (Code.UNCHANGED_CHANGED, Code.MISSING_KEY)
 PLANNED_STOPS = (StopCause.TIME, StopCause.EXIT)  # TLC ends with 0 after these
 FIRST_PROGRESS_SECONDS = 3
 BATCH_LINES = 1000  # of the spec's output. The first so many are written one by one.
@@ -250,8 +251,10 @@ class Session(TlaLoader):
             printer = TracePrinter(self.evaluator, self.settings)
             outcome = failures.describe_failure(failure, printer)
         status = self.write_outcome(outcome)
-        if failure.kind == "temporal_property" and not failure.bad_prefix:
-            warnings.write_missing_fairness(self.evaluator.model, self.writer)
+        is_lasso = failure.kind == "temporal_property" and not failure.bad_prefix
+        if is_lasso and not self.evaluator.model.fairness:
+            text = "The spec has no fairness conditions, so it may stop in any state."
+            self.writer.write_warning(text, code=Code.NO_FAIRNESS)
         if failure.behaviour and self.settings.trace_files:
             from spectrace.tlc_cli.trace_files import write_trace_files
 
@@ -304,10 +307,12 @@ class Session(TlaLoader):
         """
         written = self.opened.model.warnings if self.opened and not fails else ()
         new = [entry for entry in entries if not (entry.intended or entry.warning in written)]
-        if self.opened:
-            warnings.write_lost_updates(self.opened.model, self.writer)
+        if self.opened and self.opened.model.lost_updates.list_lost():
+            from spectrace.tlc_cli.warnings import write_lost_updates
+
+            write_lost_updates(self.opened.model, self.writer)
         if not fails:
-            new = [entry for entry in new if set(entry.codes).isdisjoint(warnings.LOST_UPDATES)]
+            new = [entry for entry in new if set(entry.codes).isdisjoint(LOST_UPDATES)]
         # Even -nowarning must not hide that a property of the user's is in doubt.
         doubted = {entry.subject for entry in new if entry.kind is Unchecked.PROPERTY}
         is_urgent = fails or bool(doubted - {NO_PROPERTY.subject})

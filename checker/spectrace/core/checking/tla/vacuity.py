@@ -271,7 +271,9 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
             if is_invariant and not entries and is_static(parts.root):
                 entries = [report.describe_static(properties[name][0], parts.root, True)]
             elif is_invariant and all(entry.intended for entry in entries):
-                static = filter(is_static, list_claims(parts.root))
+                claims = list_claims(parts.root)  # one with a premise may be switched off
+                claims = (x for x in claims if not (entries and parts.list_outermost([x])))
+                static = list(filter(is_static, claims))
                 entries += [report.describe_static(properties[name][0], x, False) for x in static]
             conclusion.result.omit(*entries)
 

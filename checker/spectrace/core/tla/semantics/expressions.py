@@ -543,7 +543,8 @@ class Expressions:
                 function = function_code(env)
                 key = key_code(env)
                 # An empty function counts as a sequence, which would accept only numbers.
-                if function == () or operators.look_up(function, key) is None:
+                is_empty = type(function) is tuple and not function
+                if is_empty or operators.look_up(function, key) is None:
                     if flag is not None:
                         flag.value = 1
                     return function

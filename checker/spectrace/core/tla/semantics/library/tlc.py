@@ -30,7 +30,6 @@ from spectrace.core.tla.semantics.errors import (
     UnsupportedOperator,
 )
 from spectrace.core.tla.semantics.library.registry import Operator, define, refuse
-from spectrace.core.tla.semantics.library.specification import describe_specification
 from spectrace.core.tla.semantics.operands import (
     as_finite_set,
     as_mapping,
@@ -212,6 +211,12 @@ def _configuration(context: Context) -> Function:
     return record
 
 
+def _specification(context: Context) -> Value:
+    from spectrace.core.tla.semantics.library.specification import describe_specification
+
+    return describe_specification(context)
+
+
 def _all_registers(context: Context, kind: type) -> Value:
     """Returns the registers with keys of one type, each with its values in all workers."""
     keys = [key for key in context.registers if type(key) is kind and _is_register(key)]
@@ -223,7 +228,7 @@ def _all_registers(context: Context, kind: type) -> Value:
 _FACTS: dict[str, Callable[[Context], Value]] = {
     "stats": _statistics,
     "config": _configuration,
-    "spec": describe_specification,
+    "spec": _specification,
     "action": lambda context: Function(name=context.action or "Init"),
     # Specs compare these numbers with the release that introduced a feature, so they are the
     # greatest possible.
