@@ -139,7 +139,7 @@ class DistributedTlaExploration(TlaExploration):
             more: dict[str, Any] = {
                 "counts": coordinator.counts,
                 "dictionary": coordinator.dictionary,
-                "lost": coordinator.lost,
+                "lost": coordinator.lost_updates,
             }
             coordinator.record = partial(
                 write_checkpoint, self.cluster, folder, self._hash_layout(), **more

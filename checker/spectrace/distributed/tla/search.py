@@ -50,7 +50,7 @@ class TlaCoordinator(DistributedSearch):
         super().__init__(*settings)
         self.counts = counts
         self.dictionary = dictionary
-        self.lost: list[str] = []  # the names of the lost updates so far, for a checkpoint
+        self.lost_updates: list[str] = []  # their names so far, for a checkpoint
         self._machine = machine
         self._has_keys = False
 
@@ -58,7 +58,8 @@ class TlaCoordinator(DistributedSearch):
         self._distribute_keys()
         findings = self._run_phases("expand")
         self._machine.model.lost_updates.saved.update(*self.shares.all("list_lost_updates"))
-        self.lost[:] = [update.name for update in self._machine.model.lost_updates.list_lost()]
+        lost = self._machine.model.lost_updates.list_lost()
+        self.lost_updates[:] = [update.name for update in lost]
         if any(one.new for one in findings):
             self.counts.append([one.new for one in findings])
         return findings
