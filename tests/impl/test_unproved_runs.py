@@ -192,7 +192,9 @@ def test_a_comparison_without_any_reply_is_unknown(
     figures = {"family": "requests", "answers": 0} | more
     result = Mock(verdict="nothing_found", exit=0)
     monkeypatch.setattr(sweep_kinds, "plan_cluster", Mock())
-    monkeypatch.setattr(sweep_kinds, "with_network", lambda *_: Mock(topology=MagicMock(outages=())))
+    monkeypatch.setattr(
+        sweep_kinds, "with_network", lambda *_: Mock(topology=MagicMock(outages=()))
+    )
     monkeypatch.setattr(sweep_kinds, "measure_protocol", lambda *_: (figures, MagicMock()))
     monkeypatch.setattr(sweep_kinds, "result_of", lambda *_: result)
     row = sweep_kinds._measure_comparison(Mock(), SweepRun("compare", "desk"))

@@ -270,8 +270,8 @@ class HistoryResult(AccountedResult):
         witness.because = because.format(", ".join(items[:MAX_NAMED]) + more)
         if not violation.related:
             witness.because += self._format_failed_update(violation.operation, items)
-        related = [*violation.related[:CONCURRENT_ROWS], violation.operation]
-        witness.related = [self._describe(part, operation) for operation in related]
+        shown = [*violation.related[:CONCURRENT_ROWS], violation.operation]
+        witness.related = [self._describe(part, operation) for operation in shown]
         return witness
 
     def _format_failed_update(self, observer: ClientOperation, items: list[str]) -> str:

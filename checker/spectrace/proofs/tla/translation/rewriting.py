@@ -183,8 +183,8 @@ class Rewriter:
                 paths = split_paths(operands[0], term.data)
                 return make(Kind.OR, *(x.as_condition() for x in paths), location=term.location)
             case Kind.IN if sets := _read_partial_functions(operands[1]):
-                arguments = make(Kind.TUPLE, operands[0], *sets, location=term.location)
-                return self._expand(arguments, PARTIAL)
+                triple = make(Kind.TUPLE, operands[0], *sets, location=term.location)
+                return self._expand(triple, PARTIAL)
             case Kind.CHOOSE:
                 return self._rewrite_choose(term)
             case Kind.CALL if total := read_fold(term):
