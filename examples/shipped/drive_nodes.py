@@ -6,7 +6,7 @@ in instances whose only faults are crashes. Nodes do not send a message that nob
 """
 
 import heapq
-from collections import Counter, deque
+from collections import Counter
 from dataclasses import replace
 from functools import cache
 
@@ -35,7 +35,7 @@ class Manual:
     def send(self, envelope):
         self.report(envelope)
         if self.plan.reliable:
-            self.channels.setdefault((envelope.source, envelope.target), deque()).append(envelope)
+            self.network.enqueue(envelope)
 
     def finish(self):
         """Lets the disks sync."""
@@ -106,7 +106,7 @@ class Nodes(Driver):
 
     def deliver(self, envelope):
         if self.cluster.plan.reliable:
-            self.cluster._deliver(envelope)
+            self.cluster.network.deliver(envelope)
         else:
             self.cluster._arrive(envelope)
 

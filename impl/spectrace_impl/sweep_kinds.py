@@ -216,7 +216,7 @@ def _measure_comparison(model: Model, run: SweepRun) -> Row:
         plan = replace(plan, topology=replace(plan.topology, outages=()))
     figures, cluster = measure_protocol(plan, settings["seed"], settings["condition"])
     cluster.outcome.omissions += list_idle([("crashes", outages, "`run --simulate`")])
-    cluster.outcome.omissions += list_unused_links(cluster.links)
+    cluster.outcome.omissions += list_unused_links(cluster.network.links)
     cluster.outcome.omissions += list_unused_timing(plan.topology, cluster.outcome.counts, ())
     result = result_of(plan, cluster.outcome, None, None, None)
     # These are the only figures if no client was ever answered, not even during the warm-up.

@@ -14,12 +14,20 @@ from spectrace_impl.runtime.core import Core
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.simulation.faults import FaultRates
 from spectrace_impl.runtime.simulation.simulator import Simulator
+from spectrace_impl.runtime.simulation.transport import SimulatedNetwork
 
 PROTOCOLS = ["raft", "zab", "multi_paxos"]
 
 
+class SteadyNetwork(SimulatedNetwork):
+    def draw_default_delay(self):
+        return 0.0005  # in order, as over TCP
+
+
 class Outage(Simulator):
     """Followers miss `lag` writes and restart, which leaves a bare majority if the leader stops."""
+
+    make_network = SteadyNetwork
 
     def __init__(self, spec, seed, lag, nodes=3, leader_stops=True):
         plan = make_plan(load(spec), None, nodes)
@@ -31,9 +39,6 @@ class Outage(Simulator):
         self.caught_up = float("inf")
         outcome = self.run(10 + lag / 100)
         assert outcome.finding is None and outcome.fault is None
-
-    def draw_default_delay(self):
-        return 0.0005  # in order, as over TCP
 
     def sync_time(self, node):
         return 0.0001

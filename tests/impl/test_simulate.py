@@ -83,7 +83,7 @@ def test_reliable_networks_deliver_everything(simulate: Any, network: str) -> No
     lines = [json.loads(x) for x in recorded.splitlines()]
     sent = [m["id"] for x in lines for m in x.get("sent") or ()]
     received = [x["received"]["id"] for x in lines if x.get("received")]
-    under_way = {e.id for c in simulation.channels.values() for e in c}
+    under_way = {e.id for c in simulation.network.channels.values() for e in c}
     waiting = {e.id for n in simulation.nodes.values() if n.core for e in n.core.inbox}
     assert len(set(received)) == len(received)
     assert set(sent) - set(received) == under_way | waiting

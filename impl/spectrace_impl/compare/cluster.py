@@ -29,6 +29,7 @@ from spectrace_impl.runtime.plan import ClusterPlan, Envelope
 from spectrace_impl.runtime.protocol import Delay, Timer
 from spectrace_impl.runtime.simulation.faults import FaultRates
 from spectrace_impl.runtime.simulation.simulator import RETRY_DELAY, SimulatedNode, Simulator
+from spectrace_impl.runtime.simulation.transport import SimulatedNetwork
 from spectrace_impl.runtime.wire import ENCODER, pack
 
 CONDITIONS = {  # name: label
@@ -55,9 +56,28 @@ MAX_START = 10_000.0  # without an answer by then, nothing is measured
 DRAIN_TIME = 500.0  # how long to wait for answers after the measurement
 
 
+class MeasuredNetwork(SimulatedNetwork):
+    cluster: MeasuredCluster
+
+    def is_local(self, envelope: Envelope) -> bool:
+        return self.cluster.machine[envelope.source] == self.cluster.machine[envelope.target]
+
+    def draw_delay(self, source: str, target: str, message: str | None = None) -> float:
+        cluster = self.cluster
+        if cluster.equal_delays:
+            return DELAY
+        is_slow = cluster.slow and cluster.slow in map(cluster.machine.get, (source, target))
+        return super().draw_delay(source, target, message) * (SLOWDOWN if is_slow else 1.0)
+
+    def draw_default_delay(self) -> float:
+        jitter = self.rng.expovariate(1 / (1 - FIXED_DELAY_SHARE))
+        return DELAY * (FIXED_DELAY_SHARE + jitter)
+
+
 class MeasuredCluster(Simulator):
     """A run under one condition. `begins`: the actions that begin an operation of a user."""
 
+    make_network = MeasuredNetwork
     begins: frozenset[str] = frozenset()
 
     def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
@@ -103,21 +123,6 @@ class MeasuredCluster(Simulator):
             return node.address.name
         return f"machine{process.identities.index(node.address.identity) + 1}"
 
-    # ── network and disks ──
-
-    def is_local(self, envelope: Envelope) -> bool:
-        return self.machine[envelope.source] == self.machine[envelope.target]
-
-    def draw_delay(self, source: str, target: str, message: str | None = None) -> float:
-        if self.equal_delays:
-            return DELAY
-        is_slow = self.slow and self.slow in (self.machine.get(source), self.machine.get(target))
-        return super().draw_delay(source, target, message) * (SLOWDOWN if is_slow else 1.0)
-
-    def draw_default_delay(self) -> float:
-        jitter = self.rng.expovariate(1 / (1 - FIXED_DELAY_SHARE))
-        return DELAY * (FIXED_DELAY_SHARE + jitter)
-
     def sync_time(self, node: SimulatedNode) -> float:
         if self.equal_delays:
             return 0.0
@@ -149,7 +154,7 @@ class MeasuredCluster(Simulator):
         for_request = envelope.source in self.for_request
         if for_request:
             self.request_messages.add(envelope.id)
-        if self.begun is not None and not self.is_local(envelope):
+        if self.begun is not None and not self.network.is_local(envelope):
             self._count_message(envelope, for_request)
         super().send(envelope)
 
@@ -231,10 +236,10 @@ class MeasuredCluster(Simulator):
                 leader = self.find_leader()
                 # The simulator separates nodes on different sides. Here the leader's machine is
                 # alone.
-                self.sides = {
+                self.network.sides = {
                     name: int(machine == leader) for name, machine in self.machine.items()
                 }
-                self.after(PARTITION * self.unit, self.sides.clear)
+                self.after(PARTITION * self.unit, self.network.sides.clear)
             case "slow_node":
                 self.slow = self.choose_victim()
 

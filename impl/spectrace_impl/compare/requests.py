@@ -92,16 +92,18 @@ class LoadClient:
         command = Command(self.name, self.number, self.current.op, self.current.args)
         for role, machine in enumerate(self.machines):
             node = cluster.machines[machine][0].address.name
-            reply = partial(cluster.transmit, node, self.name)
+            reply = partial(cluster.network.transmit, node, self.name)
             answer = partial(reply, self._on_reply, command.number, machine)
             refuse = partial(reply, self._retry, tries, role)
-            cluster.transmit(self.name, node, cluster.serve, machine, command, answer, refuse)
+            cluster.network.transmit(
+                self.name, node, cluster.serve, machine, command, answer, refuse
+            )
         cluster.after(RETRY * cluster.unit, self._retry, tries, None)
 
     def _choose_nearest(self, machines: list[str]) -> str:
         cluster = self.cluster
         nodes = [cluster.machines[machine][0].address.name for machine in machines]
-        nearest = cluster.links.list_nearest(self.name, nodes, cluster.now)
+        nearest = cluster.network.links.list_nearest(self.name, nodes, cluster.now)
         return cluster.machine[cluster.rng.choice(nearest)]
 
     def _retry(self, tries: int, role: int | None) -> None:

@@ -9,9 +9,8 @@ These are the parts, and the methods that the bugs override:
 
     Simulator        The disks, timers and network. A step of a node is a `Ready`. `_take` begins
                      to sync its `persist`, and holds it in `node.writing` meanwhile. `_complete`
-                     then updates `node.disk` and sends the messages. `_deliver` takes a message
-                     from a reliable channel, and `_arrive` hands one to its node. `_crash` picks
-                     a node for `crash`, and `_expire` fires a timer.
+                     then updates `node.disk` and sends the messages. `_arrive` hands a message to
+                     its node, `_crash` picks a node for `crash`, and `_expire` fires a timer.
     Core             The variables of one node. `_run` evaluates an action in a state, and `_apply`
                      adopts the outcome. `e` is the received message, if there is one.
     StateMachine     The key-value store. `apply` skips repeated commands, and calls `_execute`.
@@ -194,16 +193,15 @@ class DeliveredTwice(Simulator):
     def _arrive(self, e: Envelope) -> None:
         super()._arrive(e)
         if self.plan.reliable and self.rng.random() < LOW_PROBABILITY:
-            self.after(self.delay(e), super()._arrive, e)
+            self.after(self.network.delay(e), super()._arrive, e)
 
 
 class Overtaken(Simulator):
     """A fifo network delivers the newest message first."""
 
-    def _deliver(self, e: Envelope) -> None:
-        self.channels[e.source, e.target].reverse()
-        super()._deliver(e)
-        self.channels[e.source, e.target].reverse()
+    def __init__(self, *args: Any, **keywords: Any) -> None:
+        super().__init__(*args, **keywords)
+        self.network.head = -1
 
 
 # steps

@@ -150,7 +150,9 @@ class Caller:
             self.node = self.home
         stays = stays and self.node in nodes
         if self.node not in nodes:
-            self.node = self.rng.choice(simulation.links.list_nearest(self.name, nodes, begun))
+            self.node = self.rng.choice(
+                simulation.network.links.list_nearest(self.name, nodes, begun)
+            )
         status = Status.REFUSED
         while (left := begun + self.interface.timeout - simulation.now) > 0:
             outcome = yield str(self.node), request, arguments, left

@@ -125,7 +125,7 @@ class SimulatedClient:
         self.history.append(self.current)
         self.simulation.note("invoke", self.name, number=self.number, op=op, args=args)
         if not self.asked:
-            links = self.simulation.links
+            links = self.simulation.network.links
             nearest = partial(links.list_nearest, self.name, now=self.simulation.now)
             self.asked = [self.rng.choice(nearest(names)) for names in self._nodes_by_role()]
         self._send(self.number)
@@ -140,7 +140,7 @@ class SimulatedClient:
         for role in range(len(self.asked)):
             self._ask(number, role)
         wait = RETRY_INTERVAL * self.rng.uniform(0.2, 1.0)
-        wait += RETRY_HOPS * self.simulation.links.network.find_slowest(self.simulation.now)
+        wait += RETRY_HOPS * self.simulation.network.links.network.find_slowest(self.simulation.now)
         self.simulation.after(wait, self._repeat, number)
 
     def _awaits(self, number: int) -> bool:
@@ -156,7 +156,7 @@ class SimulatedClient:
         """Sends a message from or to this client. It may be lost."""
         simulation = self.simulation
         if simulation.rng.random() >= simulation.faults.loss:
-            simulation.transmit(source, target, arrive, *args)
+            simulation.network.transmit(source, target, arrive, *args)
 
     def _ask(self, number: int, role: int) -> None:
         """Sends the command to the node that is asked in this role."""

@@ -62,7 +62,7 @@ class Recovery:
         waits = [x.high * (1 + x.backoff) for x in timers if x.high < NEVER and not x.computed]
         timeout = protocol.interface.timeout if protocol.interface else 0
         self._longest_stated = max(
-            timeout, cluster.links.estimate_longest(cluster.faults.delay), *waits
+            timeout, cluster.network.links.estimate_longest(cluster.faults.delay), *waits
         )
         self.last_event = 2 * cluster.number + MAX_EVENTS
         self.backups: list[str] = []

@@ -31,6 +31,7 @@ from spectrace_impl.runtime.simulation.recovery import Recovery
 from spectrace_impl.runtime.simulation.shadow import Divergence
 from spectrace_impl.runtime.simulation.simulator import SimulatedNode, Simulator
 from spectrace_impl.runtime.simulation.traces import find_action
+from spectrace_impl.runtime.simulation.transport import SimulatedNetwork
 from spectrace_impl.runtime.store.locks import Script
 
 TICK = 0.0001  # seconds between two steps; too few for a client to retry
@@ -39,9 +40,17 @@ MAX_FURTHER = 1000  # steps after the trace
 READ_SECONDS = 2.0  # for which clients read after the trace
 
 
+class LedNetwork(SimulatedNetwork):
+    cluster: Replay
+
+    def draw_default_delay(self) -> float:
+        return 0.0 if self.cluster.is_led else super().draw_default_delay()
+
+
 class Replay(Simulator):
     """Call `follow`, perhaps `read_back`, and then `finish`."""
 
+    make_network = LedNetwork
     is_led = True
 
     def follow(self, instance: Instance, trace: Trace) -> None:
@@ -192,7 +201,7 @@ class Replay(Simulator):
         held = self._held.pop(at)
         if step.kind == "duplication":
             self._held[at:at] = held, held
-        self.strike(EVENT_OF_FAULT[step.kind], held[1])
+        self.network.strike(EVENT_OF_FAULT[step.kind], held[1])
 
     # clients
 
@@ -256,7 +265,7 @@ class Replay(Simulator):
         """Lets the other clients read, and describes a write that is lost."""
         self.traced_sizes = None  # beyond the trace, only the sizes of the settings limit the run
         if isolated:
-            self.set_sides({name: int(name == isolated) for name in self.nodes})
+            self.network.set_sides({name: int(name == isolated) for name in self.nodes})
         for client in self._idle:
             self.after(0, client.begin)
         self._let_go(self.plan.reliable)
@@ -287,9 +296,6 @@ class Replay(Simulator):
     def _arm(self, node: SimulatedNode, name: str, *arguments: Any, late: float = 0.0) -> None:
         if not self.is_led:
             super()._arm(node, name, *arguments, late=late)
-
-    def draw_default_delay(self) -> float:
-        return 0.0 if self.is_led else super().draw_default_delay()
 
     def sync_time(self, node: SimulatedNode) -> float:
         return 0.0 if self.is_led else super().sync_time(node)

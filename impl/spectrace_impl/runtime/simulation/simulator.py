@@ -7,10 +7,8 @@ byte for byte.
 
 A step occupies its node for its stated cost, and then until the disk has synced the durable
 variables that it has changed. Then its messages leave. A crash in between loses the step, or with
-the probability `torn` only its messages. In a reliable network (`ClusterPlan.reliable`) a lost
-message is sent again until it arrives, and messages that a node had not handled before a crash are
-delivered again. Only the faults that the instance declares for such a network reach the protocol
-(spectrace_impl/records/faults.py).
+the probability `torn` only its messages. In a reliable network (`ClusterPlan.reliable`), messages
+that a node had not handled before a crash are delivered again. transport.py has the network.
 
 Each completed step goes to the `Shadow`, which takes it in the whole spec and checks the
 properties, and to the `Recorder`, which logs it. There are two kinds of clients: `clients` use the
@@ -23,9 +21,8 @@ must, and takes effect in `_complete`. Each *spontaneous* action, one that recei
 have a timer, or one for each value of some of its parameters, which are then the timer's
 *arguments*.
 
-"Fault" has three senses here. `faults` has the rates of simulated crashes, losses and partitions.
-`budgets` has the faults of messages that the spec's instance declares, and how often each may still
-happen. A `SpecFault` is an error in evaluating the spec.
+"Fault" has two senses here. `faults` has the rates of simulated crashes, losses and partitions. A
+`SpecFault` is an error in evaluating the spec.
 """
 
 from __future__ import annotations
@@ -42,7 +39,7 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.reports import NotChecked
 from spectrace.core.interface.spec import EvaluationError, FaultDecl
-from spectrace_impl.records.faults import Budgets, find_fault
+from spectrace_impl.records.faults import Budgets
 from spectrace_impl.records.follower import PropertyFinding
 from spectrace_impl.records.versions import FORMAT, LATEST_FORMAT
 from spectrace_impl.requests.history import LINEARIZABLE, History
@@ -50,9 +47,8 @@ from spectrace_impl.requests.interface import Status
 from spectrace_impl.requests.pending import Outcome
 from spectrace_impl.runtime.compiled import LocalStep
 from spectrace_impl.runtime.core import Core, Ready, SpecFault, TimerKey
-from spectrace_impl.runtime.network import PLAIN_LINK, Link, Links, Outage
+from spectrace_impl.runtime.network import Outage
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
-from spectrace_impl.runtime.protocol import MIN_INTERVAL
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.serving import Call, RequestServer, describe_event
 from spectrace_impl.runtime.simulation.callers import Caller
@@ -61,6 +57,7 @@ from spectrace_impl.runtime.simulation.faults import FaultRates
 from spectrace_impl.runtime.simulation.measurement import Measurement, Wait
 from spectrace_impl.runtime.simulation.shadow import Divergence, Shadow
 from spectrace_impl.runtime.simulation.store_check import StoreCheck
+from spectrace_impl.runtime.simulation.transport import SimulatedNetwork
 from spectrace_impl.runtime.store.kv import Command, Replica
 from spectrace_impl.runtime.store.locks import Script
 
@@ -68,7 +65,6 @@ if TYPE_CHECKING:
     from spectrace.core.interface.search import Obstacle
     from spectrace.core.interface.spec import SpecReport
 
-RESEND_DELAY = 0.05  # seconds until a reliable network repeats a lost message
 RETRY_DELAY = 0.001  # seconds until a busy node is asked again
 EVENTS_PER_STEP = 20  # a run with more has come to rest, and only its timers go on
 MAX_STEPS = 1000  # steps of one node at one instant; more are a loop of eager actions
@@ -91,8 +87,6 @@ class SimulatedNode:
     undelivered: list[Envelope] = field(default_factory=list)  # messages for the next start
     replica: Replica | None = None  # its copy of the key-value store
     server: RequestServer | None = None  # serves the spec's own requests
-    # the last instant at which it sent messages that bypass the network, and their number then
-    burst: tuple[float, int] = (0.0, 0)
     # an action, with its arguments if it has a timer for each → the number of its current timer
     timers: dict[str | TimerKey, int] = field(default_factory=dict)
     # what waits for its disk, each with the number of the node's step after which it is overdue
@@ -196,7 +190,8 @@ class Simulator:
     clients: how many clients use the key-value store, each with `workload`.
     """
 
-    # The injected bugs in bugs.py override these.
+    # Subclasses and the injected bugs in bugs.py override these.
+    make_network = SimulatedNetwork
     make_core = Core
     make_replica = Replica
     make_client = SimulatedClient
@@ -229,20 +224,9 @@ class Simulator:
             a.name: SimulatedNode(a, 1 + self.rng.uniform(-drift, drift))
             for a in plan.addresses.values()
         }
-        # node → its side of the current partition; empty without one
-        self.sides: dict[str, int] = {}
-        # (source, target) → the messages that are under way in a reliable network
-        self.channels: dict[tuple[str, str], deque[Envelope]] = {}
-        self.links = Links(plan.topology)
+        self.network = self.make_network(self, self._arrive)
         self.costs = plan.topology.costs
         self.longest_computed = 0.0  # of the delays that timers have computed
-        self.linked: set[str] = set()  # the ids of the messages that a stated link has affected
-        self.arrivals = Counter[object]()  # see `_deliver`
-        self.has_default_delay = False  # has any message had it?
-        self.budgets: Budgets = {}  # of the instance's faults of messages; see `spread_faults`
-        # how many messages each of them could have struck so far, and which ones it is to strike
-        self.chances = Counter[FaultDecl]()
-        self.targets: dict[FaultDecl, deque[int]] = {}
         timed = {
             p.name: [(n, plan.protocol.timer(n)) for n in p.spontaneous]
             for p in plan.nodes.processes.values()
@@ -285,11 +269,9 @@ class Simulator:
         A protocol may send all its messages in the first second, so times would not do. `trial` has
         the same seed and counts the messages; this run equals it up to the first of these faults.
         """
-        self.budgets = trial.budgets = budgets
+        self.network.budgets = trial.network.budgets = budgets
         trial._play(duration)
-        for fault, count in trial.chances.items():
-            drawn = trial.rng.sample(range(count), min(count, budgets[fault]))
-            self.targets[fault] = deque(sorted(drawn))
+        self.network.choose_targets(trial.network)
 
     def advance(self) -> None:
         """Handles the events up to the time `end`, or until a property is violated."""
@@ -310,7 +292,7 @@ class Simulator:
         self.end = duration
         if self.recorder:
             version = FORMAT if self.plan.protocol.service else 1
-            self.recorder.begin(0.0, LATEST_FORMAT if self.budgets else version)
+            self.recorder.begin(0.0, LATEST_FORMAT if self.network.budgets else version)
         with self.noting_failures():
             for node in self.nodes.values():
                 self.start(node)
@@ -407,6 +389,13 @@ class Simulator:
         """Schedules a call."""
         self.number += 1
         heapq.heappush(self.queue, (self.now + delay, self.number, callback, args))
+
+    def after_about(self, mean: float, callback: Callable[..., None], *args: Any) -> None:
+        """Schedules a call after an exponential time."""
+        self.after(self.rng.expovariate(1 / mean), callback, *args)
+
+    def cancel(self, *callbacks: Callable[..., None]) -> None:
+        self.queue = sorted(event for event in self.queue if event[2] not in callbacks)
 
     def note(self, event: str, node: str | None, **more: Any) -> None:
         """Counts and records an event that is not a step."""
@@ -537,7 +526,7 @@ class Simulator:
                 self._arm(node, name, *arguments)
         if send:
             for envelope in ready.send:
-                for _ in range(self._draw_copies(envelope)):
+                for _ in range(self.network.draw_copies(envelope)):
                     self.send(envelope)
         if node.replica and node.core:
             node.replica.advance(ready.state)
@@ -586,19 +575,12 @@ class Simulator:
         deadline = self.now + call.timeout
 
         def answer(outcome: Outcome) -> None:
-            if not self.transmit(name, client, call.answer, outcome):
+            if not self.network.transmit(name, client, call.answer, outcome):
                 self.after(max(0.0, deadline - self.now), call.answer, Outcome(Status.UNKNOWN))
 
         arrived = call._replace(answer=answer)
-        if not self.transmit(client, name, self._on_call, self.nodes[name], arrived):
+        if not self.network.transmit(client, name, self._on_call, self.nodes[name], arrived):
             self.after(call.timeout, call.answer, Outcome(Status.UNKNOWN))
-
-    def transmit(self, source: str, target: str, arrive: Callable[..., None], *args: Any) -> bool:
-        """Sends a message from or to a client. Returns False if its link loses it."""
-        if self.links.find(source, target, None, self.now).drops(self.rng):
-            return False
-        self.after(self.draw_delay(source, target), arrive, *args)
-        return True
 
     def _on_call(self, node: SimulatedNode, call: Call) -> None:
         if node.server is None:
@@ -694,141 +676,16 @@ class Simulator:
         pulses = {}
         for peer in self.plan.peers(node.address):
             core = self.nodes[peer.name].core
-            is_cut_off = self.sides and self.sides[peer.name] != self.sides[node.address.name]
-            link = self.links.find(peer.name, node.address.name, None, self.now)
+            is_cut_off = self.network.separates(peer.name, node.address.name)
+            link = self.network.links.find(peer.name, node.address.name, None, self.now)
             if pulse and core and not (is_cut_off or link.cut):
                 pulses[peer.identity] = pulse(core.state)
         return pulses
 
     # the network
 
-    def _draw_copies(self, envelope: Envelope) -> int:
-        """How often a message is delivered: once, unless a fault of the instance strikes."""
-        if not self.budgets:
-            return 1
-        if self._inject("lost", self.faults.loss, envelope):
-            return 0
-        return 2 if self._inject("duplicated", self.faults.duplicate, envelope) else 1
-
-    def _inject(self, event: str, probability: float, envelope: Envelope) -> bool:
-        """Draws whether a message is "lost" or "duplicated" (`event`), if a budget allows it."""
-        fault = find_fault(self.budgets, event, envelope.message)
-        if fault is None or self.outcome.finding or self.rng.random() >= probability:
-            return False
-        if not self._is_target(fault.kind, envelope.message):
-            return False
-        self.budgets[fault] -= 1
-        self.outcome.injected.add(fault)
-        self.strike(event, envelope)
-        return True
-
-    def strike(self, event: str, envelope: Envelope) -> None:
-        """Tells the record and the shadow that a message is "lost" or "duplicated"."""
-        self.note(event, envelope.target, id=envelope.id)
-        if self.shadow:
-            self.outcome.finding = self.shadow.follow_fault(event, envelope)
-
-    def _is_target(self, kind: str, message: str) -> bool:
-        """Counts a chance for the faults of a kind. Has `spread_faults` drawn it for one?"""
-        faults = [x for x in self.budgets if x.kind == kind and x.target in (None, message)]
-        self.chances.update(faults)
-        for fault in faults:
-            if (targets := self.targets.get(fault)) and targets[0] < self.chances[fault]:
-                targets.popleft()
-                return True
-        return False
-
     def send(self, envelope: Envelope) -> None:
-        """Sends a message. It may be lost or duplicated."""
-        if self.is_local(envelope):
-            self.after(self._local_delay(self.nodes[envelope.source]), self._arrive, envelope)
-        elif self.plan.reliable:
-            self._queue(envelope)
-        elif self._is_lost(envelope) or self._find_link(envelope).drops(self.rng):
-            self.note("lost", envelope.target, id=envelope.id)
-        else:
-            self.after(self.delay(envelope), self._arrive, envelope)
-            if self.rng.random() < self.faults.duplicate:
-                self.note("duplicated", envelope.target, id=envelope.id)
-                self.after(self.delay(envelope), self._arrive, envelope)
-
-    def _local_delay(self, node: SimulatedNode) -> float:
-        """Returns the delay of a message that bypasses the network.
-
-        It is zero, until the node has sent MAX_STEPS of them at one instant, and RETRY_DELAY for
-        the rest of the run. Such a loop would keep the simulated time from advancing.
-        """
-        at, count = node.burst
-        if count < MAX_STEPS:
-            node.burst = self.now, count + 1 if at == self.now else 1
-            return 0.0
-        return RETRY_DELAY
-
-    def is_local(self, envelope: Envelope) -> bool:
-        """Does a message bypass the network?"""
-        return envelope.source == envelope.target
-
-    def delay(self, envelope: Envelope) -> float:
-        return self.draw_delay(envelope.source, envelope.target, envelope.message)
-
-    def draw_delay(self, source: str, target: str, message: str | None = None) -> float:
-        """Seconds that a message takes between two nodes, or a node and a client."""
-        stated = self.links.find(source, target, message, self.now).draw_delay(self.rng)
-        return self.draw_default_delay() if stated is None else max(stated, MIN_INTERVAL)
-
-    def draw_default_delay(self) -> float:
-        self.has_default_delay = True
-        mean = self.faults.delay
-        return 0.0002 + self.rng.expovariate(1 / mean) if mean else 0.0
-
-    def _find_link(self, envelope: Envelope) -> Link:
-        return self.links.find(envelope.source, envelope.target, envelope.message, self.now)
-
-    def _is_lost(self, envelope: Envelope) -> bool:
-        if self.sides and self.sides[envelope.source] != self.sides[envelope.target]:
-            return True
-        return self.rng.random() < self.faults.loss
-
-    def _queue(self, envelope: Envelope) -> None:
-        """Sends a message over a reliable channel, which a fifo network keeps in order."""
-        self.channels.setdefault((envelope.source, envelope.target), deque()).append(envelope)
-        self._depart(envelope)
-
-    def _depart(self, envelope: Envelope) -> None:
-        """Repeats a message until its link takes it."""
-        link = self._find_link(envelope)
-        if link != PLAIN_LINK:
-            self.linked.add(envelope.id)
-        if link.drops(self.rng):
-            outage = min(link.until, self.end) - self.now if link.cut else 0.0
-            self.after(max(RESEND_DELAY, outage), self._depart, envelope)
-        else:
-            self.after(self.delay(envelope), self._deliver, envelope)
-
-    def _deliver(self, envelope: Envelope) -> None:
-        """Delivers a message of a reliable channel, or tries again later if it would be lost.
-
-        A fifo channel counts the arrival for its oldest message, so that delays cannot reorder it.
-        Only a message on a stated link keeps its own time, and waits for the older ones.
-        """
-        if self._is_lost(envelope):
-            self.after(RESEND_DELAY, self._deliver, envelope)
-            return
-        ends = envelope.source, envelope.target
-        channel = self.channels[ends]
-        if self.plan.network != "fifo":
-            # `remove` would compare whole envelopes, which is slow.
-            del channel[next(i for i, queued in enumerate(channel) if queued.id == envelope.id)]
-            self._arrive(envelope)
-            return
-
-        def identify(e: Envelope) -> object:
-            return e.id if e.id in self.linked else ends
-
-        self.arrivals[identify(envelope)] += 1
-        while channel and self.arrivals[identify(channel[0])]:
-            self.arrivals[identify(channel[0])] -= 1
-            self._arrive(channel.popleft())
+        self.network.send(envelope)
 
     def _arrive(self, envelope: Envelope) -> None:
         node = self.nodes[envelope.target]
@@ -846,11 +703,10 @@ class Simulator:
         for outage in self.plan.topology.outages:
             self.after(outage.start, self._begin_outage, outage)
         if self.faults.crash:
-            self.after(self.rng.expovariate(1 / self.faults.crash), self._crash)
-        if self.faults.partition and len(self.nodes) > 1:
-            self.after(self.rng.expovariate(1 / self.faults.partition), self._partition)
+            self.after_about(self.faults.crash, self._crash)
+        self.network.arm_faults()
         if self.faults.leader:
-            self.after(self.rng.expovariate(1 / self.faults.leader), self._crash_leader)
+            self.after_about(self.faults.leader, self._crash_leader)
 
     def end_faults(self) -> None:
         """Heals the network and starts all nodes. Later steps are neither checked nor counted."""
@@ -863,11 +719,8 @@ class Simulator:
             self.shadow = None
         self.monitor.report = lambda name, text: None
         self.faults = FaultRates(delay=min(self.faults.delay, FaultRates().delay))
-        self.sides = {}
-        self.links = self.links.heal()
-        faults = (self._crash, self._crash_leader, self._partition, self._heal)
-        outages = (self._begin_outage, self._end_outage)
-        self.queue = sorted(event for event in self.queue if event[2] not in faults + outages)
+        self.network.end_faults()
+        self.cancel(self._crash, self._crash_leader, self._begin_outage, self._end_outage)
         for node in self.nodes.values():
             node.outages = 0
             node.clock_rate = 1.0
@@ -896,13 +749,13 @@ class Simulator:
         self._restart(node)
 
     def _crash(self) -> None:
-        self.after(self.rng.expovariate(1 / self.faults.crash), self._crash)
+        self.after_about(self.faults.crash, self._crash)
         up = [n for n in self.nodes.values() if n.core is not None and n.disk is not None]
         if up:
             self.crash(self.rng.choice(up))
 
     def _crash_leader(self) -> None:
-        self.after(self.rng.expovariate(1 / self.faults.leader), self._crash_leader)
+        self.after_about(self.faults.leader, self._crash_leader)
         leaders = [n for n in self.nodes.values() if n.disk is not None and self.leads(n)]
         if leaders:
             self.former_leaders = {(leader.address.name, leader.boots) for leader in leaders}
@@ -927,7 +780,7 @@ class Simulator:
         if node.address.process in self.spared or not self.can_restart(node):
             return
         self.stop(node)
-        self.after(self.rng.expovariate(1 / self.faults.outage), self._restart, node)
+        self.after_about(self.faults.outage, self._restart, node)
 
     def can_restart(self, node: SimulatedNode) -> bool:
         """A `require` in `on restart` rules out a crash, also in a search."""
@@ -965,20 +818,3 @@ class Simulator:
     def _restart(self, node: SimulatedNode) -> None:
         if node.core is None and not node.outages:
             self.start(node)
-
-    def set_sides(self, sides: dict[str, int]) -> None:
-        self.sides = sides
-        if sides:
-            self.note(
-                "partition", None, sides=[[x for x in sides if sides[x] == k] for k in (0, 1)]
-            )
-        else:
-            self.note("heal", None)
-
-    def _partition(self) -> None:
-        self.set_sides({name: self.rng.randrange(2) for name in self.nodes})
-        self.after(self.rng.expovariate(1 / self.faults.outage), self._heal)
-
-    def _heal(self) -> None:
-        self.set_sides({})
-        self.after(self.rng.expovariate(1 / self.faults.partition), self._partition)
