@@ -8,6 +8,9 @@ belong to no process, so a spec that has them cannot run (`find_obstacles`).
 
 For each process P there are two more actions: "start P" gives every variable its initial value;
 "restart P", after a crash, does so for the volatile ones and runs `on restart`.
+
+In a tcp network, the runtime keeps the connections. A message has its number as the last field,
+which a `send` leaves at 0, and `on disconnect` has it as the last parameter.
 """
 
 from __future__ import annotations
@@ -16,8 +19,10 @@ from collections.abc import Iterator
 
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.spec.instantiate.actions import ActionBinder
 from spectrace.core.spec.instantiate.bind import MAX_INITIAL_DOMAIN, InstanceBuilder
 from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.instantiate.connections import Connections
 from spectrace.core.spec.instantiate.discard import DiscardRule
 from spectrace.core.spec.instantiate.network import NetworkBuilder
 from spectrace.core.spec.instantiate.quorums import narrow_quorum_choice
@@ -28,6 +33,7 @@ from spectrace.core.spec.instantiate.sizes import (
     used_sizes,
 )
 from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.core.spec.typed.connections import ONE_END
 from spectrace.core.spec.typed.instance import (
     BoundRefinement,
     Instance,
@@ -35,8 +41,15 @@ from spectrace.core.spec.typed.instance import (
     Transition,
     hidden_var,
 )
-from spectrace.core.spec.typed.ir import Choose, Expr, Mapping, Node, Read, Stmt
-from spectrace.core.spec.typed.model import InstanceDecl, Model, VarDecl
+from spectrace.core.spec.typed.ir import Choose, Const, Expr, Local, Mapping, Node, Read, Send, Stmt
+from spectrace.core.spec.typed.model import (
+    CONNECTION,
+    Action,
+    FaultDecl,
+    InstanceDecl,
+    Model,
+    VarDecl,
+)
 from spectrace.core.spec.typed.operators.table import TRUE
 from spectrace.core.spec.typed.traversal import free_names, parts
 from spectrace.core.spec.typed.types import Int, MapOf, Set, Sort, Type, Union, card, is_sparse
@@ -45,6 +58,7 @@ from spectrace.logs.recent import RecentCache
 
 IN_FLIGHT = "in flight"  # the variable for the number of messages, if a property needs it
 IN_FLIGHT_TYPE = Int(0, 1 << 62)
+CONNECTION_NUMBERS = Int(0, 1 << 40)
 RECENT_INSTANCES = RecentCache[Instance]()
 
 
@@ -94,7 +108,6 @@ def _bind_uncached(model: Model, name: str | None, overrides: dict[str, Value] |
         raise NotRunnable(f"{model.name} has no process to run")
     decl = _local_declaration(model, name)
     model = replace(model, capacities=UNLIMITED_CAPACITIES).carried(decl)
-    model.require_network(("set", "bag", "fifo"), "a real or simulated cluster")
     binder = LocalBinder(model, sizes_of(model, decl, overrides or {}))
     check_assumptions(binder)
     return LocalInstanceBuilder(binder, decl, bool(overrides)).instance()
@@ -162,6 +175,23 @@ class LocalBinder(Binder):
         self.reads_in_flight = True
         return Read(IN_FLIGHT_TYPE, IN_FLIGHT)
 
+    def _send(self, s: Send, env: dict[str, Type]) -> Send:
+        if self.messages[s.message].has_connection:
+            s = replace(s, args=(*s.args, Const(Int(0, 0), 0)))
+        return super()._send(s, env)
+
+
+class LocalActionBinder(ActionBinder):
+    """Gives the handlers of a tcp network their `connection`."""
+
+    def action(self, action: Action) -> Transition:
+        if action.peer:
+            action = replace(action, params=(*action.params, (CONNECTION, CONNECTION_NUMBERS)))
+        elif receive := action.receive:
+            message = self.binder.messages[receive.message]
+            action = replace(action, receive=message.complete(receive))
+        return super().action(action)
+
 
 class LocalNetwork(NetworkBuilder):
     """A variable for each message type, whatever the number of possible contents."""
@@ -175,6 +205,12 @@ class LocalNetwork(NetworkBuilder):
 
 class LocalInstanceBuilder(InstanceBuilder):
     """Adds the actions "start P" and "restart P", and leaves out what only a search needs."""
+
+    def __init__(self, binder: Binder, decl: InstanceDecl, overridden: bool) -> None:
+        super().__init__(binder, decl, overridden)
+        self.actions = LocalActionBinder(binder, self.variables, decl)
+        self._is_tcp = self.model.network.kind == "tcp"
+        self.numbers = None  # so that there are no variables for connections
 
     def instance(self) -> Instance:
         instance = super().instance()
@@ -193,7 +229,8 @@ class LocalInstanceBuilder(InstanceBuilder):
         super()._check_initial(e, env, decl)
 
     def network(self) -> NetworkBuilder:
-        return LocalNetwork(self.binder, self.variables)
+        numbers = CONNECTION_NUMBERS if self._is_tcp else None
+        return LocalNetwork(self.binder, self.variables, numbers)
 
     def discards(self) -> list[DiscardRule]:
         # a node discards a message when it arrives: `discard` is the first `require` of the handler
@@ -204,7 +241,20 @@ class LocalInstanceBuilder(InstanceBuilder):
 
     def more_actions(self) -> list[Transition]:
         processes = self.model.processes
-        return [*map(self._start, processes), *map(self._restart, processes)]
+        breaks = self._list_breaks() if self._is_tcp else ()
+        return [*map(self._start, processes), *map(self._restart, processes), *breaks]
+
+    def _list_breaks(self) -> Iterator[Transition]:
+        """Yields the missing `on disconnect`, and empty steps that stand for breaks in traces."""
+        connections = Connections(self.binder, self.variables, CONNECTION_NUMBERS)
+        for handler in connections.list_missing_handlers((FaultDecl("disconnect", None, TRUE),)):
+            yield self.actions.action(replace(handler, fair=()))  # the spec may have no fairness
+        for process, peer in (pair for pair in connections.pairs if pair[0] <= pair[1]):
+            end = connections.make_end(process, peer, ONE_END)
+            named = (end.me, end.other, connections.connection)
+            params = tuple((x.name, x.type) for x in named if isinstance(x, Local))
+            name = f"disconnect {process} {peer}"
+            yield Transition(name, params, (), kind="disconnect", ends=(process, peer))
 
     def _start(self, process: str) -> Transition:
         params, me = self.binder.process_identity(process)

@@ -82,7 +82,7 @@ def _read_faults(value: Any) -> str:
 
 def _check_timer_actions(model: Model, value: str) -> None:
     """Raises UsageError unless each timer in `value` names an action that is not a handler."""
-    actions = [action.name for action in model.actions if not action.receive]
+    actions = [action.name for action in model.actions if not (action.receive or action.peer)]
     for name in parse_timers(value):
         if name not in actions:
             raise UsageError(
@@ -138,6 +138,7 @@ def _measure_run(model: Model, run: SweepRun) -> Row:
         "throughput": measured.throughput,
         "dropped": measured.dropped,
         **{name: counts[event] for name, (event, _) in EVENTS.items()},
+        **({"disconnects": counts["disconnect"]} if result.plan.network == "tcp" else {}),
         **_summarize_times("latency", measured.latencies + measured.unanswered),
         **_summarize_times("leaderless", measured.leaderless),
         **({"ends_leaderless": 1} if measured.ends_leaderless else {}),
@@ -184,6 +185,7 @@ RUN = RunKind(
         Figure("throughput", "answers per second"),
         Figure("dropped", "messages dropped by a full inbox"),
         *(Figure(name, label) for name, (_, label) in EVENTS.items()),
+        Figure("disconnects", "broken connections"),
         *(
             Figure(f"{name}_{key}", f"{label} ({words})", "s", samples=name, statistic=compute)
             for name, label in TIMES.items()

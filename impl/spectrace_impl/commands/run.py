@@ -38,8 +38,8 @@ FLAGS = [
     Flag("--simulate", "Simulate time, network and disks in one thread."),
     Flag(
         "--faults LIST",
-        "Faults to inject: crash, leader, partition, loss, duplicate, torn, delay, drift; "
-        "set a rate as in loss=0.1.",
+        "Faults to inject: crash, leader, partition, disconnect, loss, duplicate, torn, delay, "
+        "drift; set a rate as in loss=0.1.",
         default="",
     ),
     Flag(

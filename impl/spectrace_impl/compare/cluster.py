@@ -236,9 +236,7 @@ class MeasuredCluster(Simulator):
                 leader = self.find_leader()
                 # The simulator separates nodes on different sides. Here the leader's machine is
                 # alone.
-                self.network.sides = {
-                    name: int(machine == leader) for name, machine in self.machine.items()
-                }
+                self.network.split({name: int(x == leader) for name, x in self.machine.items()})
                 self.after(PARTITION * self.unit, self.network.sides.clear)
             case "slow_node":
                 self.slow = self.choose_victim()

@@ -12,12 +12,13 @@ from itertools import islice
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import Step
-from spectrace.core.interface.runtime import Budget
+from spectrace.core.interface.runtime import Budget, replace
 from spectrace.core.interface.spec import MESSAGE_FAULTS, Bag, State, Value
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.files.lines import Log
 from spectrace.logs.spec.reference import SpecReference
 from spectrace.logs.validation.audit import SHORT_LOG, Audit, LogAudit
+from spectrace_impl.records.connections import renumber
 from spectrace_impl.records.follower import Follower, MessageLog, TakenStep
 from spectrace_impl.records.lines import read_record
 
@@ -26,8 +27,15 @@ STEPS_PER_LINE = 3  # a line takes as long as this many steps of a simple log
 
 class RecordReference(SpecReference):
     def allows(self, before: State, step: Step, after: State, given: Mapping[str, Value]) -> bool:
-        # A loss or duplication is no action of the instance that nodes run.
-        return step.action.kind in MESSAGE_FAULTS or super().allows(before, step, after, given)
+        # These faults are no actions of the instance that nodes run.
+        is_fault = step.action.kind in (*MESSAGE_FAULTS, "disconnect", "stop")
+        if self.machine.instance.network == "tcp":  # the follower has numbered the messages
+            step = replace(step, sent=tuple(renumber(message, 0) for message in step.sent))
+        return is_fault or super().allows(before, step, after, given)
+
+
+class AuditedMachine(CompiledMachine):
+    networks = (*CompiledMachine.networks, "tcp")  # the follower has the connections
 
 
 class RecordAudit:
@@ -35,7 +43,7 @@ class RecordAudit:
 
     def __init__(self, follower: Follower, budget: Budget, logs: list[Log]) -> None:
         self._follower = follower
-        self._machine = CompiledMachine(follower.instance, network_outside=True)
+        self._machine = AuditedMachine(follower.instance, network_outside=True)
         reference = RecordReference(self._machine, self._list_unchecked)
         reference.has_own_values = True
         self._audit = Audit(reference, budget)
@@ -76,7 +84,7 @@ class RecordAudit:
         for message, count in log.all.items():
             if message.name not in self._follower.networks:  # those are in the state
                 by_variable.setdefault(instance.messages[message.name].var, {})[message] = count
-        if instance.network != "fifo":
+        if not instance.has_channels:
             make = frozenset if instance.network == "set" else Bag
             return state | {name: make(counts) for name, counts in by_variable.items()}
         for counts in by_variable.values():

@@ -14,8 +14,8 @@ The id NODE.START.NUMBER counts the starts of the sender, and its messages since
 `state`, a sequence may be given as {"keep": n, "add": [...]}, which means its first n items and
 then new ones, and a map as a list of its changed [key, value] pairs.
 
-The spec's network is a set, where a message can be received any number of times, or a bag or fifo
-channels, where receiving removes it.
+The spec's network is a set, where a message can be received any number of times, or a bag, fifo
+channels or connections (connections.py), where receiving removes it.
 
 Invariant: values are computed by the spec, and the line must give equal ones. Only what the spec
 cannot know is taken from the line, which is a message that was sent before its sender's record
@@ -157,6 +157,9 @@ class LineChecks:
         message = self._message(line.get("id"))
         as_sent = (message.source, message.target, message.message, message.payload)
         as_received = (str(line.get("from")), node.name, *self._content(line))
+        if connections := self.follower.connections:  # it checks the number, which may have changed
+            message = message._replace(payload=(*message.payload[:-1], *as_received[-1][-1:]))
+            as_sent = (*as_sent[:-1], message.payload)
         if as_received != as_sent:
             sent, received = (
                 f"{self._format_message(kind, fields)} from {source} to {target}"
@@ -170,6 +173,9 @@ class LineChecks:
                 self._dequeue(
                     self.channels[message.source, message.target], line["id"], message.source
                 )
+            elif connections:
+                skipped = self.earlier.handled if self.earlier else ()
+                connections.receive(line["id"], self._full_message(message), skipped)
             self.sent.remove(line["id"])
         return message
 
@@ -243,6 +249,9 @@ class LineChecks:
             self.sent.add(x["id"], target, message, payload, clock)
             if self.instance.network == "fifo":
                 self.channels.setdefault((node.name, target), []).append(x["id"])
+            elif connections := self.follower.connections:
+                sent = SentMessage(node.name, target, message, payload, {})
+                connections.add(x["id"], self._full_message(sent))
 
     def _check_same_copies(self, logged: Counter[Copy], expected: Counter[Copy]) -> None:
         """Checks that the log and the spec send the same messages, in any order."""
@@ -291,7 +300,8 @@ class LineChecks:
 
     def _format_copy(self, copy: Copy) -> str:
         target, kind, fields = copy
-        return f"{self._format_message(kind, fields)} to {target}"
+        on = f" on connection {fields[-1]}" if self.follower.connections else ""
+        return f"{self._format_message(kind, fields)} to {target}{on}"
 
     # ── variables and clocks ──
 

@@ -45,6 +45,7 @@ class RecordDiagramBuilder:
     def __init__(self) -> None:
         self.nodes: list[str] = []
         self.step_count = 0
+        self.is_tcp = False
         self.steps: deque[DrawnStep] = deque()
         # Both have the text of each variable's value by a path such as `term[n1]`: before the steps
         # that are kept, and after the last one.
@@ -60,6 +61,7 @@ class RecordDiagramBuilder:
         """Adds the step that a line describes."""
         if line.get("event") == "run":
             self.nodes += [node for node in as_dict(line.get("nodes")) if node not in self.nodes]
+            self.is_tcp = line.get("network") == "tcp"
             return
         self.step_count += 1
         self.steps.append(self._read_step(line))
@@ -92,6 +94,12 @@ class RecordDiagramBuilder:
                 return DrawnStep(f"{node} {event}s", TraceEvent(node, "action", event), changes)
             case "crash":
                 return DrawnStep(f"{node} crashes", TraceEvent(node, "crash", "crash"))
+            case "disconnect":
+                ends = node, _optional_str(line.get("peer"))
+                lost = tuple(self._find_message(x, None) for x in as_list(line.get("lost")))
+                label = f"the network breaks connection {line.get('connection')}"
+                drawn = TraceEvent(None, event, event, lost=lost, ends=ends)
+                return DrawnStep(f"{label} between {ends[0]} and {ends[1]}", drawn)
             case "lost":
                 return self._read_network_fault(line, node, "loss", "loses")
             case "duplicated":
@@ -116,7 +124,7 @@ class RecordDiagramBuilder:
     def _read_node_step(self, line: RecordLine, node: str | None) -> DrawnStep:
         sent = []
         for message in map(as_dict, as_list(line.get("sent"))):
-            text = _format_message(message)
+            text = _format_message(message, self.is_tcp)
             receiver = _optional_str(message.get("to"))
             sent.append((text, receiver))
             message_id = str(message.get("id"))
@@ -125,12 +133,16 @@ class RecordDiagramBuilder:
         action = str(line.get("action"))
         arguments = _format_arguments(as_dict(line.get("params")).values())
         label = f"{node}: {action}{arguments}"
+        if peer := line.get("peer"):
+            number = as_dict(line.get("params")).get("connection")
+            label = f"{node} learns that connection {number} to {peer} is broken"
+            action, arguments = "disconnect", f"({peer})"
         taken = None
         cause = line.get("cause")
         if received := as_dict(line.get("received")):
             taken = replace(
                 self._find_message(received.get("id"), node),
-                text=_format_message(received),
+                text=_format_message(received, self.is_tcp),
                 sender=_optional_str(received.get("from")),
             )
             label = f"{node} receives {taken.text} from {taken.sender}"
@@ -179,10 +191,14 @@ def _renumber(event: TraceEvent, dropped: int) -> TraceEvent:
 
     It becomes None if that step is among the first `dropped` ones.
     """
-    if event.message is None or event.message.at is None:
-        return event
-    sent_at = event.message.at - dropped
-    return replace(event, message=replace(event.message, at=sent_at if sent_at > 0 else None))
+    lost = tuple(_renumber_message(message, dropped) for message in event.lost)
+    message = event.message and _renumber_message(event.message, dropped)
+    return replace(event, message=message, lost=lost)
+
+
+def _renumber_message(message: TakenMessage, dropped: int) -> TakenMessage:
+    sent_at = (message.at or 0) - dropped
+    return replace(message, at=sent_at if sent_at > 0 else None)
 
 
 def diagram_from_record(lines: Iterable[RecordLine], **fields: Any) -> Diagram:
@@ -201,8 +217,9 @@ def lines_until(lines: Iterable[Any], file: str, number: int) -> Iterator[Record
             return
 
 
-def _format_message(message: dict[str, Any]) -> str:
+def _format_message(message: dict[str, Any], is_tcp: bool) -> str:
     payload = [value for name, value in message.items() if name not in ENVELOPE_FIELDS]
+    payload = payload[:-1] if is_tcp else payload  # without the number of its connection
     return str(message.get("message")) + _format_arguments(payload)
 
 

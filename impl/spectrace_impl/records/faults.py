@@ -28,7 +28,7 @@ class Departure(NamedTuple):
 
 
 def spend_budget(
-    instance: Instance, budgets: Budgets, kind: str, target: str, step: int
+    instance: Instance, budgets: Budgets, kind: str, target: str | None, step: int
 ) -> Departure | None:
     """Counts a fault of a process or a kind of message, or says that the instance has none left."""
     declared = [x for name in (target, None) for x in budgets if (x.kind, x.target) == (kind, name)]
@@ -36,11 +36,14 @@ def spend_budget(
         budgets[fault] -= 1
         return None
     reason = f"step {step:,} is a {kind} of {target}, without a `fault {kind}({target})`"
+    if target is None:
+        reason = f"step {step:,} needs a broken connection, without a `fault {kind}`"
     if declared:
         name = f"{kind}({target})" if declared[0].target else kind
         budget = read_budgets(instance)[declared[0]]
         reason = f"step {step:,} exceeds the budget of `fault {name} <= {budget}`"
-    return Departure("budget" if declared else "fault", f"{kind} {target}", step, reason)
+    subject = f"{kind} {target}" if target else kind
+    return Departure("budget" if declared else "fault", subject, step, reason)
 
 
 def read_budgets(instance: Instance) -> Budgets:

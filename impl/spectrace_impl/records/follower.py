@@ -9,7 +9,8 @@ A run is long, and has practically unbounded sizes. So three things differ from 
 
 - The network is not part of the state. A `MessageLog` keeps the kinds of messages that properties
   ask about, as in `sent Accept(b, v)`. With a set network it has all that were sent and can still
-  be used, otherwise those in flight.
+  be used, otherwise those in flight. Only a tcp network is in the state too, so that traces show
+  what its breaks lose; connections.py has its rules.
 - Sequences share their common prefixes (`SharedSequence`), so that long logs are cheap to extend
   and to compare.
 - A property is evaluated after every step that can change it, and only where it can have changed:
@@ -64,9 +65,9 @@ from spectrace.logs.compiled.start import start_states
 from spectrace.logs.compiled.valuations import Valuations
 from spectrace_impl.local_instance import IN_FLIGHT, bind_bounds
 from spectrace_impl.records.conditions import Condition, Evaluator
+from spectrace_impl.records.connections import Arguments, Connections
 from spectrace_impl.records.discarded import DiscardedMessages
 from spectrace_impl.records.faults import (
-    FAULT_OF_EVENT,
     Departure,
     make_fault_action,
     read_budgets,
@@ -202,11 +203,17 @@ class Follower:
 
     `processes`: the number of nodes. Checks begin once all have started.
     `watched`: further conditions, for which it has to keep messages.
+    `connections`: those of a tcp network. The caller tells them the ids of messages.
     """
 
     def __init__(
-        self, instance: Instance, processes: int, watched: Iterable[Condition] = ()
+        self,
+        instance: Instance,
+        processes: int,
+        watched: Iterable[Condition] = (),
+        connections: Connections | None = None,
     ) -> None:
+        self.connections = connections
         self.instance = instance
         self.processes = processes
         # `values` compiles expressions for `PropertyChecker`. `costly` names the properties that it
@@ -236,7 +243,7 @@ class Follower:
         self.log = MessageLog()
         # The kinds of messages that `log` keeps. First come those that a property asks about.
         self.logged = {name for condition in conditions for name in condition.asks}
-        read = [message for message in instance.messages.values() if message.var in variables]
+        read = [x for x in instance.messages.values() if x.var in variables or connections]
         # Message → its network variable. These kinds are kept in the state too, since a property
         # that asks whether a handler is `enabled` reads them there.
         self.networks = {message.name: message.var for message in read}
@@ -291,6 +298,7 @@ class Follower:
     def copy(self) -> Self:
         other = copy(self)
         other.log = self.log.copy()
+        other.connections = self.connections and self.connections.copy()
         other._budgets = self._budgets.copy()
         other.work = self.work.copy()
         other.sampled = dict(self.sampled)
@@ -374,6 +382,13 @@ class Follower:
         if isinstance(result, int):
             raise NotEnabled(self.compiled.place(result))
         state, sent, branches = result
+        kept = sent
+        if connections := self.connections:
+            inferred = connections.inferred
+            sent = connections.follow(action, identity, params, received, sent)
+            kept = filter(connections.accepts, sent)
+            if connections.inferred > inferred:
+                self.count_fault("disconnect", None)
         self.branches |= branches
         self.step_counts[id(step.action)] += 1
         self.state = self._share_sequences(state, step.writes & self.sequences)
@@ -382,7 +397,7 @@ class Follower:
         self._begin_changes()
         if received is not None and self.instance.network != "set" and received.name in self.logged:
             self._count(received, -1)
-        for message in sent:
+        for message in kept:
             if message.name in self.logged and (
                 self.instance.network != "set" or message not in self.log.all
             ):
@@ -415,29 +430,66 @@ class Follower:
         self._begin_changes()
         if message.name in self.logged:
             self._count(message, -1 if event == "lost" else 1, position)
+        action = make_fault_action(self.instance, event)
+        return self._end_fault(before, action, message.name, (("message", message),))
+
+    def take_disconnect(
+        self, one: str, other: str, number: int, lost: Iterable[str]
+    ) -> PropertyFinding | None:
+        """Breaks a connection, and checks the properties. Raises ForbiddenStep."""
+        assert self.connections
+        action, arguments = self.connections.disconnect(one, other, number, lost)
+        before = self.state
+        self._begin_changes()
+        return self._end_fault(before, action, None, arguments)
+
+    def take_stop(self, process: str, identity: Value) -> PropertyFinding | None:
+        """Lets the crash of a node in a tcp network take effect without a restart."""
+        before = self.state
+        self._begin_changes()
+        action = Transition(f"stop {process}", (), (), process, kind="stop")
+        arguments = () if identity is None else (("self", identity),)
+        return self._end_fault(before, action, process, arguments)
+
+    def _end_fault(
+        self, before: State, action: Transition, target: str | None, arguments: Arguments
+    ) -> PropertyFinding | None:
         if self.counts_in_flight:
             self.state = {**self.state, IN_FLIGHT: self.log.total}
-        self.count_fault(FAULT_OF_EVENT[event], message.name)
-        action = make_fault_action(self.instance, event)
-        self.recent.append(TakenStep(before, action, (("message", message),), None, (), self.state))
+        self.count_fault(action.kind, target)
+        self.recent.append(TakenStep(before, action, arguments, None, (), self.state))
         return self.check(before, None)
 
-    def count_fault(self, kind: str, target: str) -> None:
+    def count_fault(self, kind: str, target: str | None) -> None:
         """Notes if the next step is a fault that the instance does not allow."""
         self.departure = self.departure or spend_budget(
             self.instance, self._budgets, kind, target, self.step_number + 1
         )
 
     def _begin_changes(self) -> None:
-        """Brings `previous_log` up to date, before a step changes `log`."""
+        """Brings `previous_log` up to date, before a step changes `log`.
+
+        What connections have lost since the last step becomes a part of this one.
+        """
         for message, n in self.changes:
             self.previous_log.add(message, n)
         self.changes = ()
         self.changed_messages = ()
+        if self.connections:
+            for message, n in self.connections.changes:
+                self._count(message, n, self._find_last(message) if n < 0 else None)
+            self.connections.changes = []
+
+    def _find_last(self, message: Rec) -> int | None:
+        *_, to, sender = message.values
+        queue = self.state[self.networks[message.name]][sender][to]
+        return next((at for at in reversed(range(len(queue))) if queue[at] == message), None)
 
     def make_trace(self) -> Trace | None:
-        """Returns the last steps as a trace, without the network; None if there was no step."""
+        """The last steps as a trace, without the network unless it is tcp; None if empty."""
         visible = [name for name, var in self.instance.vars.items() if not var.hidden]
+        if self.connections:
+            visible = list(self.instance.vars)
         steps = []
         for _, action, arguments, received, sent, after in self.recent:
             kind = "crash" if action.kind == "restart" else action.kind

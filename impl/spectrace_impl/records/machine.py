@@ -66,6 +66,8 @@ def open_record(model: Model, file: str, has_own_sizes: bool) -> RecordedMachine
     if behaviour is None:
         return None
     result = behaviour.result
+    with locating_errors(model, given=True):
+        result.instance.model.require_network(CompiledMachine.networks, "a driver")
     if result.rejected and result.rejected.about != "property":
         raise UsageError(
             f"{result.place}: {result.rejected.reasons[0]}", "see `spectrace validate`"

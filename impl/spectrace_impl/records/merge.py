@@ -58,9 +58,10 @@ def merge_lines(logs: Sequence[Iterable[LogLine]]) -> Iterator[LogLine]:
 
         Also true if its sender has no lines left.
         """
-        received = stream.head.data.get("received") if stream.head else None
+        data = stream.head.data if stream.head else {}
+        received = data.get("received")
         if not isinstance(received, dict):
-            return True
+            return "peer" not in data or not any(_is_cause(x, data) for x in streams)
         node, number = number_of(received.get("id"))
         sender = next((x for x in streams if x.node == node), None)
         return sender is None or sender is stream or sender.head is None or sender.last >= number
@@ -69,6 +70,19 @@ def merge_lines(logs: Sequence[Iterable[LogLine]]) -> Iterator[LogLine]:
     # left to the validation.
     while heads := [stream for stream in streams if stream.head]:
         yield min([stream for stream in heads if is_ready(stream)] or heads, key=_time).take()
+
+
+def _is_cause(stream: Stream, notice: dict[str, Any]) -> bool:
+    """Does a node restart next, and has its crash broken the connection of an `on disconnect`?
+
+    In the spec, a crash and its restart are one step, which so comes first.
+    """
+    if not stream.head or stream.node != notice["peer"]:
+        return False
+    match stream.head.data, notice:
+        case {"connections": dict(new)}, {"node": str(node), "params": {"connection": int(old)}}:
+            return new.get(node) == old + 1
+    return stream.head.data.get("event") == "run"  # a restart follows
 
 
 def _time(stream: Stream) -> float:

@@ -26,14 +26,24 @@ def without_history(instance: Instance) -> tuple[Instance, list[str]]:
     """
     unknown = {v.name for v in instance.vars.values() if v.ghost or v.hidden == "network"}
     actions = tuple(replace(a, body=tuple(_without(a.body, unknown))) for a in instance.actions)
+    variables = {v.name: v for v in instance.vars.values() if v.name != IN_FLIGHT}
+    return _without_properties(replace(instance, actions=actions, vars=variables), unknown)
+
+
+def without_network(instance: Instance) -> tuple[Instance, list[str]]:
+    """Likewise for the properties that ask which messages are in flight."""
+    unknown = {v.name for v in instance.vars.values() if v.hidden == "network"}
+    return _without_properties(instance, unknown)
+
+
+def _without_properties(instance: Instance, unknown: set[str]) -> tuple[Instance, list[str]]:
     checkable = tuple(
         p
         for p in instance.properties
         if unknown.isdisjoint(reads(p.expr)) and not reads_messages(p.expr)
     )
-    variables = {v.name: v for v in instance.vars.values() if v.name != IN_FLIGHT}
     return (
-        replace(instance, actions=actions, properties=checkable, vars=variables),
+        replace(instance, properties=checkable),
         [p.name for p in instance.properties if p not in checkable],
     )
 

@@ -43,6 +43,8 @@ from spectrace_impl.records.requests import PARTIAL
 from spectrace_impl.records.versions import is_released_text, is_shipped
 from spectrace_impl.requests.history import omit
 
+UNSEEN_LOSSES = "real nodes do not see when a break loses a message", "use `run --simulate`"
+
 
 @dataclass
 class RecordResult:
@@ -151,11 +153,14 @@ def validate_record(
         result.line = last.data
     result.steps = replay.follower.taken
     result.starts = len(replay.follower.started)
-    result.coverage = SpecCoverage(replay.follower.instance)
-    for action in replay.follower.instance.actions:
+    written = tuple(x for x in replay.follower.instance.actions if not x.is_implicit)
+    result.coverage = SpecCoverage(replace(replay.follower.instance, actions=written))
+    for action in written:
         steps = replay.follower.step_counts[id(action)]
         result.coverage.add(action, replay.follower.branches, steps)
     result.counts = replay.counts
+    if connections := replay.follower.connections:
+        result.counts["disconnect"] += connections.inferred
     result.served = replay.clients.process is not None or replay.own_requests is not None
     result.has_store = replay.clients.process is not None
     result.unknown = replay.unknown
@@ -164,7 +169,8 @@ def validate_record(
     result.unchecked = replay.follower.unchecked()
     if not result.rejected:
         # PARTIAL is the reason and the remedy for a record that does not begin with the run.
-        result.not_checked = list_unchecked_properties(replay.instance, replay.follower, *PARTIAL)
+        why_not = UNSEEN_LOSSES if connections and not result.is_partial else PARTIAL
+        result.not_checked = list_unchecked_properties(replay.instance, replay.follower, *why_not)
         omissions = _list_omissions(model, replay, result)
         result.not_checked += mark_intended(omissions, replay.instance.intended)
         result.answered = replay.own_requests.history.answered if replay.own_requests else {}

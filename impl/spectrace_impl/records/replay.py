@@ -63,10 +63,12 @@ from spectrace.logs.files.records import is_header
 from spectrace_impl.records.checks import LineChecks, LineRejected, RecordedNode, same
 from spectrace_impl.records.clients import ClientMismatch
 from spectrace_impl.records.clocks import Clocks
+from spectrace_impl.records.connection_lines import check_line, list_events, read_field
+from spectrace_impl.records.connections import Connections, ForbiddenStep
 from spectrace_impl.records.faults import FAULT_OF_EVENT, change_channel, find_fault, read_budgets
 from spectrace_impl.records.follower import Follower, NotEnabled, PropertyFinding
 from spectrace_impl.records.header import clients_of, instance_of, nodes_of, requests_of
-from spectrace_impl.records.partial import EarlierMessages, without_history
+from spectrace_impl.records.partial import EarlierMessages, without_history, without_network
 from spectrace_impl.records.requests import RecordedRequests
 from spectrace_impl.records.sent_messages import SentMessage, SentMessages
 from spectrace_impl.records.values import READ_ERRORS, JsonDecoder
@@ -101,18 +103,26 @@ class Replay(LineChecks):
     def __init__(self, model: Model, header: LogLine) -> None:
         data = header.data
         self.instance = instance_of(model, header)
+        # A simulation begins at time 0, and a real node writes the time of day.
+        self.simulated = data.get("at") == 0
+        is_tcp = self.instance.network == "tcp"
         try:
             self.earlier = EarlierMessages() if data.get("part") else None
             # properties that depend on what happened before the record
             self.unknown: list[str] = []
             if self.earlier:
                 self.instance, self.unknown = without_history(self.instance)
-            self.follower = Follower(self.instance, len(data["nodes"]))
+            elif is_tcp and not self.simulated:  # no node sees when a break loses a message
+                self.instance, self.unknown = without_network(self.instance)
+            self.plain_reader = JsonDecoder(self.instance)
+            self.nodes = nodes_of(header, self.plain_reader)
+            nodes = {name: (x.process, x.identity) for name, x in self.nodes.items()}
+            connections = Connections(self.instance, nodes, self.simulated) if is_tcp else None
+            self.follower = Follower(self.instance, len(nodes), connections=connections)
         except DomainTooLarge as why:
             raise UsageError(f"{self.instance.model.place(why.node)}: {why}") from None
-        self.plain_reader = JsonDecoder(self.instance)
         self.display = Display(self.instance)
-        self.nodes = nodes_of(header, self.plain_reader)
+        self.connection_events = list_events(self.simulated) if is_tcp else {}
         # (process, name of an action) → the actions of that name; a message can have several
         # handlers.
         self.steps: dict[tuple[str | None, str], list[CompiledAction]] = {}
@@ -144,11 +154,9 @@ class Replay(LineChecks):
         self.chosen: list[tuple[str, Value]] = []  # the `choose` values of the last step, by name
         # node → (start, number) of its last message
         self.last_sent: dict[str, tuple[int, int]] = {}
-        # A simulation begins at time 0, and a real node writes the time of day.
-        self.simulated = data.get("at") == 0
         # In format 0, the first version of records (versions.py), a real node could persist a step
         # and be killed before it recorded it.
-        self.may_lack_steps = not self.simulated and not data.get("format")
+        self.may_lack_steps = not (self.simulated or data.get("format") or is_tcp)
         # (file, node) → the time of its last line. In a simulation, the node is None.
         self.times: dict[tuple[str, Any], float] = {}
         self.counts: Counter[str] = Counter()
@@ -180,6 +188,7 @@ class Replay(LineChecks):
             self.last_sent,
             self.earlier,
             self.channels,
+            self.follower.connections and self.follower.connections.position(),
             self.sent,
             self.sent.duplicates,
             self.budgets,
@@ -193,6 +202,8 @@ class Replay(LineChecks):
         """Checks one line. Raises LineRejected, or UsageError if it does not belong to a record."""
         try:
             self._check_line(e)
+        except ForbiddenStep as why:
+            raise LineRejected("message", str(why)) from None
         except ClientMismatch as why:
             raise LineRejected("client", str(why)) from None
         except EvaluationError as fault:  # in the spec's `decided()`, or in the settings
@@ -214,9 +225,14 @@ class Replay(LineChecks):
             self.plain_reader.define(data.get("values", {}))
         except READ_ERRORS:
             raise LineRejected("state", "`values` has data that does not match its name") from None
-        if (event := str(data.get("event"))) in ENVIRONMENT_EVENTS:
-            self._check_fields(data, event)
+        event = str(data.get("event"))
+        if (fields := (ENVIRONMENT_EVENTS | self.connection_events).get(event)) is not None:
+            self._check_fields(data, event, fields)
+        if event == "resume":
+            self._resume(data, self._find_node(data.get("node")))
         match event:
+            case _ if event in self.connection_events:
+                self._check_finding(check_line(self, data, self._find_node(data.get("node"))))
             case "run":
                 return
             case "step" | "start" | "restart":
@@ -234,8 +250,6 @@ class Replay(LineChecks):
                 # A set network may lose and duplicate at will, so nothing changes there.
                 if not self.redelivers:
                     self._take_fault(event, data["id"], message)
-            case "resume":
-                self._resume(data, self._find_node(data.get("node")))
             # The run has ended with an error that no step shows: a spec fault, or a broken
             # guarantee of locks. Only the latter names a property.
             case "failure":
@@ -309,16 +323,18 @@ class Replay(LineChecks):
         self._check_finding(finding)
 
     def _in_flight_to(self, node: RecordedNode) -> Iterator[str]:
+        if connections := self.follower.connections:
+            yield from connections.list_under_way(node.name)
         for (_, receiver), channel in self.channels.items():
             if receiver == node.name:
                 yield from channel
 
-    def _check_fields(self, data: dict[str, Any], event: str) -> None:
+    def _check_fields(self, data: dict[str, Any], event: str, fields: set[str]) -> None:
         """Checks that the line has the fields of this event, and no others."""
         present = data.keys() - {"n", "at", "event", "values"}
-        if unknown := sorted(present - ENVIRONMENT_EVENTS[event]):
+        if unknown := sorted(present - fields):
             raise LineRejected("behaviour", f"unknown field `{unknown[0]}` in `{event}`")
-        if missing := sorted(ENVIRONMENT_EVENTS[event] - present - OPTIONAL):
+        if missing := sorted(fields - present - OPTIONAL):
             raise LineRejected("behaviour", f"the field `{missing[0]}` of `{event}` is missing")
 
     def _check_sides(self, sides: Any) -> None:
@@ -434,11 +450,18 @@ class Replay(LineChecks):
         before = follower.state
         own = {} if starts else follower.own(node.process, node.identity)
         self._check_cause(data, node, kind)
+        connections = follower.connections
+        if connections and kind == "restart":
+            connections.restart(node.name, read_field(data, "connections", dict[str, int], {}))
         received = self._check_received(data.get("received"), node, data.get("clock"))
         full_message = self._full_message(received) if received else None
         step, messages = self._take(steps, data, node, received, full_message)
         if isinstance(given := data.get("choices"), list) and len(given) > len(self.chosen):
             raise LineRejected("behaviour", f"the line has more choices than {step.action.name}")
+        if connections:
+            peer = connections.find_peer(step.action, self._params(data["params"], step))
+            if data.get("peer") != peer:
+                raise LineRejected("behaviour", f"`peer` should be {peer or 'absent'}")
         # If an old record lacks the steps before a restart, the variables in the line are trusted.
         # That may replace the follower, and with it the compiled actions.
         may_have_gap = kind == "restart" and self.may_lack_steps

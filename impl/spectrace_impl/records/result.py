@@ -203,7 +203,9 @@ class RecordAnswer(Validated):
         if used.network == "set":
             network = "set, which allows loss and duplication"
             return used._replace(network=network, faults=faults or None).describe()
-        if self.found.counts["lost"] or self.found.counts["duplicated"]:
+        if self.found.counts["disconnect"]:
+            faults.append("broken connections as recorded")
+        elif self.found.counts["lost"] or self.found.counts["duplicated"]:
             faults.append("faults of messages as recorded")
         return used._replace(faults=faults).describe()
 

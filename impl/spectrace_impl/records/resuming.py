@@ -42,6 +42,7 @@ def resume_record(model: Model, log: Log, line: int | None) -> Resumption:
     """Returns the state after `line`, or by default after the last line that the spec accepts."""
     header, events = read_in_order([log])
     replay = Replay(model, header)
+    replay.instance.model.require_network(("set", "bag", "fifo"), "exploring from a record")
     replay.follower.keep_messages()
     last_line = 0
     rejected = False

@@ -20,16 +20,18 @@ from spectrace.core.interface.loading import RELEASES, find_released_text
 from spectrace.core.interface.spec import Instance, Model, Value, types
 
 # The version of the records of real nodes and of simulations of the store, in which the long values
-# that hold clients' commands have short names. Other simulations write version 1. LATEST_FORMAT
+# that hold clients' commands have short names. Other simulations write version 1. EXTENDED_FORMAT
 # replaces either where it is needed.
 FORMAT = 3
-LATEST_FORMAT = 4  # that of records with plain data, or with faults of a bag or fifo network
+EXTENDED_FORMAT = 4  # that of records with plain data, or with faults of a bag or fifo network
+TCP_FORMAT = 5  # that of all records with `network tcp`
 FOLDER_FORMAT = 3  # that of cluster folders, whose nodes prove that they belong to the cluster
+TCP_FOLDER_FORMAT = 4
 UNBOUNDED = 1 << 40  # a size that no run reaches
 ARCHIVE = Path(__file__).with_name("format0.tar.xz")
 
 
-def check_format(data: Any, what: str, latest: int = LATEST_FORMAT) -> int:
+def check_format(data: Any, what: str, latest: int = TCP_FORMAT) -> int:
     """The format of stored data. Raises UsageError if it is newer than this version."""
     version = data.get("format", 0) if isinstance(data, dict) else 0
     if type(version) is not int or version < 0:

@@ -53,7 +53,11 @@ def name_values(
     fields, sender = message
     bound = [*zip((name for name, _ in action.params if name != "self"), params), *choices]
     if action.receive:
-        bound += [*zip(action.receive.fields, fields), (action.receive.sender or "", sender)]
+        # Reversed, so that a field `connection` hides the number of the message's connection.
+        bound += [
+            *reversed([*zip(action.receive.fields, fields)]),
+            (action.receive.sender or "", sender),
+        ]
     return {ir.base_name(name): value for name, value in bound}
 
 

@@ -116,7 +116,7 @@ class RequestReader:
         self.instance = instance
         model = instance.model
         self.binder = Binder(model, instance.sizes)
-        callable_actions = [a for a in model.actions if a.process and a.receive is None]
+        callable_actions = [a for a in model.actions if a.process and not (a.receive or a.peer)]
         called = table.name("action", dict.fromkeys(a.name for a in callable_actions), "action")
         owners = [str(a.process) for a in callable_actions if a.name == called]
         owners = owners or list(model.processes)

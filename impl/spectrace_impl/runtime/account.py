@@ -23,7 +23,7 @@ from spectrace_impl.runtime.network import Links, Network, Outage
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.protocol import NEVER
 
-FLAG_OF_FAULT = {"crash": "crash", "loss": "loss", "duplication": "duplicate"}  # for --faults
+FLAG_OF_FAULT = {x: x for x in ("crash", "loss", "disconnect")} | {"duplication": "duplicate"}
 
 
 def list_untried_actions(
@@ -61,7 +61,7 @@ def list_unused_handlers(plan: ClusterPlan, taken: Container[str]) -> Iterator[N
     One run seldom reaches them all, so that is intended unless it has reached none.
     """
     instance = plan.nodes.instance
-    handlers = {action.name: action for action in instance.actions if action.receive}
+    handlers = {x.name: x for x in instance.actions if x.kind == "handler" and not x.is_implicit}
     unused = {name for name in handlers if name not in taken}
     is_intended = len(unused) < len(handlers)
     reason = "never taken" if is_intended else "the run has handled no message at all"
@@ -87,6 +87,8 @@ def list_missing_faults(
         if plan.network == "set" and fault.kind in suffered:  # there it needs no budget
             continue
         if fault in injected or (fault.kind == "crash" and f"restart {fault.target}" in taken):
+            continue
+        if fault.kind == "disconnect" and "disconnect" in taken:
             continue
         is_requested = bool(rates.get(fault.kind))
         if is_requested:

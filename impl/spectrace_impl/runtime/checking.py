@@ -103,6 +103,8 @@ def _judge(result: RecordResult, plan: ClusterPlan) -> RunCheck:
     steps = result.steps - len(plan.addresses)
     if rejected is None:
         taken = None if result.is_partial else frozenset(result.actions)
+        if taken is not None and result.counts["disconnect"]:
+            taken |= {"disconnect"}
         check = RunCheck(result.instance, steps=steps, not_checked=result.not_checked)
         return replace(check, taken=taken, answered=result.answered)
     name = rejected.property or (LINEARIZABLE if rejected.about == "client" else None)

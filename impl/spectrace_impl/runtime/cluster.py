@@ -219,8 +219,9 @@ class Supervisor:
         if name in self.down:
             return
         code = process.returncode
-        if code > 0 and name not in self.listening and not self.failure:
-            self.failure = f"{name} cannot start: its process has stopped with code {code}"
+        if code > 0 and not self.failure and not self._has_spec_fault():
+            what = "has failed" if name in self.listening else "cannot start"
+            self.failure = f"{name} {what}: its process has stopped with code {code}"
         if self.running.get(name) is process and not self.failure and not self._has_spec_fault():
             how = f"was killed by signal {-code}" if code < 0 else f"has stopped with code {code}"
             self.tell(f"{name} {how}; it starts again in {RESTART_DELAY:g} s")
@@ -454,6 +455,8 @@ def _find_fault(reports: dict[str, dict[str, Any]]) -> dict[str, Any]:
 
 def _check_storage_options(plan: ClusterPlan, options: ClusterOptions) -> None:
     check_names(options.replace, plan.addresses)
+    if options.replace and plan.network == "tcp":
+        raise UsageError("--replace does not support `network tcp`", "put back the node's files")
     if options.force and not options.replace:
         raise UsageError("--force needs --replace")
     if options.replace and not (options.data and read_config(options.data)):

@@ -268,7 +268,7 @@ class CompiledProcess:
     vars: dict[str, types.Type]
     durable: frozenset[str]  # the variables that survive a crash
     spontaneous: dict[str, LocalAction]  # the actions that receive no message, by name
-    handlers: dict[str, tuple[LocalAction, ...]]  # by the name of the message
+    handlers: dict[str, tuple[LocalAction, ...]]  # by what they receive (`get_handled`)
     start: LocalAction
     restart: LocalAction
 
@@ -279,9 +279,10 @@ class CompiledProcesses:
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
         self.module = GeneratedModule(instance)
+        own = [action for action in instance.actions if action.process]
         writes = [
             write_action(self.module, f"local_{i}", action, local=True, log=False)
-            for i, action in enumerate(instance.actions)
+            for i, action in enumerate(own)
         ]
         namespace = self.module.execute()
         durable = frozenset(var.name for var in instance.vars.values() if var.durable)
@@ -295,7 +296,7 @@ class CompiledProcesses:
                 durable=writes[i] & durable,
                 discards=_find_discard_guard(action),
             )
-            for i, action in enumerate(instance.actions)
+            for i, action in enumerate(own)
         ]
         self.processes = {name: self._collect_process(name) for name in instance.model.processes}
         self._drawers: dict[int, Drawer] = {}
@@ -340,8 +341,7 @@ class CompiledProcesses:
         by_kind: dict[str, list[LocalAction]] = {}
         for local in actions:
             by_kind.setdefault(local.action.kind, []).append(local)
-            if local.action.receive:
-                message = local.action.receive.message
+            if message := get_handled(local.action):
                 handlers[message] = (*handlers.get(message, ()), local)
         return CompiledProcess(
             name=name,
@@ -362,6 +362,18 @@ class CompiledProcesses:
             return everyone
         # A single process is addressed by its name.
         return [(name, me) for name, me in everyone if to == (name if me is None else me)]
+
+
+def name_notice(peer: str) -> str:
+    """The kind of message that tells of a broken connection to such a process."""
+    return f"disconnect({peer})"
+
+
+def get_handled(action: Transition) -> str | None:
+    """The kind of message or notice that an action receives."""
+    if action.receive:
+        return action.receive.message
+    return name_notice(action.ends[1]) if action.ends else None
 
 
 def _get_local_type(var: Var) -> types.Type:

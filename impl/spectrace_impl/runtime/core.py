@@ -15,8 +15,9 @@ crash in between loses the whole step, or only its messages. Where the spec leav
 A message is dropped if it has only one handler, and that one's `discard` condition holds. Any other
 that no handler accepts now stays in the inbox, and is tried again when a variable changes that a
 handler's guard reads. What else happens to it depends on the spec's network. In a fifo network it
-blocks later messages of the same sender; in a bag network it does not; a set network may lose
-messages, so old ones are dropped.
+blocks later messages of the same sender, and in a tcp network those of its connection; in a bag
+network it does not; a set network may lose messages, so old ones are dropped. The notice of a
+broken connection comes through the inbox too, behind that connection's last message.
 
 A *spontaneous* action is one that receives no message. protocol.py describes the fields of its
 `Timer`, such as `unless` and `backoff`.
@@ -35,7 +36,7 @@ from functools import lru_cache, partial
 from itertools import chain, islice
 from typing import Any
 
-from spectrace.core.interface.runtime import Same, dataclass
+from spectrace.core.interface.runtime import Same, dataclass, replace
 from spectrace.core.interface.spec import (
     Bag,
     EvaluationError,
@@ -94,6 +95,8 @@ class Ready:
     changed: all variables that changed.
     persist: the durable ones among them.
     request: the session and number of the client request that the step accepts.
+    peer: for `on disconnect`, the node at the other end. The last parameter is the connection.
+    connections: for a restart in a tcp network, the numbers of the new ones, by peer.
     """
 
     node: str
@@ -107,6 +110,8 @@ class Ready:
     send: tuple[Envelope, ...]
     clock: dict[str, int]
     request: tuple[str, int] | None = None
+    peer: str | None = None
+    connections: Mapping[str, int] | None = None
 
     @property
     def name(self) -> str:
@@ -129,6 +134,10 @@ class Core:
         self.state: State = {}
         self.clock: dict[str, int] = {}
         self.inbox: list[Envelope] = []
+        self.is_tcp = plan.network == "tcp"
+        # By peer: the connection over which it sends, and the first whose break it has not handled.
+        self.used = Counter[str]()
+        self.noticed = Counter[str]()
         # The messages that will never be handled. A driver that has the inbox on disk sets this to
         # a list, to learn of them.
         self.dropped: list[Envelope] | None = None
@@ -165,7 +174,13 @@ class Core:
             if (timer := plan.protocol.timer(name)).per or timer.computed
         }
 
-    def boot(self, stored: State | None, boots: int, clock: dict[str, int] | None = None) -> Ready:
+    def boot(
+        self,
+        stored: State | None,
+        boots: int,
+        clock: dict[str, int] | None = None,
+        connections: Mapping[str, int] | None = None,
+    ) -> Ready:
         """Starts with the initial values, or after a crash with the `stored` ones.
 
         boots: counts the starts of this node.
@@ -173,6 +188,7 @@ class Core:
         """
         self.boots = boots
         self.clock = dict(clock or {})
+        self.used, self.noticed = Counter(connections), Counter(connections)
         action = self.process.start if stored is None else self.process.restart
         ready = self._run(action, stored, (), None)
         if ready is None and stored is None:
@@ -190,7 +206,7 @@ class Core:
                 action.action.name,
                 EvaluationError(action.action, "it cannot start: a `require` is false"),
             )
-        return ready
+        return replace(ready, connections=connections) if connections else ready
 
     def crash(self) -> None:
         """Forgets the variables and the inbox. Call `boot` next."""
@@ -208,28 +224,29 @@ class Core:
         On the way, it drops the messages to which a `discard` applies. If none is accepted, it may
         drop old ones of a set network.
         """
-        # The first `refused_count` messages need no new attempt. A fifo network scans them all the
-        # same, to collect the senders whose later messages they block.
-        blocked = set[str]()
-        fifo = self.plan.network == "fifo"
-        at = 0 if fifo else self.refused_count
+        # The first `refused_count` messages need no new attempt. An ordered network scans them all
+        # the same, to collect the channels whose later messages they block.
+        blocked = set[object]()
+        is_ordered = self.plan.nodes.instance.has_channels
+        at = 0 if is_ordered else self.refused_count
         while at < len(self.inbox):
             e = self.inbox[at]
-            if at >= self.refused_count and e.source not in blocked:
+            channel = (e.source, e.connection) if self.is_tcp else e.source
+            if at >= self.refused_count and channel not in blocked:
                 ready = self._handle(e)
                 if ready is not None:
                     if self.inbox[at] is e:
                         del self.inbox[at]
                     else:
                         self.inbox.remove(e)
-                    self.refused_count = 0 if self.may_unblock(ready) else at
+                    self.refused_count = 0 if ready.peer or self.may_unblock(ready) else at
                     return ready
                 if self._is_discarded(e):
                     self._drop([self.inbox.pop(at)])
                     self.refused_count = at
                     continue
-            if fifo:
-                blocked.add(e.source)
+            if is_ordered:
+                blocked.add(channel)
             at += 1
         # Old messages are dropped only every few changes of the state, unless the inbox is huge.
         limit = ALWAYS_KEPT if self.changes >= self.next_drop else 2 * MAX_KEPT
@@ -393,9 +410,12 @@ class Core:
         ]
 
     def _handle(self, e: Envelope) -> Ready | None:
+        if not e.id and e.connection != self.noticed[e.source]:  # the oldest break comes first
+            return None
+        params, received = ((), e) if e.id else (e.fields, None)
         handlers = self.process.handlers.get(e.message, ())
         for handler in self.rng.sample(handlers, len(handlers)) if handlers[1:] else handlers:
-            ready = self._run(handler, self.state, (), e)
+            ready = self._run(handler, self.state, params, received)
             if ready is not None:
                 return ready
         return None
@@ -476,6 +496,7 @@ class Core:
             self.changes += 1
             self.idle = 0
         persist = {v: x for v, x in changed.items() if v in self.process.durable}
+        peer = self._move(action, params, e) if self.is_tcp else None
         return Ready(
             me,
             action,
@@ -485,13 +506,32 @@ class Core:
             outcome.state,
             changed,
             persist,
-            tuple(self._make_envelopes(outcome)),
+            tuple(self._make_envelopes(outcome, e)),
             clock,
+            peer=peer,
         )
 
-    def _make_envelopes(self, outcome: LocalStep) -> Iterator[Envelope]:
+    def _move(
+        self, action: LocalAction, params: tuple[Value, ...], e: Envelope | None
+    ) -> str | None:
+        """Moves to the connection of which a step learns. Returns the peer of `on disconnect`."""
+        if e:
+            self.used[e.source] = max(self.used[e.source], e.connection)
+        if not action.action.ends:
+            return None
+        *identity, broken = params
+        peer = self.plan.by_identity[action.action.ends[1], next(iter(identity), None)].name
+        self.noticed[peer] = broken + 1
+        self.used[peer] = max(self.used[peer], broken + 1)
+        return peer
+
+    def _make_envelopes(self, outcome: LocalStep, e: Envelope | None) -> Iterator[Envelope]:
         for s in outcome.sent:
             for to in self.plan.receivers(s.message, s.to):
+                fields = s.fields
+                if self.is_tcp:
+                    connection = e.connection if e and e.source == to.name else self.used[to.name]
+                    fields = (*fields[:-1], connection)
                 self.sent += 1
                 number = f"{self.address.name}.{self.boots}.{self.sent}"
                 yield Envelope(
@@ -499,7 +539,7 @@ class Core:
                     self.address.name,
                     to.name,
                     s.message,
-                    s.fields,
+                    fields,
                     self.address.party,
                     self.clock,
                 )

@@ -43,6 +43,7 @@ from spectrace.core.interface.runtime import lock_file, locking_folder
 from spectrace.core.interface.spec import Model
 from spectrace_impl.records.versions import (
     FOLDER_FORMAT,
+    TCP_FOLDER_FORMAT,
     check_format,
     is_shipped,
     load_stored_model,
@@ -124,7 +125,7 @@ def read_config(folder: Path) -> ClusterConfig | None:
     if not data:
         return None
     try:
-        check_format(msgspec.json.decode(limit_json(data)), str(folder), FOLDER_FORMAT)
+        check_format(msgspec.json.decode(limit_json(data)), str(folder), TCP_FOLDER_FORMAT)
         cluster = msgspec.json.decode(data, type=ClusterConfig)
     except (msgspec.DecodeError, UnicodeDecodeError, NestingError) as why:
         raise UsageError(f"{file} cannot be read: {why}", HINT) from None
@@ -256,7 +257,12 @@ def _complete_config(
     """
     model = plan.nodes.instance.model
     sizes = sizes_to_json(plan.nodes.instance)
-    cluster = replace(cluster, format=FOLDER_FORMAT, text=model.source.packed, sizes=sizes)
+    is_tcp = plan.network == "tcp"
+    if old and is_tcp != (old.format == TCP_FOLDER_FORMAT):
+        how = "without" if is_tcp else "with"
+        raise UsageError(f"{folder} belongs to another cluster, made {how} `network tcp`", HINT)
+    version = TCP_FOLDER_FORMAT if is_tcp else FOLDER_FORMAT
+    cluster = replace(cluster, format=version, text=model.source.packed, sizes=sizes)
     check_names(cluster.endpoints, plan.addresses)
     cluster.run_file = read_run_file(model)
     if (service := plan.protocol.service) and service.replica:

@@ -67,7 +67,9 @@ def waits_for_clients(
     """Can only other requests make a guard true, as in a shop that is sold out?"""
     steps = (x for x in instance.actions if x.process == process)
     own = [
-        x for x in steps if x.receive or (x.kind == "action" and not protocol.needs_client(x.name))
+        x
+        for x in steps
+        if x.kind == "handler" or (x.kind == "action" and not protocol.needs_client(x.name))
     ]
     variables = {name for name in reads(guard.cond) if not instance.vars[name].hidden}
     return bool(variables) and all(variables.isdisjoint(assigned_variables(x.body)) for x in own)

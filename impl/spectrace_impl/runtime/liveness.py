@@ -76,8 +76,8 @@ def _compute_cone(instance: Instance, sources: frozenset[str]) -> frozenset[str]
     cone = {*sources, *(x.name for x in instance.messages.values() if x.var in sources)}
     for action in instance.actions:
         body = list(statements(action.body))
-        # In a fifo channel, any message can be in the way of another.
-        may_block = action.receive and instance.network == "fifo"
+        # In a fifo channel or a connection, any message can be in the way of another.
+        may_block = action.kind == "handler" and instance.has_channels
         if may_block or any(_find_target(s) in sources for s in body):
             cone.add(action.name)
             if action.receive:

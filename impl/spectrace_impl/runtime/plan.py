@@ -31,7 +31,7 @@ from spectrace.core.interface.spec import (
     used_sizes,
 )
 from spectrace_impl.local_instance import bind_local, size_name_of
-from spectrace_impl.runtime.compiled import CompiledProcess, CompiledProcesses
+from spectrace_impl.runtime.compiled import CompiledProcess, CompiledProcesses, name_notice
 from spectrace_impl.runtime.network import Network
 from spectrace_impl.runtime.protocol import UNBOUNDED, Protocol
 from spectrace_impl.runtime.run_file import protocol_for
@@ -58,7 +58,8 @@ class Address:
 class Envelope:
     """A message in transit.
 
-    `id` is unique in a run; `clock` is the sender's vector clock at the time of sending.
+    `id` is unique in a run; `clock` is the sender's vector clock at the time of sending. A *notice*
+    has no id. It tells its target that a connection to its source is broken.
     """
 
     id: str
@@ -68,6 +69,12 @@ class Envelope:
     fields: tuple[Value, ...]
     sender: Value
     clock: dict[str, int] = field(compare=False)
+
+    @property
+    def connection(self) -> int:
+        """Its number, in a tcp network."""
+        number: int = self.fields[-1]
+        return number
 
 
 @dataclass(frozen=True)
@@ -103,8 +110,26 @@ class ClusterPlan:
 
     @property
     def reliable(self) -> bool:
-        """Does the network deliver every message?"""
+        """Does the network deliver every message, unless a fault of the spec loses it?"""
         return self.network != "set" or self.protocol.reliable
+
+    def are_connected(self, one: str, other: str) -> bool:
+        """Do two nodes have the connections of a tcp network?"""
+        handlers = self.process(self.addresses[one]).handlers
+        return name_notice(self.addresses[other].process) in handlers
+
+    def list_connected(self, node: str) -> list[str]:
+        return [peer for peer in self.addresses if self.are_connected(node, peer)]
+
+    def make_notice(self, node: str, peer: str, number: int) -> Envelope:
+        """Its fields are the parameters of `on disconnect`."""
+        other = self.addresses[peer]
+        fields = (number,) if other.identity is None else (other.identity, number)
+        return Envelope("", peer, node, name_notice(other.process), fields, other.party, {})
+
+    def find_channel(self, e: Envelope) -> tuple[Any, ...]:
+        """What the messages have in common that a fifo or tcp network keeps in order."""
+        return (e.source, e.target, e.connection) if self.network == "tcp" else (e.source, e.target)
 
     def receivers(self, message: str, to: Value) -> list[Address]:
         """The nodes that receive a message, in order."""

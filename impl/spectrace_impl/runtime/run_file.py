@@ -87,7 +87,8 @@ class RunFile:
         # All steps by name. If several have the same name, this is the first.
         self.steps = {action.name: action for action in reversed(model.actions)}
         # the actions that timers or clients trigger
-        self.actions = list(dict.fromkeys(a.name for a in model.actions if a.receive is None))
+        spontaneous = (a.name for a in model.actions if not (a.receive or a.peer))
+        self.actions = list(dict.fromkeys(spontaneous))
         # The file overrides any settings that are installed as a Python module.
         self.base = installed_protocol(model.name)
         # The spec's `decided()` is used only if neither the file nor that module says what clients

@@ -73,10 +73,12 @@ class CompiledMachine(SpecMachine):
     `skip`: the properties that are not checked.
     """
 
+    networks: tuple[str, ...] = ("set", "bag", "fifo")
+
     def __init__(
         self, instance: Instance, network_outside: bool = False, skip: Iterable[str] = ()
     ) -> None:
-        instance.model.require_network(("set", "bag", "fifo"), "the validation of logs")
+        instance.model.require_network(self.networks, "the validation of logs")
         super().__init__(instance)
         self.network_outside = network_outside
         self.valuations = Valuations(instance)

@@ -22,12 +22,18 @@ from spectrace_impl.runtime.node.status import StatusExchange
 class GroupCommit:
     """Collects steps in `batch` and commits them.
 
-    `failure` is the first disk error; `failed` is called then.
+    `failure` is the first disk error; `failed` is called then. `guard` calls a function, and
+    stops the node at any other error.
     """
 
     def __init__(
-        self, status: StatusExchange, recording: Recording, failed: Callable[[], None]
+        self,
+        status: StatusExchange,
+        recording: Recording,
+        failed: Callable[[], None],
+        guard: Callable[..., None],
     ) -> None:
+        self.guard = guard
         self.name = status.me
         self.disk = status.disk
         self.status = status
@@ -41,7 +47,7 @@ class GroupCommit:
         """Commits the batch at the end of this turn of the event loop."""
         if not self.scheduled:
             self.scheduled = True
-            asyncio.get_running_loop().call_soon(self.flush)
+            asyncio.get_running_loop().call_soon(self.guard, self.flush)
 
     def flush(self) -> None:
         """Commits the batch now."""

@@ -192,9 +192,10 @@ class Node:
         self._state = ready.state
         self._changed.set()
 
-    def _fail(self, why: Exception) -> None:
+    def _fail(self, why: Exception, culprit: str = "") -> None:
         self._error = why
-        self._report({"failed": f"the state machine of {self.name} has raised {why!r}"})
+        culprit = culprit or f"the state machine of {self.name}"
+        self._report({"failed": f"{culprit} has raised {why!r}"})
         self.stop()
 
     async def _claim_home(self) -> None:

@@ -12,7 +12,7 @@ delivered exactly once, in the order in which its sender sent it, across broken 
 restarts. For that, the sender numbers its messages to each peer, and stores them in an outbox in
 the transaction of their step. The receiver ignores numbers that it has seen, stores the others in
 an inbox, and acknowledges them after the sync. A message leaves the inbox in the transaction of the
-step that handles it.
+step that handles it. A tcp network stores no message (connections.py).
 
 Beside the spec's messages, nodes exchange *pulses* (heartbeats for failure detectors, timers.py)
 and a *status* (how far their databases have got, and whether they are busy, status.py).
@@ -41,6 +41,7 @@ from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.membership import Credentials, Endpoint
 from spectrace_impl.runtime.node.clients import ClientHandler
 from spectrace_impl.runtime.node.commits import GroupCommit
+from spectrace_impl.runtime.node.connections import ConnectionLink, count_notice, count_restart
 from spectrace_impl.runtime.node.disk import Disk, DiskError
 from spectrace_impl.runtime.node.links import LossyLink, PeerLink, ReliableLink
 from spectrace_impl.runtime.node.messages import Codec, is_long
@@ -53,7 +54,8 @@ from spectrace_impl.runtime.protocol import MAX_DATA
 from spectrace_impl.runtime.records.journal import Journal
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.serving import Call
-from spectrace_impl.runtime.wire import encode_frame
+from spectrace_impl.runtime.store.kv import Command
+from spectrace_impl.runtime.wire import BadFrame, encode_frame
 
 MAX_STEPS = 100  # steps in one turn of the event loop
 
@@ -61,8 +63,9 @@ MAX_STEPS = 100  # steps in one turn of the event loop
 class Host:
     """A running node.
 
-    It stops when `finished` is set: by a caller, by an error in executing the spec (`fault`), or by
-    a disk error (`failure`). `tell` is called with reports for the user.
+    It stops when `finished` is set: by a caller, by an error in executing the spec (`fault`), by
+    a disk error (`failure`), or by any other exception, which `run` raises. `tell` is called with
+    reports for the user.
     """
 
     def __init__(
@@ -84,19 +87,19 @@ class Host:
         self.listening = asyncio.Event()
         self.finished = finished or asyncio.Event()
         self.fault: SpecFault | None = None
+        self._error: BaseException | None = None
+        self._stores_messages = plan.reliable and plan.network != "tcp"
         self.observe: Callable[[Ready], None] = lambda ready: None  # gets each step once on disk
         self.counts: Counter[str] = Counter()  # steps by the names of their actions
         self.core = Core(plan, address, random.Random())
         self.codec = Codec(plan, address)
         self.recording = Recording(self.core, recorder, journal)
         self.status = StatusExchange(address.name, disk, self._on_replacement)
-        self.commits = GroupCommit(self.status, self.recording, self.finished.set)
+        self.commits = GroupCommit(self.status, self.recording, self.finished.set, self._guard)
         # message id → its sender and number in the inbox on disk
         self.stored: dict[str, tuple[str, int]] = {}
-        self.links: dict[str, PeerLink] = {
-            name: ReliableLink(name, endpoint, self.commits)
-            if plan.reliable
-            else LossyLink(self.status, name, endpoint, self.codec)
+        self.links = {
+            name: self._make_link(name, endpoint)
             for name, endpoint in endpoints.items()
             if name != address.name
         }
@@ -109,10 +112,19 @@ class Host:
             endpoints[address.name],
             self.links,
             self._receive,
-            partial(self._guard, self.clients.request),
+            partial(self._guard, self._request),
             tell,
             credentials,
+            self.abort,
         )
+
+    def _make_link(self, peer: str, endpoint: Endpoint) -> PeerLink:
+        if self.plan.are_connected(self.address.name, peer):
+            deliver = partial(self._guard, self._on_arrival)
+            return ConnectionLink(peer, endpoint, self.commits, self.codec, self._receive, deliver)
+        if self._stores_messages:
+            return ReliableLink(peer, endpoint, self.commits)
+        return LossyLink(self.status, peer, endpoint, self.codec)
 
     @property
     def failure(self) -> str | None:
@@ -126,6 +138,8 @@ class Host:
             asyncio.create_task(link.run(self.server.credentials, self.server.tell))
             for link in self.links.values()
         ]
+        for task in links:
+            task.add_done_callback(self._on_end_of_link)
         self._guard(self._boot)
         self._guard(self.pulses.send)
         self._guard(self.status.repeat, self._guard)
@@ -137,11 +151,22 @@ class Host:
         for task in links:
             task.cancel()
         await asyncio.gather(self.server.close(), *links, return_exceptions=True)
+        if self._error:
+            raise self._error
+
+    def abort(self, why: BaseException) -> None:
+        """Stops the node after an exception that the event loop would only log."""
+        self._error = self._error or why
+        self.finished.set()
+
+    def _on_end_of_link(self, task: asyncio.Task[None]) -> None:
+        if not task.cancelled() and (why := task.exception()):
+            self.abort(why)
 
     def _guard(self, act: Callable[..., None], *args: Any) -> None:
         """Calls a function unless the node has stopped.
 
-        A spec fault or a disk error in it stops the node.
+        Any exception in it stops the node, except a BadFrame, which ends only its connection.
         """
         if self.finished.is_set():
             return
@@ -156,6 +181,10 @@ class Host:
             self.finished.set()
         except (OSError, sqlite3.Error, DiskError) as why:
             self.commits.fail(why)
+        except BadFrame:
+            raise
+        except Exception as why:
+            self.abort(why)
 
     def _soon(self, act: Callable[..., None], *args: Any) -> None:
         """Calls a function in the next turn of the event loop, unless the node restarts first."""
@@ -174,11 +203,22 @@ class Host:
         self.status.announce_work(self.disk.size)
         # The vector clock is not stored. Starting at `boots << 32` puts the node's own entry above
         # those of its earlier starts.
-        self._take(self.core.boot(variables, boots, {self.address.name: boots << 32}))
+        clock = {self.address.name: boots << 32}
+        numbers = None if variables is None else self._begin_connections()
+        self._take(self.core.boot(variables, boots, clock, numbers))
         for source, number, body in self.disk.inbox():
             self._deliver_stored(source, number, self.codec.decode(source, body))
         self.timers.start()
         self._work()
+
+    def _begin_connections(self) -> dict[str, int]:
+        """Returns the numbers of the connections after a restart, by peer."""
+        peers = self.plan.list_connected(self.address.name)
+        numbers = {peer: count_restart(self.disk, peer) for peer in peers}
+        for peer, link in self.links.items():
+            if isinstance(link, ConnectionLink):
+                link.number = numbers[peer]
+        return numbers
 
     def _on_replacement(self, peer: str) -> None:
         """Restarts this node after a peer was replaced by an empty one (recovery.py).
@@ -259,7 +299,9 @@ class Host:
             self.status.announce_work(self.disk.size)
         if ready.action.action.kind == "start":
             self.disk.mark_started()
-        if self.plan.reliable:
+        if ready.peer:
+            count_notice(self.disk, ready)
+        if self._stores_messages:
             self._store_messages(ready)
         if recorded:
             batch.steps.append(ready)
@@ -287,11 +329,11 @@ class Host:
         for e in ready.send:
             if e.target != self.address.name:
                 link = self.links[e.target]
-                if isinstance(link, LossyLink):
+                if isinstance(link, LossyLink | ConnectionLink):
                     link.queue(e)
                 # This wakes the link. A reliable one finds the message in the outbox on disk.
                 link.changed.set()
-            elif not self.plan.reliable:
+            elif not self._stores_messages:
                 self._soon(self._on_arrival, e)
         self.observe(ready)
         self.clients.advance(ready.state)
@@ -317,7 +359,9 @@ class Host:
         self._guard(self.status.announce_work, len(body))
         # Decode the message before it is stored: an invalid one on disk would break every restart.
         e = self.codec.decode(source, body)
-        if not self.plan.reliable:
+        if isinstance(link := self.links[source], ConnectionLink):
+            e = link.label(e)
+        if not self._stores_messages:
             self._guard(self._on_arrival, e)
             return
         # A number that was seen before is a repeat after a reconnect, and is only acknowledged.
@@ -327,6 +371,12 @@ class Host:
             self._guard(self._on_stored_arrival, source, number, e)
         self.commits.batch.then.append(partial(_acknowledge, connection, number))
         self.commits.schedule()
+
+    def _request(self, command: Command, connection: asyncio.StreamWriter) -> None:
+        try:
+            self.clients.request(command, connection)
+        except RecursionError as why:  # the client's mistake must not stop the node
+            raise BadFrame(str(why)) from None
 
     def _on_arrival(self, e: Envelope) -> None:
         self.core.deliver(e)

@@ -6,7 +6,7 @@ arrive over the peer's own link (server.py).
 
 In a reliable network (a spec with `network bag` or `fifo`, or `set` with `Protocol.reliable`) a
 message stays in the outbox on disk until the receiver has it on its own disk. Otherwise it is sent
-once and may be lost.
+once and may be lost. connections.py has the link of a tcp network, which serves both directions.
 """
 
 from __future__ import annotations
@@ -72,8 +72,6 @@ class PeerLink:
                     )
                 refusal = None
                 pause = MIN_PAUSE
-                self.on_open()
-                self.writer = writer
                 await self._send(reader, writer)
             except (OSError, asyncio.IncompleteReadError, BadFrame) as why:
                 if isinstance(why, StrangerError) and str(why) != refusal:
@@ -88,6 +86,8 @@ class PeerLink:
 
     async def _send(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Sends what is due until the connection breaks."""
+        self.on_open()
+        self.writer = writer
         listener = asyncio.create_task(self._listen(reader))
         listener.add_done_callback(lambda _: self.changed.set())
         told = b""  # the last status that this loop has sent
@@ -103,6 +103,8 @@ class PeerLink:
                     writer.write(b"".join(frames))
                 await writer.drain()
                 await self.changed.wait()
+            if listener.done():
+                listener.result()  # raises what has ended it
         finally:
             self.writer = None
             listener.cancel()

@@ -13,6 +13,7 @@ import os
 import stat
 import sys
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -23,6 +24,7 @@ from spectrace.core.interface.reports import failure_from
 from spectrace.core.interface.runtime import SIGINT, SIGTERM, with_deep_stack
 from spectrace_impl.runtime.node.disk import DiskError
 from spectrace_impl.runtime.node.embedded import Node, NodeStopped
+from spectrace_impl.runtime.wire import BadFrame
 
 
 async def serve(folder: Path, name: str) -> None:
@@ -39,9 +41,19 @@ async def serve(folder: Path, name: str) -> None:
     loop = asyncio.get_running_loop()
     for sign in (SIGTERM, SIGINT):
         loop.add_signal_handler(sign, node.stop)
+    loop.set_exception_handler(partial(_stop_at_exception, node))
     _end_with_parent(loop, node.stop)
     async with node:
         await node.wait()
+
+
+def _stop_at_exception(node: Node, loop: asyncio.AbstractEventLoop, event: dict[str, Any]) -> None:
+    """The loop would only log it. asyncio also reports the errors of sockets here."""
+    why = event.get("exception")
+    if isinstance(why, Exception) and not isinstance(why, OSError | EOFError | BadFrame):
+        node._fail(why, node.name)
+    else:
+        loop.default_exception_handler(event)
 
 
 def _end_with_parent(loop: asyncio.AbstractEventLoop, stop: Callable[[], None]) -> None:

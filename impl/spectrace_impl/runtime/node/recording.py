@@ -72,7 +72,17 @@ class Recording:
         piece = {"piece": self.journal.piece} if self.journal else {}
         self.recorder.begin(time.time(), FORMAT, **piece, part=True if state is not None else None)
         if state is not None:
-            self.recorder.resume(time.time(), self.core.address.name, state, clock, sent)
+            core = self.core
+            ends = {peer: (used, core.noticed[peer]) for peer, used in core.used.items()}
+            more = {"connections": ends} if core.is_tcp else {}
+            self.recorder.resume(time.time(), core.address.name, state, clock, sent, **more)
+
+    def renumber(self, peer: str, number: int) -> None:
+        """Changes the number of the first connection after a restart (connections.py)."""
+        self.core.used[peer] = self.core.noticed[peer] = number
+        if self.recorder:
+            name = self.core.address.name
+            self.recorder.line(time.time(), name, "renumber", peer=peer, connection=number)
 
     def filter(self, ready: Ready) -> tuple[Ready, bool]:
         """Returns the step as it is to take effect, and whether to record it.

@@ -17,6 +17,7 @@ from typing import Any
 from spectrace.core.interface.errors import UsageError
 from spectrace_impl.runtime.handshake import admit
 from spectrace_impl.runtime.membership import Credentials, Endpoint
+from spectrace_impl.runtime.node.connections import ConnectionLink
 from spectrace_impl.runtime.node.links import PeerLink
 from spectrace_impl.runtime.store.kv import Command
 from spectrace_impl.runtime.wire import CLIENT, MAX_SHORT_FRAME, BadFrame, read_frame, read_message
@@ -38,6 +39,7 @@ class NodeServer:
     BadFrame.
     `request`: called with the command of a client and the connection.
     `tell`: called with reports for the user.
+    `abort`: called with an unexpected exception.
     """
 
     def __init__(
@@ -49,7 +51,9 @@ class NodeServer:
         request: Callable[[Command, asyncio.StreamWriter], None],
         tell: Callable[[dict[str, Any]], None],
         credentials: Credentials,
+        abort: Callable[[BaseException], None],
     ) -> None:
+        self.abort = abort
         self.credentials = credentials
         self.name = name
         self.endpoint = endpoint
@@ -102,7 +106,10 @@ class NodeServer:
                 await self._serve_client(reader, writer)  # ends only by an exception
             if peer not in self.nodes:
                 raise BadFrame("it is neither a client nor another node")
-            self.nodes[peer].target_is_up.set()
+            if isinstance(link := self.nodes[peer], ConnectionLink):
+                await link.accept(reader, writer)
+                return
+            link.target_is_up.set()
             while True:
                 self.receive(peer, writer, *await read_message(reader))
         except (BadFrame, RecursionError) as why:
@@ -114,6 +121,8 @@ class NodeServer:
             self._report(writer, "it did not identify itself")
         except (OSError, asyncio.CancelledError):
             pass
+        except Exception as why:
+            self.abort(why)
         finally:  # always close, so that the peer does not wait for an answer
             writer.close()
             self.connections.discard(task)

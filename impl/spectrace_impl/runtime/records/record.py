@@ -18,6 +18,7 @@ says where the committed commands are. `settings` has the requests that NAME.run
 |---|---|
 | `event` | `step`, `start`, `restart`, `resume`; for clients, `invoke` and `return` |
 | | for faults, `crash`, `lost`, `duplicated`, `partition` and `heal` |
+| | for connections, `disconnect`, `stop` and `renumber` (docs/reference/clusters.md) |
 | | `failure` ends a run with what no step shows: a spec fault, or a broken guarantee of locks |
 | `at` | seconds on the clock of the run |
 | `clock` | the vector clock after the step |
@@ -49,7 +50,7 @@ from typing import Any, NamedTuple
 
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.spec import ir, types
-from spectrace_impl.records.versions import LATEST_FORMAT, sizes_to_json
+from spectrace_impl.records.versions import EXTENDED_FORMAT, TCP_FORMAT, sizes_to_json
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan, Envelope
 from spectrace_impl.runtime.records.encode import COMMA, Encode, Encoders, to_json
@@ -127,8 +128,9 @@ class Recorder:
             a.name: [a.process, self.encoders.plain.value(a.identity)]
             for a in self.plan.addresses.values()
         }
+        version = EXTENDED_FORMAT if interface and interface.values.data else version
         about = {
-            "format": LATEST_FORMAT if interface and interface.values.data else version,
+            "format": TCP_FORMAT if instance.network == "tcp" else version,
             "spec": instance.model.name,
             "text": instance.model.source.packed,
             "instance": instance.name,
@@ -166,6 +168,7 @@ class Recorder:
         state: dict[str, Any],
         clock: dict[str, int],
         sent: tuple[int, int],
+        **more: Any,
     ) -> None:
         """Writes the state of a node whose earlier steps are not in this record.
 
@@ -174,7 +177,9 @@ class Recorder:
         """
         self.last[node] = {}
         variables = "{" + COMMA([self.variables[v]({}, x) for v, x in state.items()]) + "}"
-        about = to_json({"node": node, "event": "resume", "clock": clock, "sent": sent})[1:-1]
+        about = to_json({"node": node, "event": "resume", "clock": clock, "sent": sent, **more})[
+            1:-1
+        ]
         self.pending.append((at, f'{about},"state":{variables}{self.encoders.long.define()}'))
 
     def step(self, at: float, r: Ready) -> None:
@@ -265,7 +270,11 @@ class Recorder:
             if r.choices
             else "[]"
         )
-        return f'"params":{{{params}}},"choices":{choices},'
+        text = f'"params":{{{params}}},"choices":{choices},'
+        if r.peer or r.connections:
+            more = {"peer": r.peer} if r.peer else {"connections": r.connections}
+            text += to_json(more)[1:-1] + ","
+        return text
 
     def _encode_content(self, e: Envelope) -> str:
         """Encodes the name and the fields of a message, and caches the text."""

@@ -80,8 +80,8 @@ def run(
         result = spectrace.run("raft", faults=["crash", "loss"], duration=10)
         assert result.verdict == "nothing_found"
 
-    faults: a list of some of "crash", "leader", "partition", "loss", "duplicate", "torn", "delay"
-        and "drift", or a dict with their rates.
+    faults: a list of some of "crash", "leader", "partition", "disconnect", "loss", "duplicate",
+        "torn", "delay" and "drift", or a dict with their rates.
     timers: after how many seconds nodes try an action, as in {"Timeout": (0.15, 0.3)}, or a text of
         the settings, such as "never". Other actions keep the times of the protocol.
     final: expressions by name, whose values at the end are in `result.outcome.final`.

@@ -70,7 +70,7 @@ UNFITTED = "was neither fitted to the stated timers nor ruled out by them"
 MAX_NODES = 16  # more take too long to compile
 LIFTED = 64  # walks keep the instance's size in place of so large a one of the settings
 GROWTH = ((2, 1), (2, 2), (1, 1), (1, 2))  # times and plus, for such a size; the first that binds
-EXTRA_CRASHES = ir.Const(types.INT, 2)  # of a process for which the instance has none
+EXTRA_FAULTS = ir.Const(types.INT, 2)  # crashes of a process, or breaks, if the instance has none
 GUARD_SECONDS = 120  # and one more for each round; a stop by the clock fails --strict
 
 
@@ -158,10 +158,13 @@ class Explorer:
         yield from list_variants(replace(declared, temporal=()) if is_changed else declared)
         wanted = list_uncrashable(plan) if self._keywords["faults"].crash else []
         crashing = [name for name in wanted if name not in self._keywords["spared"]]
-        if is_changed and (declared.temporal or not crashing):
+        extra = [FaultDecl("crash", name, EXTRA_FAULTS) for name in crashing]
+        may_break = plan.network == "tcp" and self._keywords["faults"].disconnect
+        if may_break and all(fault.kind != "disconnect" for fault in faults):
+            extra.append(FaultDecl("disconnect", None, EXTRA_FAULTS))
+        if is_changed and (declared.temporal or not extra):
             yield from list_variants(bind_with(settings))
-        if crashing:
-            extra = [FaultDecl("crash", name, EXTRA_CRASHES) for name in crashing]
+        if extra:
             yield bind_with(settings, faults + extra), False
         # `check` has covered the instance's sizes, and the run goes beyond them.
         lifted = [x for x in names if x not in settings and not _is_lifted(declared.sizes[x])]

@@ -1,8 +1,8 @@
 """The faults of a simulated run: `--faults crash,partition,loss=0.1`.
 
 The number after a fault is a probability (`loss`, `duplicate`, `torn`), the mean number of seconds
-between two faults (`crash`, `leader`, `partition`), the mean delay of a message in seconds
-(`delay`), or the largest relative error of a clock (`drift`).
+between two faults (`crash`, `leader`, `partition`, `disconnect`), the mean delay of a message in
+seconds (`delay`), or the largest relative error of a clock (`drift`).
 """
 
 from __future__ import annotations
@@ -19,12 +19,14 @@ DEFAULTS = {
     "crash": 3.0,
     "leader": 3.0,
     "partition": 5.0,
+    "disconnect": 1.0,
     "loss": 0.05,
     "duplicate": 0.05,
     "torn": 0.5,
     "delay": 0.02,
     "drift": 0.05,
 }
+INTERVALS = ("crash", "leader", "partition", "disconnect")
 PROBABILITIES = ("loss", "duplicate", "torn")
 
 
@@ -46,6 +48,7 @@ class FaultRates:
     # The largest relative error of a clock.
     drift: float = 0.0
     outage: float = 0.5  # mean seconds until a crashed node restarts or a partition heals
+    disconnect: float = 0.0  # mean seconds between two breaks of connections
 
     def select_budgets(self, declared: Budgets, network: str) -> Budgets:
         """The faults of messages that a bag or fifo network may have: those that are asked for."""
@@ -91,7 +94,7 @@ def make_fault_rates(given: Mapping[str, float | None] | Iterable[str]) -> Fault
             )
         rate = DEFAULTS[name] if number is None else number
         limit = 1.0 if name in (*PROBABILITIES, "drift") else 1e9
-        too_often = name in ("crash", "leader") and 0 < rate < MIN_INTERVAL
+        too_often = name in ("crash", "leader", "disconnect") and 0 < rate < MIN_INTERVAL
         if not 0 <= rate <= limit or (name == "loss" and rate == 1.0) or too_often:
             raise UsageError(
                 f"--faults {item}: out of range", f"for example {name}={DEFAULTS[name]}"

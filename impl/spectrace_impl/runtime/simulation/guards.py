@@ -28,6 +28,7 @@ from spectrace_impl.runtime.compiled import (
     LocalAction,
     LocalStep,
     State,
+    get_handled,
 )
 from spectrace_impl.runtime.core import Core
 from spectrace_impl.runtime.drawing import MAX_UNIFORM
@@ -39,9 +40,10 @@ def _try_action(core: Core, action: LocalAction, state: State) -> Iterator[Local
     me = core.address.identity
     # A larger bound may add keys to a map, which the state lacks.
     with suppress(EvaluationError, LookupError):
-        if receive := action.action.receive:
-            waiting = (e for e in reversed(core.inbox) if e.message == receive.message)
-            yield from (action.first(state, me, (), e.fields, e.sender) for e in waiting)
+        if handled := get_handled(action.action):
+            for e in (e for e in reversed(core.inbox) if e.message == handled):
+                arguments = ((), e.fields, e.sender) if e.id else (e.fields,)  # or it is a notice
+                yield action.first(state, me, *arguments)
         else:
             assignments = action.assignments(core.rng, {}, core._candidates)
             is_own = action is core.process.spontaneous.get(action.action.name)

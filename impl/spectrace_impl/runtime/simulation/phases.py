@@ -279,7 +279,7 @@ def _list_unused_steps(setup: Setup, outcome: RunOutcome) -> Iterator[NotChecked
     plan, faults = setup.player.plan, setup.rates
     yield from setup.spared.values()
     yield from list_unused_handlers(plan, outcome.all_counts)
-    rates = {"loss": faults.loss, "duplication": faults.duplicate}
+    rates = {"loss": faults.loss, "duplication": faults.duplicate, "disconnect": faults.disconnect}
     rates["crash"] = faults.crash or faults.leader
     happened = outcome.injected | outcome.exploration.injected
     yield from list_missing_faults(plan, outcome.all_counts, happened, rates)
@@ -294,6 +294,8 @@ def _list_idle_flags(setup: Setup, played: Played) -> Iterator[tuple[str, object
     yield "--faults leader", rates.leader and not is_led, "`[leads]` in the settings"
     may_duplicate = not plan.reliable or any(x.kind == "duplication" for x in setup.budgets)
     yield "--faults duplicate", rates.duplicate and not may_duplicate, "a network that may do that"
+    has_connections = any(x.kind == "disconnect" for x in plan.nodes.instance.actions)
+    yield "--faults disconnect", rates.disconnect and not has_connections, "`network tcp`"
     is_explored = played.explorer or is_replay
     yield "--explore", options.explore and not is_explored, "properties or clients to check"
     has_clients = cluster.clients or cluster.callers

@@ -78,7 +78,8 @@ def check_progress(cluster: Simulator) -> Progress:
 
 
 def describe_own_stall(plan: ClusterPlan, outcome: RunOutcome) -> NotChecked:
-    has_fault = any(outcome.counts[x] for x in ("crash", "partition", "lost", "duplicated"))
+    faults = "crash", "partition", "disconnect", "lost", "duplicated"
+    has_fault = any(outcome.counts[x] for x in faults)
     return describe_stall(plan.protocol.may_block, has_fault)
 
 

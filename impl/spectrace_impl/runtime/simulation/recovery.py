@@ -11,6 +11,7 @@ from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 
 from spectrace.core.interface.spec import EvaluationError, Instance, ir
+from spectrace_impl.records.connections import ForbiddenStep
 from spectrace_impl.requests.interface import Request, Status
 from spectrace_impl.runtime.account import describe_extra_crashes
 from spectrace_impl.runtime.core import SpecFault
@@ -42,7 +43,7 @@ class TooLong(Exception):
     """The recovery cannot go on until its time is up."""
 
 
-FAILURES = SpecFault, EvaluationError, Divergence, TooLong  # that cut a recovery short
+FAILURES = SpecFault, EvaluationError, Divergence, ForbiddenStep, TooLong  # cut a recovery short
 
 
 def list_stated(protocol: Protocol, instance: Instance) -> set[str]:

@@ -19,7 +19,7 @@ from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.search import Step, Trace
 from spectrace.core.interface.spec import Display, EvaluationError, Instance, Rec, State, Value
 from spectrace_impl.records.faults import EVENT_OF_FAULT
-from spectrace_impl.records.versions import LATEST_FORMAT
+from spectrace_impl.records.versions import EXTENDED_FORMAT
 from spectrace_impl.runtime.compiled import LocalAction, LocalStep
 from spectrace_impl.runtime.core import Core, SpecFault
 from spectrace_impl.runtime.plan import Address, Envelope
@@ -46,6 +46,15 @@ class LedNetwork(SimulatedNetwork):
     def draw_default_delay(self) -> float:
         return 0.0 if self.cluster.is_led else super().draw_default_delay()
 
+    def draw_lost(self, source: str, target: str, loses_all: bool = False) -> list[Envelope]:
+        if self.cluster.is_led and self.connections:
+            return self.cluster.find_lost(self.connections.list_unreceived(source, target))
+        return super().draw_lost(source, target, loses_all)
+
+    def send_notice(self, notice: Envelope) -> None:
+        if not self.cluster.is_led:
+            super().send_notice(notice)
+
 
 class Replay(Simulator):
     """Call `follow`, perhaps `read_back`, and then `finish`."""
@@ -64,7 +73,7 @@ class Replay(Simulator):
         self._step = Step("start", "start", None, (), None, (), trace.initial)
         self.make_core = partial(self._make_led_core, self.make_core)  # type: ignore[assignment]
         if self.recorder:
-            self.recorder.begin(0.0, LATEST_FORMAT)
+            self.recorder.begin(0.0, EXTENDED_FORMAT)
         if self.shadow and self._is_exact:
             self.shadow.choose_ghosts(trace.initial)
         with self.noting_failures():
@@ -77,8 +86,12 @@ class Replay(Simulator):
                 self.now = self.end = self.now + TICK
                 if self._step.kind in EVENT_OF_FAULT:
                     self._strike(self._step)
+                elif self._step.kind == "disconnect":
+                    self._disconnect(self._step)
                 else:
                     self._perform(self._step)
+                if connections := self.network.connections:
+                    self._held = [x for x in self._held if x[1].id not in connections.lost]
 
     def _perform(self, step: Step) -> None:
         address = self.plan.by_identity[str(step.process), step.chosen.get("self")]
@@ -86,15 +99,16 @@ class Replay(Simulator):
         assert node.core
         taken = self.outcome.steps
         if step.kind == "stop":
-            if self.shadow:
-                self.shadow.count_fault("stop", address.process)
-            self.stop(node)
+            self._stop_for_good(node)
             return
         if step.kind == "crash":
             self.stop(node)
             self.start(node)
-        elif step.received:
-            self._arrive(self._release(step.received, address))
+        elif step.kind == "handler":
+            if step.received:
+                self._arrive(self._release(step.received, address))
+            else:
+                self._tell(step)
             if ready := node.core.poll():
                 self._take(node, ready)
         elif self.plan.protocol.needs_client(step.action):
@@ -107,6 +121,16 @@ class Replay(Simulator):
         if self._is_exact and not self.outcome.finding:
             self._compare(address, node.core.state)
         self._hold(step)
+
+    def _stop_for_good(self, node: SimulatedNode) -> None:
+        address = node.address
+        self.stop(node)
+        if self.network.connections:  # its losses make it a step
+            self.note("stop", address.name)
+            if self.shadow:
+                self.outcome.finding = self.shadow.take_stop(address.process, address.identity)
+        elif self.shadow:
+            self.shadow.count_fault("stop", address.process)
 
     def _read_own(self, address: Address) -> State:
         """The variables that a node should have after the current step."""
@@ -142,6 +166,8 @@ class Replay(Simulator):
             has_rivals
             and find_action(self._instance, self._before, step).span != action.action.span
         ):
+            return None
+        if action.action.ends and action.action.name != step.action:
             return None
         fields, sender = (e.fields, e.sender) if e else ((), None)
         run = partial(action.outcomes, state, address.identity, params, fields, sender)
@@ -203,6 +229,35 @@ class Replay(Simulator):
             self._held[at:at] = held, held
         self.network.strike(EVENT_OF_FAULT[step.kind], held[1])
 
+    # connections
+
+    def _read_break(self, step: Step) -> tuple[str, str, int]:
+        """The two nodes and the connection of a `disconnect`, or of its handler."""
+        action = Display(self._instance).transition(step)
+        assert action
+        values = (value for _, value in step.binders)
+        processes = self._instance.model.processes
+        one, other = (
+            self.plan.by_identity[kind, next(values) if processes[kind].ident else None].name
+            for kind in action.ends
+        )
+        return one, other, next(values)
+
+    def _disconnect(self, step: Step) -> None:
+        assert self.network.connections
+        one, other, _ = self._read_break(step)
+        self.network.connections.disconnect(one, other)
+
+    def _tell(self, step: Step) -> None:
+        assert self.network.connections
+        self.network.connections.deliver(self.plan.make_notice(*self._read_break(step)))
+
+    def find_lost(self, unreceived: list[Envelope]) -> list[Envelope]:
+        """The last of one connection's messages, as many as the current step of the trace loses."""
+        traced = {sent for sent, envelope in self._held if envelope in unreceived}
+        dropped = Display(self._instance).list_dropped(self._step, self._before)
+        return unreceived[len(unreceived) - sum(x in traced for x in dropped) :]
+
     # clients
 
     def _ask(self, node: SimulatedNode, step: Step) -> None:
@@ -235,12 +290,16 @@ class Replay(Simulator):
     def list_enabled(self) -> set[tuple[str, str]]:
         """The nodes with their enabled actions and handlers."""
         enabled = set()
+        waiting = [*(envelope for _, envelope in self._held), *self._list_notices()]
         for name, node in self.nodes.items():
             if core := node.core:
-                core.inbox = [envelope for _, envelope in self._held if envelope.target == name]
+                core.inbox = [envelope for envelope in waiting if envelope.target == name]
                 enabled |= {(name, action) for action in list_enabled(core)}
                 core.inbox = []
         return enabled
+
+    def _list_notices(self) -> list[Envelope]:
+        return self.network.connections.notices if self.network.connections else []
 
     def keeps_missing(self, name: str) -> bool | None:
         """Lets the nodes go on by themselves, as `Recovery.keeps_missing` does."""
@@ -254,6 +313,8 @@ class Replay(Simulator):
         self.is_led = False
         for _, envelope in self._held if resends else ():
             self.send(envelope)
+        for notice in self._list_notices():
+            self.network.send_notice(notice)
         for node in self.nodes.values():
             if node.core:
                 node.core.guide = None

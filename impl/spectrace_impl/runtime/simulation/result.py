@@ -61,6 +61,7 @@ VERDICTS = {  # kind of a finding → verdict
 EVENTS = {  # event in a record → its name in the text, for one and for several
     "crash": ("crash", "crashes"),
     "partition": ("partition", "partitions"),
+    "disconnect": ("broken connection", "broken connections"),
     "lost": ("message lost", "messages lost"),
     "duplicated": ("message duplicated", "messages duplicated"),
     "invoke": ("request", "requests"),
@@ -317,6 +318,7 @@ class Run(CommandResult):
     def data(self) -> dict[str, Any]:
         outcome = self.outcome
         instance = self.plan.nodes.instance
+        events = [e for e in EVENTS if e != "disconnect" or instance.network == "tcp"]
         return {
             "spec": instance.model.name,
             "instance": instance.name,
@@ -329,14 +331,14 @@ class Run(CommandResult):
             "bug": self.bug,
             "seconds": round(outcome.seconds, 6),
             "steps": outcome.steps,
-            "events": {e: outcome.counts[e] for e in EVENTS},
+            "events": {e: outcome.counts[e] for e in events},
             "requests": outcome.measured.requests,
             "unanswered": len(outcome.measured.unanswered),
             "dropped": outcome.measured.dropped,
             "actions": {
                 a: n
                 for a, n in sorted(outcome.counts.items())
-                if a not in (*EVENTS, "heal", "failure")
+                if a not in (*events, "heal", "failure")
             },
             **asdict(self.progress),
             "exploration": {

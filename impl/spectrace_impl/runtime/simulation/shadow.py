@@ -25,6 +25,7 @@ from spectrace.core.interface.spec import (
     statements,
 )
 from spectrace.logs.compiled.clauses import reads_messages
+from spectrace_impl.records.connections import Connections
 from spectrace_impl.records.faults import change_channel
 from spectrace_impl.records.follower import Follower, MessageLog, NotEnabled, PropertyFinding
 from spectrace_impl.records.incremental import Change
@@ -51,7 +52,10 @@ class Shadow(Follower):
     ) -> None:
         watched = [goal.opened for goal in obligations.goals] if obligations else []
         measured = metrics.conditions.values() if metrics else ()
-        super().__init__(plan.nodes.instance, len(plan.addresses), [*watched, *measured])
+        instance = plan.nodes.instance
+        nodes = {name: (a.process, a.identity) for name, a in plan.addresses.items()}
+        connections = Connections(instance, nodes, True) if plan.network == "tcp" else None
+        super().__init__(instance, len(nodes), [*watched, *measured], connections)
         self.metrics = metrics
         self.obligations = obligations if watched else None
         self.checks_safety = True
@@ -98,7 +102,7 @@ class Shadow(Follower):
     def step(self, ready: Ready) -> PropertyFinding | None:
         """Takes the step of a node, and returns the property that is violated after it, if any.
 
-        Raises Divergence.
+        Raises Divergence and ForbiddenStep.
         """
         action = ready.action.action
         me = self.plan.addresses[ready.node].identity
@@ -121,6 +125,10 @@ class Shadow(Follower):
                 f"{ready.node}: {action.name}: nobody has sent {what} to it, "
                 "or it was received before"
             )
+        if self.connections and ready.received and received:
+            self.connections.receive(ready.received.id, received)
+        elif self.connections and action.kind == "restart":
+            self.connections.restart(ready.node, ready.connections or {})
         try:
             sent = self.take(step, me, ready.params, received, lambda site: next(choices)[1])
         except EvaluationError as fault:
@@ -130,6 +138,9 @@ class Shadow(Follower):
         if self.instance.network == "fifo":
             self._check_order(ready)
         self._compare(ready, me, sent)
+        if self.connections:
+            for envelope in ready.send:
+                self.connections.add(envelope.id, self.plan.record_of(envelope))
         if self.discarded and self.instance.network == "set":
             self.sent_discardable.update(sent)
         if self.obligations and self.instance.network == "set":

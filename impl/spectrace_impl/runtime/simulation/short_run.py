@@ -15,6 +15,7 @@ from typing import Any
 from spectrace_impl.records.faults import read_budgets
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import Envelope
+from spectrace_impl.runtime.simulation.faults import INTERVALS
 from spectrace_impl.runtime.simulation.simulator import SimulatedNode, Simulator
 from spectrace_impl.runtime.simulation.transport import SimulatedNetwork
 
@@ -61,10 +62,11 @@ class ShortRun(Simulator):
         network.max_delay = duration if max_delay is None else max_delay
         network.paces = self._paces = defaultdict[Hashable, float](lambda: self.rng.choice(PACES))
         network.style = self.rng.choice([*STYLES, *["broadcasts"] * 5 * bool(self.callers)])
-        kinds = [x for x in ("crash", "leader", "partition", "outage") if getattr(self.faults, x)]
+        kinds = [x for x in (*INTERVALS, "outage") if getattr(self.faults, x)]
         self.faults = replace(self.faults, **{x: self.rng.choice(FAULT_SECONDS) for x in kinds})
         declared = read_budgets(self.plan.nodes.instance)
         self._crashes = {fault.target: n for fault, n in declared.items() if fault.kind == "crash"}
+        self._breaks = sum(n for fault, n in declared.items() if fault.kind == "disconnect") or -1
         network.budgets = self.faults.select_budgets(declared, self.plan.network)
         self._play(0.0)
         self.advance_until(duration, max_steps)
@@ -91,3 +93,9 @@ class ShortRun(Simulator):
         if self._crashes.setdefault(process, -1):
             self._crashes[process] -= 1
             super().crash(node)
+
+    def may_disconnect(self) -> bool:
+        """Likewise."""
+        has_budget = self._breaks != 0
+        self._breaks -= has_budget
+        return has_budget

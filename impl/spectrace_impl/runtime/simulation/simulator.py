@@ -10,6 +10,9 @@ variables that it has changed. Then its messages leave. A crash in between loses
 the probability `torn` only its messages. In a reliable network (`ClusterPlan.reliable`), messages
 that a node had not handled before a crash are delivered again. transport.py has the network.
 
+In a tcp network, peers learn of a crash while the node is down. In the spec it has restarted by
+then. So its restart is taken at once, and it only stays away for the length of its outage.
+
 Each completed step goes to the `Shadow`, which takes it in the whole spec and checks the
 properties, and to the `Recorder`, which logs it. There are two kinds of clients: `clients` use the
 built-in key-value store, and `callers` make the spec's *own requests*, which its settings declare.
@@ -39,9 +42,10 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.reports import NotChecked
 from spectrace.core.interface.spec import EvaluationError, FaultDecl
+from spectrace_impl.records.connections import ForbiddenStep
 from spectrace_impl.records.faults import Budgets
 from spectrace_impl.records.follower import PropertyFinding
-from spectrace_impl.records.versions import FORMAT, LATEST_FORMAT
+from spectrace_impl.records.versions import EXTENDED_FORMAT, FORMAT
 from spectrace_impl.requests.history import LINEARIZABLE, History
 from spectrace_impl.requests.interface import Status
 from spectrace_impl.requests.pending import Outcome
@@ -84,6 +88,7 @@ class SimulatedNode:
     boots: int = 0
     clock: dict[str, int] = field(default_factory=dict)  # the vector clock of its last synced step
     writing: Ready | None = None
+    rebooted: tuple[Core, Ready] | None = None  # in a tcp network, while it is down
     undelivered: list[Envelope] = field(default_factory=list)  # messages for the next start
     replica: Replica | None = None  # its copy of the key-value store
     server: RequestServer | None = None  # serves the spec's own requests
@@ -292,7 +297,7 @@ class Simulator:
         self.end = duration
         if self.recorder:
             version = FORMAT if self.plan.protocol.service else 1
-            self.recorder.begin(0.0, LATEST_FORMAT if self.network.budgets else version)
+            self.recorder.begin(0.0, EXTENDED_FORMAT if self.network.budgets else version)
         with self.noting_failures():
             for node in self.nodes.values():
                 self.start(node)
@@ -314,7 +319,7 @@ class Simulator:
             self.outcome.fault = SpecFault(
                 self.plan.nodes.instance.model.name, "a definition", fault
             )
-        except Divergence as why:
+        except (Divergence, ForbiddenStep) as why:
             self.outcome.finding = PropertyFinding("divergence", "the spec", str(why))
         finally:
             if self.outcome.fault:
@@ -409,8 +414,8 @@ class Simulator:
 
     def start(self, node: SimulatedNode) -> None:
         """Starts a node, from its disk if it has run before."""
-        node.boots += 1
-        node.core = self.make_core(self.plan, node.address, random.Random(self.rng.getrandbits(64)))
+        rebooted, node.rebooted = node.rebooted, None
+        node.core, ready = rebooted or self._boot(node)
         node.core.large_choices = self.outcome.large_choices
         node.core.overflowed = self.outcome.overflowed
         service = self.plan.protocol.service
@@ -418,14 +423,26 @@ class Simulator:
         if interface := self.plan.protocol.interface:
             hooks = partial(self._note_call, node), partial(self._wake_after, node)
             node.server = RequestServer(interface, node.core, *hooks)
-        ready = node.core.boot(self._stored(node), node.boots, node.clock)
         node.initial = node.initial or ready.state
         for envelope in node.undelivered:
             node.core.deliver(envelope)
         node.undelivered = []
-        self._take(node, ready)
-        for name in node.core.process.spontaneous:
+        if rebooted:
+            self._restart_timers(node, ready)
+            self._answer_clients(node, ready)
+            self.work(node)
+        else:
+            self._take(node, ready)
+        for name in self.plan.process(node.address).spontaneous:
             self._arm(node, name)
+
+    def _boot(self, node: SimulatedNode) -> tuple[Core, Ready]:
+        node.boots += 1
+        core = self.make_core(self.plan, node.address, random.Random(self.rng.getrandbits(64)))
+        core.large_choices = self.outcome.large_choices
+        connections = self.network.connections
+        numbers = connections.restart(node.address.name) if connections and node.boots > 1 else None
+        return core, core.boot(self._stored(node), node.boots, node.clock, numbers)
 
     def _stored(self, node: SimulatedNode) -> dict[str, Any] | None:
         """The variables for a restart: durable ones from the disk, volatile ones None."""
@@ -518,21 +535,29 @@ class Simulator:
         ):
             self.former_leaders = set()
             self.outcome.leaderless.append(self.now - self.leader_crashed_at)
+        self._restart_timers(node, ready)
+        if self.network.connections:
+            self.network.connections.follow(ready)
+        if send:
+            for envelope in ready.send:
+                for _ in range(self.network.draw_copies(envelope)):
+                    self.send(envelope)
+        self._answer_clients(node, ready)
+        self._note_progress(node, ready)
+
+    def _restart_timers(self, node: SimulatedNode, ready: Ready) -> None:
         if node.core:
             for name in self.resets.get((node.address.process, ready.name), ()):
                 if self.plan.protocol.timer(name).resets_if(ready.name, ready.state):
                     self._arm(node, name)
             for name, arguments in node.core.update_argument_timers(ready):
                 self._arm(node, name, *arguments)
-        if send:
-            for envelope in ready.send:
-                for _ in range(self.network.draw_copies(envelope)):
-                    self.send(envelope)
+
+    def _answer_clients(self, node: SimulatedNode, ready: Ready) -> None:
         if node.replica and node.core:
             node.replica.advance(ready.state)
         if node.server and node.core:
             node.server.follow(ready)
-        self._note_progress(node, ready)
 
     def _note_progress(self, node: SimulatedNode, ready: Ready) -> None:
         if ready.changed and ready.action.action.kind != "restart":
@@ -739,7 +764,7 @@ class Simulator:
                 self.former_leaders = {(outage.node, node.boots)}
                 self.leader_crashed_at = self.now
             if node.core:
-                self.stop(node)
+                self._take_down(node)
             node.outages += 1
             self.outcome.outages.add(outage)
             self.after(outage.end - self.now, self._end_outage, node)
@@ -779,8 +804,18 @@ class Simulator:
         """Stops a node at once, and restarts it some time later."""
         if node.address.process in self.spared or not self.can_restart(node):
             return
-        self.stop(node)
+        self._take_down(node)
         self.after_about(self.faults.outage, self._restart, node)
+
+    def _take_down(self, node: SimulatedNode) -> None:
+        self.stop(node)
+        if self.network.connections and not self.outcome.finding:
+            node.rebooted = self._boot(node)
+            self._complete(node, node.rebooted[1])
+
+    def may_disconnect(self) -> bool:
+        """Is called before each break of a single connection."""
+        return True
 
     def can_restart(self, node: SimulatedNode) -> bool:
         """A `require` in `on restart` rules out a crash, also in a search."""
@@ -812,8 +847,11 @@ class Simulator:
             self._complete(node, writing, send=self.plan.reliable)
         elif writing and writing.received and self.plan.reliable:
             inbox = [writing.received, *inbox]
-        node.undelivered = [*inbox, *node.undelivered]
-        self.note("crash", node.address.name)
+        if self.network.connections:
+            self.network.connections.crash(node.address.name)
+        else:
+            node.undelivered = [*inbox, *node.undelivered]
+            self.note("crash", node.address.name)
 
     def _restart(self, node: SimulatedNode) -> None:
         if node.core is None and not node.outages:

@@ -161,14 +161,15 @@ class Schedule:
                 x
                 for x in self._list_outcomes()
                 if x.received and self._find_route(x) == self._find_route(step)
-                if x.action == step.action or self.instance.network == "fifo"
+                if x.action == step.action or self.instance.has_channels
             ]
         return step if step in steps else next(iter(steps), None)
 
     def _find_route(self, step: Step) -> Hashable:
         assert step.received
-        fields = self.instance.messages[step.received.name].payload.fields
-        return _find_node(step), step.received.values[len(fields) :]
+        declared = self.instance.messages[step.received.name]
+        contents = len(declared.payload.fields) - declared.has_connection
+        return _find_node(step), step.received.values[contents:]
 
     def _list_outcomes(self) -> list[Step]:
         self._outcomes = self._outcomes or [

@@ -3,7 +3,8 @@
 A set network sends a message once, and may lose or duplicate it. In a reliable network
 (`ClusterPlan.reliable`) a lost message is sent again until it arrives. Only the faults that the
 instance declares for such a network reach the protocol (spectrace_impl/records/faults.py), and
-`budgets` says how often each may still happen.
+`budgets` says how often each may still happen. A tcp network loses messages only with their
+connection (connections.py).
 """
 
 from __future__ import annotations
@@ -17,6 +18,7 @@ from spectrace_impl.records.faults import Budgets, find_fault
 from spectrace_impl.runtime.network import PLAIN_LINK, Link, Links
 from spectrace_impl.runtime.plan import Envelope
 from spectrace_impl.runtime.protocol import MIN_INTERVAL
+from spectrace_impl.runtime.simulation.connections import SimulatedConnections
 
 if TYPE_CHECKING:
     from spectrace_impl.runtime.simulation.simulator import Simulator
@@ -36,12 +38,12 @@ class SimulatedNetwork:
 
     def __init__(self, cluster: Simulator, arrive: Callable[[Envelope], None]) -> None:
         self.cluster = cluster
-        self.arrive = arrive
+        self._arrive = arrive
         self.plan = cluster.plan
         self.rng = cluster.rng
         self.links = Links(self.plan.topology)
         self.sides: dict[str, int] = {}  # node → its side of the partition; empty without one
-        # (source, target) → the messages that are under way in a reliable network
+        # the messages that are under way in a reliable network, by `ClusterPlan.find_channel`
         self.channels: dict[tuple[Any, ...], deque[Envelope]] = {}
         self.has_default_delay = False  # has any message had it?
         self.budgets: Budgets = {}
@@ -52,6 +54,7 @@ class SimulatedNetwork:
         self._arrivals = Counter[object]()  # see `deliver`
         # node → the last instant at which it sent messages that bypass the network, and how many
         self._bursts: dict[str, tuple[float, int]] = {}
+        self.connections = SimulatedConnections(self) if self.plan.network == "tcp" else None
 
     # delays
 
@@ -106,6 +109,10 @@ class SimulatedNetwork:
                 cluster.note("duplicated", envelope.target, id=envelope.id)
                 cluster.after(self.delay(envelope), self.arrive, envelope)
 
+    def arrive(self, envelope: Envelope) -> None:
+        if not (self.connections and envelope.id in self.connections.lost):
+            self._arrive(envelope)
+
     def is_local(self, envelope: Envelope) -> bool:
         """Does a message bypass the network?"""
         return envelope.source == envelope.target
@@ -119,7 +126,7 @@ class SimulatedNetwork:
         return self.rng.random() < self.cluster.faults.loss
 
     def enqueue(self, envelope: Envelope) -> None:
-        self.channels.setdefault((envelope.source, envelope.target), deque()).append(envelope)
+        self.channels.setdefault(self.plan.find_channel(envelope), deque()).append(envelope)
 
     def _depart(self, envelope: Envelope) -> None:
         """Repeats a message until its link takes it."""
@@ -139,12 +146,12 @@ class SimulatedNetwork:
         A fifo channel counts the arrival for its oldest message, so that delays cannot reorder it.
         Only a message on a stated link keeps its own time, and waits for the older ones.
         """
-        if self._is_lost(envelope):
+        if self._is_lost(envelope) or (self.connections and self.connections.holds_back(envelope)):
             self.cluster.after(RESEND_DELAY, self.deliver, envelope)
             return
-        ends = envelope.source, envelope.target
+        ends = self.plan.find_channel(envelope)
         channel = self.channels[ends]
-        if self.plan.network != "fifo":
+        if not self.plan.nodes.instance.has_channels:
             # `remove` would compare whole envelopes, which is slow.
             del channel[next(i for i, queued in enumerate(channel) if queued.id == envelope.id)]
             self.arrive(envelope)
@@ -169,6 +176,8 @@ class SimulatedNetwork:
 
     def draw_copies(self, envelope: Envelope) -> int:
         """How often a message is delivered: once, unless a fault of the instance strikes."""
+        if self.connections:
+            return int(self.connections.admit(envelope))
         if not self.budgets:
             return 1
         if self._inject("lost", self.cluster.faults.loss, envelope):
@@ -205,13 +214,32 @@ class SimulatedNetwork:
                 return True
         return False
 
+    # what a broken connection leaves to chance
+
+    def draw_lost(self, source: str, target: str, loses_all: bool = False) -> list[Envelope]:
+        """Any number of the last messages that have not arrived on the connection that works."""
+        assert self.connections
+        unreceived = self.connections.list_unreceived(source, target)
+        channel = self.channels.get(self.plan.find_channel(unreceived[0]), ()) if unreceived else ()
+        return list(channel)[0 if loses_all else self.rng.randint(0, len(channel)) :]
+
+    def send_notice(self, notice: Envelope) -> None:
+        assert self.connections
+        self.connections.schedule(notice)
+
     # partitions
 
     def separates(self, one: str, other: str) -> bool:
         return bool(self.sides) and self.sides[one] != self.sides[other]
 
-    def set_sides(self, sides: dict[str, int]) -> None:
+    def split(self, sides: dict[str, int]) -> None:
         self.sides = sides
+        if sides and self.connections:
+            self.connections.watch_partition(sides)
+
+    def set_sides(self, sides: dict[str, int]) -> None:
+        """Like `split`, and notes it."""
+        self.split(sides)
         if sides:
             groups = [[x for x in sides if sides[x] == k] for k in (0, 1)]
             self.cluster.note("partition", None, sides=groups)
@@ -219,10 +247,14 @@ class SimulatedNetwork:
             self.cluster.note("heal", None)
 
     def arm_faults(self) -> None:
+        if self.connections:
+            self.connections.arm_faults()
         if self.cluster.faults.partition and len(self.plan.addresses) > 1:
             self.cluster.after_about(self.cluster.faults.partition, self._partition)
 
     def end_faults(self) -> None:
+        if self.connections:
+            self.connections.end_faults()
         self.sides = {}
         self.links = self.links.heal()
         self.cluster.cancel(self._partition, self._heal)

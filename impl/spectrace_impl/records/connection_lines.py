@@ -1,0 +1,71 @@
+"""Checks the lines of a record that tell of the connections of `network tcp`.
+
+    {"event": "disconnect", "node": "Client1", "peer": "Server", "connection": 0, "lost": [ID, …]}
+    {"event": "crash", "node": "Server", "lost": [ID, …]}
+
+Only a simulation has these, and only real nodes have `renumber` (connections.py).
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+
+from spectrace_impl.records.checks import LineChecks, LineRejected, RecordedNode
+from spectrace_impl.records.follower import PropertyFinding
+
+SIMULATED_EVENTS = {
+    "disconnect": {"node", "peer", "connection", "lost"},
+    "crash": {"node", "lost"},
+    "stop": {"node"},
+    "lost": {"node", "id"},
+}
+REAL_EVENTS = {
+    "renumber": {"node", "peer", "connection"},
+    "resume": {"node", "state", "clock", "sent", "connections"},
+}
+
+
+def list_events(is_simulated: bool) -> dict[str, set[str]]:
+    """The events that `check_line` takes, with their fields."""
+    return SIMULATED_EVENTS if is_simulated else REAL_EVENTS
+
+
+def read_field(data: dict[str, Any], name: str, kind: Any, default: Any = None) -> Any:
+    try:
+        return msgspec.convert(data.get(name, default), kind)
+    except msgspec.ValidationError as why:
+        raise LineRejected("behaviour", f"the field `{name}`: {why}") from None
+
+
+def check_line(
+    checks: LineChecks, data: dict[str, Any], node: RecordedNode
+) -> PropertyFinding | None:
+    """Raises LineRejected and ForbiddenStep."""
+    follower, event = checks.follower, data["event"]
+    connections = follower.connections
+    assert connections
+    peer = str(data.get("peer"))
+    if "peer" in data and peer not in checks.nodes:
+        raise LineRejected("behaviour", f"unknown node `{peer}`")
+    number = read_field(data, "connection", int, 0)
+    lost = read_field(data, "lost", list[str], [])
+    if event == "disconnect":
+        return follower.take_disconnect(node.name, peer, number, lost)
+    if event == "stop":
+        if node.running:
+            raise LineRejected("behaviour", f"{node.name} stops without having crashed")
+        return follower.take_stop(node.process, node.identity)
+    if event == "crash":
+        node.running = False
+        connections.crash(node.name, lost)
+    elif event == "renumber":
+        connections.renumber(node.name, peer, number)
+    elif event == "resume":
+        for name, counters in read_field(data, "connections", dict[str, tuple[int, int]]).items():
+            connections.resume(node.name, name, *counters)
+    elif connections.sent_in_vain.pop(str(data["id"]), None) != node.name:
+        reason = f"{data['id']} was not sent to {node.name} on a broken connection"
+        raise LineRejected("message", reason)
+    return None

@@ -1,0 +1,243 @@
+"""Holds the steps of a cluster to the rules of `network tcp` (docs/reference/semantics.md).
+
+The instance that nodes run has no counters for connections, and sends every message with the number
+0. `Connections` keeps them beside it, for the `Follower`. It gives each message its number, and
+raises ForbiddenStep at anything that the rules exclude.
+
+A simulation tells each break and what it loses, so it is followed *exactly*. No real node knows
+either. There, a break is inferred from the first `on disconnect`, and the messages that its
+receiver has not handled by then are the lost ones. A restart tells the numbers of its new
+connections (../runtime/node/connections.py).
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from copy import copy
+from typing import Any
+
+from spectrace.core.interface.spec import Instance, Rec, Transition, Value
+
+Channel = tuple[str, str, int]  # one direction of a connection: sender, receiver and number
+Arguments = tuple[tuple[str, Value], ...]
+MUTABLE = dict | set | list
+
+
+class ForbiddenStep(Exception):
+    """A step contradicts the rules of connections."""
+
+
+def renumber(message: Rec, number: int) -> Rec:
+    *fields, _, receiver, sender = message.values
+    return Rec(message.name, (*fields, number, receiver, sender))
+
+
+class Connections:
+    """nodes: the process and the identity of each, by name."""
+
+    def __init__(
+        self, instance: Instance, nodes: Mapping[str, tuple[str, Value]], is_exact: bool
+    ) -> None:
+        self.is_exact = is_exact
+        self._model = instance.model
+        self._nodes = nodes
+        # A step names a single process by None, and a message by its kind.
+        self._names = {node: name for name, node in nodes.items()}
+        self._names |= {(p, p): name for name, (p, me) in nodes.items() if me is None}
+        self._breaks = {x.ends: x for x in instance.actions if x.kind == "disconnect"}
+        self._broken = Counter[frozenset[str]]()  # and so the number of the one that works
+        self._used = Counter[tuple[str, str]]()  # by node and peer
+        self._noticed = Counter[tuple[str, str]]()
+        self._restarted: set[tuple[str, str]] = set()  # the ends that have heard nothing since
+        self._down: set[str] = set()
+        self._under_way: dict[Channel, dict[str, Rec]] = {}  # by id, in their order
+        self.sent_in_vain: dict[str, str] = {}  # id → receiver
+        # For the follower: the messages that have gone (-1) or come (1) outside its steps.
+        self.changes: list[tuple[Rec, int]] = []
+        self.inferred = 0  # breaks
+
+    def copy(self) -> Connections:
+        other = copy(self)
+        vars(other).update((k, copy(x)) for k, x in vars(self).items() if isinstance(x, MUTABLE))
+        other._under_way = {channel: dict(x) for channel, x in self._under_way.items()}
+        return other
+
+    def position(self) -> Any:
+        return self._broken, self._used, self._noticed, self._down, self._under_way
+
+    def list_peers(self, node: str) -> list[str]:
+        return [peer for peer in self._nodes if self._find_break(node, peer)]
+
+    def list_under_way(self, receiver: str) -> Iterator[str]:
+        return (x for channel in self._list_inbound(receiver) for x in self._under_way[channel])
+
+    def _list_inbound(self, receiver: str) -> list[Channel]:
+        return [channel for channel in self._under_way if channel[1] == receiver]
+
+    def _find_break(self, one: str, other: str) -> Transition | None:
+        return self._breaks.get(tuple(sorted(self._nodes[x][0] for x in (one, other))))
+
+    def _find_channel(self, message: Rec) -> Channel:
+        *_, number, receiver, sender = message.values
+        source = self._names[min(self._model.senders[message.name]), sender]
+        return source, self._names[self._model.handlers[message.name][0], receiver], number
+
+    def find_peer(self, action: Transition, params: Sequence[Value]) -> str | None:
+        """The node that an `on disconnect` is about. params: without `self`."""
+        if not action.ends:
+            return None
+        return self._names[action.ends[1], params[0] if params[1:] else None]
+
+    # steps of nodes
+
+    def receive(self, message_id: str, message: Rec, skipped: Container[str] = ()) -> None:
+        """Call it before the step. skipped: those that may have been received before the record."""
+        source, target, number = channel = self._find_channel(message)
+        provisional = self._under_way.get((source, target, self._used[source, target]), ())
+        if message_id in provisional and number > self._used[source, target]:
+            self.renumber(source, target, number)  # by the clocks, its own line may come later
+        queue = self._under_way.get(channel, {})
+        if message_id not in queue:
+            raise ForbiddenStep(f"{message_id} is not under way on connection {number}")
+        while (first := next(iter(queue))) != message_id:
+            if first not in skipped:
+                raise ForbiddenStep(f"{first} from {source} comes first")
+            self.changes.append((queue.pop(first), -1))
+        del queue[message_id]
+        if not queue:
+            del self._under_way[channel]
+
+    def follow(
+        self,
+        action: Transition,
+        identity: Value,
+        params: Sequence[Value],
+        received: Rec | None,
+        sent: Iterable[Rec],
+    ) -> list[Rec]:
+        """Returns the messages of a step with their numbers. Call `add` for each."""
+        node = self._names[str(action.process), identity]
+        origin, replying = None, 0
+        if received:
+            origin, _, replying = self._find_channel(received)
+            if replying < self._noticed[node, origin]:
+                raise ForbiddenStep(f"connection {replying} from {origin} has ended before")
+            self._move(node, origin, replying)
+        elif peer := self.find_peer(action, params):
+            self._notice(node, peer, params[-1])
+        numbered = []
+        for message in sent:
+            _, target, _ = self._find_channel(message)
+            number = replying if target == origin else self._used[node, target]
+            numbered.append(renumber(message, number))
+        return numbered
+
+    def _move(self, node: str, peer: str, number: int) -> None:
+        self._used[node, peer] = max(self._used[node, peer], number)
+        self._restarted.discard((node, peer))
+
+    def _notice(self, node: str, peer: str, number: int) -> None:
+        if number != (oldest := self._noticed[node, peer]):
+            raise ForbiddenStep(f"{node} has to learn of connection {oldest} to {peer} next")
+        pair = frozenset((node, peer))
+        if number >= self._broken[pair]:
+            if self.is_exact or node == peer:
+                raise ForbiddenStep(f"connection {number} from {node} to {peer} is not broken")
+            self._broken[pair] = number + 1
+            self.inferred += 1
+        if self.is_exact and (queue := self._under_way.get((peer, node, number))):
+            raise ForbiddenStep(f"{next(iter(queue))} from {peer} comes first")
+        self._lose_all((peer, node, number))
+        self._noticed[node, peer] = number + 1
+        self._move(node, peer, number + 1)
+
+    def accepts(self, message: Rec) -> bool:
+        """Is a message that is sent now not lost at once?"""
+        source, target, number = self._find_channel(message)
+        if self.is_exact:
+            return number == self._broken[frozenset((source, target))] and target not in self._down
+        return number >= self._noticed[target, source] or self._may_renumber(source, target, number)
+
+    def _may_renumber(self, source: str, target: str, number: int) -> bool:
+        return (source, target) in self._restarted and number == self._used[source, target]
+
+    def add(self, message_id: str, message: Rec) -> None:
+        if self.accepts(message):
+            self._under_way.setdefault(self._find_channel(message), {})[message_id] = message
+        elif self.is_exact:
+            self.sent_in_vain[message_id] = self._find_channel(message)[1]
+
+    # breaks
+
+    def disconnect(
+        self, one: str, other: str, number: int, lost: Iterable[str]
+    ) -> tuple[Transition, Arguments]:
+        """Breaks a connection, and returns the step of the spec."""
+        pair = frozenset((one, other))
+        action = self._find_break(one, other)
+        is_used = number in (self._used[one, other], self._used[other, one])
+        if not action or one == other or number != self._broken[pair] or not is_used:
+            raise ForbiddenStep(f"{one} and {other} have no connection {number} that could break")
+        self._lose_suffixes([(one, other, number), (other, one, number)], lost)
+        self._broken[pair] += 1
+        ends = sorted((self._nodes[one], self._nodes[other]), key=lambda node: node[0])
+        values = [*(identity for _, identity in ends if identity is not None), number]
+        return action, tuple(zip((name for name, _ in action.params), values, strict=True))
+
+    def crash(self, node: str, lost: Iterable[str]) -> None:
+        peers = self.list_peers(node)
+        outbound = [(node, peer, self._broken[frozenset((node, peer))]) for peer in peers]
+        self._lose_suffixes([*self._list_inbound(node), *outbound], lost)
+        for survivor in self.list_under_way(node):
+            raise ForbiddenStep(f"{survivor} cannot survive the crash of its receiver")
+        self._broken.update(frozenset((node, peer)) for peer in peers)
+        self._down.add(node)
+
+    def restart(self, node: str, numbers: Mapping[str, int]) -> None:
+        """numbers: those of its new connections, by peer."""
+        self._down.discard(node)
+        for peer in self.list_peers(node):
+            number = numbers.get(peer, 0)
+            is_working = number == self._broken[frozenset((node, peer))]
+            if number <= self._used[node, peer] or (self.is_exact and not is_working):
+                raise ForbiddenStep(f"{node} cannot restart on connection {number} to {peer}")
+            self.resume(node, peer, number, number)
+
+    def resume(self, node: str, peer: str, used: int, noticed: int) -> None:
+        """Sets the counters of an end. What is under way to it on older connections is lost."""
+        self._used[node, peer], self._noticed[node, peer] = used, noticed
+        pair = frozenset((node, peer))
+        self._broken[pair] = max(self._broken[pair], used)
+        self._restarted.add((node, peer))
+        for channel in self._list_inbound(node):
+            if channel[0] == peer and channel[2] < noticed:
+                self._lose_all(channel)
+
+    def renumber(self, node: str, peer: str, number: int) -> None:
+        """Gives the first connection after a restart a higher number."""
+        old = self._used[node, peer]
+        if self.is_exact or (node, peer) not in self._restarted or number < old:
+            raise ForbiddenStep(f"connection {old} from {node} to {peer} cannot become {number}")
+        self.resume(node, peer, number, number)
+        for message_id, message in self._under_way.pop((node, peer, old), {}).items():
+            moved = renumber(message, number)
+            self._under_way.setdefault((node, peer, number), {})[message_id] = moved
+            self.changes += [(message, -1), (moved, 1)]
+
+    def _lose_all(self, channel: Channel) -> None:
+        if not self._may_renumber(*channel):
+            self.changes += [(message, -1) for message in self._under_way.pop(channel, {}).values()]
+
+    def _lose_suffixes(self, channels: Iterable[Channel], lost: Iterable[str]) -> None:
+        left = set(lost)
+        for channel in filter(self._under_way.__contains__, channels):
+            queue = self._under_way[channel]
+            while queue and next(reversed(queue)) in left:
+                message_id, message = queue.popitem()
+                left.remove(message_id)
+                self.changes.append((message, -1))
+            if not queue:
+                del self._under_way[channel]
+        if left:
+            raise ForbiddenStep(f"{min(left)} is not among the last messages of what breaks here")

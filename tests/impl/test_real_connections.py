@@ -1,0 +1,283 @@
+"""`network tcp` over real sockets. The tests wait for events; `TIMEOUT` ends only a broken run."""
+
+import asyncio
+import json
+import os
+import random
+import signal
+import socket
+import struct
+from contextlib import AsyncExitStack, suppress
+
+import pytest
+from connected_runs import RETRY, STREAM, assert_checker_follows, read_lines, write_spec
+
+import spectrace
+from spectrace import Node, prepare_cluster
+from spectrace_impl.runtime import cluster
+from spectrace_impl.runtime.core import Core
+from spectrace_impl.runtime.membership import write_certificate
+from spectrace_impl.runtime.node.messages import Codec
+from spectrace_impl.runtime.simulation.api import plan_cluster
+
+TIMEOUT = 120.0  # seconds
+FAST = '[timers]\nAsk = "1ms"\n'
+
+
+def run(main):
+    asyncio.run(asyncio.wait_for(main, TIMEOUT))
+
+
+class Proxy:
+    """Stands before a node on the loopback interface, and resets connections.
+
+    cut: gets each piece of data, and returns how many of its bytes pass before a reset, or None.
+    """
+
+    def __init__(self, endpoint, cut):
+        self.endpoint = endpoint
+        self.cut = cut
+        self.resets = 0
+
+    async def stand_between(self, dialler, name, stack):
+        server = await asyncio.start_server(self._serve, "127.0.0.1", 0)
+        stack.callback(server.close)
+        dialler._config.endpoints[name] = server.sockets[0].getsockname()
+
+    async def _serve(self, reader, writer):
+        writers = [writer]
+        with suppress(OSError):
+            back, forth = await asyncio.open_connection(*self.endpoint)
+            writers.append(forth)
+            pumps = [asyncio.create_task(self._pump(*x)) for x in ((reader, forth), (back, writer))]
+            await asyncio.wait(pumps, return_when=asyncio.FIRST_COMPLETED)
+            for pump in pumps:
+                pump.cancel()
+        for each in writers:
+            with suppress(OSError):  # without lingering, closing sends a reset
+                linger = struct.pack("ii", 1, 0)
+                each.get_extra_info("socket").setsockopt(
+                    socket.SOL_SOCKET, socket.SO_LINGER, linger
+                )
+            each.transport.abort()
+
+    async def _pump(self, reader, writer):
+        with suppress(OSError):
+            while data := await reader.read(1 << 16):
+                passing = self.cut(data)
+                writer.write(data[:passing])
+                if passing is not None:
+                    self.resets += 1
+                    return
+
+
+def cut_at_random(seed, resets):
+    """Each connection passes a seeded number of bytes, which may end within its handshake."""
+    rng = random.Random(seed)
+    limits = [rng.randrange(50, 900) for _ in range(resets)]
+
+    def cut(data):
+        if limits and limits[0] < len(data):
+            return limits.pop(0)
+        if limits:
+            limits[0] -= len(data)
+        return None
+
+    return cut
+
+
+async def run_through_proxy(folder, names, cut, is_done):
+    """names: the node that dials, and the other. Returns the number of resets."""
+    dialler, other = (Node(folder, name) for name in names)
+    proxy = Proxy(other._config.endpoints[other.name], cut)
+    async with AsyncExitStack() as stack:
+        await proxy.stand_between(dialler, other.name, stack)
+        await stack.enter_async_context(other)
+        await stack.enter_async_context(dialler)
+        while not is_done(dialler, other, proxy):
+            await asyncio.sleep(0.01)
+    return proxy.resets
+
+
+def prepare(folder, text, instance, settings="", **sizes):
+    spec = write_spec(folder, text)
+    spec.with_suffix(".run.toml").write_text(settings)
+    prepare_cluster(spec, instance, sizes, data=folder / "data")
+    return spec, folder / "data"
+
+
+def list_records(data):
+    return sorted(data.glob("*.ndjson"))
+
+
+def assert_valid(spec, data, breaks=1):
+    result = spectrace.validate(spec, list_records(data))
+    assert result.verdict == "accept", str(result)
+    assert_checker_follows(spec, list_records(data), breaks)
+
+
+def check_resets(folder, design, seed, resets=3):
+    if design == "retry":
+        spec, data = prepare(folder, RETRY, "fixed", FAST, calls=12)
+        names = "Client1", "Server"
+
+        def is_finished(client, server):
+            return client.read("answered") == 12 and server.read("total") == {"Client1": 12}
+    else:
+        spec, data = prepare(folder, STREAM, "fixed", '[timers]\nWrite = "1ms"', length=15)
+        names = "Feed", "Reader"
+
+        def is_finished(feed, reader):
+            return feed.read("written") == 15 and feed.read("online")
+
+    def is_done(one, other, proxy):
+        return proxy.resets and is_finished(one, other)
+
+    run(run_through_proxy(data, names, cut_at_random(seed, resets), is_done))
+    assert_valid(spec, data, resets + 1)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("design", ["retry", "stream"])
+def test_sockets_keep_the_rules(tmp_path, design, seed):
+    check_resets(tmp_path, design, seed)
+
+
+@pytest.mark.long(reason="each run takes seconds; CI has the first seeds")
+@pytest.mark.parametrize("seed", range(2, 30))
+@pytest.mark.parametrize("design", ["retry", "stream"])
+def test_sockets_keep_the_rules_with_more_seeds(tmp_path, design, seed):
+    check_resets(tmp_path, design, seed, resets=4)
+
+
+@pytest.mark.slow
+def test_a_retry_after_a_reset_increments_twice(tmp_path, cli):
+    spec, data = prepare(tmp_path, RETRY, "flawed", FAST, calls=1)
+    replies = []
+
+    def cut_first_reply(data):
+        replies.extend([data] * (b"Added" in data))
+        return 0 if replies == [data] else None
+
+    def is_done(client, server, _):
+        return client.read("answered") == 1 and server.read("total") == {"Client1": 2}
+
+    run(run_through_proxy(data, ("Client1", "Server"), cut_first_reply, is_done))
+    flags = "-i", "flawed", "-D", "calls=1", "--data", str(data), "--duration", "0.1s"
+    result = cli("run", str(spec), *flags)
+    assert result.code == 12 and "Once is violated" in result.out
+
+
+@pytest.mark.slow
+def test_nodes_connect_again_over_tls(tmp_path):
+    spec, data = prepare(tmp_path, RETRY, "fixed", FAST, calls=1)
+    write_certificate(data)
+
+    async def main():
+        async with Node(data, "Server") as server, Node(data, "Client1") as client:
+            await client.until(lambda: client.read("answered") == 1)
+            writer = client._host.links["Server"].writer
+            assert writer.get_extra_info("ssl_object")
+            writer.transport.abort()
+            while not (server._host.links["Client1"].writer and server._host.core.used["Client1"]):
+                await asyncio.sleep(0.01)
+            assert server._host.links["Client1"].number == 1
+
+    run(main())
+    assert_valid(spec, data)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("alone", ["Feed", "Reader"])
+def test_after_both_have_restarted_one_learns_of_the_other(tmp_path, alone):
+    """One of them restarts twice, and the messages of the later crash arrive."""
+    spec, data = prepare(tmp_path, STREAM, "fixed", length=1)
+
+    async def run_both(breaks):
+        async with Node(data, "Feed") as feed, Node(data, "Reader") as reader:
+            await feed.until(lambda: feed.read("online") and feed.read("breaks") == breaks)
+            await reader.until(lambda: reader.read("greeted"))
+            assert reader.read("closed") == 0
+            feed.stop()
+
+    async def main():
+        await run_both(0)
+        async with Node(data, alone):
+            pass
+        await run_both(2 if alone == "Reader" else 1)
+
+    run(main())
+    (line,) = (x for x in read_lines(*list_records(data)) if x["event"] == "renumber")
+    assert (line["node"], line["connection"]) == ("Reader", 3)
+    assert spectrace.validate(spec, list_records(data)).verdict == "accept"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("victim", "peer"), [("Feed", "Reader"), ("Reader", "Feed")])
+def test_a_kill_runs_the_handler_at_the_peer_once(tmp_path, victim, peer):
+    spec, data = prepare(tmp_path, STREAM, "fixed", length=1)
+    plan = plan_cluster(spectrace.load(spec), "fixed", None, {})
+    supervisor = cluster.Supervisor(data, plan, lambda line: None)
+
+    def wait_for(name, text):
+        for _ in range(int(TIMEOUT / 0.05)):
+            if text in (data / f"{name}.ndjson").read_text().partition("\n")[2]:
+                return
+            supervisor.watch(0.05)
+        raise AssertionError(text)
+
+    try:
+        supervisor.start()
+        wait_for("Reader", "on Item")
+        os.kill(supervisor.running[victim].pid, signal.SIGKILL)
+        wait_for(peer, "on disconnect")
+        wait_for("Feed", '"session":1')
+    finally:
+        supervisor.stop()
+    lines = read_lines(*list_records(data))
+    notices = [x for x in lines if "peer" in x and x["params"]["connection"] == 0]
+    assert [line["node"] for line in notices] == [peer]
+    assert_valid(spec, data)
+
+
+def raise_error(*_):
+    raise KeyError("a bug")
+
+
+@pytest.mark.parametrize("place", [(Core, "attempt"), (Codec, "encode"), (Codec, "decode")])
+def test_an_exception_stops_an_embedded_node(tmp_path, monkeypatch, place):
+    _, data = prepare(tmp_path, RETRY, "fixed", FAST)
+    monkeypatch.setattr(*place, raise_error)
+
+    async def main():
+        async with Node(data, "Server") as server, Node(data, "Client1") as client:
+            await (server if place[1] == "decode" else client).wait()
+
+    with pytest.raises(KeyError, match="a bug"):
+        run(main())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "bug", ["1 / 0", "__import__('os')._exit(3)", "loop().call_soon(lambda: 1 / 0) and None"]
+)
+def test_an_exception_in_a_node_fails_the_run(tmp_path, monkeypatch, cli, bug):
+    patch = "from asyncio import get_running_loop as loop\n"
+    patch += f"from spectrace_impl.runtime.core import Core\nCore.attempt = lambda *_: {bug}\n"
+    monkeypatch.setattr(cluster, "NODE_PROGRAM", patch + cluster.NODE_PROGRAM)
+    result = cli("run", str(write_spec(tmp_path, RETRY)), "--duration", f"{TIMEOUT}s")
+    assert result.code == 1 and "Client1" in result.err
+
+
+def test_a_folder_has_a_format_of_its_own(tmp_path, cli):
+    spec, data = prepare(tmp_path, RETRY, "plain")
+    assert json.loads((data / "cluster.json").read_text())["format"] == 4
+    result = cli("run", str(spec), "-i", "plain", "--data", str(data), "--replace", "Server")
+    assert result.code == 1 and "`network tcp`" in result.err
+    spec.write_text(
+        "protocol retry\nnetwork fifo\nsingle process P\n    var x: bool = false\n"
+        "    action Set\n        x := true\ninstance plain:\n"
+    )
+    with pytest.raises(spectrace.UsageError, match="made with `network tcp`"):
+        prepare_cluster(spec, "plain", data=data)
