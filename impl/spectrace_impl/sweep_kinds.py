@@ -39,6 +39,7 @@ from spectrace_impl.compare.cluster import CONDITIONS
 from spectrace_impl.compare.families import measure_protocol
 from spectrace_impl.compare.figures import FIGURES, SPEC
 from spectrace_impl.compare.spec import measure_spec
+from spectrace_impl.records.faults import BREAKS
 from spectrace_impl.runtime.account import list_idle, list_unused_links, list_unused_timing
 from spectrace_impl.runtime.network_file import parse_network, with_network
 from spectrace_impl.runtime.simulation.api import plan_cluster
@@ -138,7 +139,7 @@ def _measure_run(model: Model, run: SweepRun) -> Row:
         "throughput": measured.throughput,
         "dropped": measured.dropped,
         **{name: counts[event] for name, (event, _) in EVENTS.items()},
-        **({"disconnects": counts["disconnect"]} if result.plan.network == "tcp" else {}),
+        **({"disconnects": counts[BREAKS]} if result.plan.network == "tcp" else {}),
         **_summarize_times("latency", measured.latencies + measured.unanswered),
         **_summarize_times("leaderless", measured.leaderless),
         **({"ends_leaderless": 1} if measured.ends_leaderless else {}),

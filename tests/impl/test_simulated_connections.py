@@ -10,6 +10,7 @@ from fuzz.tcp_protocols import TcpProtocol
 import spectrace
 from spectrace_impl.compare.families import measure_protocol
 from spectrace_impl.records.diagrams import draw_record
+from spectrace_impl.records.faults import BREAKS
 from spectrace_impl.runtime.simulation.api import plan_cluster
 
 FAULTS = "disconnect=0.1,crash=0.5,partition=0.5,loss,delay=0.03"
@@ -158,7 +159,7 @@ def test_comparisons_and_sweeps(tmp_path):
     plan = plan_cluster(spectrace.load(spec), "fixed", None, {})
     assert measure_protocol(plan, 0, "one_client")[0]["messages"] == 2
     figures, cluster = measure_protocol(plan, 0, "partition")
-    assert cluster.outcome.counts["disconnect"] == 1 and figures["unanswered"] == 0
+    assert cluster.outcome.counts[BREAKS] == 1 and figures["unanswered"] == 0
     assert measure_protocol(plan, 0, "node_stops")[1].outcome.counts["on disconnect(Server)"] == 1
     sweep = tmp_path / "breaks.toml"
     sweep.write_text(
@@ -200,6 +201,7 @@ EDITS = {  # the reason → which line, and what replaces it
     "cannot restart on": (lambda x: "connections" in x, lambda x: change(x, connections={})),
     "which the spec does not send": (lambda x: x.get("sent"), renumber_sent),
     "was not sent to": (lambda x: x["event"] == "lost", lambda x: [x, x]),
+    "needs one restart": (lambda x: x["event"] == "restart", lambda x: []),
     "the field `lost`": (lambda x: "lost" in x, lambda x: change(x, lost=3)),
 }
 

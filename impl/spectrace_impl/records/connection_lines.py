@@ -54,10 +54,10 @@ def check_line(
     if event == "disconnect":
         return follower.take_disconnect(node.name, peer, number, lost)
     if event == "stop":
-        if node.running:
-            raise LineRejected("behaviour", f"{node.name} stops without having crashed")
         return follower.take_stop(node.process, node.identity)
     if event == "crash":
+        if not node.running:
+            raise LineRejected("behaviour", f"{node.name} is not running")
         node.running = False
         connections.crash(node.name, lost)
     elif event == "renumber":

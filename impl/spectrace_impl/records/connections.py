@@ -21,7 +21,7 @@ from spectrace.core.interface.spec import Instance, Rec, Transition, Value
 
 Channel = tuple[str, str, int]  # one direction of a connection: sender, receiver and number
 Arguments = tuple[tuple[str, Value], ...]
-MUTABLE = dict | set | list
+MUTABLE = dict, set, list
 
 
 class ForbiddenStep(Exception):
@@ -50,7 +50,8 @@ class Connections:
         self._used = Counter[tuple[str, str]]()  # by node and peer
         self._noticed = Counter[tuple[str, str]]()
         self._restarted: set[tuple[str, str]] = set()  # the ends that have heard nothing since
-        self._down: set[str] = set()
+        self._crashed: str | None = None  # whose restart or stop must come next
+        self._stopped: set[str] = set()
         self._under_way: dict[Channel, dict[str, Rec]] = {}  # by id, in their order
         self.sent_in_vain: dict[str, str] = {}  # id → receiver
         # For the follower: the messages that have gone (-1) or come (1) outside its steps.
@@ -64,7 +65,7 @@ class Connections:
         return other
 
     def position(self) -> Any:
-        return self._broken, self._used, self._noticed, self._down, self._under_way
+        return self._broken, self._used, self._noticed, self._stopped, self._under_way
 
     def list_peers(self, node: str) -> list[str]:
         return [peer for peer in self._nodes if self._find_break(node, peer)]
@@ -117,6 +118,7 @@ class Connections:
         sent: Iterable[Rec],
     ) -> list[Rec]:
         """Returns the messages of a step with their numbers. Call `add` for each."""
+        self._end_crash(None)
         node = self._names[str(action.process), identity]
         origin, replying = None, 0
         if received:
@@ -156,7 +158,9 @@ class Connections:
         """Is a message that is sent now not lost at once?"""
         source, target, number = self._find_channel(message)
         if self.is_exact:
-            return number == self._broken[frozenset((source, target))] and target not in self._down
+            return (
+                number == self._broken[frozenset((source, target))] and target not in self._stopped
+            )
         return number >= self._noticed[target, source] or self._may_renumber(source, target, number)
 
     def _may_renumber(self, source: str, target: str, number: int) -> bool:
@@ -174,6 +178,7 @@ class Connections:
         self, one: str, other: str, number: int, lost: Iterable[str]
     ) -> tuple[Transition, Arguments]:
         """Breaks a connection, and returns the step of the spec."""
+        self._end_crash(None)
         pair = frozenset((one, other))
         action = self._find_break(one, other)
         is_used = number in (self._used[one, other], self._used[other, one])
@@ -186,17 +191,28 @@ class Connections:
         return action, tuple(zip((name for name, _ in action.params), values, strict=True))
 
     def crash(self, node: str, lost: Iterable[str]) -> None:
+        self._end_crash(None)
         peers = self.list_peers(node)
         outbound = [(node, peer, self._broken[frozenset((node, peer))]) for peer in peers]
         self._lose_suffixes([*self._list_inbound(node), *outbound], lost)
         for survivor in self.list_under_way(node):
             raise ForbiddenStep(f"{survivor} cannot survive the crash of its receiver")
         self._broken.update(frozenset((node, peer)) for peer in peers)
-        self._down.add(node)
+        self._crashed = node
+
+    def _end_crash(self, node: str | None) -> None:
+        """In the spec, a crash and its restart are one step."""
+        if self.is_exact and node != self._crashed:
+            raise ForbiddenStep(f"the crash of {node or self._crashed} needs one restart, at once")
+        self._crashed = None
+
+    def stop(self, process: str, identity: Value) -> None:
+        self._end_crash(node := self._names[process, identity])
+        self._stopped.add(node)
 
     def restart(self, node: str, numbers: Mapping[str, int]) -> None:
         """numbers: those of its new connections, by peer."""
-        self._down.discard(node)
+        self._end_crash(node)
         for peer in self.list_peers(node):
             number = numbers.get(peer, 0)
             is_working = number == self._broken[frozenset((node, peer))]

@@ -15,6 +15,7 @@ from spectrace.core.interface.spec import Binder, FaultDecl, Instance, Transitio
 
 FAULT_OF_EVENT = {"lost": "loss", "duplicated": "duplication"}  # the events are those of records
 EVENT_OF_FAULT = {fault: event for event, fault in FAULT_OF_EVENT.items()}
+BREAKS = "broken connections"  # their key among the counts of steps; no action has this name
 Budgets = dict[FaultDecl, int]  # how often each fault may still happen
 
 

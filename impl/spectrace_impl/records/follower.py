@@ -445,6 +445,8 @@ class Follower:
 
     def take_stop(self, process: str, identity: Value) -> PropertyFinding | None:
         """Lets the crash of a node in a tcp network take effect without a restart."""
+        assert self.connections
+        self.connections.stop(process, identity)
         before = self.state
         self._begin_changes()
         action = Transition(f"stop {process}", (), (), process, kind="stop")

@@ -226,7 +226,7 @@ class Replay(LineChecks):
         except READ_ERRORS:
             raise LineRejected("state", "`values` has data that does not match its name") from None
         event = str(data.get("event"))
-        if (fields := (ENVIRONMENT_EVENTS | self.connection_events).get(event)) is not None:
+        if (fields := self.connection_events.get(event, ENVIRONMENT_EVENTS.get(event))) is not None:
             self._check_fields(data, event, fields)
         if event == "resume":
             self._resume(data, self._find_node(data.get("node")))

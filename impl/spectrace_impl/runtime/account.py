@@ -15,7 +15,7 @@ from math import prod
 
 from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
 from spectrace.core.interface.spec import FaultDecl, find_disabled_actions, types
-from spectrace_impl.records.faults import FAULT_OF_EVENT, read_budgets
+from spectrace_impl.records.faults import BREAKS, FAULT_OF_EVENT, read_budgets
 from spectrace_impl.requests.history import LINEARIZABLE
 from spectrace_impl.runtime.compiled import MAX_COMBINATIONS
 from spectrace_impl.runtime.core import MAX_CHOICES
@@ -88,7 +88,7 @@ def list_missing_faults(
             continue
         if fault in injected or (fault.kind == "crash" and f"restart {fault.target}" in taken):
             continue
-        if fault.kind == "disconnect" and "disconnect" in taken:
+        if fault.kind == "disconnect" and BREAKS in taken:
             continue
         is_requested = bool(rates.get(fault.kind))
         if is_requested:

@@ -23,6 +23,7 @@ from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import Instance
 from spectrace.logs.files.lines import Log
 from spectrace_impl.records.account import list_unchecked_properties
+from spectrace_impl.records.faults import BREAKS
 from spectrace_impl.records.record import RecordResult, validate_record
 from spectrace_impl.requests.history import LINEARIZABLE
 from spectrace_impl.runtime.plan import ClusterPlan
@@ -104,7 +105,7 @@ def _judge(result: RecordResult, plan: ClusterPlan) -> RunCheck:
     if rejected is None:
         taken = None if result.is_partial else frozenset(result.actions)
         if taken is not None and result.counts["disconnect"]:
-            taken |= {"disconnect"}
+            taken |= {BREAKS}
         check = RunCheck(result.instance, steps=steps, not_checked=result.not_checked)
         return replace(check, taken=taken, answered=result.answered)
     name = rejected.property or (LINEARIZABLE if rejected.about == "client" else None)

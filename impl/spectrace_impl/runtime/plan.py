@@ -113,13 +113,11 @@ class ClusterPlan:
         """Does the network deliver every message, unless a fault of the spec loses it?"""
         return self.network != "set" or self.protocol.reliable
 
-    def are_connected(self, one: str, other: str) -> bool:
-        """Do two nodes have the connections of a tcp network?"""
-        handlers = self.process(self.addresses[one]).handlers
-        return name_notice(self.addresses[other].process) in handlers
-
     def list_connected(self, node: str) -> list[str]:
-        return [peer for peer in self.addresses if self.are_connected(node, peer)]
+        """The nodes to which it has the connections of a tcp network, perhaps including itself."""
+        handlers = self.process(self.addresses[node]).handlers
+        peers = (x for x in self.nodes.processes.values() if name_notice(x.name) in handlers)
+        return [self.by_identity[x.name, identity].name for x in peers for identity in x.identities]
 
     def make_notice(self, node: str, peer: str, number: int) -> Envelope:
         """Its fields are the parameters of `on disconnect`."""

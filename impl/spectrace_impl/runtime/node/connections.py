@@ -159,8 +159,10 @@ class ConnectionLink(PeerLink):
         try:
             await super()._send(reader, writer)
         finally:
-            writer.transport.abort()  # closing would first wait for a peer that may not read
             self._break_until(number + 1)
+
+    def close(self, writer: asyncio.StreamWriter) -> None:
+        writer.transport.abort()  # closing would first wait for a peer that may not read
 
     def _break_until(self, number: int) -> None:
         for broken in range(self.number, number):

@@ -119,7 +119,7 @@ class Host:
         )
 
     def _make_link(self, peer: str, endpoint: Endpoint) -> PeerLink:
-        if self.plan.are_connected(self.address.name, peer):
+        if peer in self.plan.list_connected(self.address.name):
             deliver = partial(self._guard, self._on_arrival)
             return ConnectionLink(peer, endpoint, self.commits, self.codec, self._receive, deliver)
         if self._stores_messages:

@@ -108,7 +108,7 @@ class PeerLink:
         finally:
             self.writer = None
             listener.cancel()
-            writer.close()
+            self.close(writer)
             await asyncio.gather(listener, return_exceptions=True)
 
     async def _listen(self, reader: asyncio.StreamReader) -> None:
@@ -119,6 +119,9 @@ class PeerLink:
         """Sends a frame if the link is up."""
         if self.writer and not self.writer.is_closing():
             self.writer.write(data)
+
+    def close(self, writer: asyncio.StreamWriter) -> None:
+        writer.close()
 
     def on_open(self) -> None:
         """Called when a new connection has been opened."""

@@ -22,10 +22,10 @@ from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.spec import Bag, Id, Map, Rec, Value, types
 from spectrace_impl.requests.interface import Interface, Request, Status
 from spectrace_impl.requests.pending import Outcome
-from spectrace_impl.runtime.network import Links
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.serving import Call
 from spectrace_impl.runtime.simulation.measurement import Wait
+from spectrace_impl.runtime.simulation.transport import SimulatedNetwork
 
 MAX_RANGE = 64  # numbers and identities are drawn from this many
 SHARED_KEYS = 4  # data for an argument `key` is drawn from so few that clients meet
@@ -42,7 +42,7 @@ class Environment(Protocol):
 
     now: float
     plan: ClusterPlan
-    links: Links
+    network: SimulatedNetwork
 
     def after(self, delay: float, act: Callable[..., None], *args: Any) -> None: ...
     def call(self, node: str, call: Call) -> None: ...

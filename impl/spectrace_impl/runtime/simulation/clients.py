@@ -17,9 +17,9 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, Protocol
 
-from spectrace_impl.runtime.network import Links
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.simulation.faults import FaultRates
+from spectrace_impl.runtime.simulation.transport import SimulatedNetwork
 from spectrace_impl.runtime.store.kv import Command
 from spectrace_impl.runtime.store.locks import (
     Lease,
@@ -53,8 +53,8 @@ class ClientOperation:
 class Environment(Protocol):
     """The parts of the simulation that a client uses.
 
-    `after` schedules a call in simulated time, `transmit` sends a message, and `note`
-    records an event. `request` hands a command to a node, which calls `answer` with the result, or
+    `after` schedules a call in simulated time, and `note` records an event.
+    `request` hands a command to a node, which calls `answer` with the result, or
     `refuse` if another node has to be asked. A node that is down calls neither.
     """
 
@@ -62,14 +62,11 @@ class Environment(Protocol):
     rng: random.Random
     faults: FaultRates
     plan: ClusterPlan
-    links: Links
+    network: SimulatedNetwork
     clients: list[SimulatedClient]
     monitor: LockMonitor
 
     def after(self, delay: float, act: Callable[..., None], *args: Any) -> None: ...
-    def transmit(
-        self, source: str, target: str, arrive: Callable[..., None], *args: Any
-    ) -> bool: ...
     def note(self, event: str, node: str | None, **more: Any) -> None: ...
     def request(
         self, node: str, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]

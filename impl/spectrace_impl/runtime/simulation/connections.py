@@ -8,9 +8,10 @@ run `on disconnect`, after a delay of its own and behind the messages that have 
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from itertools import combinations
+from functools import cached_property
 from typing import TYPE_CHECKING
 
+from spectrace_impl.records.faults import BREAKS
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.network import Rule
 from spectrace_impl.runtime.plan import Envelope
@@ -76,7 +77,9 @@ class SimulatedConnections:
         lost += self.network.draw_lost(other, one, loses_all)
         self._working[pair] += 1
         ids = self._lose(lost)
-        cluster.note("disconnect", one, peer=other, connection=number, lost=ids)
+        cluster.outcome.counts[BREAKS] += 1
+        if recorder := cluster.recorder:
+            recorder.line(cluster.now, one, "disconnect", peer=other, connection=number, lost=ids)
         if cluster.shadow:
             cluster.outcome.finding = cluster.shadow.take_disconnect(one, other, number, ids)
         self._announce(one, other, number)
@@ -148,12 +151,12 @@ class SimulatedConnections:
 
     def _break_any(self) -> None:
         self.cluster.after_about(self.cluster.faults.disconnect, self._break_any)
-        if pairs := self._list_pairs():
-            self.disconnect(*self.network.rng.choice(pairs))
+        if self._pairs:
+            self.disconnect(*self.network.rng.choice(self._pairs))
 
     def _break_cut(self, rule: Rule) -> None:
         links = self.network.links
-        for one, other in self._list_pairs():
+        for one, other in self._pairs:
             for ends in (one, other), (other, one):
                 applies = rule in links.network.list_rules(*ends)
                 if applies and links.find(*ends, None, self.cluster.now).cut:
@@ -163,9 +166,10 @@ class SimulatedConnections:
         self.cluster.after(TIMEOUT, self._break_partitioned, sides)
 
     def _break_partitioned(self, sides: dict[str, int]) -> None:
-        for one, other in self._list_pairs() if sides is self.network.sides else ():
+        for one, other in self._pairs if sides is self.network.sides else ():
             if self.network.separates(one, other):
                 self.disconnect(one, other, loses_all=True)
 
-    def _list_pairs(self) -> list[tuple[str, str]]:
-        return [x for x in combinations(self.plan.addresses, 2) if self.plan.are_connected(*x)]
+    @cached_property
+    def _pairs(self) -> list[tuple[str, str]]:
+        return [(x, y) for x in self.plan.addresses for y in self.plan.list_connected(x) if x < y]

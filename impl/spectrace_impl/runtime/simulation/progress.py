@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.spec import DomainTooLarge
 from spectrace_impl.records.conditions import Condition, Evaluator
-from spectrace_impl.records.faults import read_budgets
+from spectrace_impl.records.faults import BREAKS, read_budgets
 from spectrace_impl.runtime.goals import DEADLOCK, STALL, describe_stall
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.simulation.guards import (
@@ -78,7 +78,7 @@ def check_progress(cluster: Simulator) -> Progress:
 
 
 def describe_own_stall(plan: ClusterPlan, outcome: RunOutcome) -> NotChecked:
-    faults = "crash", "partition", "disconnect", "lost", "duplicated"
+    faults = "crash", "partition", BREAKS, "lost", "duplicated"
     has_fault = any(outcome.counts[x] for x in faults)
     return describe_stall(plan.protocol.may_block, has_fault)
 

@@ -37,7 +37,7 @@ from spectrace.core.interface.spec import (
 )
 from spectrace_impl.records.account import USE_CHECK, list_unchecked_properties
 from spectrace_impl.records.clients import commands_in
-from spectrace_impl.records.faults import Departure
+from spectrace_impl.records.faults import BREAKS, Departure
 from spectrace_impl.runtime.account import (
     list_untried_actions,
 )
@@ -61,7 +61,6 @@ VERDICTS = {  # kind of a finding → verdict
 EVENTS = {  # event in a record → its name in the text, for one and for several
     "crash": ("crash", "crashes"),
     "partition": ("partition", "partitions"),
-    "disconnect": ("broken connection", "broken connections"),
     "lost": ("message lost", "messages lost"),
     "duplicated": ("message duplicated", "messages duplicated"),
     "invoke": ("request", "requests"),
@@ -318,7 +317,7 @@ class Run(CommandResult):
     def data(self) -> dict[str, Any]:
         outcome = self.outcome
         instance = self.plan.nodes.instance
-        events = [e for e in EVENTS if e != "disconnect" or instance.network == "tcp"]
+        breaks = {"disconnect": outcome.counts[BREAKS]} if instance.network == "tcp" else {}
         return {
             "spec": instance.model.name,
             "instance": instance.name,
@@ -331,14 +330,14 @@ class Run(CommandResult):
             "bug": self.bug,
             "seconds": round(outcome.seconds, 6),
             "steps": outcome.steps,
-            "events": {e: outcome.counts[e] for e in events},
+            "events": {e: outcome.counts[e] for e in EVENTS} | breaks,
             "requests": outcome.measured.requests,
             "unanswered": len(outcome.measured.unanswered),
             "dropped": outcome.measured.dropped,
             "actions": {
                 a: n
                 for a, n in sorted(outcome.counts.items())
-                if a not in (*events, "heal", "failure")
+                if a not in (*EVENTS, BREAKS, "heal", "failure")
             },
             **asdict(self.progress),
             "exploration": {
@@ -370,6 +369,8 @@ def _format_events(outcome: RunOutcome) -> Iterator[str]:
     counts = dict(outcome.counts)
     if measured.requests or measured.start:  # a replay calls the nodes without clients
         counts |= {"invoke": measured.requests, "return": len(measured.latencies)}
+    if counts.get(BREAKS):
+        yield format_count(counts[BREAKS], "broken connection")
     for event, names in EVENTS.items():
         if counts.get(event):
             suffix = " after the warm-up" if event == "invoke" and measured.start else ""
