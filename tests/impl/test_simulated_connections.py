@@ -122,9 +122,10 @@ def test_a_peer_learns_of_a_crash_while_the_node_is_down(tmp_path):
 
 
 def test_each_end_learns_after_the_documented_delay(tmp_path):
-    _, _, record = simulate(tmp_path, RETRY, faults="disconnect=0.5", duration=100)
+    run, _, record = simulate(tmp_path, RETRY, faults="disconnect=0.5", duration=100)
     broken = {line["connection"]: line["at"] for line in list_events(record, "disconnect")}
     delays = [x["at"] - broken[x["params"]["connection"]] for x in list_notices(record)]
+    assert not [entry for entry in run.not_checked if entry.subject.startswith("on disconnect")]
     assert len(delays) > 300 and len(set(delays)) > 300
     assert fmean(delays) == pytest.approx(0.05 + 0.0052, rel=0.2)
 

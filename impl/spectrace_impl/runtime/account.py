@@ -202,7 +202,9 @@ def list_biased_draws(
     for action in plan.nodes.actions:
         name = action.action.name
         timer = plan.protocol.timer(name)
-        if name not in taken or timer.given or timer.choose or plan.protocol.needs_client(name):
+        if name not in taken or action.action.kind != "action":
+            continue
+        if timer.given or timer.choose or plan.protocol.needs_client(name):
             continue
         sizes = [types.card(t) for parameter, t in action.params if parameter not in timer.per]
         drawn = ", ".join(f"`{x}`" for x in action.sampled if x not in timer.per)
