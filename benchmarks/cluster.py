@@ -41,8 +41,9 @@ from spectrace_impl.runtime.folder import ClusterConfig, find_free_ports, prepar
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.simulation.faults import parse_faults
+from spectrace_impl.runtime.simulation.outcome import RunOutcome
 from spectrace_impl.runtime.simulation.shadow import Shadow
-from spectrace_impl.runtime.simulation.simulator import RunOutcome, Simulator
+from spectrace_impl.runtime.simulation.simulator import Simulator
 from spectrace_impl.runtime.store.client import Session
 
 PROTOCOLS = ("raft", "zab", "multi_paxos", "paxos")

@@ -7,27 +7,64 @@ run `on disconnect`, after a delay of its own and behind the messages that have 
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import Counter, defaultdict, deque
+from collections.abc import Callable
 from functools import cached_property
-from typing import TYPE_CHECKING
+from random import Random
+from typing import Any, Protocol
 
 from spectrace_impl.records.faults import BREAKS
 from spectrace_impl.runtime.core import Ready
-from spectrace_impl.runtime.network import Rule
-from spectrace_impl.runtime.plan import Envelope
-
-if TYPE_CHECKING:
-    from spectrace_impl.runtime.simulation.transport import SimulatedNetwork
+from spectrace_impl.runtime.network import Links, Rule
+from spectrace_impl.runtime.plan import ClusterPlan, Envelope
+from spectrace_impl.runtime.records.record import Recorder
+from spectrace_impl.runtime.simulation.faults import FaultRates
+from spectrace_impl.runtime.simulation.outcome import RunOutcome
+from spectrace_impl.runtime.simulation.shadow import Shadow
 
 NOTICE_DELAY = 0.05  # mean seconds until an end learns of a break, on top of a message's delay
 TIMEOUT = 0.5  # seconds after which a partition or a cut breaks the connections across it
 
 
+class Cluster(Protocol):
+    """The parts of the `Simulator` that its network uses."""
+
+    plan: ClusterPlan
+    rng: Random
+    now: float
+    end: float
+    faults: FaultRates
+    outcome: RunOutcome
+    recorder: Recorder | None
+    shadow: Shadow | None
+
+    def after(self, delay: float, callback: Callable[..., None], *args: Any) -> None: ...
+    def after_about(self, mean: float, callback: Callable[..., None], *args: Any) -> None: ...
+    def cancel(self, *callbacks: Callable[..., None]) -> None: ...
+    def note(self, event: str, node: str | None, **more: Any) -> None: ...
+    def is_up(self, name: str) -> bool: ...
+    def may_disconnect(self) -> bool: ...
+
+
+class Transport(Protocol):
+    """The parts of the `SimulatedNetwork` that its connections use."""
+
+    links: Links
+    sides: dict[str, int]
+    channels: dict[tuple[Any, ...], deque[Envelope]]
+
+    def separates(self, one: str, other: str) -> bool: ...
+    def draw_delay(self, source: str, target: str) -> float: ...
+    def draw_lost(self, source: str, target: str, loses_all: bool = False) -> list[Envelope]: ...
+    def send_notice(self, notice: Envelope) -> None: ...
+    def arrive(self, envelope: Envelope) -> None: ...
+
+
 class SimulatedConnections:
-    def __init__(self, network: SimulatedNetwork) -> None:
+    def __init__(self, cluster: Cluster, network: Transport) -> None:
         self.network = network
-        self.cluster = network.cluster
-        self.plan = network.plan
+        self.cluster = cluster
+        self.plan = cluster.plan
         self.lost: set[str] = set()  # the ids of messages
         self.notices: list[Envelope] = []  # that have not arrived
         self._working = Counter[frozenset[str]]()  # the number, by the two ends
@@ -57,7 +94,7 @@ class SimulatedConnections:
 
     def holds_back(self, envelope: Envelope) -> bool:
         """What `on restart` has sent waits until its node is up."""
-        return self.cluster.nodes[envelope.source].core is None and self._is_working(envelope)
+        return not self.cluster.is_up(envelope.source) and self._is_working(envelope)
 
     def list_unreceived(self, source: str, target: str) -> list[Envelope]:
         """Those on the connection that works."""
@@ -122,7 +159,7 @@ class SimulatedConnections:
 
     def schedule(self, notice: Envelope) -> None:
         delay = self.network.draw_delay(notice.source, notice.target)
-        delay += self.network.rng.expovariate(1 / NOTICE_DELAY)
+        delay += self.cluster.rng.expovariate(1 / NOTICE_DELAY)
         self.cluster.after(delay, self.deliver, notice)
 
     def deliver(self, notice: Envelope) -> None:
@@ -152,7 +189,7 @@ class SimulatedConnections:
     def _break_any(self) -> None:
         self.cluster.after_about(self.cluster.faults.disconnect, self._break_any)
         if self._pairs:
-            self.disconnect(*self.network.rng.choice(self._pairs))
+            self.disconnect(*self.cluster.rng.choice(self._pairs))
 
     def _break_cut(self, rule: Rule) -> None:
         links = self.network.links

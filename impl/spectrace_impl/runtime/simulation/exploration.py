@@ -46,11 +46,12 @@ from spectrace_impl.runtime.account import list_uncrashable
 from spectrace_impl.runtime.goals import DEADLOCK
 from spectrace_impl.runtime.protocol import UNBOUNDED
 from spectrace_impl.runtime.simulation.hangs import HangJudge, with_fair_timers, with_obligations
+from spectrace_impl.runtime.simulation.outcome import Exploration
 from spectrace_impl.runtime.simulation.player import Player
 from spectrace_impl.runtime.simulation.replay import Replay
 from spectrace_impl.runtime.simulation.result import BY_TIMERS
 from spectrace_impl.runtime.simulation.short_run import ShortRun
-from spectrace_impl.runtime.simulation.simulator import Exploration, Simulator
+from spectrace_impl.runtime.simulation.simulator import Simulator
 from spectrace_impl.runtime.simulation.timing import Schedule, Timing
 from spectrace_impl.runtime.simulation.traces import add_failing_step, judge_end
 

@@ -28,10 +28,10 @@ from spectrace.core.interface.spec import (
 )
 from spectrace_impl.runtime.goals import describe_stall
 from spectrace_impl.runtime.protocol import Protocol
+from spectrace_impl.runtime.simulation.outcome import Exploration
 from spectrace_impl.runtime.simulation.player import Player
 from spectrace_impl.runtime.simulation.recovery import list_stated
 from spectrace_impl.runtime.simulation.replay import Replay
-from spectrace_impl.runtime.simulation.simulator import Exploration
 from spectrace_impl.runtime.simulation.traces import has_fault
 
 MAX_CASES = 32  # of the outer `forall` of a property, in `with_obligations`

@@ -39,11 +39,12 @@ from spectrace_impl.runtime.simulation.bugs import needs_store, simulator_class
 from spectrace_impl.runtime.simulation.clients import WORKLOADS
 from spectrace_impl.runtime.simulation.faults import FaultRates, make_fault_rates
 from spectrace_impl.runtime.simulation.metrics import Metrics
+from spectrace_impl.runtime.simulation.outcome import RunOutcome
 from spectrace_impl.runtime.simulation.player import KeptRecord, Player
 from spectrace_impl.runtime.simulation.progress import check_progress
 from spectrace_impl.runtime.simulation.result import Run, find_departure, result_of
 from spectrace_impl.runtime.simulation.shadow import Shadow
-from spectrace_impl.runtime.simulation.simulator import RunOutcome, Simulator
+from spectrace_impl.runtime.simulation.simulator import Simulator
 
 if TYPE_CHECKING:
     from spectrace_impl.runtime.simulation.exploration import Explorer

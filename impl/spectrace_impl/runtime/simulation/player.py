@@ -20,10 +20,11 @@ from spectrace_impl.runtime.protocol import Protocol
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.records.states import convert_to_itf
 from spectrace_impl.runtime.simulation.faults import FaultRates
+from spectrace_impl.runtime.simulation.outcome import RunOutcome
 from spectrace_impl.runtime.simulation.recovery import Recovery
 from spectrace_impl.runtime.simulation.replay import Replay, read_keys
 from spectrace_impl.runtime.simulation.shadow import Shadow
-from spectrace_impl.runtime.simulation.simulator import RunOutcome, Simulator
+from spectrace_impl.runtime.simulation.simulator import Simulator
 from spectrace_impl.runtime.simulation.traces import add_failing_step, judge_end, read_trace
 
 S = TypeVar("S", bound=Simulator)

@@ -23,9 +23,10 @@ from spectrace_impl.runtime.simulation.guards import (
     has_number,
     list_enabled,
 )
+from spectrace_impl.runtime.simulation.outcome import RunOutcome
 from spectrace_impl.runtime.simulation.recovery import FAILURES, Recovery
 from spectrace_impl.runtime.simulation.shadow import Shadow
-from spectrace_impl.runtime.simulation.simulator import RunOutcome, Simulator
+from spectrace_impl.runtime.simulation.simulator import Simulator
 
 
 @dataclass(frozen=True)

@@ -43,9 +43,10 @@ from spectrace_impl.runtime.account import (
 )
 from spectrace_impl.runtime.goals import CLUSTER, DEADLOCK, STALL, describe_stall
 from spectrace_impl.runtime.plan import ClusterPlan
+from spectrace_impl.runtime.simulation.outcome import RunOutcome
 from spectrace_impl.runtime.simulation.progress import Progress, Stall, describe_own_stall
 from spectrace_impl.runtime.simulation.shadow import Shadow
-from spectrace_impl.runtime.simulation.simulator import RunOutcome, Simulator
+from spectrace_impl.runtime.simulation.simulator import Simulator
 from spectrace_impl.runtime.simulation.traces import has_fault
 
 MAX_LINE = 400  # characters of a line that shows a step

@@ -33,15 +33,14 @@ from __future__ import annotations
 import heapq
 import math
 import random
-from collections import Counter, deque
+from collections import deque
 from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from spectrace.core.interface.reports import NotChecked
-from spectrace.core.interface.spec import EvaluationError, FaultDecl
+from spectrace.core.interface.spec import EvaluationError
 from spectrace_impl.records.connections import ForbiddenStep
 from spectrace_impl.records.faults import Budgets
 from spectrace_impl.records.follower import PropertyFinding
@@ -58,16 +57,13 @@ from spectrace_impl.runtime.serving import Call, RequestServer, describe_event
 from spectrace_impl.runtime.simulation.callers import Caller
 from spectrace_impl.runtime.simulation.clients import LockMonitor, SimulatedClient, store_workload
 from spectrace_impl.runtime.simulation.faults import FaultRates
-from spectrace_impl.runtime.simulation.measurement import Measurement, Wait
+from spectrace_impl.runtime.simulation.measurement import Wait
+from spectrace_impl.runtime.simulation.outcome import RunOutcome
 from spectrace_impl.runtime.simulation.shadow import Divergence, Shadow
 from spectrace_impl.runtime.simulation.store_check import StoreCheck
 from spectrace_impl.runtime.simulation.transport import SimulatedNetwork
 from spectrace_impl.runtime.store.kv import Command, Replica
 from spectrace_impl.runtime.store.locks import Script
-
-if TYPE_CHECKING:
-    from spectrace.core.interface.search import Obstacle
-    from spectrace.core.interface.spec import SpecReport
 
 RETRY_DELAY = 0.001  # seconds until a busy node is asked again
 EVENTS_PER_STEP = 20  # a run with more has come to rest, and only its timers go on
@@ -102,90 +98,6 @@ class SimulatedNode:
     outages: int = 0  # the stated ones that keep it down now
     executed: int = 0  # the most entries of the store's log that it has ever executed
     served_at: float | None = None  # when it last executed a new entry, or completed a request
-
-
-@dataclass
-class Exploration:
-    """What exploration.py has done. The timed run follows it, unless it `has_failed`."""
-
-    runs: int = 0  # the rounds of work that it was given
-    walks: int = 0
-    steps: int = 0  # of the walks
-    replayed: int = 0  # passing walks
-    short_runs: int = 0
-    has_failed: bool = False
-    hang: SpecReport | None = None  # a deadlock or a violation of liveness
-    hang_lasts: bool = False  # while the nodes go on by themselves
-    obstacle: Obstacle | None = None  # to the next step of `--replay`
-    dismissed: dict[str, str] = field(default_factory=dict)  # property → why that is no failure
-    injected: set[FaultDecl] = field(default_factory=set)
-    gaps: dict[str, str] = field(default_factory=dict)  # property → why it is listed as not checked
-    omissions: list[NotChecked] = field(default_factory=list)
-    counts: Counter[str] = field(default_factory=Counter)
-
-
-@dataclass
-class RunOutcome:
-    """The result of a run."""
-
-    seed: int
-    seconds: float = 0.0
-    steps: int = 0
-    counts: Counter[str] = field(default_factory=Counter)
-    # A violated property, or a divergence: a node's step that disagrees with the whole spec.
-    finding: PropertyFinding | None = None
-    fault: SpecFault | None = None
-    # A liveness property that stays unmet while the nodes go on after the run, or "deadlock".
-    missed: str | None = None
-    witnesses: dict[str, int] = field(default_factory=dict)
-    # What has happened after the warm-up.
-    measured: Measurement = field(default_factory=Measurement)
-    # The messages that nodes have dropped from a full inbox, by kind.
-    overflowed: Counter[str] = field(default_factory=Counter)
-    # The stated outages that have begun.
-    outages: set[Outage] = field(default_factory=set)
-    # What the check of the history of a spec's own requests has left out.
-    omissions: list[NotChecked] = field(default_factory=list)
-    # Whether each of those requests that clients could make has had a reply.
-    answered: dict[str, bool] = field(default_factory=dict)
-    # The instance's faults of messages that have happened.
-    injected: set[FaultDecl] = field(default_factory=set)
-    # How many requests the protocol has taken and then refused.
-    refusals: int = 0
-    # The user's own measurements (metrics.py), by name.
-    final: dict[str, int] = field(default_factory=dict)
-    time_to: dict[str, float | None] = field(default_factory=dict)
-    # The steps with a `choose` that had too many options to draw from all.
-    large_choices: set[str] = field(default_factory=set)
-    # What clients see if a replay goes on after its violation.
-    lost_write: str | None = None
-    exploration: Exploration = field(default_factory=Exploration)
-
-    @property
-    def latencies(self) -> list[float]:
-        return self.measured.latencies
-
-    @property
-    def leaderless(self) -> list[float]:
-        return self.measured.leaderless
-
-    @property
-    def all_counts(self) -> Counter[str]:
-        return self.counts + self.exploration.counts
-
-    @property
-    def error(self) -> EvaluationError | None:
-        """That of a node, a ghost variable or a property."""
-        failure = self.fault or self.finding
-        return failure.fault if failure else None
-
-    @property
-    def has_failed(self) -> bool:
-        return bool(self.finding or self.fault)
-
-    @property
-    def has_diverged(self) -> bool:
-        return bool(self.finding and self.finding.kind == "divergence")
 
 
 class Simulator:
@@ -786,6 +698,9 @@ class Simulator:
             self.former_leaders = {(leader.address.name, leader.boots) for leader in leaders}
             self.leader_crashed_at = self.now
             self.crash(self.rng.choice(leaders))
+
+    def is_up(self, name: str) -> bool:
+        return self.nodes[name].core is not None
 
     def leads(self, node: SimulatedNode) -> bool:
         """Does this node lead the others?"""

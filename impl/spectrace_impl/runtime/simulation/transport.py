@@ -11,17 +11,14 @@ from __future__ import annotations
 
 from collections import Counter, deque
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from spectrace.core.interface.spec import FaultDecl
 from spectrace_impl.records.faults import Budgets, find_fault
 from spectrace_impl.runtime.network import PLAIN_LINK, Link, Links
 from spectrace_impl.runtime.plan import Envelope
 from spectrace_impl.runtime.protocol import MIN_INTERVAL
-from spectrace_impl.runtime.simulation.connections import SimulatedConnections
-
-if TYPE_CHECKING:
-    from spectrace_impl.runtime.simulation.simulator import Simulator
+from spectrace_impl.runtime.simulation.connections import Cluster, SimulatedConnections
 
 RESEND_DELAY = 0.05  # seconds until a reliable network repeats a lost message
 LOOP_DELAY = 0.001  # seconds; see `_draw_local_delay`
@@ -36,7 +33,7 @@ class SimulatedNetwork:
 
     head = 0  # the index of the message that a fifo channel delivers next
 
-    def __init__(self, cluster: Simulator, arrive: Callable[[Envelope], None]) -> None:
+    def __init__(self, cluster: Cluster, arrive: Callable[[Envelope], None]) -> None:
         self.cluster = cluster
         self._arrive = arrive
         self.plan = cluster.plan
@@ -54,7 +51,8 @@ class SimulatedNetwork:
         self._arrivals = Counter[object]()  # see `deliver`
         # node → the last instant at which it sent messages that bypass the network, and how many
         self._bursts: dict[str, tuple[float, int]] = {}
-        self.connections = SimulatedConnections(self) if self.plan.network == "tcp" else None
+        is_tcp = self.plan.network == "tcp"
+        self.connections = SimulatedConnections(cluster, self) if is_tcp else None
 
     # delays
 
