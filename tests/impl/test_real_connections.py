@@ -22,6 +22,19 @@ from spectrace_impl.runtime.simulation.api import plan_cluster
 
 TIMEOUT = 120.0  # seconds
 FAST = '[timers]\nAsk = "1ms"\n'
+STORY = """protocol story
+network tcp
+message Item
+single process Feed
+    on restart
+        send Item
+        send Item
+single process Reader
+    on Item
+        pass
+    on disconnect(Feed)
+        pass
+"""
 
 
 def run(main):
@@ -239,6 +252,50 @@ def test_a_kill_runs_the_handler_at_the_peer_once(tmp_path, victim, peer):
     notices = [x for x in lines if "peer" in x and x["params"]["connection"] == 0]
     assert [line["node"] for line in notices] == [peer]
     assert_valid(spec, data)
+
+
+def validate_story(folder, *steps):
+    """Validates a record of real nodes, in which Feed restarts on connection 1 and sends twice."""
+    spec = write_spec(folder, STORY)
+    record = folder / "story.ndjson"
+    spectrace.run(spec, explore=0, duration=0.01, record=record)
+    header, *starts = (x for x in read_lines(record) if x["event"] in ("run", "start"))
+    item = {"to": "Reader", "message": "Item", "connection": 1}
+    restart = {"node": "Feed", "event": "restart", "action": "restart Feed", "clock": {"Feed": 2}}
+    restart["sent"] = [item | {"id": f"Feed.2.{n}"} for n in (1, 2)]
+    lines = [restart | {"connections": {"Reader": 1}}]
+    clock = {"Reader": 1}
+    for message, number in steps:
+        clock = clock | {"Reader": clock["Reader"] + 1} | ({"Feed": 2} if message else {})
+        received = {"id": f"Feed.2.{message}", "from": "Feed", "message": "Item"}
+        step = {"action": "on Item", "received": received | {"connection": number}}
+        notice = {"action": "on disconnect(Feed)", "peer": "Feed", "params": {"connection": number}}
+        lines.append(
+            {"node": "Reader", "event": "step", "clock": clock} | (step if message else notice)
+        )
+    empty = {"params": {}, "choices": [], "sent": [], "persisted": [], "state": {}}
+    lines = [header, *starts, *(empty | line for line in lines)]
+    record.write_text(
+        "".join(json.dumps(x | {"n": n, "at": n}) + "\n" for n, x in enumerate(lines, 1))
+    )
+    return spectrace.validate(spec, record)
+
+
+@pytest.mark.parametrize(
+    ("steps", "verdict", "breaks"),
+    [  # (a message, its connection), or (0, a broken connection)
+        ([(0, 0), (1, 1), (2, 1)], "accept", False),
+        ([(1, 1), (0, 0), (0, 1)], "accept", True),
+        ([(1, 2), (2, 2)], "accept", True),
+        ([(2, 1)], "reject", False),
+        ([(0, 0), (0, 1), (1, 1)], "reject", True),
+        ([(0, 0), (1, 1), (0, 1), (2, 2)], "reject", True),
+    ],
+)
+def test_a_record_of_real_nodes_is_held_to_the_rules(tmp_path, steps, verdict, breaks):
+    result = validate_story(tmp_path, *steps)
+    assert result.verdict == verdict, str(result)
+    assert ("broken connections" in " ".join(str(result).split())) == breaks
 
 
 def raise_error(*_):

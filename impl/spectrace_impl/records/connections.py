@@ -49,7 +49,7 @@ class Connections:
         self._broken = Counter[frozenset[str]]()  # and so the number of the one that works
         self._used = Counter[tuple[str, str]]()  # by node and peer
         self._noticed = Counter[tuple[str, str]]()
-        self._restarted: set[tuple[str, str]] = set()  # the ends that have heard nothing since
+        self._restarted: set[tuple[str, str]] = set()  # the ends whose number nobody has seen
         self._crashed: str | None = None  # whose restart or stop must come next
         self._stopped: set[str] = set()
         self._under_way: dict[Channel, dict[str, Rec]] = {}  # by id, in their order
@@ -57,6 +57,7 @@ class Connections:
         # For the follower: the messages that have gone (-1) or come (1) outside its steps.
         self.changes: list[tuple[Rec, int]] = []
         self.inferred = 0  # breaks
+        self.unspent = 0  # those of them that the follower has not charged to the budget
 
     def copy(self) -> Connections:
         other = copy(self)
@@ -126,6 +127,8 @@ class Connections:
             if replying < self._noticed[node, origin]:
                 raise ForbiddenStep(f"connection {replying} from {origin} has ended before")
             self._move(node, origin, replying)
+            if self._may_renumber(origin, node, replying):  # but now its number has been seen
+                self._restarted.discard((origin, node))
         elif peer := self.find_peer(action, params):
             self._notice(node, peer, params[-1])
         numbered = []
@@ -146,13 +149,18 @@ class Connections:
         if number >= self._broken[pair]:
             if self.is_exact or node == peer:
                 raise ForbiddenStep(f"connection {number} from {node} to {peer} is not broken")
-            self._broken[pair] = number + 1
-            self.inferred += 1
+            self._infer_breaks(pair, number + 1)
         if self.is_exact and (queue := self._under_way.get((peer, node, number))):
             raise ForbiddenStep(f"{next(iter(queue))} from {peer} comes first")
         self._lose_all((peer, node, number))
         self._noticed[node, peer] = number + 1
         self._move(node, peer, number + 1)
+
+    def _infer_breaks(self, pair: frozenset[str], working: int) -> None:
+        count = max(0, working - self._broken[pair])
+        self._broken[pair] += count
+        self.inferred += count
+        self.unspent += count
 
     def accepts(self, message: Rec) -> bool:
         """Is a message that is sent now not lost at once?"""
@@ -215,9 +223,12 @@ class Connections:
         self._end_crash(node)
         for peer in self.list_peers(node):
             number = numbers.get(peer, 0)
-            is_working = number == self._broken[frozenset((node, peer))]
+            pair = frozenset((node, peer))
+            is_working = number == self._broken[pair]
             if number <= self._used[node, peer] or (self.is_exact and not is_working):
                 raise ForbiddenStep(f"{node} cannot restart on connection {number} to {peer}")
+            self._broken[pair] += not self.is_exact  # no `crash` line has counted it
+            self._infer_breaks(pair, number)
             self.resume(node, peer, number, number)
 
     def resume(self, node: str, peer: str, used: int, noticed: int) -> None:
@@ -233,8 +244,11 @@ class Connections:
     def renumber(self, node: str, peer: str, number: int) -> None:
         """Gives the first connection after a restart a higher number."""
         old = self._used[node, peer]
+        if number == old and not self.is_exact:  # a receipt has shown it before
+            return
         if self.is_exact or (node, peer) not in self._restarted or number < old:
             raise ForbiddenStep(f"connection {old} from {node} to {peer} cannot become {number}")
+        self._infer_breaks(frozenset((node, peer)), number)
         self.resume(node, peer, number, number)
         for message_id, message in self._under_way.pop((node, peer, old), {}).items():
             moved = renumber(message, number)

@@ -384,10 +384,10 @@ class Follower:
         state, sent, branches = result
         kept = sent
         if connections := self.connections:
-            inferred = connections.inferred
             sent = connections.follow(action, identity, params, received, sent)
             kept = filter(connections.accepts, sent)
-            if connections.inferred > inferred:
+            while connections.unspent and not self.departure:
+                connections.unspent -= 1
                 self.count_fault("disconnect", None)
         self.branches |= branches
         self.step_counts[id(step.action)] += 1

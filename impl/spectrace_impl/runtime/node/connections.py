@@ -143,7 +143,8 @@ class ConnectionLink(PeerLink):
             self.commits.flush()  # the steps so far have the old number
         if number > self.number:
             self.number = number
-            self.commits.recording.renumber(self.target, number)
+            self.commits.recording.core.renumber(self.target, number)
+            self.commits.recording.note_renumbering(self.target, number)
 
     def _open(self, number: int) -> None:
         """Stores the number before any message has it, so that no restart uses it again."""

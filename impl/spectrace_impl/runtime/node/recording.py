@@ -77,9 +77,8 @@ class Recording:
             more = {"connections": ends} if core.is_tcp else {}
             self.recorder.resume(time.time(), core.address.name, state, clock, sent, **more)
 
-    def renumber(self, peer: str, number: int) -> None:
-        """Changes the number of the first connection after a restart (connections.py)."""
-        self.core.used[peer] = self.core.noticed[peer] = number
+    def note_renumbering(self, peer: str, number: int) -> None:
+        """Records the new number of the first connection after a restart (connections.py)."""
         if self.recorder:
             name = self.core.address.name
             self.recorder.line(time.time(), name, "renumber", peer=peer, connection=number)

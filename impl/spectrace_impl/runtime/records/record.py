@@ -177,9 +177,8 @@ class Recorder:
         """
         self.last[node] = {}
         variables = "{" + COMMA([self.variables[v]({}, x) for v, x in state.items()]) + "}"
-        about = to_json({"node": node, "event": "resume", "clock": clock, "sent": sent, **more})[
-            1:-1
-        ]
+        fields = {"node": node, "event": "resume", "clock": clock, "sent": sent, **more}
+        about = to_json(fields)[1:-1]
         self.pending.append((at, f'{about},"state":{variables}{self.encoders.long.define()}'))
 
     def step(self, at: float, r: Ready) -> None:

@@ -116,7 +116,8 @@ class Run(CommandResult):
 
     def count_steps(self) -> int:
         """The steps that the run has taken, without the starts of its nodes."""
-        return self.failed_at or self.outcome.steps - self._count_starts()
+        taken = self.outcome.steps + self.outcome.counts[BREAKS]
+        return self.failed_at or taken - self._count_starts()
 
     def _count_starts(self) -> int:
         return sum(self.outcome.counts[f"start {name}"] for name in self.plan.nodes.processes)
