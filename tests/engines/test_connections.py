@@ -359,8 +359,6 @@ def test_a_break_needs_connections():
 @pytest.mark.parametrize(
     "command",
     [
-        "run shop.spec --simulate",
-        "run shop.spec",
         "validate shop.spec log.ndjson",
         "prove shop.spec -i crashes --unbounded",
         "prove shop.spec -i crashes --unbounded --find-lemmas",

@@ -68,7 +68,7 @@ def list_models(file: Path) -> Iterator[spectrace.Model]:
 def list_cases(file: Path) -> list[tuple[spectrace.Model, str, str]]:
     """The instances that can run, each with "holds", or with the kind of its flaw."""
     cases = []
-    models = (x for x in list_models(file) if x.processes and x.network.kind != "tcp")
+    models = (x for x in list_models(file) if x.processes)
     for model in (x for x in models if not find_obstacles(x)):
         kinds = {x.name: "safety" for x in model.properties if x.kind != "reachable"}
         kinds |= {x.name: "hang" for x in model.temporal} | {"deadlock": "hang", "holds": "holds"}

@@ -124,9 +124,9 @@ def command(
     """Run a spec as a cluster, over TCP or simulated.
 
     Exit codes: 0 no violation was found (which is not a proof), 1 usage, 2 error in the spec,
-    11 deadlock, 12 violated, 13 liveness violated, 14 the run diverged from the spec or a step of
-    --replay is not possible, 20 with --strict, a stall or something not checked, 75 evaluation
-    error. A real cluster is checked from its records, when it ends.
+    10 an assumption is false, 11 deadlock, 12 violated, 13 liveness violated, 14 the run diverged
+    from the spec or a step of --replay is not possible, 20 with --strict, a stall or something not
+    checked, 75 evaluation error. A real cluster is checked from its records, when it ends.
     """
     from spectrace_impl.runtime.account import list_idle
     from spectrace_impl.runtime.simulation.faults import parse_rates
