@@ -244,7 +244,7 @@ class CompiledMachine(SpecMachine):
 
     def deliverable(self, state: State, m: MessageType, receiver: Value) -> Iterable[Rec]:
         """Returns the messages of a kind that a receiver (None: any) can take now, in any order."""
-        if receiver is None and m.to is not None and self.instance.network == "fifo":
+        if receiver is None and m.to is not None and self.instance.has_channels:
             return [
                 x for to in values(m.to) for x in self.compiled.deliverable_messages(m, state, to)
             ]

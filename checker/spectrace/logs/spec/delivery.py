@@ -229,6 +229,12 @@ class Delivery:
             missing = MissingMessage(line, known, wanted)
             self.note("received", config, missing, state, call)
 
+    def has_id(self, attempt: Attempt, progress: EventProgress, message: Rec, place: int) -> bool:
+        """Can the message at this place of its channel have the id that the event receives?"""
+        wanted = attempt.received.id
+        is_named = wanted is not MISSING and self.rules.messages.paired
+        return not is_named or attempt.config.in_flight.get(wanted) == message
+
     def with_traffic(self, messages: MessagesInFlight, progress: EventProgress) -> MessagesInFlight:
         """Returns the map with what an event's steps have kept, discarded and received.
 

@@ -72,13 +72,12 @@ def instance_for(
             hint = suggest_name(variable, model.vars)
             raise binding.error(f"{model.name} has no variable `{variable}`", variable, hint)
     base = model.instances[name] if name else InstanceDecl("trace")
-    model.carried(base).require_network(NETWORKS, "the validation of logs")
     sizes, names = _sizes(model, binding, logs, reader)
     decl = replace(
         base,
         sizes={k: v for k, v in base.sizes.items() if k not in sizes},
         names={k: v for k, v in base.names.items() if k not in sizes} | names,
-        faults=(*base.faults, *(_fault(model, binding, f) for f in binding.faults)),
+        faults=(*base.faults, *(_fault(model.carried(base), binding, f) for f in binding.faults)),
         volatile=(*base.volatile, *binding.volatile),
         durable=(*base.durable, *binding.durable),
         bound=None,
@@ -135,7 +134,8 @@ def _list_differences(
             text = f"{name} = {show(sizes[name])}, not {show(used.sizes[name])}"
             yield text, name in used_sizes(parts, dict(model.defs))
     if model.messages and first.network not in (None, used.network):
-        is_stricter = first.network not in NETWORKS[: NETWORKS.index(used.network)]
+        looser = NETWORKS[: NETWORKS.index(used.network)] if used.network in NETWORKS else ()
+        is_stricter = first.network not in looser
         yield f"network {first.network}", is_stricter or reads_network(used, binding.skip)
     # A further fault only adds behaviours, but what a crash keeps decides the state after it.
     if first.faults and not binding.faults:
@@ -181,9 +181,8 @@ def _without_listing(var: VarDecl) -> VarDecl:
 
 
 def _fault(model: Model, binding: Binding, text: str) -> FaultDecl:
-    match = re.fullmatch(
-        r"\s*(crash|stop|loss|duplicat(?:ion|e))\s*(?:\(\s*(\w+)\s*\))?\s*(?:<=\s*(\d+))?\s*", text
-    )
+    kinds = r"crash|stop|loss|duplicat(?:ion|e)|disconnect(?!\s*\()"
+    match = re.fullmatch(rf"\s*({kinds})\s*(?:\(\s*(\w+)\s*\))?\s*(?:<=\s*(\d+))?\s*", text)
     if not match or (match[1] in ("crash", "stop") and not match[2]):
         raise binding.error(
             f"`{text}` is not a fault", text, "for example `crash(Server) <= 10`, or `loss`"
@@ -194,6 +193,10 @@ def _fault(model: Model, binding: Binding, text: str) -> FaultDecl:
             f"{model.name} has no `{match[2]}`", text, suggest_name(match[2], known)
         )
     kind = "duplication" if match[1] == "duplicate" else match[1]  # as `run` spells it
+    network = model.network.kind
+    if kind not in ("crash", "stop") and (kind == "disconnect") != (network == "tcp"):
+        hint = "`disconnect` is for `network tcp`, and `loss` and `duplication` are for the others"
+        raise binding.error(f"a {network} network has no fault `{kind}`", text, hint)
     return FaultDecl(kind, match[2], ir.Const(types.INT, int(match[3] or UNLIMITED)))
 
 

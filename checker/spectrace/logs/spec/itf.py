@@ -71,6 +71,7 @@ class ItfRules(SpecRules):
 
     def __init__(self, file: ItfValidation) -> None:
         instance = file.instance
+        instance.model.require_network(CompiledMachine.networks, "the validation of an ITF trace")
         super().__init__(CompiledMachine(instance), file.binding, FieldCompiler())
         self.states = states = file.states
         self.loop = file.loop

@@ -239,7 +239,7 @@ class MessageReader:
                 suggest_name(unknown[0], names) or have,
             )
         fields = []
-        for i, (field, t) in enumerate(m.payload.fields):
+        for i, (field, t) in enumerate(self._list_read(m)):
             getter = (
                 self.reader.read_value(given[field]) if field in given else self.reader.field(field)
             )
@@ -251,11 +251,17 @@ class MessageReader:
         default = f'"{name}" in [{", ".join(KIND_FIELDS)}]'
         return self.reader.read(default if when is None else when), fields
 
+    def _list_read(self, m: MessageType) -> tuple[tuple[str, types.Type], ...]:
+        """The fields to read. A log's own `connection` is seldom the number that the spec means."""
+        fields = m.payload.fields
+        is_left_out = m.has_connection and fields[-1][0] not in self.binding.message.get(m.name, {})
+        return fields[:-1] if is_left_out else fields
+
     def list_fields(self) -> Iterator[str]:
         """Yields the names of the fields that are read from a logged message."""
         for name, message in self.instance.messages.items():
             given = self.binding.message.get(name, {})
-            yield from (field for field, _ in message.payload.fields if field not in given)
+            yield from (field for field, _ in self._list_read(message) if field not in given)
             for text in given.values():
                 yield from self.reader.list_fields(text) if isinstance(text, str) else ()
 

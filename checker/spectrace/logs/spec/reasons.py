@@ -404,14 +404,16 @@ class SpecReasons(Reasons):
     def _find_queued(
         self, n: RejectionNote, wanted: WantedMessage, known: Rec | None
     ) -> Rec | None:
-        """A message in a fifo channel that a handler could receive if it were the first."""
-        if self.instance.network != "fifo" or n.state is None:
+        """A message in a channel that a handler could receive if it were the first."""
+        if not self.instance.has_channels or n.state is None:
             return None
         messages = messages_in_network(EvaluationScope(self.instance, n.state), wanted.kind.name)
         return next((x for x in messages if known in (None, x) and wanted.matches(x)), None)
 
     def _no_duplicate(self) -> str:
         """Returns why a message that was received before cannot have arrived again as a copy."""
+        if self.instance.network == "tcp":
+            return "a connection makes no copies"
         if any(a.kind == "duplication" for a in self.instance.actions):
             if self.search.delivery.duplicates:
                 return "no step that the binding allows has made another copy"

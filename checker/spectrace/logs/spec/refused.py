@@ -18,9 +18,11 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator
+from itertools import groupby
 
 from spectrace.core.interface.runtime import replace
 from spectrace.core.interface.spec import Rec, State, Value, ir, types
+from spectrace.logs.compiled.connections import get_connection
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.spec.delivery import Delivery
 from spectrace.logs.spec.in_flight import KeptMessage
@@ -59,8 +61,10 @@ class RefusedMessages:
         arriving = list(delivery.receivable(attempt, progress, call, wanted))
         process = call.action.process
         states = [state for m, state in arriving if self.is_refused(m, receiver, state, process)]
-        if not arriving and self._is_queued(attempt, progress.state, wanted):
-            states = [progress.state]
+        # An equal message on an old connection must not hide the one that waits on a new one.
+        may_wait = not (states if self.machine.instance.network == "tcp" else arriving)
+        if may_wait and self._is_queued(attempt, progress, wanted):
+            arriving, states = [], [progress.state]
         # The message is remembered by what the line says of it, or whole if only one fits. Then no
         # later message can pass for it.
         known = tuple(wanted.patterns[0].known.items())
@@ -97,19 +101,20 @@ class RefusedMessages:
                 return True
         return False
 
-    def _is_queued(self, attempt: Attempt, state: State, wanted: WantedMessage) -> bool:
-        """Is the message in a fifo channel, next after those that its receiver has kept?"""
-        if self.machine.instance.network != "fifo":
+    def _is_queued(self, attempt: Attempt, progress: EventProgress, wanted: WantedMessage) -> bool:
+        """Is the message in a channel, next after those that its receiver has kept?"""
+        if not self.machine.instance.has_channels:
             return False
-        line = attempt.received
-        in_flight = attempt.config.in_flight
-        has_id = line.id is not MISSING and self.delivery.rules.messages.paired
-        kept = in_flight.list_kept(attempt.decoded.env.get("self"))
-        # A fifo network maps each sender to a map from receivers to their channels.
-        for queue in (q for row in state[wanted.kind.var].values() for q in row.values()):
+        kept = attempt.config.in_flight.list_kept(attempt.decoded.env.get("self"))
+        # The network maps each sender to a map from receivers to their channels.
+        queues = [q for row in progress.state[wanted.kind.var].values() for q in row.values()]
+        if wanted.kind.has_connection:
+            queues = [list(x) for queue in queues for _, x in groupby(queue, get_connection)]
+        for queue in queues:
             patterns = [self._make_pattern(x) for x in kept]
-            for message in queue:
-                if wanted.matches(message) and (not has_id or in_flight.get(line.id) == message):
+            for n, message in enumerate(queue):
+                fits = n > 0 and wanted.matches(message)
+                if fits and self.delivery.has_id(attempt, progress, message, n):
                     return True
                 earlier = next((x for x in patterns if x.fits(message)), None)
                 if earlier is None:

@@ -11,6 +11,7 @@ from spectrace.core.interface.spec import Model, SpecPresenter, State, present_i
 from spectrace.logs.events.binding import Binding, load_binding
 from spectrace.logs.files.lines import Log
 from spectrace.logs.files.records import is_record
+from spectrace.logs.spec.instance import NETWORKS
 from spectrace.logs.spec.itf import is_itf
 from spectrace.logs.spec.validation import SpecValidation
 from spectrace.logs.validation.validate import find_binding
@@ -43,6 +44,7 @@ def resume_log(
     if not isinstance(binding, Binding):
         binding = load_binding(binding or find_binding(model.source.name, [file]))
     validation = SpecValidation(model, binding, [log], instance)
+    validation.instance.model.require_network(NETWORKS, "starting from a log")
     result = validation.run_until(line)
     last_line = result.last_explained.lines[-1].number if result.last_explained else 0
     if result.stopped and line is not None:

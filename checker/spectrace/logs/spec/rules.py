@@ -8,14 +8,16 @@ subclasses here resolve the names of steps in a `.spec` file, and read the messa
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.machine import Action
 from spectrace.core.interface.spec import Instance, Transition, Value, ir, statements, types
+from spectrace.logs.compiled.connections import INFERRED_PARAMETERS
 from spectrace.logs.compiled.steps import CompiledMachine
-from spectrace.logs.events.binding import Binding
+from spectrace.logs.events.binding import Binding, Texts
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Getter
 from spectrace.logs.spec.messages import MessageReader
@@ -27,10 +29,17 @@ from spectrace.logs.validation.rules import BindingRules, DecodedEvent, EventRul
 
 class SpecPlanParser(PlanParser):
     """A step is `Action`, `Process.Action`, `on Message`, `crash Process`, `stop Process`, `loss`,
-    `duplication`, or `receive`: any handler of the received message.
+    `duplication`, `disconnect`, `on disconnect(Process)`, or `receive`: any handler of the received
+    message.
     """
 
     machine: CompiledMachine
+
+    def _calls(self, text: str, args: Texts, used: set[str], near: Any) -> list[ActionCall]:
+        # In `on disconnect(Server)(connection = n)`, the first brackets belong to the name.
+        if self.machine.instance.network == "tcp":
+            text = re.sub(r"^([\w. ]*\bon disconnect)\s*\(\s*(\w+)\s*\)", r"\1 \2", text)
+        return super()._calls(text, args, used, near)
 
     def find_actions(self, name: str, near: Any) -> list[Action]:
         """Returns the actions that a name in `do` stands for.
@@ -52,15 +61,29 @@ class SpecPlanParser(PlanParser):
             if (a.name.split("#")[0] == name and (a.kind != "action" or a.name == name))
             or (dot and a.process == process.strip() and a.name.split("#")[0] == rest.strip())
         ]
+        candidates = candidates or self._find_connection_steps(name)
         if not candidates:
-            known = sorted({a.name.split("#")[0] for a in actions})
+            known = sorted({a.name.split("#")[0].removeprefix("missing ") for a in actions})
             hint = suggest_name(name, known) or f"there are {', '.join(known)}"
-            if name.split(" ")[0] in ("crash", "stop", "loss", "duplication"):
+            is_undeclared = name == "disconnect"  # any other name may only have the wrong ends
+            if is_undeclared or name.split(" ")[0] in ("crash", "stop", "loss", "duplication"):
                 words = name.split(" ")
                 target = f"({name.split()[1]})" if len(words) > 1 else ""
                 hint = f'declare it: `faults = ["{words[0]}{target}"]`'
             raise self.binding.error(f"{self.machine.name} has no step `{name}`", near, hint)
         return candidates
+
+    def _find_connection_steps(self, name: str) -> list[Action]:
+        """The breaks or their handlers. A handler that the spec lacks counts if no other fits."""
+        found = []
+        for action in (a for a in self.machine.actions if a.origin.ends):
+            own, peer = action.origin.ends
+            names = ["disconnect"]
+            if action.kind == "handler":
+                names = ["on disconnect", f"on disconnect {peer}"]
+                names += [f"{own}.{x}" for x in names]
+            found += [action] if name in names else []
+        return [action for action in found if not action.origin.is_implicit] or found
 
     def list_parameters(self, action: Action) -> Mapping[str, types.Type]:
         """The parameters and choices of an action."""
@@ -107,11 +130,27 @@ class SpecRules(BindingRules):
         self._compound_names = [
             (name, bound) for name, bound in expressions.names.items() if types.children(bound.type)
         ]
+        if self.instance.network == "tcp":
+            self._check_connections()
         if not (self.kinds or binding.request):
             raise UsageError(
                 f"{binding.file}: it has no [[event]], so it describes no line",
                 "see `spectrace docs validate`",
             )
+
+    def _check_connections(self) -> None:
+        """Raises UsageError for messages whose place on a connection is unknown."""
+        if self.binding.receive.open:
+            hint = "make the sender a process of the spec, with [[silent]] steps"
+            raise self.binding.error("`open` does not support `network tcp`", "open", hint)
+        if self.unlogged and self.messages.paired:
+            text = "[unlogged] does not support the ids of messages in `network tcp`"
+            raise self.binding.error(text, "[unlogged]", "leave out `id` in [send] and [receive]")
+
+    def note_taken(self, call: ActionCall, arguments: Iterable[str], e: LogEvent) -> None:
+        has_break = call.action.origin.ends or call.action.kind in ("crash", "stop")
+        inferred = INFERRED_PARAMETERS if has_break and self.instance.network == "tcp" else ()
+        super().note_taken(call, [*arguments, *inferred], e)
 
     def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
         """Also checks the collections that expressions read. A step checks its own arguments."""
@@ -150,7 +189,8 @@ class SpecRules(BindingRules):
         places = {call.fields.get(name) for name in given}
         names = {place: name for name, place in call.fields.items()}  # the declared ones are last
         names |= {call.fields[name]: name for name in call.args if name in call.fields}
-        count = len(self.instance.messages[receive.message].payload.fields)
+        kind = self.instance.messages[receive.message]
+        count = len(kind.payload.fields) - kind.has_connection
         return [names[n] for n in range(count) if n in names and n not in places]
 
     def list_absent(self, decoded: DecodedEvent) -> tuple[str, ...]:

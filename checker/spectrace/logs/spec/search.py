@@ -43,12 +43,14 @@ from math import inf
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import ModelError, Step, Violation
 from spectrace.core.interface.runtime import replace
-from spectrace.core.interface.spec import Env, Rec, State, types
+from spectrace.core.interface.spec import Env, Rec, State, Value, types
+from spectrace.logs.compiled.connections import ConnectedMachine
 from spectrace.logs.compiled.properties import PropertyChecker
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.events.values import ForeignValue
+from spectrace.logs.spec.breaks import BREAKING, BreakRunner, Breaks
 from spectrace.logs.spec.delivery import Delivery
 from spectrace.logs.spec.direct import DirectSteps
 from spectrace.logs.spec.footprints import SpecFootprints
@@ -58,6 +60,7 @@ from spectrace.logs.spec.lemmas import LemmaChecker
 from spectrace.logs.spec.messages import WantedMessage, fits_any
 from spectrace.logs.spec.refused import RefusedMessages
 from spectrace.logs.spec.rules import SpecRules
+from spectrace.logs.spec.streams import StreamDelivery
 from spectrace.logs.spec.unlogged import after_unlogged_send, with_restart
 from spectrace.logs.spec.writers import Writers
 from spectrace.logs.validation.configs import (
@@ -84,7 +87,12 @@ class SpecSearch(LogSearch):
     def __init__(self, rules: SpecRules, order: Ordering, thorough: bool) -> None:
         super().__init__(rules, order, thorough)
         self.instance = rules.instance
-        self.delivery = Delivery(rules, self.statistics, self._note)
+        self.breaks: Breaks | None = None
+        if self.instance.network == "tcp":
+            assert isinstance(self.machine, ConnectedMachine)
+            self.breaks = Breaks(rules, self.machine)
+        delivery = StreamDelivery if self.breaks and rules.messages.paired else Delivery
+        self.delivery = delivery(rules, self.statistics, self._note)
         self.direct = DirectSteps(self.delivery, self.machine.checker, self.statistics)
         self.refused = RefusedMessages(self.delivery)
         self._lemmas = LemmaChecker(self.machine)
@@ -101,12 +109,13 @@ class SpecSearch(LogSearch):
         """Returns the read and write sets by which orders of independent events are skipped.
 
         They assume that a send may always be moved earlier. That is false if a handler is marked
-        `if enabled`, so then all events conflict.
+        `if enabled`, so then all events conflict. So they do in a tcp network, as they do not cover
+        the breaks that are inferred.
         """
         plans = [*(k.plans for k in self.rules.kinds), [x.plan for x in self.rules.silent_rules]]
         plans += [self.rules.unlogged.plans] if self.rules.unlogged else []
         guarded = [x for each in plans for plan in each for x in plan if x.kind == IF_ENABLED]
-        if any(call.action.origin.receive for item in guarded for call in item.calls):
+        if self.breaks or any(call.action.origin.receive for x in guarded for call in x.calls):
             return super().make_footprints(exact)  # all events conflict
         return SpecFootprints(self.rules, exact, self.refusals)
 
@@ -144,7 +153,7 @@ class SpecSearch(LogSearch):
         self.machine.checker = self.direct.properties = checker
 
     def _take_directly(self, config: Config, decoded: DecodedEvent) -> Config | None:
-        return self.direct.take(config, decoded)
+        return None if self.breaks else self.direct.take(config, decoded)
 
     # ── messages that no handler accepts when they arrive ──
 
@@ -260,6 +269,21 @@ class SpecSearch(LogSearch):
         arrived = received if self.binding.receive.open else None
         return self.machine.find_violation(before, after, arrived=arrived)
 
+    def _violates(
+        self,
+        config: Config,
+        before: State | None,
+        after: State,
+        call: ActionCall | None = None,
+        received: Value = None,
+    ) -> bool:
+        violates = super()._violates(config, before, after, call, received)
+        # Only an inferred call has no text. It might have been allowed at an earlier moment.
+        is_inferred = call and call.action.origin.ends and not call.text
+        if violates and is_inferred and self.breaks and self.breaks.are_postponed:
+            self.statistics.cut = "a property forbids an inferred break, which changes no variable"
+        return violates
+
     def _can_receive(self, config: Config, decoded: DecodedEvent) -> bool:
         return self.delivery.fits(config, decoded)
 
@@ -308,6 +332,9 @@ class SpecSearch(LogSearch):
     def _run_call(
         self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: Env
     ) -> Iterator[EventProgress]:
+        if self.breaks and (call.action.origin.ends or call.action.kind in BREAKING):
+            runner = BreakRunner(self.breaks, attempt.config, self._take, self._note)
+            return runner.run(progress, call, args)
         if call.action.origin.receive is None:
             return super()._run_call(attempt, progress, call, args)
         wanted = self.delivery.wanted_by(call, args, attempt.received)

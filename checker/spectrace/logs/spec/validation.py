@@ -5,7 +5,7 @@ user's map from lines to steps. It also answers the report's questions on covera
 not checked. Two choices depend on the spec:
 
 - If the binding pairs sends with receipts by ids, the messages in transit can stay *outside* the
-  spec's state, in a map by id. That needs a network that is not fifo, that nothing reads, and that
+  spec's state, in a map by id. That needs a network without channels, that nothing reads, and that
   neither duplicates nor has logged losses.
 - A log seldom shows that the network has duplicated a message. The copy is inferred when it is
   received. If something reads the network, its moment matters, and it becomes a *silent* step,
@@ -44,10 +44,10 @@ from spectrace.core.interface.spec import (
     with_free_parameters,
 )
 from spectrace.logs.compiled.clauses import reads_at
+from spectrace.logs.compiled.connections import ConnectedMachine
 from spectrace.logs.compiled.layered import layer_large_maps
 from spectrace.logs.compiled.properties import reads_network
 from spectrace.logs.compiled.start import start_states
-from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.binding import INSTANCE_KEYS, Binding, EventSection, SilentSteps
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log
@@ -186,7 +186,7 @@ class SpecValidation(Validation):
 
         `self.outside` is False once a search has found that it needs the network in the state.
         """
-        machine = CompiledMachine(self.instance, skip=self.binding.skip)
+        machine = ConnectedMachine(self.instance, skip=self.binding.skip)
         machine.phrases = self.phrases
         machine.left_to_caller = self._trusted_lemmas
         rules = (RequestRules if self.binding.request else SpecRules)(
@@ -196,7 +196,7 @@ class SpecValidation(Validation):
         # it names no duplication although the spec has some, copies are inferred.
         called = {call.action.kind for call in rules.calls()}
         duplications = [a for a in machine.actions if a.kind == "duplication"]
-        outside = self.outside and rules.messages.paired and self.instance.network != "fifo"
+        outside = self.outside and rules.messages.paired and not self.instance.has_channels
         network_is_read = bool(outside or duplications) and (
             reads_network(self.instance, self.binding.skip) or footprints.reads_network(rules)
         )
@@ -215,7 +215,8 @@ class SpecValidation(Validation):
         return search
 
     def _solve(self) -> Iterator[int | LogResult]:
-        if not (self.compares_states or self.binding.request or self.binding.unlogged.do):
+        is_encoded = not (self.binding.request or self.binding.unlogged.do)
+        if is_encoded and not self.compares_states and self.instance.network != "tcp":
             with using_z3():  # slow to import, and it makes terms
                 from spectrace.logs.spec.solving.search import solve
             yield from solve(self)

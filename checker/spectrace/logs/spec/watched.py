@@ -81,6 +81,7 @@ def bind_for_watching(
     settings.check_skip(model.name, [prop.name for prop in model.properties])
     declared = find_declaration(model, validate_instance_name(model, name))
     model = model.carried(declared)  # with the kind of network that this instance declares
+    model.require_network(CompiledMachine.networks, "a watcher")
     faults = declared.faults if name else ()
     declared = replace(declared, faults=faults, bound=None, steps=None, view=(), hidden=())
     if sort := settings.per:

@@ -224,12 +224,13 @@ def _list_left_out(rule: EventRule, taken: set[ActionCall]) -> Iterator[UnusedAr
 
 
 def _follows_rule(link: Trail, decoded: DecodedEvent) -> bool:
-    """Are the steps of an event those of a plan, apart from handlers of kept messages?"""
+    """Are the steps of an event those of a plan, apart from kept messages and inferred breaks?"""
     calls = link.calls
     if not (len(calls) == len(link.moves) == 1 and calls[0][2] is link.moves[0][1]):
         called = [step for _, _, step in calls if step]
         own = set(called)
-        if called != [x for _, x, _ in link.moves if x in own or x.received is None]:
+        steps = [x for _, x, _ in link.moves if x in own or x.action.kind != "disconnect"]
+        if called != [x for x in steps if x in own or x.received is None]:
             return False
     if decoded.kind.is_initial:
         return not calls

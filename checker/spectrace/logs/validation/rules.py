@@ -361,11 +361,12 @@ class BindingRules:
 
         return SilentRule(s, applies, plan, own_plan)
 
-    def add_silent_rule(self, actions: list[Action]) -> None:
-        """Lets one of these actions happen silently before each event."""
+    def add_silent_rule(self, actions: list[Action], run: int = 1) -> SilentRule:
+        """Lets up to `run` steps of these actions happen silently before each event."""
         plan = [PlanItem(tuple(ActionCall(action, {}, ()) for action in actions))]
-        steps = SilentSteps(" | ".join(dict.fromkeys(action.name for action in actions)))
+        steps = SilentSteps(" | ".join(dict.fromkeys(action.name for action in actions)), run=run)
         self.silent_rules.append(SilentRule(steps, self.reader.read(steps.when), plan, plan))
+        return self.silent_rules[-1]
 
     def calls(self) -> Iterator[ActionCall]:
         """All calls of all rules."""

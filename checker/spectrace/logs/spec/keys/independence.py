@@ -77,6 +77,7 @@ def check_independence(
         skip: Properties that are not checked.
         faults: The faults that can happen.
     """
+    model.require_network(("set", "bag", "fifo"), "a check per key")
     check_sort(model, sort)
     analysis = IndependenceAnalysis(model, sort)
     for variable in model.vars.values():

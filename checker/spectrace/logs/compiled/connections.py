@@ -1,0 +1,135 @@
+"""The steps of an instance with `network tcp`, and what its text says about its connections.
+
+core/spec/typed/connections.py describes the queues and counters that are read here.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from itertools import product
+from typing import NamedTuple
+
+from spectrace.core.models.machine import Action
+from spectrace.core.spec.semantics.interpreter import State
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.connections import BROKEN, LOSS, NOTICED, get_connection
+from spectrace.core.spec.typed.model import CONNECTION
+from spectrace.core.spec.typed.traversal import statements
+from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.core.spec.typed.values import Rec, Value
+from spectrace.logs.compiled.steps import CompiledMachine
+
+__all__ = [
+    "INFERRED_PARAMETERS",
+    "NUMBER",
+    "ConnectedMachine",
+    "Stream",
+    "get_connection",
+    "has_noticed_all",
+]
+
+NUMBER = ir.base_name(CONNECTION)  # the parameter of a break or its handler
+INFERRED_PARAMETERS = (NUMBER, LOSS)
+
+Kinds = tuple[str, ...]  # two kinds of process
+
+
+class Stream(NamedTuple):
+    """One direction of one connection. `var` is the network's variable that has its messages."""
+
+    var: str
+    sender: Value
+    receiver: Value
+    connection: int
+
+    def read(self, state: State) -> list[Rec]:
+        queue = state[self.var][self.sender][self.receiver]
+        return [x for x in queue if get_connection(x) == self.connection]
+
+
+class ConnectedMachine(CompiledMachine):
+    """The machine for a caller that knows about connections."""
+
+    networks = (*CompiledMachine.networks, "tcp")
+
+    def find_stream(self, message: Rec) -> Stream:
+        *_, receiver, sender = message.values
+        var = self.instance.messages[message.name].var
+        return Stream(var, sender, receiver, get_connection(message))
+
+    def group_messages(self, state: State) -> dict[Stream, list[Rec]]:
+        """The messages in flight."""
+        streams: dict[Stream, list[Rec]] = {}
+        for var in dict.fromkeys(x.var for x in self.instance.messages.values()):
+            for queue in (queue for row in state[var].values() for queue in row.values()):
+                for message in queue:
+                    streams.setdefault(self.find_stream(message), []).append(message)
+        return streams
+
+    def list_networks(self) -> dict[Kinds, str]:
+        """The variable of the network, by the kinds of its senders and its receivers."""
+        model = self.instance.model
+        return {
+            (min(senders), model.handlers[name][0]): self.instance.messages[name].var
+            for name, senders in model.senders.items()
+        }
+
+    def list_ends(self, action: Action, given: Mapping[str, Value]) -> Iterator[tuple[Value, ...]]:
+        """The pairs of identities for a break or its handler that agree with its arguments."""
+        counters = self.variables[" ".join((BROKEN, *action.origin.ends))]
+        assert isinstance(counters, types.MapOf) and isinstance(counters.val, types.MapOf)
+        domains = []
+        for name, t in zip(self._name_ends(action), (counters.key, counters.val.key), strict=True):
+            if name in given:
+                domains.append([given[name]] if types.is_member(given[name], t) else [])
+            else:
+                domains.append(list(types.values(t)))
+        return product(*domains)
+
+    def make_arguments(
+        self, action: Action, ends: tuple[Value, ...], state: State
+    ) -> dict[str, Value]:
+        """The arguments of a break or its handler. A state allows only one connection."""
+        counter = BROKEN if action.kind == "disconnect" else NOTICED
+        named = zip(self._name_ends(action), ends, strict=True)
+        number = read_counter(state, counter, action.origin.ends, ends)
+        return {name: x for name, x in named if name} | {NUMBER: number}
+
+    def _name_ends(self, action: Action) -> list[str]:
+        """The parameter for each end, or "" for a single process."""
+        names = (ir.base_name(name) for name, _ in action.origin.params)
+        processes = self.instance.model.processes
+        return [next(names) if processes[kind].ident else "" for kind in action.origin.ends]
+
+    def list_initiators(self) -> Iterator[Kinds]:
+        """Yields the senders and receivers of messages that may be other than replies.
+
+        A reply takes the connection of its request, whichever breaks its sender has learnt of.
+        """
+        model = self.instance.model
+        for action in model.actions:
+            receive = action.receive
+            origins = model.senders.get(receive.message, ()) if receive else ()
+            for send in (s for s in statements(action.body) if isinstance(s, ir.Send)):
+                peer = model.handlers[send.message][0]
+                to = send.to.value if isinstance(send.to, ir.Fit) else send.to
+                is_back = receive and isinstance(to, ir.Local) and to.name == receive.sender
+                is_reply = peer in origins and (is_back or not model.processes[peer].ident)
+                if action.process and not is_reply:
+                    yield action.process, peer
+
+    def has_network_reads(self) -> bool:
+        """Does a step, as the spec writes it, ask what is in flight or enabled?"""
+        model = self.instance.model
+        blocks = [x.body for x in model.actions] + [x.on_restart for x in model.processes.values()]
+        written = [*(s for block in blocks for s in block), *(x.init for x in model.vars.values())]
+        nodes = walk_with_definitions(model, *written)
+        return any(isinstance(x, ir.Sent | ir.InFlight | ir.Enabled) for x in nodes)
+
+
+def read_counter(state: State, counter: str, kinds: Kinds, ends: tuple[Value, ...]) -> int:
+    return int(state[" ".join((counter, *kinds))][ends[0]][ends[1]])
+
+
+def has_noticed_all(state: State, kinds: Kinds, ends: tuple[Value, ...]) -> bool:
+    return read_counter(state, NOTICED, kinds, ends) == read_counter(state, BROKEN, kinds, ends)

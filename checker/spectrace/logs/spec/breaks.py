@@ -1,0 +1,193 @@
+"""Infers the breaks of connections that a log omits, and what they lose.
+
+A log seldom shows the moment of a break, only that a process learns of it. To try a break before
+every line would multiply the candidates. But a break can be moved later, past sends and receipts,
+if it then also loses what was sent in between:
+
+    break, send Ask (in vain), on disconnect    ends like    send Ask, break, on disconnect
+
+So a break is made directly before the first `on disconnect` that needs it. Silent steps, which the
+search may take between two lines, remain for these cases:
+
+- A crash or a logged break counts the earlier breaks, so these are tried before its line.
+- Where the spec has no `on disconnect`, a process learns of a break without a line. That is tried
+  everywhere if it decides which connection the process sends over, and otherwise with the breaks.
+- If anything asks which messages are in flight, the moment matters, and all are tried everywhere.
+
+A message that is never received does no harm, unless its receiver has to learn of the break, which
+comes after the last message. Where it never does, only the break that loses nothing is tried.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterable, Iterator
+from dataclasses import dataclass
+
+from spectrace.core.interface.machine import Action, Step
+from spectrace.core.interface.spec import Env, State, Value
+from spectrace.logs.compiled.connections import NUMBER, ConnectedMachine, Stream, has_noticed_all
+from spectrace.logs.spec.footprints import variables_in
+from spectrace.logs.spec.instance import UNLIMITED
+from spectrace.logs.spec.rules import SpecRules
+from spectrace.logs.validation.configs import Config, EventProgress, TriedCall
+from spectrace.logs.validation.footprints import Footprints
+from spectrace.logs.validation.plans import IF_ENABLED, ActionCall
+from spectrace.logs.validation.rules import calls_in
+
+BREAKING = ("disconnect", "crash", "stop")  # kinds of action
+NO_BUDGET = 'no further break is allowed here (see `faults = ["disconnect <= k"]` in the binding)'
+
+
+class Breaks:
+    """The breaks of one search. It adds the silent steps to its `rules`."""
+
+    def __init__(self, rules: SpecRules, machine: ConnectedMachine) -> None:
+        self.rules = rules
+        self.machine = machine
+        silent = {x.action.kind for x in calls_in(rule.plan for rule in rules.silent_rules)}
+        # A [[silent]] rule for breaks says itself when they may happen.
+        self._is_inferred = "disconnect" not in silent
+        self._breaks = [a for a in machine.actions if a.kind == "disconnect"]
+        self.are_postponed = not self._do_moments_matter()
+        self._add_silent_rules()
+        noticing = {x.action.origin.ends for x in rules.calls() if x.action.kind == "handler"}
+        self._networks = machine.list_networks()
+        self._undrained = {x for kinds, x in self._networks.items() if kinds[::-1] not in noticing}
+
+    def _do_moments_matter(self) -> bool:
+        rules = self.rules
+        instance = rules.instance
+        checked = (x for x in instance.properties if x.name not in rules.binding.skip)
+        expressions = [x.expr for x in checked if x.kind != "reachable"]
+        expressions += [x.origin for x in Footprints(rules, set()).list_expressions()]
+        read = variables_in(instance, expressions)
+        if any(x.hidden and name in read for name, x in instance.vars.items()):
+            return True
+        plans = [plan for kind in rules.kinds for plan in kind.plans]
+        plans += [rule.plan for rule in rules.silent_rules]
+        plans += rules.unlogged.plans if rules.unlogged else []
+        guarded = calls_in([item for item in plan if item.kind == IF_ENABLED] for plan in plans)
+        return self.machine.has_network_reads() or any(x.action.kind != "action" for x in guarded)
+
+    def _add_silent_rules(self) -> None:
+        rules = self.rules
+        called = {call.action for call in rules.calls()}
+        missing = [a for a in self.machine.actions if a.origin.is_implicit and a not in called]
+        initiators = set(self.machine.list_initiators())
+        anywhere = [a for a in missing if a.origin.ends in initiators]
+        rest = [a for a in missing if a not in anywhere]
+        rest += self._breaks if self._is_inferred else []
+        hidden = [rule.plan for rule in rules.silent_rules]
+        hidden += rules.unlogged.plans if rules.unlogged else []
+        if not self.are_postponed or _has_break(calls_in(hidden)):
+            anywhere, rest = anywhere + rest, []
+        counting = [kind.rule.when for kind in rules.kinds if _has_break(calls_in(kind.plans))]
+        rest = rest if counting and self._breaks else []
+        self._require_budget([*anywhere, *rest])
+        if anywhere:
+            rules.add_silent_rule(anywhere, run=UNLIMITED)
+        if rest:
+            rule = rules.add_silent_rule(rest, run=UNLIMITED)
+            conditions = [rules.reader.read_quietly(text) for text in counting]
+            rule.when = lambda data: any(holds(data) for holds in conditions)
+
+    def _require_budget(self, silent: list[Action]) -> None:
+        """Raises UsageError if connections could break and be replaced for ever without a line."""
+        instance = self.rules.instance
+        faults = instance.model.instances[instance.name].faults
+        budgets = [getattr(x.budget, "value", 0) for x in faults if x.kind == "disconnect"]
+        unnoticed = next((a.origin.ends for a in silent if a.origin.is_implicit), None)
+        if unnoticed and self._is_inferred and UNLIMITED in budgets:
+            why = f"{unnoticed[0]} has no `on disconnect({unnoticed[1]})` that a line could show"
+            hint = "give it one, as in `disconnect <= 3`"
+            raise self.rules.binding.error(f"`disconnect` needs a budget: {why}", "faults", hint)
+
+    def list_breaks(
+        self, handler: Action, ends: tuple[Value, ...], state: State
+    ) -> Iterator[tuple[ActionCall, dict[str, Value]]]:
+        """Yields the calls, with their arguments, that may break a connection for its handler."""
+        kinds = handler.origin.ends
+        for action in self._breaks if self._is_inferred and self.are_postponed else ():
+            if action.origin.ends in (kinds, kinds[::-1]):
+                ordered = ends if action.origin.ends == kinds else ends[::-1]
+                arguments = self.machine.make_arguments(action, ordered, state)
+                yield ActionCall(action, {}, ()), arguments
+
+    def find_incoming(self, handler: Action, ends: tuple[Value, ...], number: int) -> Stream | None:
+        """The messages that precede an `on disconnect`; None if the peer never sends any."""
+        var = self._networks.get(handler.origin.ends[::-1])
+        return Stream(var, ends[1], ends[0], number) if var else None
+
+    def drop_needless(self, steps: Iterator[Step]) -> Iterator[Step]:
+        """Of breaks that differ only in losses which nothing needs, keeps the one with none."""
+        best: dict[Hashable, Step] = {}
+        for step in steps:
+            if step.state is None or not self.are_postponed:
+                yield step
+                continue
+            rest = (x for name, x in step.state.items() if name not in self._undrained)
+            key = step.sent, *rest
+            best[key] = max(best.get(key, step), step, key=self._count_messages)
+        yield from best.values()
+
+    def _count_messages(self, step: Step) -> int:
+        return sum(map(len, self.machine.group_messages(step.require_state()).values()))
+
+
+@dataclass
+class BreakRunner:
+    """Runs the steps that break a connection or handle that. `take` and `note` are the search's."""
+
+    breaks: Breaks
+    config: Config
+    take: Callable[..., Iterator[EventProgress]]
+    note: Callable[..., None]
+
+    def run(self, start: EventProgress, call: ActionCall, args: Env) -> Iterator[EventProgress]:
+        machine = self.breaks.machine
+        if not call.action.origin.ends:  # a crash or a stop
+            yield from self._step(start, call, args)
+            return
+        for ends in machine.list_ends(call.action, args):
+            given = machine.make_arguments(call.action, ends, start.state)
+            if args.get(NUMBER, number := given[NUMBER]) != number:
+                self._refuse(call, f"connection {number} is next, not {args[NUMBER]}")
+            elif call.action.kind == "handler":
+                for run in self._prepare(start, call, ends, number):
+                    yield from self._step(run, call, args | given)
+            elif runs := list(self._step(start, call, args | given, is_quiet=True)):
+                yield from runs
+            else:
+                self._refuse(call, f"no process uses connection {number} yet, or {NO_BUDGET}")
+
+    def _prepare(
+        self, start: EventProgress, call: ActionCall, ends: tuple[Value, ...], number: int
+    ) -> list[EventProgress]:
+        """The runs after which a process can learn of the break of a connection."""
+        runs = [start]
+        if has_noticed_all(start.state, call.action.origin.ends, ends):
+            breaks = self.breaks.list_breaks(call.action, ends, start.state)
+            runs = [run for x in breaks for run in self._step(start, *x, is_quiet=True)]
+            if not runs:
+                self._refuse(call, f"connection {number} is not broken, and {NO_BUDGET}")
+        incoming = self.breaks.find_incoming(call.action, ends, number)
+        ready = [run for run in runs if not (incoming and incoming.read(run.state))]
+        if runs and not ready:
+            self._refuse(call, f"a message on connection {number} has to be received first")
+        return ready
+
+    def _step(
+        self, run: EventProgress, call: ActionCall, args: Env, is_quiet: bool = False
+    ) -> Iterator[EventProgress]:
+        """`is_quiet`: the caller says why there is no step, as the guards are not the user's."""
+        steps = self.breaks.machine.steps(run.state, call.action, args)
+        found = list(self.breaks.drop_needless(steps) if call.action.kind in BREAKING else steps)
+        if found or not is_quiet:
+            yield from self.take(self.config, run, call, iter(found), TriedCall(args))
+
+    def _refuse(self, call: ActionCall, why: str) -> None:
+        self.note("call", self.config, f"{call.text or call.action.name}: {why}")
+
+
+def _has_break(calls: Iterable[ActionCall]) -> bool:
+    return any(call.action.kind in BREAKING for call in calls)

@@ -1,0 +1,149 @@
+"""Logs of specs with `network tcp`: breaks, their handlers, ids, and what is refused."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+import spectrace
+from spectrace.core.base.errors import BindError, UsageError
+
+REDIS = Path(__file__).parents[2] / "traces" / "redis_retry"
+SPEC = """protocol feed
+sort Client
+network tcp
+message Put(n: 0..9)
+
+process Client
+    action Send(n: 0..9)
+        send Put(n)
+    on disconnect(Server)
+        pass
+
+single process Server
+    var last: 0..9 = 0
+    on Put(n)
+        require n != 9
+        last := n
+"""
+RULES = """
+[sizes]
+Client = ["a", "b"]
+[names]
+self = "Client = who"
+[receive]
+when = "ev == 'got'"
+message = "{'type': 'Put', 'n': n}"
+id = "id"
+[send]
+each = "[_] if ev == 'send' else []"
+as = "m"
+message = "{'type': 'Put', 'n': m.n}"
+id = "m.id"
+[[event]]
+when = "ev == 'send'"
+do = "Send(n = n)"
+[[event]]
+when = "ev == 'reset'"
+do = "Client.on disconnect(Server)"
+"""
+CUT = '[[event]]\nwhen = "ev == \'cut\'"\ndo = "disconnect Client Server(one = who)"\n'
+RESET = {"ev": "reset", "who": "a"}
+
+
+def send(id, n=1):
+    return {"ev": "send", "who": "a", "id": id, "n": n}
+
+
+def got(id, n=1):
+    return {"ev": "got", "id": id, "n": n}
+
+
+@pytest.fixture
+def validate(tmp_path):
+    def run(*lines, faults="disconnect <= 1", rules=RULES, spec=SPEC, **options):
+        files = [tmp_path / name for name in ("feed.spec", "log.ndjson", "binding.toml")]
+        log = "".join(json.dumps(line) + "\n" for line in lines)
+        for file, text in zip(files, [spec, log, f'faults = ["{faults}"]\n{rules}']):
+            file.write_text(text)
+        return spectrace.validate(*files, **options)
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("lines", "reason"),
+    [
+        ([send(1), send(2), RESET, got(1)], None),
+        ([send(1), send(2), RESET, got(2)], "not the first in its channel"),
+        ([send(1), RESET, send(2), got(2), got(1)], None),
+        ([send(1), RESET, send(1), got(1), got(1)], None),
+        ([send(1), got(1), RESET, got(1)], "a connection makes no copies"),
+        ([RESET, RESET], "connection 1 is not broken, and no further break is allowed"),
+        ([send(1, 9), send(2), got(1, 9), got(2)], None),
+        ([send(1, 9), send(2), send(3), got(1, 9), got(3)], "not the first in its channel"),
+    ],
+)
+def test_ids_follow_the_order_of_their_connection(validate, lines, reason):
+    result = validate(*lines)
+    assert result.verdict == ("reject" if reason else "accept"), result
+    assert (reason or "") in str(result)
+
+
+def test_many_losses_leave_one_candidate(validate):
+    lines = [line for n in range(60) for line in (send(n), RESET)]
+    assert validate(*lines, got(7), faults="disconnect").verdict == "accept"
+    assert validate(*lines, got(7), got(7), faults="disconnect").verdict == "reject"
+
+
+def test_a_logged_break_loses_what_is_sent_after_it(validate):
+    cut = {"ev": "cut", "who": "a"}
+    assert validate(send(1), cut, got(1), rules=RULES + CUT).verdict == "accept"
+    assert validate(cut, send(1), got(1), rules=RULES + CUT).verdict == "reject"
+
+
+def test_a_silent_rule_for_breaks_replaces_the_inference(validate):
+    rules = RULES + '[[silent]]\ndo = "disconnect"\nlimit = 0\n'
+    assert validate(RESET, rules=rules).verdict == "reject"
+
+
+def test_a_break_comes_early_if_a_property_reads_the_network(validate):
+    spec = SPEC + "invariant Few: in_flight <= 1\n"
+    assert validate(send(1), send(2), RESET, spec=spec).verdict == "accept"
+    assert validate(send(1), send(2), got(1), got(2), spec=spec).verdict == "reject"
+
+
+def test_a_property_that_forbids_a_postponed_break_rejects_nothing(validate):
+    spec = SPEC + "step Busy: last == 0 or last' != last\n"
+    assert validate(send(1), got(1), RESET, spec=spec).verdict == "inconclusive"
+
+
+def test_the_number_of_a_connection_is_read_only_on_request(validate):
+    rules = RULES.replace("'n': n}", "'n': n, 'connection': 1}")
+    assert validate(send(1), got(1), rules=rules).verdict == "accept"
+    rules += '[message.Put]\nconnection = "connection"\n'
+    assert validate(send(1), got(1), rules=rules).verdict == "reject"
+    assert validate(RESET, send(1), got(1), rules=rules).verdict == "accept"
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ({"faults": "loss"}, "binding.toml:1: a tcp network has no fault `loss`"),
+        ({"faults": "disconnect", "rules": RULES + CUT}, "`disconnect` needs a budget"),
+        ({"rules": RULES.replace('id = "id"', "open = true")}, "`open` does not support"),
+        ({"rules": RULES + '[unlogged]\nwhen = "false"\ndo = "Send"'}, "[unlogged] does not"),
+        ({"per": "Client"}, "a check per key does not support `network tcp`"),
+    ],
+)
+def test_what_is_refused(validate, options, message):
+    with pytest.raises((BindError, UsageError)) as error:
+        validate(send(1), **options)
+    assert message in str(error.value)
+
+
+def test_a_retry_of_redis_py_counts_twice():
+    result = spectrace.validate(REDIS / "counter.spec", REDIS / "retried.ndjson")
+    assert result.verdict == "reject" and "as count = 4, calls = 3" in str(result)
+    result = spectrace.validate(REDIS / "counter.spec", REDIS / "not_retried.ndjson", strict=True)
+    assert result.exit == 0, result

@@ -1,0 +1,262 @@
+"""Logs of random protocols over `network tcp`, against a brute force over the oracle's steps.
+
+The brute force tries every omitted step before every line, and carries each id in its envelope.
+"""
+
+import json
+import random
+import re
+from collections import Counter
+from functools import cache
+from itertools import product
+from typing import NamedTuple
+
+import pytest
+from fuzz.tcp_protocols import TcpProtocol
+from oracle import network, transitions, verdicts
+from oracle.expressions import list_envelopes
+from oracle.values import Map
+from tiers import split_seeds
+
+import spectrace
+
+SENT = "sent by this step"
+send_plainly = network.send
+
+
+class Labelled(NamedTuple):
+    message: object
+    to: object
+    sender: object
+    connection: int
+    id: object  # or (SENT, name, receiver) until a line names it
+
+    is_for = network.Envelope.is_for
+
+
+def send_labelled(spec, state, message, to, sender):
+    for receiver in network.list_receivers(spec, message.name, to):
+        key = message.name, receiver.identity
+        after = send_plainly(spec, state, message, receiver.identity, sender)
+        envelopes = [
+            x if isinstance(x, Labelled) else Labelled(*x, (SENT, *key))
+            for x in list_envelopes(after)
+        ]
+        sent = frozenset([*state.get(SENT, ()), key])
+        state = network.store(spec, after, envelopes).updated(SENT, sent)
+    return state
+
+
+class Protocol(TcpProtocol):
+    def __init__(self, seed, breaks):
+        super().__init__(seed)
+        self.is_symmetric = False
+        self.breaks = breaks
+        self.has_guards = seed % 2  # without them, `receive?` may leave out no step
+
+    def claims(self):
+        return []
+
+    def items(self):
+        other = self.pick(["crash(P)", "crash(Server)", "stop(P)", "stop(Server)"])
+        return [f"fault disconnect <= {self.breaks}", *self.maybe(0.4, f"fault {other} <= 1")]
+
+    def text(self):
+        text = super().text().replace(" capacity 2", "")
+        return text if self.has_guards else re.sub(r"require (?!left).*", "pass", text)
+
+
+class Case:
+    """A protocol, and what its logs show."""
+
+    def __init__(self, seed, folder):
+        self.random = rng = random.Random(f"logs {seed}")
+        self.folder = folder
+        breaks = rng.choice([1, 2, 2])
+        protocol = Protocol(seed, breaks)
+        self.has_guards = protocol.has_guards
+        self.text = protocol.text()
+        self.spec = self.load("drawn.spec", self.text)
+        self.generous = self.load("generous.spec", Protocol(seed, breaks + 1).text())
+        self.has_ids = rng.random() < 0.6
+        self.shows_state = rng.random() < 0.6
+        self.counts = rng.random() < 0.15
+        self.has_ties = rng.random() < 0.25
+        self.logs_breaks = rng.random() < 0.25
+        self.silent = rng.choice([[], [], [], ["Server.on Request"], ["Server.on disconnect"]])
+        if "on disconnect(P) from p" not in self.text and "Server.on disconnect" in self.silent:
+            self.silent = []
+        self.list_steps = cache(self.list_steps)
+
+    def load(self, name, text):
+        (self.folder / name).write_text(text)
+        return verdicts.load(self.folder / name)
+
+    def list_steps(self, spec, state):
+        """Each step as its line without ids (None if it has none), the received id and the state."""
+        steps = []
+        for event, outcome in transitions.list_steps(spec, state):
+            if outcome.state is not None:
+                after = Map({k: x for k, x in outcome.state.items() if k != SENT})
+                line = self.describe(spec, event, after, outcome.state.get(SENT, ()))
+                steps.append((line, event.envelope and event.envelope.id, after))
+        return steps
+
+    def describe(self, spec, event, after, sent):
+        process = event.actor.process.name
+        line = {"node": f"{process}{event.actor.identity}", "who": event.actor.identity}
+        if event.kind == "disconnect":
+            other = event.arguments[0]
+            line |= {"node": "proxy", "do": f"disconnect P {other.process.name}"}
+            line["peer"] = other.identity
+        elif event.kind == "notice":
+            peer = event.arguments[0]
+            line |= {"do": f"{process}.on disconnect({peer.process.name})"}
+            line["peer"] = peer.identity if process == "Server" else None
+            if event.action not in spec.actions:
+                return None
+        elif event.kind == "receive":
+            line["do"] = f"{process}.on {event.action.header.name}"
+            line |= {"got": event.action.header.name}
+        elif event.kind == "action":
+            line["do"] = event.action.header.name
+        else:
+            line["do"] = f"{event.kind} {process}"
+        if line["do"].partition("(")[0] in self.silent:
+            return None
+        for variable in spec.variables if self.shows_state and line["node"] != "proxy" else ():
+            if variable.scope.process is event.actor.process:
+                line[variable.name] = after[variable, event.actor]
+        if self.counts:
+            line["count"] = len(list_envelopes(after))
+        if self.has_ids:
+            line["sent"] = [{"type": name, "to": to} for name, to in sorted(sent, key=str)]
+        return {key: value for key, value in line.items() if value is not None}
+
+    def name_messages(self, spec, state, line):
+        ids = {(SENT, x["type"], x["to"]): x["id"] for x in line.get("sent", ())}
+        envelopes = [
+            x._replace(id=ids.get(x.id)) if isinstance(x.id, tuple) else x
+            for x in list_envelopes(state)
+        ]
+        return network.store(spec, state, envelopes)
+
+    def walk(self):
+        rng = self.random
+        spec = self.generous if rng.random() < 0.3 else self.spec
+        (state,) = transitions.list_initial_states(spec)
+        lines = []
+        while len(lines) < 9 and (steps := self.list_steps(spec, state)):
+            line, received, after = rng.choice(steps)
+            if line is None or (line["node"] == "proxy" and not self.logs_breaks):
+                state = self.name_messages(spec, after, {})
+                continue
+            line = json.loads(json.dumps(line))
+            for n, message in enumerate(line.get("sent", ())):
+                message["id"] = rng.choice([1, 10 * len(lines) + n + 2, 10 * len(lines) + n + 2])
+            lines.append(line | ({"id": received} if received else {}))
+            state = self.name_messages(spec, after, line)
+        return lines
+
+    def spoil(self, lines):
+        rng = self.random
+        lines = list(lines)
+        at, other = rng.randrange(len(lines)), rng.randrange(len(lines))
+        ids = [x["id"] for line in lines for x in line.get("sent", ())]
+        receipts = [n for n, line in enumerate(lines) if "id" in line]
+        match rng.choice(["drop", "repeat", "move", "id"]):
+            case "id" if receipts:
+                at = rng.choice(receipts)
+                lines[at] = lines[at] | {"id": rng.choice(ids)}
+            case "drop":
+                del lines[at]
+            case "repeat":
+                lines.insert(other, lines[at])
+            case _:
+                lines.insert(other, lines.pop(at))
+        return lines
+
+    def allows(self, lines):
+        pairs = [lines[n : n + 2] for n in range(0, len(lines), 2)]
+        orders = [
+            [x, x[::-1]] if self.has_ties and x[0]["node"] != x[-1]["node"] else [x] for x in pairs
+        ]
+        return any(self.allows_in_order(sum(order, [])) for order in product(*orders))
+
+    def allows_in_order(self, lines):
+        spec = self.spec
+        states = set(transitions.list_initial_states(spec))
+        for line in lines:
+            plain = {key: value for key, value in line.items() if key != "id"}
+            if self.has_ids:
+                plain["sent"] = [{"type": x["type"], "to": x["to"]} for x in line["sent"]]
+            todo, following = list(states), set()
+            for state in todo:
+                for step, received, after in self.list_steps(spec, state):
+                    if step == plain and line.get("id", received) == received:
+                        following.add(self.name_messages(spec, after, line))
+                    if step is None or step["node"] == "proxy":
+                        hidden = self.name_messages(spec, after, {})
+                        todo += {hidden} - states
+                        states.add(hidden)
+            states = following
+        return bool(states)
+
+    def write_binding(self, lines):
+        text = ['instance = "drawn"', "[receive]", 'when = "has(got)"']
+        text += ["message = \"{'type': got}\""]
+        if self.has_ids:
+            text += ['id = "id"', "[send]", 'each = "sent"', 'as = "m"', 'message = "m"']
+            text += ['id = "m.id"', 'to = "m.to if m.to else missing"']
+        if self.has_ties:
+            text += ["[order]", 'by = "time"', 'node = "node"', 'time = "t"', "uncertainty = 0"]
+        text += ["[names]", 'me = "P = who"']
+        text += ["[after]", 'in_flight = "count"'] * self.counts
+        for do in sorted({line["do"] for line in lines}):
+            is_server = "Server" in do.partition("(")[0] or do == "Push"
+            args = {} if is_server else {"self": "who"}
+            if do.startswith("Server.on disconnect"):
+                args = {"p": "peer"}
+            if do.startswith("disconnect"):
+                args = {"one": "who"} | ({} if is_server else {"other": "peer"})
+            is_optional = ".on " in do and "disconnect" not in do and not self.has_guards
+            steps = "receive?" if is_optional else do
+            text += ["[[event]]", f"when = \"do == '{do}'\"", f'do = "{steps}"']
+            text += [f'args.{name} = "{field}"' for name, field in args.items()]
+            for name in ["left", "flag", "last"] * self.shows_state:
+                text += [f'after."{f"Server.{name}" if is_server else f"P.{name}[me]"}" = "{name}"']
+        for do in self.silent:
+            text += ["[[silent]]", f'do = "{do}"', "run = 100"]
+        (self.folder / "binding.toml").write_text("\n".join(text))
+
+    def validate(self, lines):
+        self.write_binding(lines)
+        log = self.folder / "log.ndjson"
+        log.write_text("".join(json.dumps(x | {"t": n // 2}) + "\n" for n, x in enumerate(lines)))
+        return spectrace.validate(self.folder / "drawn.spec", log, self.folder / "binding.toml")
+
+
+def compare(seeds, folder, monkeypatch):
+    monkeypatch.setattr(network, "send", send_labelled)
+    found = Counter()
+    for seed in seeds:
+        case = Case(seed, folder)
+        walks = [lines for lines in (case.walk(), case.walk()) if len(lines) > 1]
+        for lines in [*walks, *map(case.spoil, walks * 2)]:
+            result = case.validate(lines)
+            expected = "accept" if case.allows(lines) else "reject"
+            assert result.verdict == expected, f"seed {seed}\n{case.text}\n{lines}\n{result}"
+            assert str(result)
+            found[expected] += 1
+    print(found)
+    assert found["accept"] and found["reject"]
+
+
+def test_a_few_logs_agree_with_brute_force(tmp_path, monkeypatch):
+    compare(range(1000, 1003), tmp_path, monkeypatch)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seeds", split_seeds(10, 60, in_ci=16), ids=str)
+def test_logs_agree_with_brute_force(seeds, tmp_path, monkeypatch):
+    compare(seeds, tmp_path, monkeypatch)
