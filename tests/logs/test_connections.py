@@ -142,6 +142,18 @@ def test_what_is_refused(validate, options, message):
     assert message in str(error.value)
 
 
+def test_mutants_are_judged_like_logs(tmp_path):
+    scores = spectrace.mutate(REDIS / "counter.spec", REDIS / "not_retried.ndjson", kinds=["drop"])
+    lines = (REDIS / "not_retried.ndjson").read_text().splitlines(keepends=True)
+    verdicts = []
+    for n in range(1, len(lines)):
+        (tmp_path / "log.ndjson").write_text("".join(lines[:n] + lines[n + 1 :]))
+        files = REDIS / "counter.spec", tmp_path / "log.ndjson", REDIS / "binding.toml"
+        verdicts.append(spectrace.validate(*files).verdict)
+    rejected = [x for x in scores.outcomes if x.status == "rejected"]
+    assert len(rejected) == verdicts.count("reject") > 0
+
+
 def test_a_retry_of_redis_py_counts_twice():
     result = spectrace.validate(REDIS / "counter.spec", REDIS / "retried.ndjson")
     assert result.verdict == "reject" and "as count = 4, calls = 3" in str(result)

@@ -8,7 +8,7 @@ import random
 import re
 from collections import Counter
 from functools import cache
-from itertools import product
+from itertools import chain, product
 from typing import NamedTuple
 
 import pytest
@@ -181,7 +181,7 @@ class Case:
         orders = [
             [x, x[::-1]] if self.has_ties and x[0]["node"] != x[-1]["node"] else [x] for x in pairs
         ]
-        return any(self.allows_in_order(sum(order, [])) for order in product(*orders))
+        return any(self.allows_in_order(chain(*order)) for order in product(*orders))
 
     def allows_in_order(self, lines):
         spec = self.spec

@@ -1,4 +1,4 @@
-"""Records four increments of a counter in Redis by redis-py, during which two connections are reset.
+"""Records four increments of a counter by redis-py, during which two connections are reset.
 
     python traces/recorders/record_redis.py OUT.ndjson [--no-retry]
 

@@ -19,15 +19,6 @@ from spectrace.core.spec.typed.uses import walk_with_definitions
 from spectrace.core.spec.typed.values import Rec, Value
 from spectrace.logs.compiled.steps import CompiledMachine
 
-__all__ = [
-    "INFERRED_PARAMETERS",
-    "NUMBER",
-    "ConnectedMachine",
-    "Stream",
-    "get_connection",
-    "has_noticed_all",
-]
-
 NUMBER = ir.base_name(CONNECTION)  # the parameter of a break or its handler
 INFERRED_PARAMETERS = (NUMBER, LOSS)
 

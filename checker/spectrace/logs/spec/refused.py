@@ -18,11 +18,10 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator
-from itertools import groupby
 
 from spectrace.core.interface.runtime import replace
 from spectrace.core.interface.spec import Rec, State, Value, ir, types
-from spectrace.logs.compiled.connections import get_connection
+from spectrace.logs.compiled.connections import ConnectedMachine
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.spec.delivery import Delivery
 from spectrace.logs.spec.in_flight import KeptMessage
@@ -60,17 +59,23 @@ class RefusedMessages:
             return
         arriving = list(delivery.receivable(attempt, progress, call, wanted))
         process = call.action.process
-        states = [state for m, state in arriving if self.is_refused(m, receiver, state, process)]
-        # An equal message on an old connection must not hide the one that waits on a new one.
-        may_wait = not (states if self.machine.instance.network == "tcp" else arriving)
-        if may_wait and self._is_queued(attempt, progress, wanted):
-            arriving, states = [], [progress.state]
+        refused = [
+            (m, state) for m, state in arriving if self.is_refused(m, receiver, state, process)
+        ]
+        states = [state for _, state in refused]
+        node = attempt.decoded.env.get("self")
+        if wanted.kind.has_connection:  # equal messages may wait on several connections
+            for m in dict.fromkeys([*dict(refused), *self._list_queued(attempt, progress, wanted)]):
+                kept = KeptMessage(node, receiver, m.name, (*enumerate(m.values),), line.id, False)
+                yield replace(progress, taken=True, kept=(kept,))
+            return
+        if not arriving and list(self._list_queued(attempt, progress, wanted)):
+            states = [progress.state]
         # The message is remembered by what the line says of it, or whole if only one fits. Then no
         # later message can pass for it.
         known = tuple(wanted.patterns[0].known.items())
         if len(arriving) == 1:
             known = tuple(enumerate(arriving[0][0].values))
-        node = attempt.decoded.env.get("self")
         kept = KeptMessage(node, receiver, wanted.kind.name, known, line.id, line.open)
         # To remember a line that also fits an accepted message would double the configurations.
         is_vague = len(states) < len(arriving) and line.id is MISSING
@@ -101,26 +106,28 @@ class RefusedMessages:
                 return True
         return False
 
-    def _is_queued(self, attempt: Attempt, progress: EventProgress, wanted: WantedMessage) -> bool:
-        """Is the message in a channel, next after those that its receiver has kept?"""
-        if not self.machine.instance.has_channels:
-            return False
+    def _list_queued(
+        self, attempt: Attempt, progress: EventProgress, wanted: WantedMessage
+    ) -> Iterator[Rec]:
+        """Yields the wanted messages that come next after those that their receiver has kept."""
+        machine = self.machine
+        if not machine.instance.has_channels:
+            return
         kept = attempt.config.in_flight.list_kept(attempt.decoded.env.get("self"))
         # The network maps each sender to a map from receivers to their channels.
         queues = [q for row in progress.state[wanted.kind.var].values() for q in row.values()]
-        if wanted.kind.has_connection:
-            queues = [list(x) for queue in queues for _, x in groupby(queue, get_connection)]
+        if isinstance(machine, ConnectedMachine) and wanted.kind.has_connection:
+            queues = list(machine.group_messages(progress.state).values())
         for queue in queues:
             patterns = [self._make_pattern(x) for x in kept]
             for n, message in enumerate(queue):
                 fits = n > 0 and wanted.matches(message)
                 if fits and self.delivery.has_id(attempt, progress, message, n):
-                    return True
+                    yield message
                 earlier = next((x for x in patterns if x.fits(message)), None)
                 if earlier is None:
                     break
                 patterns.remove(earlier)
-        return False
 
     def _make_pattern(self, kept: KeptMessage) -> MessagePattern:
         return MessagePattern(self.machine.instance.messages[kept.name], dict(kept.known))
@@ -138,8 +145,9 @@ class RefusedMessages:
         left = Counter(config.in_flight.list_kept(attempt.decoded.env.get("self")))
         # An id is handled once: not again in this run, and not if the event itself receives it.
         used = {x.id for x in run.late} | {own.id if own else MISSING}
+        may_reuse_ids = self.machine.instance.network == "tcp"
         for kept in left - Counter(run.late):
-            if kept.id is not MISSING and kept.id in used:
+            if kept.id is not MISSING and kept.id in used and not may_reuse_ids:
                 continue
             line = ReceivedLine([self._make_pattern(kept)], kept.id, kept.open)
             earlier = Attempt(config, replace(attempt.decoded, received=line))
