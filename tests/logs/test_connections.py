@@ -142,6 +142,18 @@ def test_what_is_refused(validate, options, message):
     assert message in str(error.value)
 
 
+def test_a_request_is_answered_by_the_handler_of_a_break(validate, tmp_path):
+    settings = '[requests.put]\naction = "Send"\nreply = { when = "told" }\n'
+    (tmp_path / "feed.run.toml").write_text(settings)
+    spec = SPEC.replace("    action", "    var told: bool = false\n    action")
+    spec = spec.replace("pass", "told := true")
+    rules = RULES + '[[request]]\nname = "put"\nwhen = "ev == \'send\'"\n'
+    rules += "[[reply]]\nwhen = \"ev == 'done'\"\n"
+    done = {"ev": "done", "who": "a"}
+    assert validate(send(1), RESET, done, rules=rules, spec=spec).verdict == "accept"
+    assert validate(send(1), done, RESET, rules=rules, spec=spec).verdict == "reject"
+
+
 def test_mutants_are_judged_like_logs(tmp_path):
     scores = spectrace.mutate(REDIS / "counter.spec", REDIS / "not_retried.ndjson", kinds=["drop"])
     lines = (REDIS / "not_retried.ndjson").read_text().splitlines(keepends=True)
