@@ -59,6 +59,9 @@ def got(id, n=1):
     return {"ev": "got", "id": id, "n": n}
 
 
+KEPT = [send(1, 9), send(2), got(1, 9), got(2)]  # the server refuses 9, and 1 waits behind it
+
+
 @pytest.fixture
 def validate(tmp_path):
     def run(*lines, faults="disconnect <= 1", rules=RULES, spec=SPEC, **options):
@@ -81,6 +84,9 @@ def validate(tmp_path):
         ([send(1), got(1), RESET, got(1)], "a connection makes no copies"),
         ([RESET, RESET], "connection 1 is not broken, and no further break is allowed"),
         ([send(1, 9), send(2), got(1, 9), got(2)], None),
+        ([send(1, 9), send(2, 9), send(3), got(1, 9), got(1, 9), got(3)], "not the first"),
+        ([*KEPT, RESET, send(3, 9), send(4), send(5), got(3, 9), got(4), got(5)], None),
+        ([*KEPT, RESET, send(3, 9), send(4), send(5), got(3, 9), got(5)], "not the first"),
         ([send(1, 9), send(2), send(3), got(1, 9), got(3)], "not the first in its channel"),
     ],
 )
@@ -88,6 +94,19 @@ def test_ids_follow_the_order_of_their_connection(validate, lines, reason):
     result = validate(*lines)
     assert result.verdict == ("reject" if reason else "accept"), result
     assert (reason or "") in str(result)
+
+
+def test_a_retry_is_not_the_message_that_was_kept(validate):
+    spec = SPEC.replace("n != 9", "is_open") + "    var is_open: bool = false\n"
+    spec += "    action Open\n        is_open := true\n    on disconnect(Client)\n        pass\n"
+    rules = RULES + '[[event]]\nwhen = "ev == \'open\'"\ndo = "Open"\nafter.last = "last"\n'
+    rules += '[[silent]]\ndo = "Server.on disconnect"\n'
+    lines = [send(1), got(1), RESET, send(1, 2)]
+    for last, verdict in [(1, "accept"), (2, "reject")]:
+        assert (
+            validate(*lines, {"ev": "open", "last": last}, rules=rules, spec=spec).verdict
+            == verdict
+        )
 
 
 def test_many_losses_leave_one_candidate(validate):

@@ -57,6 +57,7 @@ from spectrace.logs.spec.in_flight import (
     Delivered,
     DiscardedId,
     ExtraCopy,
+    KeptBy,
     MessagesById,
     MessagesInFlight,
 )
@@ -229,11 +230,10 @@ class Delivery:
             missing = MissingMessage(line, known, wanted)
             self.note("received", config, missing, state, call)
 
-    def has_id(self, attempt: Attempt, progress: EventProgress, message: Rec, place: int) -> bool:
-        """Can the message at this place of its channel have the id that the event receives?"""
-        wanted = attempt.received.id
-        is_named = wanted is not MISSING and self.rules.messages.paired
-        return not is_named or attempt.config.in_flight.get(wanted) == message
+    def has_id(self, config: Config, run: EventProgress, m: Rec, place: int, id: Any) -> bool:
+        """Can the message at this place of its channel have an id?"""
+        is_named = id is not MISSING and self.rules.messages.paired
+        return not is_named or config.in_flight.get(id) == m
 
     def with_traffic(self, messages: MessagesInFlight, progress: EventProgress) -> MessagesInFlight:
         """Returns the map with what an event's steps have kept, discarded and received.
@@ -250,6 +250,16 @@ class Delivery:
             messages = messages.changed({DiscardedId(m): m for m in progress.discarded})
         if self.inferred and progress.received:
             messages = messages.changed(self.inferred.entries(progress.received))
+        if self.instance.network == "tcp":
+            messages = self._forget_lost(messages, progress.state)
+        return messages
+
+    def _forget_lost(self, messages: MessagesInFlight, state: State) -> MessagesInFlight:
+        """Drops the records of kept messages that have left their connection."""
+        for kept in [x for key, own in messages.items() if type(key) is KeptBy for x in own.values]:
+            m = Rec(kept.name, tuple(value for _, value in kept.known))
+            if m not in state[self.instance.messages[m.name].var][m.values[-1]][m.values[-2]]:
+                messages = messages.with_kept(kept, is_kept=False)
         return messages
 
     def wants_discarded(

@@ -18,6 +18,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator
+from functools import partial
 
 from spectrace.core.interface.runtime import replace
 from spectrace.core.interface.spec import Rec, State, Value, ir, types
@@ -119,15 +120,17 @@ class RefusedMessages:
         if isinstance(machine, ConnectedMachine) and wanted.kind.has_connection:
             queues = list(machine.group_messages(progress.state).values())
         for queue in queues:
-            patterns = [self._make_pattern(x) for x in kept]
+            left = list(kept)
             for n, message in enumerate(queue):
-                fits = n > 0 and wanted.matches(message)
-                if fits and self.delivery.has_id(attempt, progress, message, n):
+                has_id = partial(self.delivery.has_id, attempt.config, progress, message, n)
+                if n > 0 and wanted.matches(message) and has_id(attempt.received.id):
                     yield message
-                earlier = next((x for x in patterns if x.fits(message)), None)
-                if earlier is None:
+                fitting = [x for x in left if self._make_pattern(x).fits(message)]
+                if wanted.kind.has_connection:  # only there does each place have its own id
+                    fitting = [x for x in fitting if has_id(x.id)]
+                if not fitting:
                     break
-                patterns.remove(earlier)
+                left.remove(fitting[0])
 
     def _make_pattern(self, kept: KeptMessage) -> MessagePattern:
         return MessagePattern(self.machine.instance.messages[kept.name], dict(kept.known))

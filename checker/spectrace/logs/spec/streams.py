@@ -60,10 +60,9 @@ class StreamDelivery(Delivery):
             known = max((message for _, message in named), key=wanted.matches, default=None)
             self.note("received", config, MissingMessage(line, known, wanted), state, call)
 
-    def has_id(self, attempt: Attempt, progress: EventProgress, message: Rec, place: int) -> bool:
-        left = self._list_left(attempt.config.in_flight, progress)
-        ids = left.get(self.machine.find_stream(message), ())
-        return attempt.received.id in (MISSING, *ids[place : place + 1])
+    def has_id(self, config: Config, run: EventProgress, m: Rec, place: int, id: Any) -> bool:
+        ids = self._list_left(config.in_flight, run).get(self.machine.find_stream(m), ())
+        return id in (MISSING, *ids[place : place + 1])
 
     def after(
         self, config: Config, decoded: DecodedEvent, progress: EventProgress
