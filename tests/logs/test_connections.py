@@ -152,6 +152,7 @@ def test_the_number_of_a_connection_is_read_only_on_request(validate):
         ({"faults": "disconnect", "rules": RULES + CUT}, "`disconnect` needs a budget"),
         ({"rules": RULES.replace('id = "id"', "open = true")}, "`open` does not support"),
         ({"rules": RULES + '[unlogged]\nwhen = "false"\ndo = "Send"'}, "[unlogged] does not"),
+        ({"rules": RULES.replace("disconnect(Server)", "disconnect(Client)")}, "has no step"),
         ({"per": "Client"}, "a check per key does not support `network tcp`"),
     ],
 )

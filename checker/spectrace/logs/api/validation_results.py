@@ -289,8 +289,12 @@ class LogReport(Validated):
                 rows = [rows[0], "the log ends after this line"]
             body = section("the event:", rows) + _explain(d)
             handlers = {x.name for x in stopped.search.machine.actions if x.kind == "handler"}
-            if not d.property and handlers - {x.action.name for x in self.result.rules.calls()}:
-                body += ["", "hint: if the log omits deliveries, add [[silent]] to the binding"]
+            handlers -= {x.action.name for x in self.result.rules.calls()}
+            handlers -= {x for x in handlers if x.startswith("missing ")}  # these are inferred
+            notices = sorted(f"`{x}`" for x in handlers if x.startswith("on disconnect("))
+            if not d.property and handlers:
+                omitted = " or ".join(notices) or "deliveries"
+                body += ["", f"hint: if the log omits {omitted}, add [[silent]] to the binding"]
         spec = self.result.validation.name
         details = self._list_details(verbose)
         files = ", ".join(self.traces)

@@ -35,13 +35,13 @@ from spectrace.logs.validation.plans import IF_ENABLED, ActionCall
 from spectrace.logs.validation.rules import calls_in
 
 BREAKING = ("disconnect", "crash", "stop")  # kinds of action
-NO_BUDGET = 'no further break is allowed here (see `faults = ["disconnect <= k"]` in the binding)'
+NO_BUDGET = 'no further break is allowed by `faults = ["disconnect <= k"]` or by [[silent]]'
 
 
 class Breaks:
     """The breaks of one search. It adds the silent steps to its `rules`."""
 
-    def __init__(self, rules: SpecRules, machine: ConnectedMachine) -> None:
+    def __init__(self, rules: SpecRules, machine: ConnectedMachine, thorough: bool) -> None:
         self.rules = rules
         self.machine = machine
         silent = {x.action.kind for x in calls_in(rule.plan for rule in rules.silent_rules)}
@@ -50,7 +50,10 @@ class Breaks:
         self._breaks = [a for a in machine.actions if a.kind == "disconnect"]
         self.are_postponed = not self._do_moments_matter()
         self._add_silent_rules()
-        noticing = {x.action.origin.ends for x in rules.calls() if x.action.kind == "handler"}
+        # If there are silent steps, the first search need not be complete, and expects none.
+        calls = {*rules.calls()}
+        calls -= {*calls_in(rule.plan for rule in rules.silent_rules if not thorough)}
+        noticing = {x.action.origin.ends for x in calls if x.action.kind == "handler"}
         self._networks = machine.list_networks()
         self._undrained = {x for kinds, x in self._networks.items() if kinds[::-1] not in noticing}
 
@@ -118,14 +121,15 @@ class Breaks:
         var = self._networks.get(handler.origin.ends[::-1])
         return Stream(var, ends[1], ends[0], number) if var else None
 
-    def drop_needless(self, steps: Iterator[Step]) -> Iterator[Step]:
+    def drop_needless(self, steps: Iterator[Step], drained: Stream | None) -> Iterator[Step]:
         """Of breaks that differ only in losses which nothing needs, keeps the one with none."""
+        free = self._undrained - {drained and drained.var}
         best: dict[Hashable, Step] = {}
         for step in steps:
             if step.state is None or not self.are_postponed:
                 yield step
                 continue
-            rest = (x for name, x in step.state.items() if name not in self._undrained)
+            rest = (x for name, x in step.state.items() if name not in free)
             key = step.sent, *rest
             best[key] = max(best.get(key, step), step, key=self._count_messages)
         yield from best.values()
@@ -146,7 +150,8 @@ class BreakRunner:
     def run(self, start: EventProgress, call: ActionCall, args: Env) -> Iterator[EventProgress]:
         machine = self.breaks.machine
         if not call.action.origin.ends:  # a crash or a stop
-            yield from self._step(start, call, args)
+            steps = self.breaks.drop_needless(machine.steps(start.state, call.action, args), None)
+            yield from self.take(self.config, start, call, steps, TriedCall(args))
             return
         for ends in machine.list_ends(call.action, args):
             given = machine.make_arguments(call.action, ends, start.state)
@@ -154,8 +159,9 @@ class BreakRunner:
                 self._refuse(call, f"connection {number} is next, not {args[NUMBER]}")
             elif call.action.kind == "handler":
                 for run in self._prepare(start, call, ends, number):
-                    yield from self._step(run, call, args | given)
-            elif runs := list(self._step(start, call, args | given, is_quiet=True)):
+                    steps = machine.steps(run.state, call.action, args | given)
+                    yield from self.take(self.config, run, call, steps, TriedCall(args | given))
+            elif runs := self._break(start, call, args | given):
                 yield from runs
             else:
                 self._refuse(call, f"no process uses connection {number} yet, or {NO_BUDGET}")
@@ -165,25 +171,24 @@ class BreakRunner:
     ) -> list[EventProgress]:
         """The runs after which a process can learn of the break of a connection."""
         runs = [start]
+        incoming = self.breaks.find_incoming(call.action, ends, number)
         if has_noticed_all(start.state, call.action.origin.ends, ends):
             breaks = self.breaks.list_breaks(call.action, ends, start.state)
-            runs = [run for x in breaks for run in self._step(start, *x, is_quiet=True)]
+            runs = [run for x in breaks for run in self._break(start, *x, incoming)]
             if not runs:
                 self._refuse(call, f"connection {number} is not broken, and {NO_BUDGET}")
-        incoming = self.breaks.find_incoming(call.action, ends, number)
         ready = [run for run in runs if not (incoming and incoming.read(run.state))]
         if runs and not ready:
             self._refuse(call, f"a message on connection {number} has to be received first")
         return ready
 
-    def _step(
-        self, run: EventProgress, call: ActionCall, args: Env, is_quiet: bool = False
-    ) -> Iterator[EventProgress]:
-        """`is_quiet`: the caller says why there is no step, as the guards are not the user's."""
+    def _break(
+        self, run: EventProgress, call: ActionCall, args: Env, drained: Stream | None = None
+    ) -> list[EventProgress]:
+        """The caller says why there is no break, since its guards are not the user's."""
         steps = self.breaks.machine.steps(run.state, call.action, args)
-        found = list(self.breaks.drop_needless(steps) if call.action.kind in BREAKING else steps)
-        if found or not is_quiet:
-            yield from self.take(self.config, run, call, iter(found), TriedCall(args))
+        found = list(self.breaks.drop_needless(steps, drained))
+        return list(self.take(self.config, run, call, found, TriedCall(args))) if found else []
 
     def _refuse(self, call: ActionCall, why: str) -> None:
         self.note("call", self.config, f"{call.text or call.action.name}: {why}")

@@ -65,8 +65,13 @@ class SpecPlanParser(PlanParser):
         if not candidates:
             known = sorted({a.name.split("#")[0].removeprefix("missing ") for a in actions})
             hint = suggest_name(name, known) or f"there are {', '.join(known)}"
-            is_undeclared = name == "disconnect"  # any other name may only have the wrong ends
-            if is_undeclared or name.split(" ")[0] in ("crash", "stop", "loss", "duplication"):
+            kind = "handler" if "on disconnect" in name else name.split(" ")[0]
+            alike = [name_step(a.origin) for a in actions if a.origin.ends and a.kind == kind]
+            if alike:
+                hint = f"there are {', '.join(dict.fromkeys(alike))}"
+            elif kind == "disconnect":
+                hint = 'declare it: `faults = ["disconnect <= 10"]`'
+            elif kind in ("crash", "stop", "loss", "duplication"):
                 words = name.split(" ")
                 target = f"({name.split()[1]})" if len(words) > 1 else ""
                 hint = f'declare it: `faults = ["{words[0]}{target}"]`'
@@ -95,6 +100,12 @@ class SpecPlanParser(PlanParser):
 
     def list_fields(self, action: Action) -> Mapping[str, tuple[int, types.Type]]:
         return name_fields(self.machine.instance, action.origin)
+
+
+def name_step(action: Transition) -> str:
+    """A break or its handler, as a binding writes it."""
+    own, peer = action.ends
+    return f"{own}.on disconnect({peer})" if action.kind == "handler" else action.name
 
 
 def name_fields(instance: Instance, action: Transition) -> dict[str, tuple[int, types.Type]]:

@@ -38,6 +38,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator
 from contextlib import suppress
+from itertools import chain
 from math import inf
 
 from spectrace.core.interface.errors import UsageError
@@ -73,6 +74,7 @@ from spectrace.logs.validation.configs import (
 from spectrace.logs.validation.footprints import Footprints, RefusedMessage
 from spectrace.logs.validation.lookahead import Lookahead
 from spectrace.logs.validation.plans import IF_ENABLED, ActionCall, PlanItem
+from spectrace.logs.validation.postponing import SilentPlans
 from spectrace.logs.validation.rules import DecodedEvent
 from spectrace.logs.validation.search import LogSearch
 from spectrace.logs.validation.trail import Trail
@@ -90,7 +92,7 @@ class SpecSearch(LogSearch):
         self.breaks: Breaks | None = None
         if self.instance.network == "tcp":
             assert isinstance(self.machine, ConnectedMachine)
-            self.breaks = Breaks(rules, self.machine)
+            self.breaks = Breaks(rules, self.machine, thorough)
         delivery = StreamDelivery if self.breaks and rules.messages.paired else Delivery
         self.delivery = delivery(rules, self.statistics, self._note)
         self.direct = DirectSteps(self.delivery, self.machine.checker, self.statistics)
@@ -151,6 +153,24 @@ class SpecSearch(LogSearch):
         checker = PropertyChecker(self.machine.valuations, self.binding.skip)
         checker.overflowed = self.machine.checker.overflowed
         self.machine.checker = self.direct.properties = checker
+
+    def _starts(self, configs: list[Config], decoded: DecodedEvent) -> Iterator[list[Config]]:
+        """With connections, the cheap search tries a single silent step before longer runs."""
+        starts = super()._starts(configs, decoded)
+        if self.breaks and not self.thorough and self.notes is None:
+            yield next(starts)
+            rules = enumerate(self.rules.silent_rules)
+            plans: SilentPlans = [(n, x.plan) for n, x in rules if x.when(decoded.event.data)]
+            runs = (self._hidden_steps(c, (0,) * len(c.used), decoded, plans, []) for c in configs)
+            yield [run.config for run in chain(*runs)]
+        yield from starts
+
+    def _drop_needless(self, configs: list[Config]) -> list[Config]:
+        """What waits on broken connections may be received silently, in too many combinations."""
+        if self.breaks and not self.thorough:
+            fewest = min(sum(config.used) for config in configs)
+            return [config for config in configs if sum(config.used) == fewest]
+        return super()._drop_needless(configs)
 
     def _take_directly(self, config: Config, decoded: DecodedEvent) -> Config | None:
         return None if self.breaks else self.direct.take(config, decoded)

@@ -39,6 +39,8 @@ def _list_causes(search: LogSearch, configs: list[Config]) -> Iterator[str]:
     rules = search.rules
     if (orders := len({c.waiting for c in configs})) > 1:
         yield f"{orders:,} orders of concurrent events that share variables are open"
+    if any(action.kind == "disconnect" for action in rules.machine.actions):
+        yield "broken connections may have lost different messages (log what is received)"
     for n, rule in enumerate(rules.silent_rules):
         if any(c.used[n] for c in configs):
             yield f"`{rule.silent.do}` may have happened silently (log what it changes)"
