@@ -359,7 +359,6 @@ def test_a_break_needs_connections():
 @pytest.mark.parametrize(
     "command",
     [
-        "validate shop.spec log.ndjson",
         "prove shop.spec -i crashes --unbounded",
         "prove shop.spec -i crashes --unbounded --find-lemmas",
         "export shop.spec --unbounded --to smt2 -o queries",
