@@ -202,11 +202,18 @@ class AsyncRun(ThreadRun):
         # If other callbacks are ready, the new task may in reality come before or after them. It is
         # last in the queue, and `rotate` moves it to the front. The seed gives the default. `toss`
         # records a choice under the given key, and is true if this schedule tries the opposite.
+        # Once something has arrived at the back, it goes there too: the other order of these two
+        # arrivals gives the same queue as the front would.
         goes_first = bool(self.scenario.seed & (GOES_FIRST << position % ORDERED_CALLS))
-        if len(loop._ready) > 1 and goes_first != self.schedule.toss((task.number, position, 0)):
+        has_choice = len(loop._ready) > 1 and not scheduler.loops.has_arrival
+        if has_choice and goes_first != self.schedule.toss((task.number, position, 0)):
             loop._ready.rotate()
-        # After a call that was cut short, the caller makes no more, and waits until it is stopped.
-        task.wait(lambda: call.done() and not call.cancelled() and call.result())
+        else:
+            scheduler.loops.has_arrival = True
+        # To wake a caller that has no further call would only add choices without an effect. After
+        # a call that was cut short, it makes no more either, and waits until it is stopped.
+        has_more = any(caller == task.number for caller, _ in self.scenario.calls[position + 1 :])
+        task.wait(lambda: has_more and call.done() and not call.cancelled() and call.result())
 
     async def _await_call(self, position: int, name: str) -> bool:
         """Makes a call on the loop and records its outcome. Returns False if it was cut short."""

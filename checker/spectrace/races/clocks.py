@@ -16,14 +16,14 @@ import os
 import sys
 import time
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
-from datetime import UTC, date, datetime
+from contextlib import contextmanager
 from functools import partial
 from stat import ST_CTIME, ST_MTIME
 from typing import Any, cast
 
+from spectrace.drivers.aio.clock import patching_dates
 from spectrace.drivers.aio.patches import SharedContext
-from spectrace.races.patching import Replacement, replacing_builtin
+from spectrace.races.patching import Replacement
 from spectrace.races.primitives import find_site
 from spectrace.races.tasks import local
 
@@ -83,20 +83,6 @@ def _format(original: Callable[..., str], form: str, *moment: Any) -> str:
     return original(form, *(moment or [time.localtime()]))
 
 
-def _shift_date(original: Any) -> object:
-    """Returns a replacement for `datetime.now`, `datetime.utcnow` or `date.today`."""
-
-    def read(kind: Any, *args: Any, **kwargs: Any) -> Any:
-        real = original.__get__(None, kind)(*args, **kwargs)
-        if local.task is None or not SKIPPED.wall:
-            return real
-        if original.__name__ == "utcnow":
-            return kind.fromtimestamp(time.time(), UTC).replace(tzinfo=None)
-        return kind.fromtimestamp(time.time(), *args, **kwargs)
-
-    return classmethod(read)
-
-
 def shift_file_times(status: os.stat_result) -> os.stat_result:
     """Returns the status with the virtual time of the last change, or a new file would look old."""
     ahead = SKIPPED.files.get((status.st_dev, status.st_ino))
@@ -133,10 +119,7 @@ def _wrapping_time() -> Iterator[None]:
     aliases = {*wrappers, *(f"_{name}" for name in wrappers)}
     try:
         _replace_in_modules(aliases, dict(zip(map(id, originals), patched)))
-        with ExitStack() as stack:
-            for kind, name in ((datetime, "now"), (datetime, "utcnow"), (date, "today")):
-                read = _shift_date(vars(kind)[name])
-                stack.enter_context(replacing_builtin(kind, name, read))
+        with patching_dates(lambda: bool(local.task and SKIPPED.wall)):
             yield
     finally:
         _replace_in_modules(aliases, dict(zip(map(id, patched), originals)))

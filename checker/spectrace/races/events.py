@@ -18,7 +18,9 @@ from contextlib import ExitStack
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from functools import cache
+from itertools import islice
 from types import FrameType
+from typing import NamedTuple
 
 from spectrace.drivers.result import STANDARD_FOLDER
 from spectrace.races.schedules import Event, Frame, Kind, Origin, Place
@@ -107,6 +109,27 @@ def find_origin(innermost: FrameType | None) -> Origin:
         elif frame.f_globals.get("__name__") in BOUNDARIES:
             break
     return (own or AWAITED_AT.get()) + installed
+
+
+class Timeout(NamedTuple):
+    """What identifies a timeout across schedules. Its seconds may be computed, and so vary."""
+
+    places: tuple[Place, ...]
+    """The line that has set it, and then that line's caller, since a helper may set many."""
+    is_long: bool
+    """Is it beyond the patience?"""
+
+
+def identify_timeout(is_long: bool) -> Timeout:
+    """Returns the timeout that the running code is setting."""
+    places = (Place(x.f_code.co_filename, x.f_lineno) for x in _walk_outwards(sys._getframe(1)))
+    return Timeout(tuple(islice((x for x in places if not _is_plumbing(x.file)), 2)), is_long)
+
+
+@cache
+def _is_plumbing(file: str) -> bool:
+    is_own = file.startswith(OWN_PACKAGE)
+    return is_own or is_standard(file) or find_package(file) in ("anyio", "async_timeout")
 
 
 def _walk_outwards(frame: FrameType | None) -> Iterator[FrameType]:

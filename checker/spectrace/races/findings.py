@@ -23,7 +23,8 @@ from types import CodeType
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.reports import NotChecked, Unchecked
-from spectrace.races.events import CALL, classify_file, find_package
+from spectrace.drivers.result import shorten_path
+from spectrace.races.events import CALL, Timeout, classify_file, find_package
 from spectrace.races.schedules import SWITCHES, Event, Kind, Origin, Place
 from spectrace.races.tasks import MIN_DELAY, Task, local
 
@@ -95,6 +96,8 @@ class Findings:
         """Does the work that calls leave behind have to run within `patience`, or be listed?"""
         self.longest_wait = 0.0
         """How long calls have waited for a helper's sleep, if that is beyond the patience."""
+        self.timeouts: dict[Timeout, bool] = {}
+        """The timeouts under which a call has waited, and whether each has ever fired."""
         self.tries_locks = False
         """Does the code ask whether a lock is held, or give up waiting for one?"""
         self.server_clock: str | None = None
@@ -128,6 +131,14 @@ class Findings:
         entry = NotChecked(kind, subject, reason, remedy, place, warning=f"{reason}; {remedy}")
         self.not_checked.setdefault((kind, subject), entry)
 
+    def list_unfired_timeouts(self) -> list[NotChecked]:
+        """Returns an entry for the project and for each library in which a timeout never fired."""
+        unfired: dict[str, list[Timeout]] = {}
+        for timeout in sorted(x for x, has_fired in self.timeouts.items() if not has_fired):
+            package = timeout.places and find_package(timeout.places[0].file)
+            unfired.setdefault(f"timeout:{package}" if package else "timeout", []).append(timeout)
+        return [_describe_unfired(subject, timeouts) for subject, timeouts in unfired.items()]
+
     def note_statement(self, text: str) -> None:
         has_timeout, uses_clock = _find_uses_of_time(text)
         self.has_server_timeout |= has_timeout
@@ -154,6 +165,14 @@ class Findings:
         if local.task and local.task.is_under_test and not (self._traced or self.sees_all_accesses):
             remedy = "name the modules that use it in `switch_in`"
             self.add_limit("uses `mmap`, whose reads and writes are no switch", remedy)
+
+
+def _describe_unfired(subject: str, timeouts: list[Timeout]) -> NotChecked:
+    places = {f"{shorten_path(x.file)}:{x.line}": 0 for each in timeouts for x in each.places[:1]}
+    reason = f"the timeout at {' and '.join(places) or 'a call'} has fired in no schedule"
+    is_long = any(timeout.is_long for timeout in timeouts)
+    remedy = "raise `patience` above it" if is_long else "make it shorter than what it waits for"
+    return NotChecked(Unchecked.CLOCK, subject, reason, remedy, warning=f"{reason}; {remedy}")
 
 
 @lru_cache(maxsize=1_000)  # the patterns are slow, and most statements come again

@@ -53,10 +53,18 @@ from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.aio.loop import INCARNATION, without_running_loop
 from spectrace.drivers.aio.patches import SharedContext
 from spectrace.races.adoption import adopt
+from spectrace.races.cancellation import Cancellable
 from spectrace.races.clocks import SKIPPED
-from spectrace.races.events import CALL, OWN_PACKAGE, classify_file, find_package
+from spectrace.races.events import (
+    CALL,
+    OWN_PACKAGE,
+    Timeout,
+    classify_file,
+    find_package,
+    identify_timeout,
+)
 from spectrace.races.patching import Patch, require_members, wrapping_all
-from spectrace.races.schedules import Kind, Place
+from spectrace.races.schedules import TIMES_OUT, Event, Kind, Place
 from spectrace.races.sockets import await_answer, is_readable
 from spectrace.races.tasks import (
     MAIN,
@@ -91,6 +99,8 @@ class Timing(NamedTuple):
     """The seconds for which the timer was set, whether it is a delay or a timeout."""
     owner: Any = None
     """The asyncio task that has set the timer."""
+    timeout: Timeout | None = None
+    """None unless it is a timeout of a call."""
 
 
 class Loops:
@@ -106,6 +116,12 @@ class Loops:
         """asyncio's tasks and the jobs of executors, and whether a call has started them."""
         self.callers: list[Any] = []
         """The asyncio tasks that make the calls."""
+        self.cancellable: dict[int, Cancellable] = {}
+        """The calls that the schedule may cancel, by the numbers of their callers."""
+        self.has_arrival = False
+        """Has a call or an answer joined the end of the main loop's queue since its last turn?"""
+        self.has_rung = False
+        """Has the schedule chosen the main loop's timer for the turn that comes next?"""
         self.timers: dict[int, Timing] = {}
         """When each timer is due, by the id of its handle."""
         self.asides: dict[Any, Aside] = {}
@@ -142,7 +158,7 @@ class Loops:
 
         A timeout counts only in the user's project, where it may be the period of a worker.
         """
-        _, delay, owner = self.timers.get(id(timer), Timing(0, 0))
+        _, delay, owner, _ = self.timers.get(id(timer), Timing(0, 0))
         if _is_delay(timer):
             return delay > patience
         place = owner and find_await(owner)
@@ -192,6 +208,7 @@ class Loops:
         def ring() -> None:
             nonlocal is_due
             is_due = True
+            self.has_rung = task.number == MAIN
             # Make sure that the loop's own clock is past the timer.
             self.epoch = max(self.epoch, timer.when() - scheduler.now + TICK)
 
@@ -206,11 +223,15 @@ class Loops:
 
         timer: Any = loop._scheduled[0] if loop._scheduled else None
         alarm = timer and self._add_alarm(task, loop, timer, ring)
+        self._note_timeouts(scheduler, loop)
+        self.has_arrival &= task.number != MAIN
         try:
             # There is no timeout. If another thread hands work to a *relaying* one, going on with
             # that one does not count as a switch.
             task.wait(is_ready, None, outside, is_relaying=True)
         finally:
+            if task.number == MAIN:
+                self.has_arrival = self.has_rung = False
             if alarm:
                 scheduler.remove_event(alarm)
         # The main thread also gets the turn when nothing can run. Its loop would then wait for
@@ -219,6 +240,13 @@ class Loops:
             raise Stuck
         with uncontrolled():
             return _list_events(task.scheduler, loop, poll)
+
+    def _note_timeouts(self, scheduler: Scheduler, loop: Any) -> None:
+        """Notes the timeouts that are set between two turns. No others could fire."""
+        for timer in loop._scheduled:
+            timing = self.timers.get(id(timer))
+            if timing and timing.timeout and not (timer.cancelled() or scheduler.is_ending):
+                scheduler.findings.timeouts.setdefault(timing.timeout, False)
 
     def _add_alarm(self, task: Task, loop: Any, timer: Any, ring: Callable[[], None]) -> Any:
         """Adds an event that calls `ring` when the loop's first timer is due, and returns it.
@@ -234,7 +262,7 @@ class Loops:
         scheduler = task.scheduler
         # A timer that `_call_at` has not seen being set counts as long.
         unknown = Timing(timer.when() - self.epoch, scheduler.patience)
-        due, delay, _ = self.timers.get(id(timer), unknown)
+        due, delay, *_ = self.timers.get(id(timer), unknown)
         sleeps = [each for each in loop._scheduled if _is_delay(each)]
         # A short timeout may fire in reality, so it competes with other threads as a delay does.
         is_short = delay < scheduler.patience and task.can_switch()
@@ -435,7 +463,32 @@ def _run_callback(task: Task, original: Callable[..., Any], handle: Any) -> None
         return
     if (owner := _get_owner(handle)) and (place := find_await(owner)):
         handle._context.run(task.note, "after", place, Kind.AWAIT)
+    elif isinstance(handle, asyncio.TimerHandle) and not task.scheduler.is_ending:
+        _note_firing(task.scheduler, handle)
     original(handle)
+    if task.scheduler.loops.cancellable:
+        _offer_cancellations(task.scheduler, handle)
+
+
+@uncontrolled()
+def _note_firing(scheduler: Scheduler, timer: Any) -> None:
+    *_, owner, timeout = scheduler.loops.timers.get(id(timer), Timing(0, 0))
+    if timeout and (call := timer._context.get(CALL)):
+        scheduler.findings.timeouts[timeout] = True
+        place = find_await(owner) if owner else None
+        scheduler.schedule.events.append(Event(call.thread, Kind.INTERRUPTION, TIMES_OUT, place))
+
+
+@uncontrolled()
+def _offer_cancellations(scheduler: Scheduler, handle: Any) -> None:
+    """Lets the schedule cancel calls after this callback."""
+    loop, schedule = handle._loop, scheduler.schedule
+    if handle._callback == loop._read_from_self:  # how often that runs depends on timing
+        return
+    for caller, call in scheduler.loops.cancellable.items():
+        if call.task.get_loop() is loop and call.offer(schedule, _get_owner(handle) is call.task):
+            place = find_await(call.task)
+            schedule.events.append(Event(caller, Kind.INTERRUPTION, "is cancelled", place))
 
 
 def _read_time(task: Task, original: Callable[..., Any], loop: Any) -> float:
@@ -445,7 +498,11 @@ def _read_time(task: Task, original: Callable[..., Any], loop: Any) -> float:
 def _call_at(task: Task, original: Any, loop: Any, when: float, *args: Any, **kwargs: Any) -> Any:
     timer = original(loop, when, *args, **kwargs)
     loops, delay = task.scheduler.loops, round(when - loop.time(), 5)
-    loops.timers[id(timer)] = Timing(task.scheduler.now + delay, delay, asyncio.current_task(loop))
+    with uncontrolled():
+        is_timeout = CALL in timer._context and not _is_delay(timer)
+        timeout = identify_timeout(delay >= task.scheduler.patience) if is_timeout else None
+    owner = asyncio.current_task(loop)
+    loops.timers[id(timer)] = Timing(task.scheduler.now + delay, delay, owner, timeout)
     loops.epoch += TICK
     return timer
 

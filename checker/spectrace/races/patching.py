@@ -5,16 +5,10 @@ patch is seen by the whole process. So each patched function first looks for the
 thread, which only threads under the scheduler have: with one it calls `wrapper(task, original, …)`,
 and without one the original. A thread that is older than the test may get its task at this moment
 (adoption.py), or lose it when the test ends (`Released`).
-
-Python refuses `setattr` on a class written in C, such as that of locks. `replacing_builtin`
-therefore writes to the dict behind the class, and tells the interpreter to clear its caches. This
-reaches the objects that exist already, which a subclass would not.
 """
 
 from __future__ import annotations
 
-import ctypes
-import gc
 import os
 import pkgutil
 import platform
@@ -23,6 +17,7 @@ from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from typing import Any
 
+from spectrace.drivers.aio.patches import replacing_builtin
 from spectrace.drivers.errors import DriverError
 from spectrace.races.adoption import INVITED, accept_invitation
 from spectrace.races.tasks import Released, local
@@ -118,26 +113,6 @@ def _replacing_function(module: object, name: str, replacement: Any) -> Iterator
         setattr(module, name, original)
         for functions in abilities:
             functions.discard(replacement)
-
-
-@contextmanager
-def replacing_builtin(kind: type, name: str, replacement: object) -> Iterator[None]:
-    members = next(iter(gc.get_referents(vars(kind))), None)  # the dict behind the read-only view
-    if not isinstance(members, dict) or name not in members:
-        raise describe_unknown_version(f"`{kind.__name__}.{name}` cannot be replaced")
-    original = members[name]
-
-    def install(member: object) -> None:
-        previous = members[name]  # the interpreter's caches point to it until they are cleared
-        members[name] = member
-        ctypes.pythonapi.PyType_Modified(ctypes.py_object(kind))
-        del previous
-
-    try:
-        install(replacement)
-        yield
-    finally:
-        install(original)
 
 
 def wrapping_all(wrappers: list[Patch]) -> ExitStack:

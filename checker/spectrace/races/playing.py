@@ -20,6 +20,7 @@ driver's `observe` returns with such a state. __init__.py defines the other term
 from __future__ import annotations
 
 import random
+import traceback
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -35,14 +36,20 @@ from spectrace.drivers.network import Mailbox
 from spectrace.drivers.player import Player, as_failure, check_observation, make_input
 from spectrace.drivers.tracking import Link, SpecSideError
 from spectrace.drivers.values import snapshot
-from spectrace.races.events import CALL, CallContext
+from spectrace.races.events import CALL, CallContext, is_standard
 from spectrace.races.findings import Limit
 from spectrace.races.judge import Call, OrderJudge
 from spectrace.races.memory.conflicts import Recording
+from spectrace.races.patching import describe_unknown_version
 from spectrace.races.responses import ends_with_response
 from spectrace.races.scenarios import Scenario
 from spectrace.races.schedules import Event, Kind, Schedule
 from spectrace.races.transactions import TRANSACTIONS, OpenTransactions
+
+# These adapters pass the code's arguments only to Python functions. So an error of these classes
+# that arises in their own lines is theirs, unlike in one that calls a library in C.
+ADAPTERS = tuple(f"{__package__}.clients.{name}" for name in ("redis", "postgresql", "psycopg3"))
+PROGRAMMING_ERRORS = (AttributeError, LookupError, NameError, TypeError, ValueError)
 
 
 class Run(ABC):
@@ -122,6 +129,7 @@ class Run(ABC):
             yield
         except BaseException as error:  # also `SystemExit` and `pytest.fail`
             failure = as_failure(error)
+            refuse_adapter_error(failure)
             if self.error is None:
                 self.error = failure
 
@@ -225,6 +233,18 @@ class Run(ABC):
             self.not_checked.append(NotChecked(Unchecked.RESULT, call.input.name, reason, remedy))
         self.schedule.events.append(Event(call.thread, Kind.END, text))
         return error is None or call.is_aborted
+
+
+def refuse_adapter_error(error: BaseException | None) -> None:
+    """Raises DriverError if an exception, or one that has led to it, is a fault of an adapter."""
+    seen = []
+    while error is not None and error not in seen:
+        frames = [frame for frame, _ in traceback.walk_tb(error.__traceback__)]
+        own = [x.f_globals.get("__name__") for x in frames if not is_standard(x.f_code.co_filename)]
+        if isinstance(error, PROGRAMMING_ERRORS) and own and str(own[-1]).startswith(ADAPTERS):
+            raise describe_unknown_version(f"{own[-1]} raises {describe_exception(error)}")
+        seen.append(error)
+        error = error.__cause__ or error.__context__
 
 
 def is_caused_by(error: BaseException | None, kinds: tuple[type[BaseException], ...]) -> bool:

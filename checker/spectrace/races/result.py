@@ -34,7 +34,7 @@ from typing import Any
 
 from spectrace.core.interface.reports import STOPS, format_count, format_seconds
 from spectrace.drivers.result import DriveResult, Failure
-from spectrace.races.events import HIDDEN, classify_file
+from spectrace.races.events import HIDDEN, classify_file, find_package, is_standard
 from spectrace.races.schedules import RETURN, Event, Kind, Origin, Place
 from spectrace.races.tasks import FIRST_BACKGROUND
 
@@ -46,6 +46,7 @@ MAX_LINES = 400
 COLUMNS = re.compile(r'(?<=SELECT )(?:[\w".]+(?: AS [\w"]+)?, )+[\w".]+(?: AS [\w"]+)?(?= FROM )')
 GAP = re.compile(r"… ([\d,]+) more")  # the entry that `_abridge` leaves, such as "… 1,200 more"
 MAX_COLUMNS_WIDTH = 40  # a longer list of SQL columns is shown as "…"
+CLIENTS = ("redis", "psycopg", "psycopg2", "asyncpg")  # their statements say more than their lines
 LANE_KINDS = {Kind.CALL: "call", Kind.END: "end"}
 TABLE_PREFIX = re.compile(r'"\w+"\.(?=")')  # the `"users".` of `"users"."id"`
 
@@ -114,14 +115,16 @@ def _fold_libraries(events: Sequence[Event]) -> Iterator[Event]:
     If there is no request and no statement, a library is itself under test, and nothing is folded.
     """
     # An event stays as it is if nothing is folded, if it has no place, or if its file is the
-    # application's or has traced lines. Any other event is a library's. It is dropped if it has no
+    # application's or has traced lines, unless those only carry out a client's statements. So does
+    # a timeout or a cancellation. Any other event is a library's. It is dropped if it has no
     # origin, or if that is shown anyway: with a statement (`explained`), or with the thread's
     # previous event (`latest`). Otherwise it becomes the innermost line of its origin.
     explained = {event.origin for event in events if _is_statement(event)}
     traced = {event.place.file for event in events if event.place and event.kind is Kind.LINE}
+    traced = {x for x in traced if not (is_standard(x) or find_package(x) in CLIENTS)}
     latest: dict[int, Origin] = {}
     for event in events:
-        file = event.place.file if event.place else None
+        file = event.place.file if event.place and event.kind is not Kind.INTERRUPTION else None
         if not (explained and file) or file in traced or classify_file(file) == "project":
             yield event
         elif event.origin in ((), latest.get(event.thread)) or event.origin in explained:
@@ -138,7 +141,7 @@ def _find_series(event: Event) -> object:
     All events with a place have one key, and SELECTs have their origin. For other events, such as
     calls and writes to a database, the key is None, and a stretch keeps them all.
     """
-    if event.place:
+    if event.place and event.kind is not Kind.INTERRUPTION:
         return "locks and lines"
     return event.origin if event.text.upper().startswith("SELECT") else None
 
@@ -152,7 +155,7 @@ def _merge(events: list[Event]) -> Iterator[Event]:
     events = events[:1] + [event for event in events[1:] if event.text != RETURN]
     for previous, event in zip([None, *events], events):
         is_same_line = previous and event.place and previous.place == event.place
-        if not (is_same_line and not event.is_wait):
+        if not is_same_line or event.is_wait or event.kind is Kind.INTERRUPTION:
             yield event
 
 

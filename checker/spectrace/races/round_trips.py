@@ -24,7 +24,7 @@ from spectrace.drivers.aio.patches import wrapping
 from spectrace.races.loops import Aside
 from spectrace.races.native_writes import run_known
 from spectrace.races.schedules import Kind
-from spectrace.races.tasks import local, uncontrolled
+from spectrace.races.tasks import MAIN, local, uncontrolled
 
 POLL_SECONDS = 0.001  # how often a server is asked; no result depends on it
 CANCEL_SECONDS = 2.0
@@ -62,13 +62,14 @@ class RoundTrips(Aside):
         if local.task and local.task.can_switch():
             await self._pause(None)
         if text:
-            _note(text)
+            note_step(text)
 
     async def exchange(self, request: Callable[[], Awaitable[Any]], text: str) -> Any:
         """Switches before the request arrives, and before its answer does."""
         try:
             await self.switch(text)
         except asyncio.CancelledError:  # in reality it is sent by now, as libraries assume
+            note_step(text)
             with suppress(Exception):
                 async with asyncio.timeout(0):
                     await request()
@@ -86,7 +87,7 @@ class RoundTrips(Aside):
 
     async def wait_until(self, ready: Callable[[], object], text: str) -> None:
         if not ready():
-            _note(text, is_wait=True)
+            note_step(text, is_wait=True)
             await self._pause(ready)
 
     async def _pause(self, ready: Callable[[], object] | None) -> None:
@@ -95,7 +96,11 @@ class RoundTrips(Aside):
         if task is None or task.is_stopped:
             raise asyncio.CancelledError
         scheduler, future = task.scheduler, self.loop.create_future()
-        end = partial(self.loop.call_soon_threadsafe, _resolve, future)
+
+        def end() -> None:
+            scheduler.loops.has_arrival |= task.number == MAIN
+            self.loop.call_soon_threadsafe(_resolve, future)
+
         event = scheduler.add_event(task, end, ready=ready, is_relaying=ready is None)
         event.hold_back_late_work()
         try:
@@ -109,7 +114,7 @@ def _resolve(future: Job) -> None:
         future.set_result(None)
 
 
-def _note(text: str, is_wait: bool = False) -> None:
+def note_step(text: str, is_wait: bool = False) -> None:
     if task := local.task:
         task.scheduler.findings.note_statement(text)
         if task.can_switch() and task.scheduler.is_settling:

@@ -44,6 +44,7 @@ from spectrace.drivers.saved import FailureStore, SavedSchedule
 from spectrace.races.async_calls import IN_THREADS
 from spectrace.races.findings import SwitchSite, list_sites
 from spectrace.races.harness import confirm_failure
+from spectrace.races.logs import write_logs
 from spectrace.races.playing import Run
 from spectrace.races.result import ConcurrentResult, choose_frames, describe_events
 from spectrace.races.scenarios import Scenario
@@ -290,6 +291,7 @@ class ConcurrentRunner:
         if run.has_late_work:
             result.warnings.append(LATE_WORK)
         result.failure = self._describe(run)
+        write_logs(run.schedule)
 
     def _needs_no_overlap(self, run: Run) -> bool:
         """Does the failure also occur if the calls are made one after another?
@@ -324,6 +326,7 @@ class ConcurrentRunner:
         searcher = self.searcher
         findings = searcher.findings
         result.add_not_checked(*findings.not_checked.values(), *self._list_missing_lines())
+        result.add_not_checked(*findings.list_unfired_timeouts())
         result.extensions = sorted(findings.extensions)
         for kind, where in sorted({(SWITCHES[x.kind], x.where) for x in self._sites}):
             result.switched_at.setdefault(kind, []).append(where)
@@ -336,6 +339,7 @@ class ConcurrentRunner:
             if run := searcher.excused:
                 result.lanes = describe_events(run.schedule.events)
                 result.excused = self._describe(run)
+                write_logs(run.schedule)
             return
         if result.stopped_by and result.overlapping < FEW_SCHEDULES:
             result.verdict = "inconclusive"

@@ -144,6 +144,7 @@ class Scheduler:
         self.database_waits: dict[Any, dict[int, set[int]]] = {}
         """For each client of PostgreSQL, what its backends were last seen to wait for."""
         self.children = Children()
+        self.log_starts: dict[Any, int] = {}  # where its lines begin in pytest's streams (logs.py)
         self.counts_writes = False  # to find I/O that no patch sees (native_writes.py)
         self.excuse: Limit | None = None
         """Why a failure of this schedule would prove nothing."""
@@ -389,7 +390,7 @@ class Scheduler:
         The cases, in order:
 
         1. There were too many points, or settling is over or has met an error: None.
-        2. Only `last` can go on, and nothing is timed: `last`.
+        2. Only `last` can go on, and nothing is timed, or its loop's timer has just rung: `last`.
         3. No task can go on: `_wait_for_any` lets time pass.
         4. The schedule chooses among those that can, and perhaps the one whose wait times out
            first.
@@ -409,7 +410,10 @@ class Scheduler:
         if self.is_settling and (self.is_at_rest or (self.errors and not self.is_ending)):
             return None
         ready, timed = self._list_ready()
-        if not timed and ready == [last.number]:  # no choice, and nothing for `choose` to count
+        # A loop runs its timers after all else that has arrived for the turn. So a call or an
+        # answer that came after the timer would repeat the schedule in which it comes just before.
+        is_turn_due = self.loops.has_rung and not (self._has_workers() or self.findings.blocking)
+        if is_turn_due or (not timed and ready == [last.number]):  # nothing for `choose` to count
             self._ready = ready
             return last
         first = min(timed, key=_get_due) if timed else None
@@ -452,9 +456,11 @@ class Scheduler:
 
     def _is_handing_over(self, last: Task, ready: list[int]) -> bool:
         """Is a call on its way between an event loop and a worker, as with `to_thread`?"""
-        has_workers = any(FIRST_BACKGROUND <= number < FIRST_EVENT for number in self.tasks)
         has_relay = last.is_relaying or any(self.tasks[number].is_relaying for number in ready)
-        return self.has_calls and has_workers and has_relay
+        return self.has_calls and has_relay and self._has_workers()
+
+    def _has_workers(self) -> bool:
+        return any(FIRST_BACKGROUND <= number < FIRST_EVENT for number in self.tasks)
 
     def _list_ready(self) -> tuple[list[int], list[Task]]:
         """Returns the numbers of the tasks that can go on, and the tasks with a timeout.

@@ -22,7 +22,7 @@ import random
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from enum import IntEnum, auto
-from typing import NamedTuple
+from typing import NamedTuple, TextIO
 
 # A point is a thread, its call, and how many points it has passed in that call. It is a plain
 # tuple, since each switch makes one. A *site* is an instruction that may touch shared memory, and
@@ -37,6 +37,7 @@ MAX_STREAK = 100  # points after which a thread lets the next one run, since it 
 LONG_STREAK = 5_000  # the same, where a long call has to be able to run without a break
 VISIT_BITS = 24  # the low bits of the name of a point at a site, which count the visits
 RETURN = "return"  # the text of a step that only returns to native code
+TIMES_OUT = "times out"
 
 
 def name_visit(site: int, visit: int) -> int:
@@ -75,6 +76,8 @@ class Kind(IntEnum):
     LINE = auto()
     SLEEP = auto()
     AWAIT = auto()
+    INTERRUPTION = auto()
+    """A timeout fires, or the call is cancelled."""
 
 
 # The kinds of event at which threads can switch, with their names in a result.
@@ -197,6 +200,8 @@ class Schedule:
         self.preemptions = 0
         """How many of the `switches` have interrupted a thread that could have gone on."""
         self.events: list[Event] = []
+        self.logs: list[tuple[TextIO, str]] = []
+        """The lines that logs.py has held back, with their streams."""
 
     def hold_back(self, thread: int) -> None:
         """In half of the random schedules, pauses a thread while all others go on.
@@ -206,18 +211,22 @@ class Schedule:
         if self._rng and self._rng.random() < 0.5:
             self._paused, self._pause = thread, LONG_PAUSE
 
-    def toss(self, point: Point) -> bool:
-        """Records a choice between two orders that is no preemption. Returns True for the unusual
-        one.
+    def toss(self, point: Point, is_preemption: bool = False) -> bool:
+        """Records a choice between two ways to go on. Returns True for the unusual one.
 
-        An example is whether a new asyncio task runs before or after the callbacks that are ready.
+        Examples are whether a new asyncio task runs before the callbacks that are ready, and
+        whether a call is cancelled. Only one that counts as a preemption is also drawn at random.
         The alternative is recorded as if it were thread 1, so that it can be forced like any other
         exception.
         """
-        if is_forced := point in self.forced:
+        is_taken = point in self.forced
+        if self._rng and is_preemption:
+            is_taken = self._rng.random() < self._chance / 2  # many schedules must get far
+        if is_taken:
             self.taken[point] = 1
-        self.options.append(Choice(point, [1], False, len(self.events), len(self.options)))
-        return is_forced
+            self.preemptions += is_preemption
+        self.options.append(Choice(point, [1], is_preemption, len(self.events), len(self.options)))
+        return is_taken
 
     def choose(
         self,

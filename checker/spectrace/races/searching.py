@@ -48,6 +48,7 @@ from spectrace.races.files import FILES
 from spectrace.races.findings import REAL_SECONDS, Findings, Limit
 from spectrace.races.judge import MissingWait
 from spectrace.races.lines import LineTracer
+from spectrace.races.logs import LOGS
 from spectrace.races.loops import LOOPS, shift_timers
 from spectrace.races.playing import Run
 from spectrace.races.primitives import PRIMITIVES
@@ -58,7 +59,7 @@ from spectrace.races.sqlite import SQLITE
 from spectrace.races.threads import ThreadRun
 from spectrace.races.tracing import Tracer
 
-PATCHES = (PRIMITIVES, ADOPTION, CLOCKS, SOCKETS, LOOPS, FILES, CHILDREN, SQLITE, CLIENTS)
+PATCHES = (PRIMITIVES, ADOPTION, CLOCKS, SOCKETS, LOOPS, FILES, CHILDREN, SQLITE, CLIENTS, LOGS)
 GRACE_SECONDS = 2.0  # for threads that were running before, to end a wait
 PROFILED_CALLS = 8  # of each action, in which native extensions are looked for
 # To look for writes that no patch sees is slow. So it is done in the first COUNTED_SCHEDULES

@@ -30,9 +30,9 @@ from contextlib import ExitStack
 from functools import partial
 from typing import Any
 
-from spectrace.drivers.aio.patches import SharedContext
+from spectrace.drivers.aio.patches import SharedContext, replacing_builtin
 from spectrace.races.native_writes import as_known, begin_counting
-from spectrace.races.patching import replacing_builtin, wrapping_builtin
+from spectrace.races.patching import wrapping_builtin
 from spectrace.races.statements import describe, switch_at_rows
 from spectrace.races.tasks import Task, local, uncontrolled
 from spectrace.races.transactions import note_statement

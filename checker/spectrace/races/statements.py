@@ -19,6 +19,7 @@ from spectrace.races.tasks import is_controlled, switch, uncontrolled
 
 # The libraries that have an adapter, and so switch by themselves.
 PATCHED = ("psycopg", "psycopg2", "sqlite3")
+EMPTY = "an empty statement"  # a pool sends it as a health check, and it is a round trip too
 # A quoted string, which stays as it is, or a placeholder with the cast that may follow it.
 PLACEHOLDER = re.compile(
     r"(?P<quoted>'[^']*')|(%s|\?(?!\d)|%\((?P<name>\w+)\)s|\$(?P<number>\d+))"
@@ -28,9 +29,9 @@ PLACEHOLDER = re.compile(
 
 def describe(statement: object, values: object = None, connection: object = None) -> str:
     if type(statement) is str and not values:  # no code of a library runs, so nothing can switch
-        return " ".join(statement.split())
+        return " ".join(statement.split()) or EMPTY
     with uncontrolled():
-        return _describe(statement, values, connection)
+        return _describe(statement, values, connection) or EMPTY
 
 
 def _describe(statement: object, values: object, connection: object) -> str:

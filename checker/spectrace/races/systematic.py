@@ -36,6 +36,7 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from spectrace.races.async_calls import IN_THREADS
+from spectrace.races.cancellation import FIRST_CANCELLATION
 from spectrace.races.events import classify_file
 from spectrace.races.playing import Run
 from spectrace.races.scenarios import Scenario
@@ -182,6 +183,7 @@ class SystematicSearch:
             # event loop would multiply each level. So an exception in a caller or the main thread
             # counts as a preemption then, except for the main thread's before the first event.
             thread = choice.point[0]
+            rank = 0 if thread >= FIRST_CANCELLATION else rank  # the user has asked for these
             is_arrival = thread < FIRST_BACKGROUND and bool(thread or choice.events_before)
             is_delay = is_arrival and self._searcher.is_async and run.has_threads
             for other in choice.others:

@@ -46,8 +46,8 @@ from types import CodeType
 from typing import Any, ParamSpec, TypeVar
 
 from spectrace.drivers.aio.watchdog import Stack, read_stack
-from spectrace.races.events import CALL, find_package, make_event
-from spectrace.races.schedules import NO_CALL, Kind, Need, Place, name_visit
+from spectrace.races.events import CALL, find_package, identify_timeout, make_event
+from spectrace.races.schedules import NO_CALL, TIMES_OUT, Kind, Need, Place, name_visit
 
 Scheduler = Any  # its module imports this one
 P = ParamSpec("P")
@@ -357,11 +357,23 @@ class Task:
         timeout: float | None,
         place: Place | None = None,
     ) -> bool:
-        """Like `wait`, but first records the wait for the report, with `text` as its
-        description."""
-        self.scheduler.moves += 1
+        """Like `wait`, but records the wait for the report, with `text` as its description.
+
+        The findings learn whether the timeout of a call has fired, unless it is a database's.
+        """
+        scheduler, findings = self.scheduler, self.scheduler.findings
+        scheduler.moves += 1
         self.note(text, place, Kind.SLEEP if self.is_sleeping else Kind.LOCK, is_wait=True)
-        return self.wait(ready, timeout, is_relaying=self.scheduler.findings.is_relay(place))
+        is_relaying = findings.is_relay(place)
+        if timeout is None or self.is_sleeping or is_relaying or not (place and CALL.get(None)):
+            return self.wait(ready, timeout, is_relaying=is_relaying)
+        with uncontrolled():
+            known = identify_timeout(timeout >= scheduler.patience)
+        findings.timeouts.setdefault(known, False)
+        if not (is_ready := self.wait(ready, timeout)):
+            findings.timeouts[known] |= not scheduler.is_ending
+            self.note(TIMES_OUT, place, Kind.INTERRUPTION)
+        return is_ready
 
     def has_moved(self, moves: int) -> bool:
         """May a thread have done something since `scheduler.moves` had this value?

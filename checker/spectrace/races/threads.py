@@ -59,13 +59,15 @@ from spectrace.drivers.driver import Input
 from spectrace.drivers.errors import DriverError, Malfunction, Mismatch
 from spectrace.drivers.player import Player
 from spectrace.drivers.result import OWN_FOLDERS, shorten_path
-from spectrace.races.events import classify_file
+from spectrace.races.events import classify_file, is_standard
 from spectrace.races.findings import Findings, Limit
 from spectrace.races.judge import Stall
+from spectrace.races.logs import take_back_logs
 from spectrace.races.loops import find_await
 from spectrace.races.native_code import stop_profiling
 from spectrace.races.native_writes import counting_writes
 from spectrace.races.playing import Run
+from spectrace.races.result import name_lane
 from spectrace.races.scenarios import Scenario
 from spectrace.races.scheduler import Scheduler
 from spectrace.races.schedules import MAX_POINTS, Event, Kind, Schedule
@@ -87,6 +89,7 @@ from spectrace.races.tracing import Tracer
 # scheduler adds 1 at each point, hence the wide steps.
 _calls = itertools.count(1, 10**9)
 SHOWN_FRAMES = 8
+FEWER_FRAMES = 4  # of each thread, if several are shown
 MIN_BUSY_SHARE = 0.05  # of `step_timeout`; a thread that has used less CPU time is blocked
 OTHER_LOOP = re.compile("attached to a different loop|Event loop is closed")
 WAIT_REMEDY = (
@@ -173,6 +176,7 @@ class ThreadRun(Run):
             self.stopped += [x.thread.name for x in scheduler.list_threads() if not x.is_lasting]
             left = scheduler.close()
             scheduler.main.clean_up()
+            take_back_logs(scheduler.log_starts)
             if collects:
                 gc.enable()
         self.was_helped = scheduler.was_helped
@@ -400,20 +404,20 @@ class ThreadRun(Run):
         return False
 
     def _describe_waits(self) -> str:
-        """Returns the lines, each after a line break, that say where the unfinished calls wait."""
+        """Returns the lines, each after a line break, that say where calls and helpers wait."""
         text = ""
         if self._scheduler.is_spinning:
             text += f"\nthe threads still run after {MAX_POINTS:,} points at which they can switch"
-        for call in self.waiting:
-            task = self._scheduler.tasks[call.thread]
-            limit = "" if task.due is None else ", with a timeout beyond the driver's `patience`,"
-            stack = _format_stack(task.read_stack())
-            if call.thread in self._awaiting and (place := find_await(self._awaiting[call.thread])):
-                stack = traceback.format_list([traceback.FrameSummary(*place, "a task")])[
-                    0
-                ].rstrip()
+        tasks = [self._scheduler.tasks[call.thread] for call in self.waiting]
+        tasks += filter(_is_waiting_helper, self._scheduler.list_threads())
+        for task in tasks:
+            is_late = task.due is not None and not task.is_impatient
+            limit = ", with a timeout beyond the driver's `patience`," if is_late else ""
+            stack = _format_stack(task.read_stack(), FEWER_FRAMES if tasks[1:] else SHOWN_FRAMES)
+            if task.number in self._awaiting and (place := find_await(self._awaiting[task.number])):
+                stack = traceback.format_list([traceback.FrameSummary(*place, "a task")])[0]
             if stack:
-                text += f"\nthread {call.thread} waits{limit} at\n{stack}"
+                text += f"\n{name_lane(task.number)} waits{limit} at\n{stack.rstrip()}"
         return text
 
     def _call_in_turn(self, positions: list[int]) -> None:
@@ -548,6 +552,14 @@ class ThreadRun(Run):
             self._raise_unread()
 
 
+def _is_waiting_helper(task: Task) -> bool:
+    """Is it a thread of the code that waits in the middle of a job, unlike an idle worker?"""
+    if task.number < FIRST_BACKGROUND or task.ready is None or task.is_relaying:
+        return False
+    files = (code.co_filename for code, _ in task.read_stack())
+    return not all(is_standard(file) or file.startswith(OWN_FOLDERS) for file in files)
+
+
 def _has_delayed_work(task: Task) -> bool:
     """Does a thread wait for a timeout after which it may do work that `observe` would miss?
 
@@ -615,10 +627,10 @@ def _refuse_awaitable(result: Any) -> Any:
     return result
 
 
-def _format_stack(stack: Stack) -> str:
-    """The innermost frames of a thread, without those of spectrace and of the thread's start."""
+def _format_stack(stack: Stack, most: int = SHOWN_FRAMES) -> str:
+    """The innermost frames of a thread, without those of spectrace and of `threading`."""
     # The scheduler's own query to a database would displace the line that waits.
     outer = summarise_stack([*itertools.takewhile(lambda x: x[0] not in PROGRAM_WAITS, stack)])
     frames = [frame for frame in outer if not frame.filename.startswith(OWN_FOLDERS)]
-    own = itertools.dropwhile(lambda frame: frame.filename == threading.__file__, frames)
-    return "".join(traceback.format_list(list(own)[-SHOWN_FRAMES:])).rstrip()
+    own = [frame for frame in frames if frame.filename != threading.__file__]
+    return "".join(traceback.format_list(own[-most:])).rstrip()

@@ -190,7 +190,7 @@ class AsyncControls:
             loop.turn()
 
     def patch_time(self) -> None:
-        """Makes `time.time`, `time.monotonic` and `time.sleep` use the virtual clock.
+        """Makes `time.time`, `time.monotonic`, `time.sleep` and `datetime` use the virtual clock.
 
         Call it in `setup`. It does not reach names that a module has imported with `from time`.
         """

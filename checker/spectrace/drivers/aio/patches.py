@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import ctypes
+import gc
 import inspect
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from typing import Any
+
+from spectrace.drivers.errors import DriverError
 
 
 class SharedContext:
@@ -53,3 +57,28 @@ def wrapping(owner: object, name: str, wrapper: Callable[..., Any]) -> Iterator[
         current = vars(owner).get(name) if is_decorated else getattr(owner, name)
         if current is patched:  # else the code under test has put its own there
             setattr(owner, name, member)
+
+
+@contextmanager
+def replacing_builtin(kind: type, name: str, replacement: object) -> Iterator[None]:
+    """Replaces a member of a class that is written in C, on which Python refuses `setattr`.
+
+    It writes to the dict behind the class, and tells the interpreter to clear its caches. This
+    reaches the objects that exist already, which a subclass would not.
+    """
+    members = next(iter(gc.get_referents(vars(kind))), None)  # the dict behind the read-only view
+    if not isinstance(members, dict) or name not in members:
+        raise DriverError(f"`{kind.__name__}.{name}` cannot be replaced in this version of Python")
+    original = members[name]
+
+    def install(member: object) -> None:
+        previous = members[name]  # the interpreter's caches point to it until they are cleared
+        members[name] = member
+        ctypes.pythonapi.PyType_Modified(ctypes.py_object(kind))
+        del previous
+
+    try:
+        install(replacement)
+        yield
+    finally:
+        install(original)

@@ -73,6 +73,8 @@ class _Backend:
     make_deadlock: Callable[[], Exception]
     timeout: float | None = None
     """The virtual seconds for which its statement may wait."""
+    finish_cancellation: Statement | None = None
+    """Waits until the library has cancelled a statement, if it does that in the background."""
 
 
 class _AsyncServer(Server):
@@ -137,6 +139,11 @@ class _AsyncServer(Server):
                 await trips.switch("deadlock")  # another caller may be the victim
                 if self.is_deadlocked(pid):
                     raise backend.make_deadlock()
+        except asyncio.CancelledError:  # it is up to the library to tell the server
+            trips.cancel(job)
+            if backend.finish_cancellation:
+                trips.finish(backend.finish_cancellation())
+            raise
         finally:
             del self.pending[pid]
             abort()
@@ -144,7 +151,7 @@ class _AsyncServer(Server):
     @deferring_interrupt()
     @PROGRAM_WAITS.include
     def _abort(self, trips: RoundTrips, pid: int, job: Job) -> None:
-        if not job.done():  # it is the victim, or its caller is cancelled
+        if not job.done():  # it is the victim, or the schedule is over
             self.query(f"SELECT pg_cancel_backend({pid})")
             trips.poll([job], CANCEL_SECONDS)
         trips.cancel(job)
@@ -180,6 +187,9 @@ class _AsyncPsycopg(_Client):
         backend = _Backend(trips, info.backend_pid, monitor, send, roll_back, library.make_deadlock)
         if text := describe_steps(connection, steps):
             note_statement(connection, text)
+        elif getattr(steps, "__qualname__", "") == "BaseTransaction._enter_gen":
+            # No other session notices it, but its caller may be cancelled there.
+            text = "SAVEPOINT" if info.transaction_status == IN_TRANSACTION else "BEGIN"
         commits = is_autocommit_write(connection, steps)
         return await self._servers[info.host, info.port].run(backend, text, statement, commits)
 
@@ -229,6 +239,7 @@ class _Asyncpg(_Client):
             None if given is self._module.protocol.NO_TIMEOUT else protocol._get_timeout(given)
         )
         backend = _Backend(trips, pid, monitor, send, roll_back, deadlock, timeout)
+        backend.finish_cancellation = protocol._wait_for_cancellation
         text, commits = None, False
         if name in STATEMENTS:
             query, values, *_ = *args, *kwargs.values()
@@ -252,7 +263,7 @@ def patch(module: Any) -> Iterator[None]:
         wrappers.append((module.connect_utils, "_connect_addr", run_at_once))
         require_members(module.Connection, "_addr", "_params", "_config", "_loop")
         require_members(module.protocol.protocol.PreparedStatementState, "mark_unprepared")
-        require_members(protocol, "_get_timeout")
+        require_members(protocol, "_get_timeout", "_wait_for_cancellation")
     else:
         client = _AsyncPsycopg(sys.modules["psycopg"])
         wrappers = [(module.AsyncConnection, "wait", client.wait)]

@@ -4,6 +4,10 @@ Other calls may run before each command or pipeline is sent, and before its repl
 The I/O itself runs apart from the loop's other callbacks (`RoundTrips` in ../round_trips.py), so
 that its speed does not change the schedule.
 
+The reply stays unread during the second switch, which is inside the library's `read_response`, in
+place of the wait of its parser. So the library itself handles a cancellation or its own timeout.
+If it keeps the connection then, the next command gets the old reply, as it would in production.
+
 A command such as BLPOP may block until another call pushes. A second connection, the *monitor*,
 then asks the server whether it does, and only the calling coroutine waits. Its timeout passes in
 virtual time, after which `CLIENT UNBLOCK` ends the wait as the server would.
@@ -16,8 +20,9 @@ import copy
 import re
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass
+from functools import partial
 from typing import Any
-from weakref import WeakKeyDictionary
 
 from spectrace.drivers.aio.patches import wrapping
 from spectrace.races.clients.redis_server import (
@@ -28,22 +33,23 @@ from spectrace.races.clients.redis_server import (
 from spectrace.races.patching import require_members
 from spectrace.races.round_trips import (
     POLL_SECONDS,
-    Job,
     RoundTrips,
     find_round_trips,
+    note_step,
     run_at_once,
 )
 
 # The methods whose I/O other clients cannot notice, and which run without a switch.
 SILENT = ("connect", "connect_check_health", "disconnect", "can_read", "can_read_destructive")
+REPLY_SECONDS = 2.0  # after which other calls go on although the server is still at work
 
 
 @contextmanager
 def patch(module: Any) -> Iterator[None]:
     owner = getattr(module, "AbstractConnection", module.Connection)
     require_members(module.Connection(), "_reader", "_writer", "_parser")
-    client = _Client()
     with ExitStack() as stack:
+        client = _Client(stack)
         stack.enter_context(wrapping(owner, "send_packed_command", client.send))
         stack.enter_context(wrapping(owner, "read_response", client.read))
         for name in vars(owner).keys() & SILENT:
@@ -51,68 +57,101 @@ def patch(module: Any) -> Iterator[None]:
         yield
 
 
+@dataclass
+class _Request:
+    """A command or a pipeline whose reply is yet to be read."""
+
+    connection: Any
+    timeout: float | None
+    """For how long the server may block it, where 0 is for ever. None if it cannot block."""
+    client: int = 0
+    """The server's id of the connection, if it can block."""
+    cancellation: BaseException | None = None
+    """One that has come while the request was on its way."""
+
+    def has_reply(self) -> bool:
+        reader = self.connection._reader
+        return bool(reader is None or reader._buffer or reader.at_eof() or reader.exception())
+
+
 class _Client:
-    def __init__(self) -> None:
-        # For each connection with a command under way: its id and timeout, if it can block.
-        self._sent: WeakKeyDictionary[Any, tuple[int, float] | None] = WeakKeyDictionary()
+    def __init__(self, patches: ExitStack) -> None:
+        self._patches = patches
+        self._parsers: set[type] = set()  # the classes that are patched
+        self._sent: dict[int, _Request] = {}  # by the id of the connection's parser
 
     async def send(
         self, original: Callable[..., Any], connection: Any, packed: Any, *args: Any, **kwargs: Any
     ) -> Any:
-        if (trips := find_round_trips()) and (text := describe_commands(unpack(packed))):
+        send = partial(run_at_once, original, connection, packed, *args, **kwargs)
+        commands = unpack(packed)
+        if not ((trips := find_round_trips()) and (text := describe_commands(commands))):
+            return await send()
+        if commands[0][0].upper().endswith(b"SUBSCRIBE"):  # its sender reads no reply
+            return await trips.exchange(send, text)
+        request = _Request(connection, find_timeout(commands))
+        try:
             await trips.switch(text)
-            self._sent[connection] = None
-            if (timeout := find_timeout(unpack(packed))) is not None:
-                self._sent[connection] = (_ask(trips, connection, "CLIENT ID"), timeout)
-        return await run_at_once(original, connection, packed, *args, **kwargs)
+        except asyncio.CancelledError as error:  # in reality, the library waits for the reply now
+            request.cancellation = error
+            note_step(text)
+        if request.timeout is not None:
+            request.client = _ask(trips, connection, "CLIENT ID")
+        await send()
+        self._sent[id(connection._parser)] = request
+        return None
 
     async def read(
         self, original: Callable[..., Any], connection: Any, *args: Any, **kwargs: Any
     ) -> Any:
-        if (trips := find_round_trips()) is None or connection not in self._sent:
+        if id(connection._parser) not in self._sent:
             return await run_at_once(original, connection, *args, **kwargs)
-        job = trips.start(original(connection, *args, **kwargs))
-        if (blocking := self._sent.pop(connection)) and not trips.poll([job], POLL_SECONDS):
-            await _wait(trips, connection, job, *blocking)
-        try:
-            answer = trips.finish(job)
-        except Exception:  # an error reply can be stale, too
-            await _switch_after_reply(trips, connection)
-            raise
-        await _switch_after_reply(trips, connection)
-        return answer
+        if (kind := type(connection._parser)) not in self._parsers:
+            self._parsers.add(kind)
+            self._patches.enter_context(wrapping(kind, "read_response", self._parse))
+        return await original(connection, *args, **kwargs)
+
+    async def _parse(
+        self, original: Callable[..., Any], parser: Any, *args: Any, **kwargs: Any
+    ) -> Any:
+        if (trips := find_round_trips()) and (request := self._sent.pop(id(parser), None)):
+            if request.timeout is None:
+                trips.run_until(request.has_reply, REPLY_SECONDS)
+            elif not trips.run_until(request.has_reply, POLL_SECONDS):
+                await _wait(trips, request)
+            if request.cancellation:
+                raise request.cancellation
+            await trips.switch()
+        return await run_at_once(original, parser, *args, **kwargs)
 
 
-async def _switch_after_reply(trips: RoundTrips, connection: Any) -> None:
-    try:
-        await trips.switch()
-    except asyncio.CancelledError:  # as redis-py does, since further answers may be unread
-        await connection.disconnect()
-        raise
-
-
-async def _wait(trips: RoundTrips, connection: Any, job: Job, client: int, timeout: float) -> None:
-    """Lets other calls run while the server blocks a command. client: its connection's id."""
-    monitor = copy.copy(connection)  # with its address and credentials, but not its socket
+async def _wait(trips: RoundTrips, request: _Request) -> None:
+    """Lets other calls run while the server blocks a command, unless its caller is cancelled."""
+    monitor = copy.copy(request.connection)  # with its address and credentials, but not its socket
     monitor._reader = monitor._writer = None
-    monitor.set_parser(type(connection._parser))
+    monitor.set_parser(type(request.connection._parser))
 
     def has_answer() -> bool:
-        while not job.done():
-            if re.search(r" flags=\w*b", str(_ask(trips, monitor, f"CLIENT LIST ID {client}"))):
+        while not request.has_reply():
+            state = _ask(trips, monitor, f"CLIENT LIST ID {request.client}")
+            if re.search(r" flags=\w*b", str(state)):
                 return False
-            trips.poll([job], POLL_SECONDS)
+            trips.run_until(request.has_reply, POLL_SECONDS)
         return True
 
+    def unblock() -> None:
+        _ask(trips, monitor, f"CLIENT UNBLOCK {request.client} TIMEOUT")
+        trips.finish(monitor.disconnect())
+
+    # A library may leave a cancelled command blocked, which must not outlast the schedule.
+    trips.scheduler.loops.cleanups[_wait, request.client] = unblock
     try:
-        async with asyncio.timeout(timeout or None):
-            await trips.wait_until(has_answer, "data in Redis")
+        if not (has_answer() or request.cancellation):
+            async with asyncio.timeout(request.timeout or None):
+                await trips.wait_until(has_answer, "data in Redis")
     except TimeoutError:
-        _ask(trips, monitor, f"CLIENT UNBLOCK {client} TIMEOUT")
-    except BaseException:  # else the command would take data of the next schedule
-        _ask(trips, monitor, f"CLIENT UNBLOCK {client} TIMEOUT")
-        trips.cancel(job)
-        raise
+        unblock()
+        trips.run_until(request.has_reply, REPLY_SECONDS)
     finally:
         trips.finish(monitor.disconnect())
 

@@ -10,6 +10,8 @@ server would.
 from __future__ import annotations
 
 import re
+import sys
+import traceback
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing, contextmanager
 from typing import Any
@@ -21,8 +23,10 @@ from spectrace.races.tasks import is_controlled, switch, uncontrolled, wait_unti
 POLL_SECONDS = 0.001  # how often the server is asked; no result depends on it
 MAX_SHOWN = 40  # characters of an argument
 
-# Only new connections and health checks send these, so a switch there could not be replayed.
+# A new connection or a health check sends these by itself, in one of the functions that `GREETING`
+# matches. That does not recur in each schedule, so a switch there could not be replayed.
 HANDSHAKE = {b"AUTH", b"CLIENT", b"HELLO", b"PING", b"READONLY", b"SELECT"}
+GREETING = re.compile(r"on_connect.*|connect_check_health|check_health")
 # The position of the timeout in each command that can block; streams have theirs after BLOCK.
 TIMEOUT_AT = {
     **dict.fromkeys([b"BLPOP", b"BRPOP", b"BRPOPLPUSH", b"BLMOVE", b"BZPOPMIN", b"BZPOPMAX"], -1),
@@ -127,8 +131,13 @@ def unpack(packed: Any) -> list[Command]:
 
 
 def describe_commands(commands: list[Command]) -> str:
-    """Returns the commands as text for the report; empty if no other client can notice them."""
-    return "; ".join(_describe(each) for each in commands if each[0].upper() not in HANDSHAKE)
+    """Returns the commands as text for the report; empty for those of a handshake."""
+    if all(command[0].upper() in HANDSHAKE for command in commands):
+        frames = traceback.walk_stack(sys._getframe())
+        own = (x for x, _ in frames if str(x.f_globals.get("__name__")).startswith("redis."))
+        if any(GREETING.fullmatch(frame.f_code.co_name) for frame in own):
+            return ""
+    return "; ".join(map(_describe, commands))
 
 
 def _describe(command: Command) -> str:

@@ -37,6 +37,7 @@ def race(
     invariant: Callable[..., object] | None = None,
     teardown: Callable[..., object] | None = None,
     aborts: Sequence[type[BaseException]] = (),
+    cancel: Sequence[Callable[..., object]] = (),
     switch_in: Sequence[str | ModuleType] | None = None,
     clients: Sequence[Callable[[], object]] = (),
     patience: float = 1.0,
@@ -72,6 +73,8 @@ def race(
             `setup` has returned.
         teardown: Gets what `setup` has returned, at the end of each schedule.
         aborts: The classes of the exceptions which mean that a call had no effect.
+        cancel: The async calls that a schedule may cancel, at any of their awaits. Such a call must
+            have its whole effect or none, unless an `invariant` decides.
         switch_in: Limits the switches in Python code to these modules. By default, threads switch
             wherever the calls touch the same thing.
         clients: Further libraries at whose calls threads switch, as for a driver.
@@ -90,6 +93,10 @@ def race(
     names = [name_function(x) or f"call {i}" for i, x in enumerate(calls, 1)]
     subject = Subject(setup, calls, names, observe, invariant, teardown, switch_in is not None)
     _check_functions(subject)
+    if not (isinstance(cancel, list | tuple) and all(call in calls for call in cancel)):
+        hint = "give the function a name, and pass it twice: `race(setup, f, g, cancel=[f])`"
+        raise DriverError("`cancel` must be a list of some of the calls", hint)
+    subject.cancellable = {position for position, call in enumerate(calls) if call in cancel}
     spec = open_driven(SPEC, sizes={"count": len(calls)}, native=False)
     spec.title = f"race of {', '.join(names)}"
     members = {"subject": subject, "aborts": tuple(aborts), "clients": clients}

@@ -19,6 +19,7 @@ from __future__ import annotations
 import dis
 import inspect
 import traceback
+from asyncio import CancelledError
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -37,9 +38,10 @@ from spectrace.core.interface.machine import show_plain
 from spectrace.drivers.aio.runtime import refuse_generator
 from spectrace.drivers.driver import Driver, Input
 from spectrace.drivers.errors import DriverError, Mismatch, describe_exception
-from spectrace.races.playing import is_caused_by
+from spectrace.races.cancellation import Cancellable
+from spectrace.races.playing import is_caused_by, refuse_adapter_error
 from spectrace.races.specless.values import Raised, freeze, name_function
-from spectrace.races.tasks import uncontrolled
+from spectrace.races.tasks import local, uncontrolled
 from spectrace.races.tracing import invoke
 
 # Values are told by `type`, since `isinstance` reads `__class__`, which initialises a lazy proxy.
@@ -58,6 +60,8 @@ class Outcome:
     results: dict[int, Any] = field(default_factory=dict)
     """For the calls that have ended without an abort, by their positions, in that order."""
     state: Any = None
+    cancelled: set[int] = field(default_factory=set)
+    """The calls that have ended without a result, because the schedule has cancelled them."""
 
 
 @dataclass
@@ -82,6 +86,10 @@ class Subject:
     """The calls that have run on the event loop, but are plain functions."""
     varying: set[str] = field(default_factory=set)
     """The fields which `==` ignores, and which differ between equal runs."""
+    cancellable: set[int] = field(default_factory=set)
+    """The calls that a schedule may cancel."""
+    cancelled: set[int] = field(default_factory=set)
+    """Those that any schedule has cancelled."""
 
 
 class CallsDriver(Driver):
@@ -146,6 +154,7 @@ class CallsDriver(Driver):
         except Exception as error:
             if self._needs_loop(error):
                 raise NeedsLoop("it needs an event loop") from error
+            refuse_adapter_error(error)
             is_failure = self.subject.invariant or isinstance(error, AssertionError | Error)
             if is_failure or is_caused_by(error, self.aborts):
                 raise
@@ -187,13 +196,27 @@ class CallsDriver(Driver):
 
 class AsyncCallsDriver(CallsDriver):
     async def perform(self, step: Input) -> Any:
+        subject = self.subject
         with self._calling(step) as position:
-            result = invoke(self.subject.calls[position], *self._made)
-            if inspect.isawaitable(result):
-                result = await result
+            call = Cancellable(position)
+            if position in subject.cancellable and local.task:
+                local.task.scheduler.loops.cancellable[position + 1] = call
+            try:
+                result = invoke(subject.calls[position], *self._made)
+                if inspect.isawaitable(result):
+                    result = await result
+                else:
+                    subject.unawaited.add(position)
+            except CancelledError:
+                if not call.is_cancelled:  # the cancellation of another call may have spread
+                    raise
+            finally:
+                if call.is_cancelled:
+                    subject.cancelled.add(position)
+            if call.is_cancelled:  # also if it has returned, since nobody waits for that any more
+                subject.outcome.cancelled.add(position)
             else:
-                self.subject.unawaited.add(position)
-            self._record(position, result)
+                self._record(position, result)
 
 
 async def _continue(coroutine: Any, then: Callable[[Any], Any]) -> Any:

@@ -17,7 +17,8 @@ enabled, and its driver (driver.py) makes the user's calls and leaves what they 
 and runs in thread number position + 1. Its *kind* is the first position of the same function, so
 the calls `[put, get, put]` have the kinds `[0, 1, 0]`. A call *aborts* if it raises an exception
 that the user has declared for that, such as a serialisation failure. It has no result then, and the
-schedule is compared with the orders of the other calls.
+schedule is compared with the orders of the other calls. A call that the schedule has *cancelled*
+has no result either, but may have had its effect, so the orders with it count as well.
 
 A schedule is played by these methods, each of which calls the next:
 
@@ -236,6 +237,8 @@ class OrderSearcher(Searcher):
                 result = outcome.results[positions[event.thread]]
                 verb = "" if isinstance(result, Raised) else "returns "
                 events[i] = event._replace(text=verb + show_plain(result))
+            elif event.kind is Kind.END and positions[event.thread] in outcome.cancelled:
+                events[i] = event._replace(text="ends without a result")
             elif event.place and event.place.file.startswith(OWN_PACKAGE):
                 events[i] = event._replace(thread=HIDDEN)
 
@@ -371,11 +374,15 @@ class OrderSearcher(Searcher):
         could have run (`has_delay`), orders with pauses count too. And before the first mismatch,
         all orders are played again, which raises DriverError if they do not repeat.
         """
-        outcomes = self._list_outcomes(actual.results)
-        if run.schedule.has_delay and not self._is_among(actual, outcomes):
-            outcomes += self._list_paused_outcomes(tuple(sorted(actual.results)), run.scenario.seed)
-        if self._is_among(actual, outcomes):
-            return None
+        outcomes: list[Outcome] = []
+        for size in range(len(actual.cancelled), -1, -1):
+            for effective in combinations(actual.cancelled, size):
+                key = tuple(sorted((*actual.results, *effective)))
+                outcomes += self._list_outcomes(key)
+                if run.schedule.has_delay and not self._is_among(actual, outcomes):
+                    outcomes += self._list_paused_outcomes(key, run.scenario.seed)
+                if self._is_among(actual, outcomes):
+                    return None
         if not self._is_confirmed:  # a clock may have moved on, or `random` give a rare value
             for key in list(self.outcomes):
                 self._require_same_again(key, run.scenario.seed)
@@ -384,6 +391,7 @@ class OrderSearcher(Searcher):
         if similar := [x for x in outcomes if self._has_same_results(x, actual)]:
             expected = join_choices([show_plain(x.state) for x in similar])
             text = "no order of the calls gives this final state"
+            text += ", with or without what was cancelled" * bool(actual.cancelled)
             return Mismatch(text, expected, show_plain(actual.state))
         expected = join_choices([self._describe(x) for x in outcomes]) or "a call waits"
         text = "no order of the calls gives these results"
@@ -398,13 +406,16 @@ class OrderSearcher(Searcher):
         return any(self._has_same_results(x, actual) and x.state == actual.state for x in outcomes)
 
     def _has_same_results(self, one: Outcome, other: Outcome) -> bool:
-        """Are the results equal, if calls of the same function may swap theirs?"""
+        """Has `one` all results of `other`, if calls of the same function may swap theirs?
+
+        It has further ones only for calls that were cancelled in `other`.
+        """
         left = [(self._kinds[i], result) for i, result in one.results.items()]
         for i, result in other.results.items():
             if (self._kinds[i], result) not in left:
                 return False
             left.remove((self._kinds[i], result))
-        return not left
+        return True
 
     def _describe(self, outcome: Outcome) -> str:
         results = sorted(outcome.results.items())

@@ -13,12 +13,14 @@ from dataclasses import asdict, dataclass, field
 
 from spectrace.core.interface.reports import format_count
 from spectrace.drivers.result import DriveResult, Failure
+from spectrace.races.judge import Stall
 from spectrace.races.result import ConcurrentResult, cut_middle, fit_lanes
 from spectrace.races.specless.causes import Cause
 from spectrace.races.systematic import Level
 
 FAILURE_LINES = 46  # with the heading and the warnings, a report then fits into 60
 ERROR_LINES = 21  # of those, for the difference and the traceback
+MIN_LANE_LINES = 20
 NUMBERS = {1: "one", 2: "two", 3: "three", 4: "four"}
 
 
@@ -81,12 +83,15 @@ class RaceResult(ConcurrentResult):
         yield from lines
 
     def _format_failure(self, failure: Failure) -> list[str]:
-        lines = cut_middle(DriveResult._format_failure(self, failure), ERROR_LINES)
+        lines = DriveResult._format_failure(self, failure)
+        if not isinstance(failure.error, Stall):  # a cut would join the stacks of two threads
+            lines = cut_middle(lines, ERROR_LINES)
         if self.cause:
             accesses = [f"    {access}" for access in self.cause.accesses]
             lines = ["", f"both touch {self.cause.subject}", *accesses, *lines]
         if self.lanes:
-            lines = ["", *fit_lanes(self.lanes, FAILURE_LINES - len(lines)), *lines]
+            height = max(FAILURE_LINES - len(lines), MIN_LANE_LINES)
+            lines = ["", *fit_lanes(self.lanes, height), *lines]
         return lines
 
     def _format_claim(self) -> str:

@@ -162,6 +162,15 @@ class RaceRunner(ConcurrentRunner):
     def _judge_extent(self) -> None:
         """Adds to the judgement of a pass the gaps in the search of schedules."""
         super()._judge_extent()
+        self.result.exhaustive &= all(self.searcher.findings.timeouts.values())
+        subject = self.searcher.subject
+        cancelled = [subject.calls[position] for position in subject.cancelled]
+        for position in sorted(subject.cancellable):
+            if subject.calls[position] not in cancelled:
+                reason = f"`{subject.names[position]}` was cancelled in no schedule"
+                remedy = "it has to be async and to wait; if it does, raise `schedules`"
+                self._omit(Unchecked.SWITCH, "cancel", reason, remedy)
+                break
         if not self.result.has_all_conflicts:
             reason = "not all schedules were recorded, so the bound covers only the known conflicts"
             remedy = "pass `strict=True`, which records all with one preemption"
