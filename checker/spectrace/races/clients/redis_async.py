@@ -23,6 +23,7 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from functools import partial
 from typing import Any
+from weakref import WeakSet
 
 from spectrace.drivers.aio.patches import wrapping
 from spectrace.races.clients.redis_server import (
@@ -40,7 +41,8 @@ from spectrace.races.round_trips import (
 )
 
 # The methods whose I/O other clients cannot notice, and which run without a switch.
-SILENT = ("connect", "connect_check_health", "disconnect", "can_read", "can_read_destructive")
+SILENT = ("connect", "connect_check_health", "disconnect")
+PROBES = ("can_read", "can_read_destructive")  # with these, a pool looks for old replies
 REPLY_SECONDS = 2.0  # after which other calls go on although the server is still at work
 
 
@@ -54,6 +56,8 @@ def patch(module: Any) -> Iterator[None]:
         stack.enter_context(wrapping(owner, "read_response", client.read))
         for name in vars(owner).keys() & SILENT:
             stack.enter_context(wrapping(owner, name, run_at_once))
+        for name in vars(owner).keys() & PROBES:
+            stack.enter_context(wrapping(owner, name, client.probe))
         yield
 
 
@@ -79,6 +83,7 @@ class _Client:
         self._patches = patches
         self._parsers: set[type] = set()  # the classes that are patched
         self._sent: dict[int, _Request] = {}  # by the id of the connection's parser
+        self._abandoned: WeakSet[Any] = WeakSet()  # the streams whose reader was cancelled
 
     async def send(
         self, original: Callable[..., Any], connection: Any, packed: Any, *args: Any, **kwargs: Any
@@ -115,14 +120,31 @@ class _Client:
         self, original: Callable[..., Any], parser: Any, *args: Any, **kwargs: Any
     ) -> Any:
         if (trips := find_round_trips()) and (request := self._sent.pop(id(parser), None)):
-            if request.timeout is None:
-                trips.run_until(request.has_reply, REPLY_SECONDS)
-            elif not trips.run_until(request.has_reply, POLL_SECONDS):
-                await _wait(trips, request)
-            if request.cancellation:
-                raise request.cancellation
-            await trips.switch()
+            try:
+                await _await_reply(trips, request)
+            except asyncio.CancelledError:
+                self._abandoned.update(filter(None, [request.connection._reader]))
+                raise
         return await run_at_once(original, parser, *args, **kwargs)
+
+    async def probe(
+        self, original: Callable[..., Any], connection: Any, *args: Any, **kwargs: Any
+    ) -> Any:
+        """Finds no data once after a cancellation, since the reply may still be on its way."""
+        if connection._reader in self._abandoned:
+            self._abandoned.remove(connection._reader)
+            return False
+        return await run_at_once(original, connection, *args, **kwargs)
+
+
+async def _await_reply(trips: RoundTrips, request: _Request) -> None:
+    if request.timeout is None:
+        trips.run_until(request.has_reply, REPLY_SECONDS)
+    elif not trips.run_until(request.has_reply, POLL_SECONDS):
+        await _wait(trips, request)
+    if request.cancellation:
+        raise request.cancellation
+    await trips.switch()
 
 
 async def _wait(trips: RoundTrips, request: _Request) -> None:

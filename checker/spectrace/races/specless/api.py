@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from pathlib import Path
 from types import ModuleType
 from typing import Any
@@ -119,9 +120,10 @@ def race(
         return runner.result
 
     with keeping_random_state(), ALIASES:  # to find the aliases takes long, so it is done once
-        try:
+        result = None
+        with suppress(NeedsLoop):  # in an `except` block, it would show in the code's tracebacks
             result = search(CallsDriver)
-        except NeedsLoop:
+        if result is None:
             result = search(AsyncCallsDriver)
     result.declare_intended(not_checked, DeclaredIn.CALL)
     return result
