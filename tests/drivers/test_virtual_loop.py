@@ -11,6 +11,7 @@ import threading
 import time
 from collections.abc import Iterator
 from contextlib import suppress
+from datetime import datetime
 
 import pytest
 
@@ -265,6 +266,8 @@ def test_patched_time(code: AsyncControls) -> None:
         runtime.step(lambda: time.sleep(3600))
         assert runtime.evaluate(lambda: time.monotonic()) == 3600
         assert time.monotonic() == pytest.approx(real(), abs=600)
+        assert runtime.evaluate(lambda: datetime.now().timestamp() - time.time()) == 0
+        assert datetime.now().timestamp() == pytest.approx(time.time(), abs=600)
     assert time.monotonic is real
 
 
