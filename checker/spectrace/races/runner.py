@@ -326,7 +326,6 @@ class ConcurrentRunner:
         searcher = self.searcher
         findings = searcher.findings
         result.add_not_checked(*findings.not_checked.values(), *self._list_missing_lines())
-        result.add_not_checked(*findings.list_unfired_timeouts())
         result.extensions = sorted(findings.extensions)
         for kind, where in sorted({(SWITCHES[x.kind], x.where) for x in self._sites}):
             result.switched_at.setdefault(kind, []).append(where)
@@ -372,6 +371,7 @@ class ConcurrentRunner:
                 "code refuses such a call, let the spec say so, with `if` or a `result`"
             )
         result.add_not_checked(*self.player.runtime.background.list_doubts())
+        result.add_not_checked(*findings.list_unfired_timeouts())
         for name in unused:
             reason = f"`switch_in` has `{name}`, but no call has run a line of it"
             remedy = "name the modules that the calls run"
