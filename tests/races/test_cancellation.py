@@ -3,6 +3,7 @@
 import asyncio
 import logging
 import runpy
+import socket
 import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
@@ -107,6 +108,15 @@ def test_a_cancellation_must_not_spread_to_another_call(guard, verdict):
     assert race(list, load, lambda x: load(x), cancel=[load]).verdict == verdict
 
 
+def test_a_complete_search_with_cancellations_ends_early():
+    async def add(items):
+        await asyncio.sleep(0)
+        items.append(1)
+
+    result = race(list, add, lambda x: add(x), cancel=[add], observe=len)
+    assert result.exhaustive and not result.random_schedules
+
+
 def test_a_cancel_that_cannot_work_is_refused_or_listed():
     with pytest.raises(DriverError, match="some of the calls"):
         race(list, len, len, cancel=[lambda x: len(x)])
@@ -138,6 +148,56 @@ def test_a_timeout_of_a_thread_fires_or_is_listed(seconds):
     result = race(setup, add, add, observe=lambda x: x.count)
     assert ("timeout" in list_subjects(result)) == (seconds > 1) == (result.verdict == "accept")
     assert any("times out" in entry.text for entry in result.lanes) == (seconds < 1)
+
+
+async def wait_in_a_helper_thread(_):
+    done = threading.Event()
+    helper = threading.Thread(target=lambda: done.wait(9))
+    helper.start()
+    await asyncio.sleep(0.1)
+    done.set()
+
+
+async def wait_in_a_worker(jobs):
+    await jobs.put(0.1)
+    await jobs.join()
+
+
+async def wait_for_a_socket(_):
+    left, right = socket.socketpair()
+    with left, right:
+        left.settimeout(9)
+        asyncio.get_running_loop().call_later(0.1, right.send, b"x")
+        await asyncio.to_thread(left.recv, 1)
+
+
+async def wait_under_a_plain_timer(_):
+    timer = asyncio.get_running_loop().call_later(9, print)
+    await asyncio.sleep(0.1)
+    timer.cancel()
+
+
+async def wait_twice_in_one_line(_):
+    for seconds in 0.05, 0.6:
+        with suppress(TimeoutError):
+            async with asyncio.timeout(seconds):
+                await asyncio.sleep(0.1)
+
+
+@pytest.mark.parametrize("call", [x for name, x in vars().items() if name.startswith("wait_")])
+def test_any_kind_of_timeout_is_listed(call):
+    async def work(jobs):
+        seconds = await jobs.get()
+        await asyncio.wait_for(asyncio.sleep(seconds), 9)
+        jobs.task_done()
+
+    async def setup():
+        jobs = asyncio.Queue()
+        jobs.worker = asyncio.create_task(work(jobs))
+        return jobs
+
+    result = race(setup, call, lambda _: asyncio.sleep(0), schedules=20)
+    assert "timeout" in list_subjects(result) and not result.exhaustive, result
 
 
 @pytest.mark.parametrize(("delay", "count"), [(0, 3), (0.1, 2)])

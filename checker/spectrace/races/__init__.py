@@ -18,7 +18,7 @@ Terms:
     site         an instruction that may touch shared memory, and can become a point
     conflict     two accesses of different threads to the same thing, of which one is a write
     switch       another thread runs while one is in the middle of its work
-    preemption   a switch although the running thread could have gone on
+    preemption   a switch although the running thread could have gone on, or a cancellation
     schedule     the choices at all points, kept as the exceptions to a usual order
     run          one schedule of a scenario, played from `setup` to `teardown`
     settle       to let the threads run until all have ended or wait

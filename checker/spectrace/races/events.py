@@ -112,18 +112,21 @@ def find_origin(innermost: FrameType | None) -> Origin:
 
 
 class Timeout(NamedTuple):
-    """What identifies a timeout across schedules. Its seconds may be computed, and so vary."""
+    """What identifies a timeout across schedules."""
 
     places: tuple[Place, ...]
     """The line that has set it, and then that line's caller, since a helper may set many."""
+    seconds: float
+    """Rounded to one digit, since the code may compute them from a clock."""
     is_long: bool
     """Is it beyond the patience?"""
 
 
-def identify_timeout(is_long: bool) -> Timeout:
+def identify_timeout(seconds: float, patience: float) -> Timeout:
     """Returns the timeout that the running code is setting."""
     places = (Place(x.f_code.co_filename, x.f_lineno) for x in _walk_outwards(sys._getframe(1)))
-    return Timeout(tuple(islice((x for x in places if not _is_plumbing(x.file)), 2)), is_long)
+    own = islice((place for place in places if not _is_plumbing(place.file)), 2)
+    return Timeout(tuple(own), float(f"{seconds:.1g}"), seconds >= patience)
 
 
 @cache

@@ -18,13 +18,14 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from functools import cache, lru_cache
 from types import CodeType
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.drivers.result import shorten_path
-from spectrace.races.events import CALL, Timeout, classify_file, find_package
+from spectrace.races.events import CALL, FRAMEWORKS, Timeout, classify_file, find_package
 from spectrace.races.schedules import SWITCHES, Event, Kind, Origin, Place
 from spectrace.races.tasks import MIN_DELAY, Task, local
 
@@ -172,7 +173,10 @@ def _describe_unfired(subject: str, timeouts: list[Timeout]) -> NotChecked:
     reason = f"the timeout at {' and '.join(places) or 'a call'} has fired in no schedule"
     is_long = any(timeout.is_long for timeout in timeouts)
     remedy = "raise `patience` above it" if is_long else "make it shorter than what it waits for"
-    return NotChecked(Unchecked.CLOCK, subject, reason, remedy, warning=f"{reason}; {remedy}")
+    entry = NotChecked(Unchecked.CLOCK, subject, reason, remedy, warning=f"{reason}; {remedy}")
+    # Frameworks and clients have timeouts by default, which most tests would have to declare.
+    is_default = subject.partition(":")[2] in FRAMEWORKS
+    return replace(entry, intended=True, warning="") if is_default else entry
 
 
 @lru_cache(maxsize=1_000)  # the patterns are slow, and most statements come again

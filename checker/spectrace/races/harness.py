@@ -60,7 +60,7 @@ def confirm_failure(searcher: Searcher, run: Run) -> Run:
         raise DriverError(f"{name}: {problem[0]}", problem[1])
     if run.is_hanging:
         return run
-    if run.error and has_drawn(run.scenario.seed) and _fails_on_reuse(searcher, sequence):
+    if run.error and run.has_drawn and _fails_on_reuse(searcher, sequence):
         raise DriverError(
             f"{name}: `random` gives the same values in several schedules, and the second one "
             f"fails with {describe_exception(run.error)}",
@@ -82,11 +82,6 @@ def confirm_failure(searcher: Searcher, run: Run) -> Run:
     searcher.scenarios.may_skip_observe = False
     observed.not_checked.append(FIRST_USE)
     return observed
-
-
-def has_drawn(seed: int) -> bool:
-    """Has the last schedule used the module `random`?"""
-    return random.getstate() != random.Random(seed).getstate()
 
 
 def _fails_on_reuse(searcher: Searcher, sequence: Scenario) -> bool:

@@ -45,13 +45,14 @@ from contextlib import ExitStack, closing, contextmanager, suppress
 from contextvars import ContextVar
 from functools import partial
 from time import monotonic
-from types import SimpleNamespace
+from types import FrameType, SimpleNamespace
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.reports import Unchecked
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.aio.loop import INCARNATION, without_running_loop
 from spectrace.drivers.aio.patches import SharedContext
+from spectrace.drivers.aio.watchdog import Stack
 from spectrace.races.adoption import adopt
 from spectrace.races.cancellation import Cancellable
 from spectrace.races.clocks import SKIPPED
@@ -64,9 +65,10 @@ from spectrace.races.events import (
     identify_timeout,
 )
 from spectrace.races.patching import Patch, require_members, wrapping_all
-from spectrace.races.schedules import TIMES_OUT, Event, Kind, Place
+from spectrace.races.schedules import TIMES_OUT, Event, Frame, Kind, Place
 from spectrace.races.sockets import await_answer, is_readable
 from spectrace.races.tasks import (
+    FIRST_BACKGROUND,
     MAIN,
     MAX_STOPS,
     PROGRAM_WAITS,
@@ -100,7 +102,7 @@ class Timing(NamedTuple):
     owner: Any = None
     """The asyncio task that has set the timer."""
     timeout: Timeout | None = None
-    """None unless it is a timeout of a call."""
+    """None for a sleep, and for a timer that is set while no call is involved."""
 
 
 class Loops:
@@ -437,16 +439,28 @@ def _get_owner(handle: Any) -> Any:
     return owner if isinstance(owner, asyncio.Task) else None
 
 
+def _walk_awaits(owner: Any) -> Iterator[FrameType]:
+    """Yields the frames of a waiting asyncio task that are outside asyncio, the outermost first."""
+    awaited = owner.get_coro()
+    while inspect.iscoroutine(awaited) and awaited.cr_suspended and (frame := awaited.cr_frame):
+        if find_package(frame.f_code.co_filename) not in ("asyncio", "anyio", "contextlib"):
+            yield frame
+        awaited = awaited.cr_await
+
+
+def list_awaits(owner: Any) -> Stack:
+    """Returns the stack of a waiting asyncio task, without spectrace's frames."""
+    stack = [(frame.f_code, frame.f_lineno) for frame in _walk_awaits(owner)]
+    return [(code, line) for code, line in stack if not code.co_filename.startswith(OWN_PACKAGE)]
+
+
 def find_await(owner: Any) -> Place | None:
     """Returns the innermost line outside asyncio at which an asyncio task waits."""
-    awaited, place = owner.get_coro(), None
-    while inspect.iscoroutine(awaited) and awaited.cr_suspended and (frame := awaited.cr_frame):
+    place = None
+    for frame in _walk_awaits(owner):
         file = frame.f_code.co_filename
-        if file.startswith(OWN_PACKAGE):  # a statement says more than a line of its library
-            place = None
-        elif find_package(file) not in ("asyncio", "anyio", "contextlib"):
-            place = Place(file, frame.f_lineno)
-        awaited = awaited.cr_await
+        # In an adapter, a statement says more than a line of its library.
+        place = None if file.startswith(OWN_PACKAGE) else Place(file, frame.f_lineno)
     return place
 
 
@@ -462,7 +476,9 @@ def _run_callback(task: Task, original: Callable[..., Any], handle: Any) -> None
     if (incarnation := handle._context.get(INCARNATION)) and incarnation.killed:
         return
     if (owner := _get_owner(handle)) and (place := find_await(owner)):
-        handle._context.run(task.note, "after", place, Kind.AWAIT)
+        is_cancelled = owner._must_cancel or (owner._fut_waiter and owner._fut_waiter.cancelled())
+        text = "gets CancelledError" if is_cancelled else "after"
+        handle._context.run(task.note, text, place, Kind.AWAIT)
     elif isinstance(handle, asyncio.TimerHandle) and not task.scheduler.is_ending:
         _note_firing(task.scheduler, handle)
     original(handle)
@@ -473,10 +489,19 @@ def _run_callback(task: Task, original: Callable[..., Any], handle: Any) -> None
 @uncontrolled()
 def _note_firing(scheduler: Scheduler, timer: Any) -> None:
     *_, owner, timeout = scheduler.loops.timers.get(id(timer), Timing(0, 0))
-    if timeout and (call := timer._context.get(CALL)):
+    if timeout:
         scheduler.findings.timeouts[timeout] = True
-        place = find_await(owner) if owner else None
-        scheduler.schedule.events.append(Event(call.thread, Kind.INTERRUPTION, TIMES_OUT, place))
+    if timeout and scheduler.is_settling and not _is_delay(timer):
+        call = timer._context.get(CALL)
+        _note_interruption(scheduler, call.thread if call else FIRST_BACKGROUND, TIMES_OUT, owner)
+
+
+def _note_interruption(scheduler: Scheduler, lane: int, text: str, owner: Any) -> None:
+    """Records an event at the `await` of an asyncio task, with the awaits that have led there."""
+    stack = list_awaits(owner) if owner else []
+    origin = tuple(Frame(code.co_filename, line, code.co_name) for code, line in stack)
+    place = Place(*origin[-1][:2]) if origin else None
+    scheduler.schedule.events.append(Event(lane, Kind.INTERRUPTION, text, place, origin[:-1]))
 
 
 @uncontrolled()
@@ -487,8 +512,7 @@ def _offer_cancellations(scheduler: Scheduler, handle: Any) -> None:
         return
     for caller, call in scheduler.loops.cancellable.items():
         if call.task.get_loop() is loop and call.offer(schedule, _get_owner(handle) is call.task):
-            place = find_await(call.task)
-            schedule.events.append(Event(caller, Kind.INTERRUPTION, "is cancelled", place))
+            _note_interruption(scheduler, caller, "is cancelled", call.task)
 
 
 def _read_time(task: Task, original: Callable[..., Any], loop: Any) -> float:
@@ -498,9 +522,11 @@ def _read_time(task: Task, original: Callable[..., Any], loop: Any) -> float:
 def _call_at(task: Task, original: Any, loop: Any, when: float, *args: Any, **kwargs: Any) -> Any:
     timer = original(loop, when, *args, **kwargs)
     loops, delay = task.scheduler.loops, round(when - loop.time(), 5)
+    # Any callback may give up a wait, whatever its name suggests to `_is_delay`.
+    is_sleep = getattr(timer._callback, "__qualname__", None) == SLEEP_CALLBACK
+    is_noted = (CALL in timer._context or task.scheduler.has_calls) and not is_sleep
     with uncontrolled():
-        is_timeout = CALL in timer._context and not _is_delay(timer)
-        timeout = identify_timeout(delay >= task.scheduler.patience) if is_timeout else None
+        timeout = identify_timeout(delay, task.scheduler.patience) if is_noted else None
     owner = asyncio.current_task(loop)
     loops.timers[id(timer)] = Timing(task.scheduler.now + delay, delay, owner, timeout)
     loops.epoch += TICK
@@ -557,7 +583,7 @@ def _patch() -> ExitStack:
     require_members(asyncio.futures, SLEEP_CALLBACK)
     require_members(asyncio.TimerHandle, "_run", "_callback", "_args", "_context", "_when")
     require_members(asyncio.Future, "_log_traceback")
-    require_members(asyncio.Task, "_fut_waiter")
+    require_members(asyncio.Task, "_fut_waiter", "_must_cancel")
     with closing(asyncio.SelectorEventLoop()) as loop:
         require_members(loop, "_ready", "_scheduled", "_timer_cancelled_count", "_stopping")
         require_members(loop, "_selector", "_ssock", "_read_from_self", "_write_to_self")

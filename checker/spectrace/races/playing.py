@@ -87,6 +87,8 @@ class Run(ABC):
         """Has `observe` given any value to compare after the calls?"""
         self.is_hanging = False
         """Has a thread exceeded `step_timeout`, or could one not be stopped?"""
+        self.has_drawn = False
+        """Has the code used the module `random`?"""
         self.was_helped = False
         """Has a thread outside the scheduler ended a wait?"""
         self.warnings: list[str] = []
@@ -100,6 +102,7 @@ class Run(ABC):
         """Plays the schedule. A failure of the code is left in `error`, and is not raised."""
         methods = self.graph.methods
         random.seed(self.scenario.seed)
+        unused = random.getstate()
         # `_set_up` calls `__init__`, so that it runs under the scheduler.
         self.driver = driver = methods.driver.__new__(methods.driver)
         mailbox = Mailbox(self.graph.spec, driver.translate, methods.ignored_messages)
@@ -113,6 +116,7 @@ class Run(ABC):
         finally:
             TRANSACTIONS.reset(token)
             del self.driver
+        self.has_drawn = random.getstate() != unused
         if problem := self.transactions.describe():
             self.warnings.append("; ".join(problem))
 

@@ -180,14 +180,19 @@ def _make_entry(thread: str, event: Event) -> LaneEntry:
         return LaneEntry(thread, "step", event.text)
     kind = "wait" if event.is_wait else LANE_KINDS.get(event.kind, "step")
     text = f"waits: {event.text}" if event.is_wait else event.text
-    if event.place is None:
-        frames = [f"{_name_file(file)}:{line} in {name}" for file, line, name in event.origin]
+    origin = None
+    if event.place is None or event.kind is Kind.INTERRUPTION:
+        frames = [
+            f"{_name_file(file)}:{line} in {name}" for file, line, name in event.origin if name
+        ]
         if len(frames) > 4:
             frames[2:-1] = ["…"]
-        return LaneEntry(thread, kind, text, " → ".join(frames) or None)
+        origin = " → ".join(frames) or None
+    if event.place is None:
+        return LaneEntry(thread, kind, text, origin)
     file, line = find_source(event.place.file), event.place.line
     source = f"{os.path.basename(file)}:{line}  {linecache.getline(file, line).strip()}"
-    return LaneEntry(thread, kind, f"{source}  ({text})" if text else source)
+    return LaneEntry(thread, kind, f"{source}  ({text})" if text else source, origin)
 
 
 def _name_file(file: str) -> str:

@@ -217,10 +217,12 @@ def wait_for_input(
     if is_needed:
         task.note(source, is_wait=True)
     is_outside = not sockets.inner.keys() >= set(fds)
-    if is_outside and not is_needed:
+    if not is_outside:
+        return task.wait_at_most(ready, timeout)
+    if not is_needed:
         sockets.readers[task] = channel
     try:
-        return task.wait(ready, timeout, source if is_outside and is_needed else None)
+        return task.wait(ready, timeout, source if is_needed else None)
     finally:
         sockets.readers.pop(task, None)
 

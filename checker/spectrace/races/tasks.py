@@ -357,22 +357,28 @@ class Task:
         timeout: float | None,
         place: Place | None = None,
     ) -> bool:
-        """Like `wait`, but records the wait for the report, with `text` as its description.
-
-        The findings learn whether the timeout of a call has fired, unless it is a database's.
-        """
-        scheduler, findings = self.scheduler, self.scheduler.findings
-        scheduler.moves += 1
+        """Like `wait`, but records the wait for the report, with `text` as its description."""
+        self.scheduler.moves += 1
         self.note(text, place, Kind.SLEEP if self.is_sleeping else Kind.LOCK, is_wait=True)
-        is_relaying = findings.is_relay(place)
-        if timeout is None or self.is_sleeping or is_relaying or not (place and CALL.get(None)):
+        is_relaying = self.scheduler.findings.is_relay(place)
+        if self.is_sleeping or is_relaying:
             return self.wait(ready, timeout, is_relaying=is_relaying)
+        return self.wait_at_most(ready, timeout, place)
+
+    def wait_at_most(
+        self, ready: Callable[[], object], timeout: float | None, place: Place | None = None
+    ) -> bool:
+        """Like `wait`, for a timeout of the code. The findings learn whether it has fired."""
+        scheduler = self.scheduler
+        is_for_call = self.is_of_call or scheduler.has_calls
+        if timeout is None or not (is_for_call and scheduler.is_settling) or scheduler.is_ending:
+            return self.wait(ready, timeout)
         with uncontrolled():
-            known = identify_timeout(timeout >= scheduler.patience)
-        findings.timeouts.setdefault(known, False)
-        if not (is_ready := self.wait(ready, timeout)):
-            findings.timeouts[known] |= not scheduler.is_ending
-            self.note(TIMES_OUT, place, Kind.INTERRUPTION)
+            known = identify_timeout(timeout, scheduler.patience)
+        scheduler.findings.timeouts.setdefault(known, False)
+        if not (is_ready := self.wait(ready, timeout)) and not self.scheduler.is_ending:
+            scheduler.findings.timeouts[known] = True
+            self.record(Kind.INTERRUPTION, TIMES_OUT, place, False)
         return is_ready
 
     def has_moved(self, moves: int) -> bool:

@@ -63,7 +63,7 @@ from spectrace.races.events import classify_file, is_standard
 from spectrace.races.findings import Findings, Limit
 from spectrace.races.judge import Stall
 from spectrace.races.logs import take_back_logs
-from spectrace.races.loops import find_await
+from spectrace.races.loops import list_awaits
 from spectrace.races.native_code import stop_profiling
 from spectrace.races.native_writes import counting_writes
 from spectrace.races.playing import Run
@@ -413,11 +413,10 @@ class ThreadRun(Run):
         for task in tasks:
             is_late = task.due is not None and not task.is_impatient
             limit = ", with a timeout beyond the driver's `patience`," if is_late else ""
-            stack = _format_stack(task.read_stack(), FEWER_FRAMES if tasks[1:] else SHOWN_FRAMES)
-            if task.number in self._awaiting and (place := find_await(self._awaiting[task.number])):
-                stack = traceback.format_list([traceback.FrameSummary(*place, "a task")])[0]
-            if stack:
-                text += f"\n{name_lane(task.number)} waits{limit} at\n{stack.rstrip()}"
+            awaits = task.number in self._awaiting and list_awaits(self._awaiting[task.number])
+            most = FEWER_FRAMES if len(tasks) > 1 else SHOWN_FRAMES
+            if stack := _format_stack(awaits or task.read_stack(), most):
+                text += f"\n{name_lane(task.number)} waits{limit} at\n{stack}"
         return text
 
     def _call_in_turn(self, positions: list[int]) -> None:

@@ -48,6 +48,19 @@ def test_a_blocked_command_of_redis_may_be_cancelled(redis_url):
     assert result.verdict == "accept", result
 
 
+def test_a_cancelled_subscriber_does_not_disturb_its_listener(redis_url):
+    from redis.asyncio import Redis
+
+    async def subscribe():
+        channel = Redis.from_url(redis_url).pubsub()
+        await channel.subscribe("news")
+        return channel
+
+    ping, listen = (lambda x: x.ping()), (lambda x: x.get_message(timeout=0.01))
+    options = {"invariant": bool, "teardown": lambda channel: channel.aclose()}
+    assert race(subscribe, ping, listen, cancel=[ping], **options).verdict == "accept"
+
+
 def test_an_error_of_an_adapter_is_not_blamed_on_the_code(redis_url, monkeypatch):
     monkeypatch.setattr(redis_async, "find_timeout", None)
     with pytest.raises(DriverError, match="redis_async raises TypeError"):

@@ -18,6 +18,8 @@ from __future__ import annotations
 import asyncio
 import copy
 import re
+import sys
+import traceback
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
@@ -70,8 +72,6 @@ class _Request:
     """For how long the server may block it, where 0 is for ever. None if it cannot block."""
     client: int = 0
     """The server's id of the connection, if it can block."""
-    cancellation: BaseException | None = None
-    """One that has come while the request was on its way."""
 
     def has_reply(self) -> bool:
         reader = self.connection._reader
@@ -92,13 +92,15 @@ class _Client:
         commands = unpack(packed)
         if not ((trips := find_round_trips()) and (text := describe_commands(commands))):
             return await send()
-        if commands[0][0].upper().endswith(b"SUBSCRIBE"):  # its sender reads no reply
+        if _is_for_subscriber():  # the sender reads no reply
             return await trips.exchange(send, text)
         request = _Request(connection, find_timeout(commands))
         try:
             await trips.switch(text)
         except asyncio.CancelledError as error:  # in reality, the library waits for the reply now
-            request.cancellation = error
+            sender: Any = asyncio.current_task()
+            sender.uncancel()
+            sender.cancel(*error.args)  # so it comes again at that wait
             note_step(text)
         if request.timeout is not None:
             request.client = _ask(trips, connection, "CLIENT ID")
@@ -137,18 +139,21 @@ class _Client:
         return await run_at_once(original, connection, *args, **kwargs)
 
 
+def _is_for_subscriber() -> bool:
+    frames = traceback.walk_stack(sys._getframe())
+    return any(frame.f_code.co_qualname == "PubSub.execute_command" for frame, _ in frames)
+
+
 async def _await_reply(trips: RoundTrips, request: _Request) -> None:
     if request.timeout is None:
         trips.run_until(request.has_reply, REPLY_SECONDS)
     elif not trips.run_until(request.has_reply, POLL_SECONDS):
         await _wait(trips, request)
-    if request.cancellation:
-        raise request.cancellation
     await trips.switch()
 
 
 async def _wait(trips: RoundTrips, request: _Request) -> None:
-    """Lets other calls run while the server blocks a command, unless its caller is cancelled."""
+    """Lets other calls run while the server blocks a command."""
     monitor = copy.copy(request.connection)  # with its address and credentials, but not its socket
     monitor._reader = monitor._writer = None
     monitor.set_parser(type(request.connection._parser))
@@ -168,9 +173,8 @@ async def _wait(trips: RoundTrips, request: _Request) -> None:
     # A library may leave a cancelled command blocked, which must not outlast the schedule.
     trips.scheduler.loops.cleanups[_wait, request.client] = unblock
     try:
-        if not (has_answer() or request.cancellation):
-            async with asyncio.timeout(request.timeout or None):
-                await trips.wait_until(has_answer, "data in Redis")
+        async with asyncio.timeout(request.timeout or None):
+            await trips.wait_until(has_answer, "data in Redis")
     except TimeoutError:
         unblock()
         trips.run_until(request.has_reply, REPLY_SECONDS)

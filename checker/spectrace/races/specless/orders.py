@@ -121,6 +121,7 @@ class OrderSearcher(Searcher):
         """For a set of calls, as their sorted positions, the outcome of each order in which none
         stays waiting: `{(0, 1): {(0, 1): ..., (1, 0): ...}}`."""
         self._paused_outcomes: dict[Order, list[Outcome]] = {}
+        self._waits = ""  # the stacks of the latest order in which a call has stayed waiting
         self._is_confirmed = False  # were the orders played again, before the first mismatch?
         counts = map(math.factorial, Counter(self._kinds).values())
         orders = math.factorial(len(self._kinds)) // math.prod(counts)
@@ -258,6 +259,7 @@ class OrderSearcher(Searcher):
         """Plays one order and returns its outcome; None if a call waits for a later one."""
         run = self.play_order(order, seed)
         if isinstance(run.error, Stall) and run.waiting:
+            self._waits = run.error.text.partition("\n")[2]
             return None
         if run.error is not None:
             self._show_results(run, self.subject.outcome)
@@ -332,7 +334,8 @@ class OrderSearcher(Searcher):
         """
         if not outcomes:
             text = "in every order of the calls, one stays waiting"
-            raise DriverError(text, "if they have to overlap, pass an `invariant`")
+            hint = "if they have to overlap, pass an `invariant`; otherwise the code hangs"
+            raise DriverError(text, f"{hint}\n{self._waits}".strip())
         for kind in set(self._kinds):
             own = self._list_results(kind)
             if own and all(isinstance(result, Raised) for result in own):

@@ -28,7 +28,6 @@ from spectrace.drivers.errors import DriverError
 from spectrace.drivers.result import shorten_path
 from spectrace.drivers.runner import stopping_at_interrupt
 from spectrace.races.async_calls import IN_THREADS
-from spectrace.races.harness import has_drawn
 from spectrace.races.playing import Run
 from spectrace.races.runner import ConcurrentRunner
 from spectrace.races.scenarios import Scenario
@@ -96,7 +95,7 @@ class RaceRunner(ConcurrentRunner):
             with tracer.recording_all(self.is_strict and level == 1 and tracer.is_needed):
                 run = search.play_next()
             remaining -= 1
-            uses_random = uses_random or has_drawn(run.scenario.seed)
+            uses_random = uses_random or run.has_drawn
             result.levels = search.levels
             unfinished = search.find_unfinished()
             # The bound is the last complete level, or None until level 1 is complete. `unfinished`
