@@ -216,7 +216,9 @@ def language_server():
         while "spectrace.stop" in lenses:  # the check is running
             time.sleep(0.2)
             send("textDocument/codeLens", {"textDocument": {"uri": path.as_uri()}}, id=3)
-            lenses = str(receive())
+            while (answer := receive()).get("id") != 3:  # the verdict is also announced
+                pass
+            lenses = str(answer)
         assert "violates Small" in lenses, lenses
 
 

@@ -238,7 +238,8 @@ class SpecServer(LanguageServer):
             self._publish(self.uri(path), diagnostics)
 
     def announce(self, text: str) -> None:
-        self.window_show_message(lsp.ShowMessageParams(lsp.MessageType.Info, text))
+        with suppress(BrokenPipeError):
+            self.window_show_message(lsp.ShowMessageParams(lsp.MessageType.Info, text))
 
     def show_verdicts(self) -> None:
         """Asks the editor to refresh the code lenses above instances."""
