@@ -46,6 +46,8 @@ def format_lines(*lines: dict) -> str:
 FILES = {
     "whole.spec": f"{LAMP}instance one: expect holds\n",
     "partial.spec": f"{LAMP}liveness Never: eventually false\ninstance one:\n    view lit, used\n",
+    "whole_run.spec": f"{LAMP}instance one: expect holds\n",  # a run would refute `Never`
+    "partial_run.spec": f"{LAMP}recoverable Dark: not lit\ninstance one: expect holds\n",
     "Lamp.tla": MODULE,
     "whole.cfg": "INIT Init NEXT Toggle",
     "partial.cfg": "INIT Init NEXT Toggle CONSTANT Watts = 40",
@@ -73,7 +75,7 @@ COMMANDS = [
     "validate Lamp.tla {}.ndjson --config whole.cfg",
     "linearizable {}_history.ndjson",
     "drive {}.py",
-    "run {}.spec --simulate --duration 1s",
+    "run {}_run.spec --simulate --duration 1s",
     "sweep {}_sweep.toml --jobs 1",
 ]
 KEYS = {"kind", "subject", "reason", "remedy", "place", "intended"}
