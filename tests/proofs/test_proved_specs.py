@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import tomllib
+from concurrent.futures import ProcessPoolExecutor
 from contextlib import suppress
+from multiprocessing import get_context
 
 import pytest
 from other_solver import cvc5_confirms
@@ -33,6 +35,7 @@ from spectrace.proofs.smt.unbounded.theories.defaults import (
 
 PROOFS = shipped_proofs()
 TIMEOUT = 60  # seconds of CPU for an attempt at one query
+LONG_SECONDS = 10  # of a whole proof
 SHORT = 0.1  # the same, for queries of which one must fail
 
 
@@ -81,8 +84,7 @@ def test_every_shipped_lemma_file_is_in_the_record():
     assert with_lemmas <= {proof.spec for proof in PROOFS}
 
 
-@pytest.mark.parametrize("proof", as_cases(PROOFS))
-def test_the_proof_goes_through(proof):
+def prove_shipped(proof):
     result = spectrace.prove(
         proof.spec,
         proof.instance,
@@ -93,7 +95,17 @@ def test_the_proof_goes_through(proof):
         jobs=1,
         timeout=TIMEOUT,
     )
-    assert result.verdict == "holds"
+    return result.verdict
+
+
+@pytest.mark.parametrize("proof", as_cases(PROOFS))
+def test_the_proof_goes_through(proof):
+    if proof.seconds < LONG_SECONDS:
+        assert prove_shipped(proof) == "holds"
+        return
+    # Like a command, a long proof gets a new process, so that earlier tests cannot affect Z3.
+    with ProcessPoolExecutor(1, get_context("spawn")) as pool:
+        assert pool.submit(prove_shipped, proof).result() == "holds"
 
 
 @pytest.mark.parametrize("proof", as_cases([x for x in PROOFS if x.cvc5]))
