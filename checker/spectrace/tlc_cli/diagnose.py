@@ -26,7 +26,6 @@ from spectrace.core.tla.language.modules import ModuleLoader, read_module
 from spectrace.core.tla.language.resolve import Resolver
 from spectrace.core.tla.semantics.terms import Kind, Level, Location
 
-_SYNTAX_CODES = (errors.SYNTAX, errors.PRECEDENCE, errors.TOO_DEEP, errors.UNKNOWN_MODULE)
 _IMPORT = compile_on_use(rf"{text.STRING}|\b(INSTANCE|MODULE)\s+(\w+)")
 # Parts of a proof whose words need not be names in scope
 _OPAQUE = ("except_update_record_field", "module_ref", "prefixed_op", "subexpression")
@@ -43,15 +42,10 @@ def diagnose(
     loader = (_SemanticLoader if resolves else _SyntaxLoader)(root, folders, read)
     loader.levels = _StrictLevelChecker() if checks_levels else _NoLevelChecker()
     found = _load(loader)
-    if found and not any(map(is_syntax_error, found)):
+    if found and not any(map(errors.is_syntax_error, found)):
         # An error of syntax comes first, also if it is in a later module.
         found = _load(_SyntaxLoader(root, folders, read)) or found
     return loader, found
-
-
-def is_syntax_error(diagnostic: Diagnostic) -> bool:
-    """Does SANY find this error before it resolves any names?"""
-    return diagnostic.code in _SYNTAX_CODES
 
 
 def _load(loader: ModuleLoader) -> list[Diagnostic]:

@@ -23,7 +23,6 @@ from spectrace.core.base.version import __version__
 from spectrace.core.models.loading.tla_options import LIBRARY_VARIABLE
 from spectrace.core.tla.language import errors, text
 from spectrace.core.tla.language.modules import ModuleLoader
-from spectrace.tlc_cli.diagnose import is_syntax_error
 from spectrace.tlc_cli.flags import read_java_options
 from spectrace.tlc_cli.traces import format_span, name_module
 
@@ -144,7 +143,7 @@ def _parse_file(name: str, options: _Options, emit: Callable[[str], None]) -> in
         _report_algorithm_errors(each, emit)
     warnings = [w for w in _list_warnings(loader) if int(w.code) not in options.suppressed]
     emit(render_parsing(loader.sources or [source], found, warnings))
-    if any(map(is_syntax_error, found)):
+    if any(map(errors.is_syntax_error, found)):
         return FAILURE
     escalated = {int(warning.code) for warning in warnings} & options.escalated
     for code in sorted(escalated):
@@ -229,7 +228,7 @@ def render_parsing(
     on_disk = [source for source in sources if source.name.endswith(".tla")]
     files = dict.fromkeys([*on_disk, *(diagnostic.source for diagnostic in found)])
     # Editors put an error into the file that was named last.
-    if error := next(filter(is_syntax_error, found), None):
+    if error := next(filter(errors.is_syntax_error, found), None):
         parsed = [*(source for source in files if source != error.source), error.source]
         return "\n".join([*map(_announce, parsed), *_render_syntax_error(error)])
     lines = list(map(_announce, files))

@@ -70,3 +70,8 @@ def count_arguments(count: int) -> str:
     if count == 0:
         return "no arguments"
     return "1 argument" if count == 1 else f"{count} arguments"
+
+
+def is_syntax_error(diagnostic: Diagnostic) -> bool:
+    """Does SANY find this error before it resolves any names?"""
+    return diagnostic.code in (SYNTAX, PRECEDENCE, TOO_DEEP, UNKNOWN_MODULE)
