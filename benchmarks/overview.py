@@ -2,9 +2,9 @@
 
     python benchmarks/overview.py CHECKOUTS --tlc tla2tools.jar:CommunityModules.jar
 
-CHECKOUTS has the repositories of tla/held_out.toml. Java, SPIN, Rumur and GCC must be installed,
-and the machine idle. Each row is stored as soon as it is known, so a later call measures only what
-is missing. overview_page.py makes the page from the results.
+CHECKOUTS has the repositories of held_out.toml and long.toml in tla/. Java, SPIN, Rumur and GCC
+must be installed, and the machine idle. Each row is stored as soon as it is known, so a later call
+measures only what is missing. overview_page.py makes the page from the results.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ from typing import Any
 import tla
 from first_runs import EDITED, STAGES, empty_cache, measure_edits
 from measuring import measure
-from overview_page import LISTING
+from overview_page import LISTING, LONG_LISTING
 from run import WARM_UP_RUNS, describe_machine
 from tools import (
     HERE,
@@ -55,10 +55,10 @@ SEARCHES = {  # Rumur would need minutes for the larger two
     "two_phase_commit-9": ["c", "spin"],
 }
 REDUCTIONS = {"ask": [], "ring": ["-DN=12"]}  # with SPIN's flags
-REDUCTION_SECONDS = 30
+REDUCTION_SECONDS = 60
 EDIT_RUNS = 3
 LARGE_THREADS = 2
-LARGE_SECONDS = 1800  # the time limit for a model at its larger size
+LARGE_SECONDS = 1800  # the time limit for a model of long.toml
 
 
 def find_in_output(pattern: str, *command: str) -> str:
@@ -111,17 +111,6 @@ def compare_with_tlc(
     return {"spectrace": run_check(command, seconds), "tlc": asdict(theirs)}
 
 
-def compare_enlarged(
-    model: tla.Model, larger: dict[str, str], models: Path, jars: str, folder: Path
-) -> Row:
-    """`larger` maps texts of the model to their replacements."""
-    copy = shutil.copytree(models, folder / "models")
-    for file in (copy / model.module, copy / model.config):
-        for old, new in larger.items():
-            file.write_text(file.read_text(encoding="utf-8").replace(old, new), encoding="utf-8")
-    return compare_with_tlc(model, copy, jars, LARGE_SECONDS, folder, LARGE_THREADS)
-
-
 def build_and_run(build: Callable[[], list[str]], tool: str, folder: Path) -> Row:
     start = time.perf_counter()
     command = build()
@@ -155,7 +144,7 @@ def compare_reductions(name: str, seconds: float, folder: Path) -> Row:
         run_build_step(["gcc", "-O2", "-DSAFETY", "pan.c", "-o", "pan"], folder)
         return ["./pan"]
 
-    ours = run_check(make_check_command(spec, "--reduce", "--engine", "compiled"), seconds)
+    ours = run_check(make_check_command(spec, "--reduce"), seconds)
     return {"spectrace": ours, "spin": build_and_run(build, "spin", folder)}
 
 
@@ -164,20 +153,23 @@ def time_edits(name: str, _: Path) -> Row:
     return {stage: median(run[i] for run in runs) for i, stage in enumerate(STAGES)}
 
 
+def write_models(folder: Path, listing: Path) -> Iterator[tuple[str, tla.Model]]:
+    names = tomllib.loads(listing.read_text(encoding="utf-8"))
+    return zip(names, tla.write_models(folder, listing, only=[""]), strict=True)
+
+
 def list_cases(
     options: argparse.Namespace, models: Path
 ) -> Iterator[tuple[str, str, Callable[[Path], Row]]]:
     """Each row's table and name, and a function that measures it in a scratch folder."""
     shutil.copytree(options.checkouts, models, ignore=shutil.ignore_patterns(".git"))
     shutil.copytree(HERE / "tla", models, dirs_exist_ok=True)
-    entries = tomllib.loads(LISTING.read_text(encoding="utf-8"))
-    written = dict(zip(entries, tla.write_models(models, LISTING, only=[""]), strict=True))
     shared = (models, options.tlc, options.time_limit)
-    for name, model in written.items():
+    for name, model in write_models(models, LISTING):
         yield "models", name, partial(compare_with_tlc, model, *shared)
-    for name, model in written.items():
-        if larger := entries[name].get("larger"):
-            yield "large", name, partial(compare_enlarged, model, larger, models, options.tlc)
+    long = (models, options.tlc, LARGE_SECONDS)
+    for name, model in write_models(models, LONG_LISTING):
+        yield "large", name, partial(compare_with_tlc, model, *long, threads=LARGE_THREADS)
     for name in SMALL_MODELS:
         model = tla.Model(f"{name}.tla", f"{name}.cfg", deadlock=False)
         yield "small", name, partial(compare_with_tlc, model, *shared)

@@ -21,6 +21,7 @@ Rows = dict[str, Row]  # by model
 
 HERE = Path(__file__).resolve().parent
 LISTING = HERE / "tla" / "held_out.toml"
+LONG_LISTING = HERE / "tla" / "long.toml"
 LONG_SECONDS = 10  # a model counts towards the headline if TLC needs longer
 RIVALS = {"tlc": "TLC", "c": "hand-written C", "spin": "SPIN", "rumur": "Rumur"}
 BLOCK = re.compile(r"(<!-- generated: (\w+) -->\n).*?(<!-- end -->)", re.DOTALL)
@@ -122,8 +123,8 @@ def tabulate_edits(name: str, row: dict[str, float]) -> dict[str, str]:
     return {"spec": f"`{name}`"} | {stage: format_number(cpu) for stage, cpu in row.items()}
 
 
-def link_models() -> dict[str, str]:
-    listing = tomllib.loads(LISTING.read_text(encoding="utf-8"))
+def link_models(file: Path) -> dict[str, str]:
+    listing = tomllib.loads(file.read_text(encoding="utf-8"))
     return {
         name: f"[{name}](https://github.com/{entry['repository']})"
         for name, entry in listing.items()
@@ -151,7 +152,7 @@ def describe_growth(large: Rows) -> str:
     ratio, extent = summarise_ratios(large, "wall")
     minutes = sorted(round(row["tlc"]["wall"] / 60) for row in large.values())
     return (
-        f"On {len(large)} of them, at sizes that take TLC {minutes[0]} to {minutes[-1]} minutes "
+        f"On {len(large)} others, which take TLC {minutes[0]} to {minutes[-1]} minutes "
         f"with two workers, the median is {ratio} times ({extent})."
     )
 
@@ -201,16 +202,16 @@ def describe_setup(setup: dict[str, str]) -> str:
 def make_blocks(results: dict[str, Any]) -> dict[str, str]:
     models = results["models"]
     large = results["large"]
-    links = link_models()
+    links, long_links = link_models(LISTING), link_models(LONG_LISTING)
     compared = models | results["small"] | results["searches"] | results["reductions"]
-    compared |= {f"large {name}": row for name, row in large.items()}
+    compared |= large
     losses = [
         *list_losses(compared, "wall", "takes longer"),
         *list_losses(compared, "peak_mib", "needs more memory"),
     ]
     tables = {
         "models": [tabulate_model(link, models[name]) for name, link in links.items()],
-        "large": [tabulate_model(*item) for item in large.items()],
+        "large": [tabulate_model(link, large[name]) for name, link in long_links.items()],
         "small": [tabulate_model(f"`{name}`", row) for name, row in results["small"].items()],
         "searches": [tabulate_search(*item) for item in results["searches"].items()],
         "reductions": [tabulate_reduction(*item) for item in results["reductions"].items()],

@@ -5,7 +5,6 @@ from __future__ import annotations
 import math
 import signal
 from pathlib import Path
-from types import SimpleNamespace
 from unittest.mock import Mock
 
 import pytest
@@ -16,9 +15,10 @@ from tiers import chunks
 import spectrace
 from spectrace.cli import run
 from spectrace.core.base.limits import Progress
-from spectrace.core.checking import background_walks
+from spectrace.core.checking import background_walks, child
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.reach import estimate_seconds_to_depth, estimate_seconds_to_end
+from spectrace.core.checking.scheduler import SHARES, Method, Scheduler
 from spectrace.core.engines.native.searching import running
 from spectrace.core.engines.native.searching.halt import HaltFlag
 
@@ -31,8 +31,8 @@ SHORT = {"turns": 12}
 def early_walks(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("SPECTRACE_SWARM", raising=False)
     monkeypatch.setattr(running, "PROGRESS_SECONDS", 0.0)
+    monkeypatch.setitem(SHARES, Method.WALKS, SHARES[Method.WALKS]._replace(start=0))
     for name, value in {
-        "START_SECONDS": 0.0,
         "NEAR_END_SECONDS": 0.0,
         "SETUP_SECONDS": 1e6,
         "LEAST_SECONDS": 100.0,
@@ -49,7 +49,9 @@ def patient_search(monkeypatch: pytest.MonkeyPatch) -> None:
 
     def wait_and_watch(walks: background_walks.BackgroundWalks, progress: Progress) -> None:
         watch(walks, progress)
-        walks._wait()
+        if walks._child:
+            walks._wait(walks._child)
+            walks.scheduler.report(progress)
         watch(walks, progress)
 
     monkeypatch.setattr(background_walks.BackgroundWalks, "watch", wait_and_watch)
@@ -132,10 +134,10 @@ def test_all_violations(
     searches = []
     wait = background_walks.BackgroundWalks._wait
 
-    def wait_twice(walks: background_walks.BackgroundWalks) -> None:
+    def wait_twice(walks: background_walks.BackgroundWalks, process: child.Child) -> None:
         searches.append(walks)
         if len(searches) <= 2:  # the third search has no property
-            wait(walks)
+            wait(walks, process)
 
     monkeypatch.setattr(background_walks.BackgroundWalks, "_wait", wait_twice)
     result = check(lock, SHORT, every=True, deadlock=False, max_states=100_000)
@@ -177,22 +179,26 @@ def test_they_can_be_switched_off(
 def test_a_search_goes_on_if_their_process_dies(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(background_walks, "CHILD_SCRIPT", "sys.exit(3)")
+    monkeypatch.setattr(child, "CHILD_SCRIPT", "sys.exit(3)")
     result = check(write_lock(tmp_path, "spec"), SHORT, max_states=100_000)
     assert (result.verdict, result.stopped_by) == ("unknown", "states")
 
 
+def make_walks(model: Mock) -> background_walks.BackgroundWalks:
+    scheduler = Scheduler(spectrace.Limits(), None)
+    return background_walks.BackgroundWalks(model, SearchOptions(swarm=True), scheduler, None)
+
+
 def test_ctrl_c_ends_the_wait_for_a_shorter_counterexample(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(background_walks, "HOPELESS_SECONDS", 300.0)
-    monkeypatch.setattr(background_walks, "START_SECONDS", math.inf)
-    walks = background_walks.BackgroundWalks(Mock(spec=[]), SearchOptions(), None)
+    walks = make_walks(Mock(spec=[]))
     walks.discovery = background_walks.Discovery(None, "Closed is violated", 50)
 
-    def press_ctrl_c(timeout: float | None) -> None:
+    def press_ctrl_c() -> None:
         signal.raise_signal(signal.SIGINT)
         pytest.fail("it is still waiting")
 
-    walks._messages = SimpleNamespace(empty=lambda: True, get=press_ctrl_c)
+    walks._child = Mock(is_done=False, allowance=press_ctrl_c)
     with HaltFlag()(None), pytest.raises(KeyboardInterrupt):
         walks.watch(at_level([10**level for level in range(6)]))
 
@@ -200,7 +206,7 @@ def test_ctrl_c_ends_the_wait_for_a_shorter_counterexample(monkeypatch: pytest.M
 @pytest.mark.parametrize(("width", "expected"), [(2, False), (1000, True)])
 def test_a_narrow_search_has_no_walks(width: int, expected: bool) -> None:
     describe = Mock(return_value=None)
-    walks = background_walks.BackgroundWalks(Mock(spec=[], pack=describe), SearchOptions(), None)
+    walks = make_walks(Mock(spec=[], pack=describe))
     walks.watch(at_level([width] * 50))
     assert describe.called == expected
 
@@ -220,20 +226,6 @@ def test_estimates_of_the_time_to_a_depth() -> None:
     assert estimate_seconds_to_end(at_level([1000] * 20)) == math.inf
     assert estimate_seconds_to_end(at_level([8000, 9000, 9000, 8000, 6000, 4000])) < 1
     assert estimate_seconds_to_depth(at_level([1, 10]), 9) is None
-
-
-def test_they_give_way_when_memory_is_short(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(background_walks, "CHILD_SCRIPT", "sys.stdin.buffer.read()")
-    available = Mock()
-    monkeypatch.setattr("spectrace.core.system.memory.available_memory", available)
-    exits = []
-    with background_walks.BackgroundWalks(Mock(pack=int), SearchOptions(), None) as walks:
-        for megabytes in (300, 1000, 300, 100):
-            available.return_value = megabytes << 20
-            exits.append(walks._process.poll() if walks._process else "absent")
-            walks.watch(Progress(1, 1, 1, 1, 1.0, 0, (1,)))
-        assert exits == ["absent", "absent", None, None]
-        assert walks._process.wait() == -signal.SIGKILL
 
 
 LIFT = """protocol lift
@@ -263,7 +255,6 @@ def test_their_lasso_is_the_result_unless_the_search_has_one(top: int) -> None:
 @pytest.mark.usefixtures("patient_search")
 @pytest.mark.parametrize("seed", chunks(30))
 def test_they_never_change_the_verdict_on_a_random_spec(seed: int, monkeypatch) -> None:
-    monkeypatch.delenv("SPECTRACE_DIAGRAMS", raising=False)
     monkeypatch.setattr(background_walks, "SETUP_SECONDS", 2.0)
     monkeypatch.setattr(background_walks, "LEAST_SECONDS", 2.0)
     text = FairProtocol(seed).text()

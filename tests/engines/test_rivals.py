@@ -1,5 +1,8 @@
 """The race of a search with other methods: the winner changes nothing but the counts."""
 
+from math import inf
+from types import SimpleNamespace
+
 import pytest
 from fuzz.cases import Case
 from fuzz.diagrams import compare_diagrams
@@ -8,8 +11,9 @@ from tiers import chunks
 
 import spectrace
 from spectrace.core.base.errors import Disagreement
-from spectrace.core.checking.background_walks import SearchAbandoned
+from spectrace.core.checking import child
 from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.scheduler import SHARES, Method, Scheduler, SearchAbandoned
 from spectrace.core.checking.spec import plain_race, reduced, rival, rival_process
 from spectrace.core.checking.spec.conclusion import SpecConclusion
 from spectrace.core.engines.results import Result, Verdict
@@ -40,6 +44,7 @@ single process Ear
         is_awake := true"""
 JAMMED = "    action Jam\n        require position == 3\n        position := 0"
 VACUOUS = "invariant Odd: position[1] == 3 implies position[2] == 1"
+DEEP = "invariant Last: position[1] + position[2] == 4 implies position[2] == 2"
 COUNTED = "instance two: n = 2\n    expect holds\n    depth 4\n    states 10"
 ENDLESS = "protocol endless\nvar n: int = 0\naction Up\n    n += 1\ninvariant Low: n != -1\n"
 
@@ -47,8 +52,9 @@ ENDLESS = "protocol endless\nvar n: int = 0\naction Up\n    n += 1\ninvariant Lo
 @pytest.fixture(autouse=True)
 def early_rivals(monkeypatch):
     monkeypatch.delenv(rival.SWITCH_VARIABLE)
-    monkeypatch.setattr(rival, "START_SECONDS", 0)
-    monkeypatch.setattr(plain_race, "START_SECONDS", 0)
+    monkeypatch.setattr(plain_race, "LONG_SECONDS", 0)
+    for method in (Method.DIAGRAMS, Method.REDUCTION):
+        monkeypatch.setitem(SHARES, method, SHARES[method]._replace(start=0))
 
 
 @pytest.mark.parametrize(
@@ -94,7 +100,7 @@ def test_the_diagrams_follow_a_search_without_memory(is_broken, monkeypatch):
     monkeypatch.setattr(reduced, "run_search", give_up)
     if is_broken:
         spoil = "from spectrace.core.engines.symbolic.search import Search; del Search.saturate\n"
-        monkeypatch.setattr(rival, "CHILD_SCRIPT", spoil + rival.CHILD_SCRIPT)
+        monkeypatch.setattr(child, "CHILD_SCRIPT", spoil + child.CHILD_SCRIPT)
     result = spectrace.check(DIALS.format(""), reduce=True)
     assert (result.verdict, result.exit) == (("unknown", 70) if is_broken else ("holds", 0))
 
@@ -104,7 +110,7 @@ def test_the_diagrams_follow_a_search_without_memory(is_broken, monkeypatch):
 )
 def test_hopeless_diagrams_give_up_without_a_limit(spec, sizes):
     instance = spectrace.bind(spec, sizes=sizes)
-    assert not rival_process.compete(rival.DIAGRAMS, instance, SearchOptions(), False, pytest.fail)
+    assert not rival_process.compete(Method.DIAGRAMS, instance, SearchOptions(), False, pytest.fail)
 
 
 RETURNS = "liveness Returns: always eventually position[1] == 0"
@@ -125,16 +131,21 @@ instance lean: hide tries"""
 
 @pytest.mark.parametrize(
     ("more", "wins"),
-    [(UNHEARD, 1), (JAMMED, 1), (VACUOUS, 1), (COUNTED, 0), (GHOSTLY, 2), (MEASURED, 0)],
-    ids=["capacity", "untaken", "vacuous", "counts", "ghost", "lasso"],
+    [(UNHEARD, 1), (JAMMED, 1), (VACUOUS, 1), (DEEP, 2), (COUNTED, 0), (GHOSTLY, 2), (MEASURED, 0)],
+    ids=["capacity", "untaken", "vacuous", "premise", "counts", "ghost", "lasso"],
 )
 def test_both_rivals_follow_the_rules_of_the_plain_search(more, wins):
     assert compare_winners(DIALS.format(more)) == wins
 
 
+def make_race(instance, **options):
+    options = SearchOptions(scheduler=Scheduler(spectrace.Limits(), None), **options)
+    return plain_race.PlainRace(instance, options, None)
+
+
 def test_a_search_that_finishes_keeps_its_counts():
     seen = []
-    with winning(rival.DIAGRAMS):
+    with winning(Method.DIAGRAMS):
         result = spectrace.check(DIALS.format(RETURNS), progress=seen.append)
     assert (result.engine, result.transitions) == ("native", 18)
     assert [x.note[:29] for x in seen if x.note] == ["holds: all 9 reachable states"]
@@ -145,13 +156,13 @@ def test_a_search_that_finishes_keeps_its_counts():
 )
 def test_a_limit_leaves_what_a_rival_has_shown(kinds, verdict):
     def run_out_of_time(options):
-        options.progress(spectrace.Progress(1, 1, 1, 1, 9.0, 0))
+        options.scheduler.watch(spectrace.Progress(1, 1, 1, 1, 9.0, 0))
         return SpecConclusion(Result(Verdict.UNKNOWN, stopped_by="time"), instance)
 
     instance = spectrace.bind(DIALS.format(RETURNS))
     with (
-        winning(rival.DIAGRAMS, kinds),
-        plain_race.PlainRace(instance, SearchOptions(), None) as race,
+        winning(Method.DIAGRAMS, kinds),
+        make_race(instance) as race,
     ):
         result = race.run(run_out_of_time).result
     assert (result.verdict, result.safety.distinct_states) == (verdict, 9)
@@ -165,27 +176,29 @@ def stop_at_the_news(stop):
     return watch
 
 
-@pytest.mark.parametrize("stop", [KeyboardInterrupt, SearchAbandoned])
+@pytest.mark.parametrize(
+    "stop", [KeyboardInterrupt(), SearchAbandoned(Method.WALKS)], ids=["ctrl_c", "walks"]
+)
 def test_an_announced_violation_is_not_lost(stop):
     text = DIALS.format("invariant Early: position[1] < 2")
-    with winning(rival.DIAGRAMS):
+    with winning(Method.DIAGRAMS):
         result = spectrace.check(text, progress=stop_at_the_news(stop))
     assert (result.exit, len(result.trace), result.is_from_rival) == (12, 2, True)
 
 
 def test_a_counterexample_to_an_announced_pass_is_a_bug():
-    with winning(rival.DIAGRAMS), pytest.raises(Disagreement):
-        spectrace.check(DIALS.format(""), progress=stop_at_the_news(SearchAbandoned))
+    with winning(Method.DIAGRAMS), pytest.raises(Disagreement):
+        spectrace.check(DIALS.format(""), progress=stop_at_the_news(SearchAbandoned(Method.WALKS)))
 
 
 def test_a_rival_ends_the_search_for_cycles(monkeypatch):
-    monkeypatch.setattr(plain_race.PlainRace, "watch", lambda *_: None)
-    with winning(rival.DIAGRAMS):
+    monkeypatch.setattr(Scheduler, "watch", lambda *_: None)
+    with winning(Method.DIAGRAMS):
         assert spectrace.check(DIALS.format(RETURNS), rivals="first").is_from_rival
 
 
 def test_states_that_could_never_be_stored_end_the_search(monkeypatch):
-    monkeypatch.setattr(plain_race, "FIRST_SHARE", 10)
+    monkeypatch.setitem(SHARES, Method.DIAGRAMS, SHARES[Method.DIAGRAMS]._replace(first=10))
     result = spectrace.check(DIALS.format(RETURNS), sizes=MANY, audit=0.01)
     assert (result.verdict, result.distinct_states) == ("holds", 3**30)
 
@@ -195,6 +208,12 @@ def test_states_that_could_never_be_stored_end_the_search(monkeypatch):
     [
         ([], True, True),
         ([], False, False),
+        (["--rivals", "first"], False, True),
+        (["--rivals", "first", "--engine", "native"], False, True),
+        (["--rivals", "announce"], True, False),
+        (["--rivals", "off"], True, False),
+        (["--rivals", "off", "--reduce"], True, False),
+        (["--reduce", "--engine", "native"], False, True),
         (["--engine", "native"], True, False),
         (["--max-states", "99"], True, False),
         (["--max-depth", "99"], True, False),
@@ -208,46 +227,97 @@ def test_the_first_verdict_ends_a_check_in_a_terminal(
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("spectrace.core.commands.check.is_terminal", lambda _: is_terminal)
     (tmp_path / "dials.spec").write_text(DIALS.format(RETURNS))
-    with winning(rival.DIAGRAMS):
+    with winning(Method.DIAGRAMS):
         run = cli("check", "dials.spec", "-v", *flags)
     assert "holds" in run.out
     assert ("searched on decision diagrams" in run.out) == has_won
 
 
-def test_the_share_of_the_rivals_shrinks(monkeypatch):
-    """The rivals take all the time that the race allows them, in slices of a thousandth."""
-    race = plain_race.PlainRace(spectrace.bind(DIALS.format("")), SearchOptions(), None)
-    for searched, least, most in (
-        (5, 0.2, 0.5),
-        (60, 0.1, 0.5),
-        (180, 0.05, 0.15),
-        (9000, 0.05, 0.15),
-    ):
-        monkeypatch.setattr(plain_race.PlainRace, "searched", searched)
-        for each in race.rivals:
-            while race.may_run(each) and each.seconds < searched:
-                each.seconds += searched / 1000
-        assert all(each.seconds for each in race.rivals)
-        assert least < sum(each.seconds for each in race.rivals) / searched < most
+@pytest.mark.parametrize(
+    "flags",
+    [["--save", "saved"], ["--max-depth", "9"], ["--engine", "compiled"]],
+    ids=["save", "depth", "engine"],
+)
+def test_rivals_that_cannot_start_are_refused(flags, cli):
+    run = cli("check", "die_hard", "--rivals", "first", *flags)
+    assert run.code == 1 and f"--rivals first cannot be combined with {flags[0]}" in run.err
 
 
-def test_the_largest_rival_leaves_when_all_exceed_the_memory():
-    options = SearchOptions(spectrace.Limits(max_memory=10 << 30))
-    race = plain_race.PlainRace(spectrace.bind(DIALS.format("")), options, None)
-    for gigabytes, evicted in (((4, 5), [False, False]), ((6, 5), [True, False])):
-        for each, size in zip(race.rivals, gigabytes, strict=True):
-            each.memory = size << 30
-        assert list(map(race.must_evict, race.rivals)) == evicted
+@pytest.mark.parametrize(
+    ("mode", "cores", "searched", "least", "most"),
+    [
+        ("announce", 2, 5, 0.2, 0.5),
+        ("announce", 2, 9000, 0.05, 0.15),
+        ("first", 2, 5, 0.9, 1.1),
+        ("first", 2, 9000, 0.9, 1.1),
+        ("announce", 4, 5, inf, inf),
+    ],
+)
+def test_the_share_of_the_rivals(mode, cores, searched, least, most, monkeypatch):
+    monkeypatch.setattr(child.Child, "start", lambda _: None)
+    monkeypatch.setattr(plain_race, "count_cores", lambda: cores)
+    race = make_race(spectrace.bind(DIALS.format("")), rivals=mode)
+    race.scheduler.clock = SimpleNamespace(cpu=searched, elapsed=searched)
+    race.poll()
+    allowances = [each.allowance() for each in race.rivals]
+    assert len(allowances) == 2 and least <= sum(allowances) / searched <= most
 
 
-@pytest.mark.parametrize("method", [rival.DIAGRAMS, rival.REDUCTION])
+@pytest.mark.parametrize(
+    ("more", "levels", "is_due"),
+    [("", (9, 90, 900), True), ("", (900, 90, 9), False), (RETURNS, (900, 90, 9), True)],
+    ids=["growing", "ending", "liveness"],
+)
+def test_the_forecast_starts_the_rivals(more, levels, is_due, monkeypatch):
+    monkeypatch.setattr(child.Child, "start", lambda _: None)
+    monkeypatch.setattr(plain_race, "LONG_SECONDS", 4)
+    race = make_race(spectrace.bind(DIALS.format(more)))
+    race.scheduler.clock = SimpleNamespace(elapsed=3)
+    race.scheduler.progress = spectrace.Progress(999, 0, 0, 3, 3.0, 0, levels)
+    race.poll()
+    assert bool(race.rivals) == is_due
+
+
+@pytest.mark.parametrize(
+    ("step", "stop", "code"),
+    [("", "time", 0), ("impossible ", "time", 12), ("", "interrupt", 0)],
+)
+def test_scenarios_are_checked_when_a_verdict_is_announced(step, stop, code, monkeypatch):
+    def use_up_the_time(instance, options, _):
+        options.progress(spectrace.Progress(1, 1, 1, 1, 9.0, 0))
+        monkeypatch.setattr("spectrace.core.models.spec.scenarios.check_scenarios", pytest.fail)
+        return SpecConclusion(Result(Verdict.UNKNOWN, stopped_by=stop), instance)
+
+    monkeypatch.setattr("spectrace.core.checking.spec.search.run_search", use_up_the_time)
+    with winning(Method.DIAGRAMS):
+        result = spectrace.check(DIALS.format(f"{step}scenario turn\n    _: Turn"))
+    assert (result.exit, result.is_from_rival) == (code, True)
+
+
+@pytest.mark.parametrize(
+    ("counts", "states"), [("", 9), ("\n    depth 4", 9), ("\n    states 8", 0)]
+)
+def test_a_test_takes_the_first_verdict_unless_it_expects_counts(
+    counts, states, tmp_path, monkeypatch
+):
+    seen = []
+    monkeypatch.setattr(plain_race.PlainRace, "note", lambda _, result: seen.append(result))
+    spec = tmp_path / "dials.spec"
+    spec.write_text(DIALS.format(f"instance two: n = 2\n    expect holds{counts}"))
+    with winning(Method.DIAGRAMS):
+        result = spectrace.test([spec])
+    assert (result.exit == 0, bool(seen)) == (bool(states), not counts)
+
+
+@pytest.mark.parametrize("method", [Method.DIAGRAMS, Method.REDUCTION])
 def test_a_lasso_comes_whole_from_the_process_of_a_rival(method, monkeypatch):
     def give_up(instance, options, _):
-        options.poll()
         return SpecConclusion(Result(Verdict.UNKNOWN, stopped_by="memory"), instance)
 
     monkeypatch.setattr("spectrace.core.checking.spec.search.run_search", give_up)
-    monkeypatch.setattr(plain_race.PlainRace, "may_run", lambda _, own: own.method == method)
+    monkeypatch.setattr(
+        plain_race.PlainRace, "measure_allowance", lambda _, own: inf if own == method else 0
+    )
     result = spectrace.check(DIALS.format("liveness Far: eventually position[1] == 3"))
-    assert (result.exit, result.reduced) == (13, method == rival.REDUCTION)
+    assert (result.exit, result.reduced) == (13, method == Method.REDUCTION)
     assert "a cycle of 6 steps" in str(result) and result.data()["fairness"]

@@ -8,6 +8,7 @@ from agreement import instance_of
 import spectrace
 from spectrace.core.checking import early_liveness
 from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.scheduler import Scheduler
 from spectrace.core.checking.spec.model import SpecModel
 
 # Only liveness and refinement read `bits`, so safety needs few of the states.
@@ -106,7 +107,8 @@ def test_early_lassos_wait_for_safety(monkeypatch) -> None:
     monkeypatch.setattr(early_liveness.TimeShare, "elapsed", 10.0)
     monkeypatch.setattr(early_liveness.EarlyLiveness, "_check", lambda *_: checks.append(1))
     model = SpecModel(instance_of(DIALS + LIVENESS))
-    early = early_liveness.EarlyLiveness(model, SearchOptions(reduce=True), None)
+    scheduler = Scheduler(spectrace.Limits(), None)
+    early = early_liveness.EarlyLiveness(model, SearchOptions(reduce=True), scheduler, None)
     for is_safe in (False, True):
         early.watch(spectrace.Progress(10**6, 0, 0, 0, 10.0, 0, is_safe=is_safe))
         assert bool(checks) == is_safe

@@ -2,28 +2,37 @@
 
 import os
 from contextlib import contextmanager
+from types import SimpleNamespace
 from unittest.mock import patch
 
 import spectrace
 from fuzz.product import Finding
-from spectrace.core.checking.spec import plain_race, rival, rival_process
+from spectrace.core.checking.auditing import budget
+from spectrace.core.checking.child import Child
+from spectrace.core.checking.scheduler import Method
+from spectrace.core.checking.spec import plain_race, rival
 from spectrace.core.engines.native.run import Exploration
 from spectrace.core.engines.results import Progress, Result, Verdict
 
 
 @contextmanager
-def winning(method: str | None, kinds=("safety", "verdict")):
+def winning(method: Method | None, kinds=("safety", "verdict")):
     """That rival sends these kinds of conclusions before the search begins. No other one runs."""
     run = Exploration.run
 
-    def start(self):
-        def report(kind, conclusion):
+    def start(child):
+        def send(kind, content):
             if kind in kinds:
-                self.race.receive(kind, conclusion)
+                child.on_message(kind, content)
+            assert kind != "bug", content
 
-        if self.method == method and not self.has_left:
-            self.has_left = True
-            rival_process.compete(method, self.race.instance, self.race.options, False, report)
+        child.is_done = True
+        if child.method == method:
+            with patch.object(budget, "OVERRUN_SECONDS"):  # which the job sets for its process
+                child.make_job()(SimpleNamespace(send=send))
+
+    def is_due(race):
+        return race.scheduler._polls and not race.rivals
 
     def report_and_run(self, limits=None, threads=1, progress=None, *rest):
         try:
@@ -36,8 +45,8 @@ def winning(method: str | None, kinds=("safety", "verdict")):
 
     with (
         patch.dict(os.environ, {rival.SWITCH_VARIABLE: "on"}),
-        patch.object(plain_race, "START_SECONDS", 0),
-        patch.object(rival.Rival, "start", start),
+        patch.object(plain_race.PlainRace, "_is_due", is_due),
+        patch.object(Child, "start", start),
         patch.object(Exploration, "run", report_and_run),
     ):
         yield
@@ -62,8 +71,8 @@ def compare_winners(spec, **options) -> int:
         expected = observe(spectrace.check(spec, **options))
     wins = 0
     # Under `reduce`, the diagrams may also win the first search, and lose the second.
-    other = (rival.DIAGRAMS, ["safety"]) if options.get("reduce") else (rival.REDUCTION,)
-    for way in [(rival.DIAGRAMS,), other]:
+    other = (Method.DIAGRAMS, ["safety"]) if options.get("reduce") else (Method.REDUCTION,)
+    for way in [(Method.DIAGRAMS,), other]:
         with winning(*way):
             result = spectrace.check(spec, **options)
         if observe(result) != expected:

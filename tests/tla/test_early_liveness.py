@@ -11,6 +11,7 @@ from tiers import split_seeds
 
 import spectrace
 from spectrace.core.checking import early_liveness
+from spectrace.core.checking.scheduler import SHARES, Method, Share
 from spectrace.core.checking.tla import early_liveness as tla_liveness
 from spectrace.core.engines.native.searching import running
 
@@ -57,7 +58,7 @@ def write(folder: Path, module: str, fairness: str, claim: str, config: str = ""
 @pytest.fixture
 def eager(monkeypatch):
     """Checks are due at once, and have all the time that they need."""
-    monkeypatch.setattr(early_liveness, "START_SECONDS", 0)
+    monkeypatch.setitem(SHARES, Method.LIVENESS, Share(start=0, first=1))
     monkeypatch.setattr(early_liveness, "NEAR_END_SECONDS", 0)
     monkeypatch.setattr(early_liveness, "FIRST_STATES", 20)
     monkeypatch.setattr(early_liveness.TimeShare, "available", 1000.0)

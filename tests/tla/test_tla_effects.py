@@ -12,7 +12,7 @@ from tiers import chunks
 from tla_text import evaluator_for, module_text
 
 import spectrace
-from spectrace.core.checking import early_liveness
+from spectrace.core.checking.scheduler import SHARES, Method, Share
 from spectrace.core.checking.tla import temporal
 from spectrace.core.engines.native.tla.fallback import Fallback
 from spectrace.core.engines.native.tla.run import TlaExploration
@@ -326,7 +326,7 @@ def test_walks_find_a_lasso_of_a_fair_action(step: str, engine: str, tmp_path: P
 
 @pytest.mark.slow(drafts=True)
 def test_endless_walks_are_checked_from_the_first(tmp_path: Path, monkeypatch) -> None:
-    monkeypatch.setattr(early_liveness, "SHARE", 0)
+    monkeypatch.setitem(SHARES, Method.LIVENESS, Share(start=0, first=0))
     path = write(tmp_path, CYCLE.replace("STEP", "TRUE"), "SPECIFICATION Spec PROPERTY Leaves")
     run = spectrace.tlc(["-Dtlc2.TLC.stopAfter=600", "-simulate", "-depth", "9", path])
     assert run.exit == 13 and int(re.search(r"(\d+) traces generated", str(run))[1]) < 10_000

@@ -5,11 +5,17 @@ They are not in engines/results.py because the native search must not import tha
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from contextvars import ContextVar
+
 from spectrace.core.base import arguments
 from spectrace.core.base.fast_dataclass import strict_dataclass
 
 # Loading and compiling may take this much memory, however small `max_memory` is.
 PROGRAM_BYTES = 100 << 20
+# What the methods beside a search leave of its threads, and of its memory once it is on disk.
+THREADS_LEFT: ContextVar[Callable[[int], int]] = ContextVar("threads_left", default=int)
+MEMORY_LEFT: ContextVar[Callable[[int], int]] = ContextVar("memory_left", default=int)
 
 
 @strict_dataclass(frozen=True)
@@ -68,3 +74,5 @@ class Progress:
     """With a note: safety holds, and only liveness or refinement remains to be checked."""
     nodes: int | None = None
     """In place of counts, the nodes that a search on decision diagrams has made."""
+    methods: tuple[str, ...] = ()
+    """The methods that run beside the search, such as "walks" and "diagrams"."""

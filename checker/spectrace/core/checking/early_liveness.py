@@ -5,8 +5,8 @@ nothing about it. But a *lasso* (a path into a fair cycle that violates a proper
 the first states, and is then a counterexample for the whole model too.
 
 So from the progress callback of the search, a *check* runs now and then on the first 2,000 states,
-then on 10,000, and so on, as long as that takes only SHARE of the time. Each check searches these
-states again, with one thread, and looks for a fair cycle among them. So it cannot disturb the
+then on 10,000, and so on, as long as that stays within its share of the time. Each check searches
+these states again, with one thread, and looks for a fair cycle among them. So it cannot disturb the
 search, and it does not matter how that stores or merges its states. The clock decides when a check
 runs, but not which states it has.
 
@@ -15,24 +15,27 @@ A lasso ends the search and becomes its result. Finding none proves nothing.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterator
-from contextlib import contextmanager, nullcontext, suppress
+from contextlib import contextmanager, suppress
 from typing import Generic
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.core.base.exits import StopCause
-from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Limits, Progress
-from spectrace.core.checking.background_walks import LIMITS, SearchAbandoned
+from spectrace.core.checking.background_walks import LIMITS
 from spectrace.core.checking.interface import C, CheckedModel
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.reach import estimate_seconds_to_end
+from spectrace.core.checking.scheduler import (
+    SHARES,
+    Method,
+    Scheduler,
+    SearchAbandoned,
+    Stopwatch,
+    heeding_interrupts,
+)
 from spectrace.core.system.clocks import perf_counter
-from spectrace.core.system.signals import SIGINT, default_int_handler, getsignal, handle_signal
 
-SHARE = 0.15  # of the time of a search, or of walks
-START_SECONDS = 5.0
 NEAR_END_SECONDS = 30.0  # a search that may take less in all is left alone
 SAFETY_SECONDS = 60.0  # a search for safety alone is not disturbed until it may be endless
 FIRST_STATES = 2_000
@@ -42,29 +45,18 @@ LAST_SECONDS = 20.0  # for the checks after a limit; as long as the search took,
 GRACE_SECONDS = 2.0  # for those after the time limit, Ctrl-C, or the spec's own request
 
 
-class TimeShare:
-    """Accounts for work that may take SHARE of the time from now on."""
+class TimeShare(Stopwatch):
+    """Accounts for the checks of liveness beside a search or walks, from now on."""
 
-    def __init__(self) -> None:
-        self.spent = 0.0
-        self._started = perf_counter()
-        self._cpu_started = time.process_time()
-
-    @property
-    def elapsed(self) -> float:
-        """The seconds since the start: the lesser of real time and CPU time.
-
-        On a busy machine the clock would overrate the work, and with threads the CPU time would.
-        """
-        return min(perf_counter() - self._started, time.process_time() - self._cpu_started)
+    spent = 0.0
 
     @property
     def available(self) -> float:
-        return SHARE * self.elapsed - self.spent
+        return SHARES[Method.LIVENESS].earn(self.elapsed) - self.spent
 
     @contextmanager
     def spending(self) -> Iterator[None]:
-        block = TimeShare()
+        block = Stopwatch()
         try:
             yield
         finally:
@@ -78,24 +70,28 @@ def shorten_end(end: float | None, seconds: float) -> float:
 
 
 class EarlyLiveness(Generic[C]):
-    """The early checks for one search, which must run with `search_options`."""
+    """The early checks for one search."""
 
-    def __init__(self, model: CheckedModel[C], options: SearchOptions, end: float | None) -> None:
+    def __init__(
+        self,
+        model: CheckedModel[C],
+        options: SearchOptions,
+        scheduler: Scheduler,
+        end: float | None,
+    ) -> None:
         self.model = model
         self.options = options
+        self.scheduler = scheduler
         self.end = end
         self.found: C | None = None
         self._is_wanted = options.early_liveness and model.has_liveness
         self._share = TimeShare()
-        is_safety_first = options.reduce and model.reduces_safety_first
-        self._start_seconds = SAFETY_SECONDS if is_safety_first else START_SECONDS
+        self._is_safety_first = options.reduce and model.reduces_safety_first
         self._checked = 0  # the states of the last check
         self._cost = 0.0  # its seconds
         self._expected = 0.0  # the predicted seconds of the next check
-
-    @property
-    def search_options(self) -> SearchOptions:
-        return replace(self.options, progress=self.watch) if self._is_wanted else self.options
+        if self._is_wanted:
+            scheduler.watchers.append(self.watch)
 
     @property
     def _next_states(self) -> int:
@@ -103,11 +99,9 @@ class EarlyLiveness(Generic[C]):
 
     def watch(self, progress: Progress) -> None:
         """Checks liveness if a check is due. Raises SearchAbandoned if it finds a lasso."""
-        if self.options.progress:
-            self.options.progress(progress)
         if progress.is_safe:
             self._share = TimeShare()
-            self._start_seconds = START_SECONDS
+            self._is_safety_first = False
         if not self._is_due(progress):
             return
         # The check gets the memory that the search leaves, and is skipped if that is too little.
@@ -117,18 +111,18 @@ class EarlyLiveness(Generic[C]):
             if memory < progress.memory // GROWTH:
                 return
         end = shorten_end(self.end, OVERRUN * self._share.available)
-        # The search only notes a Ctrl-C, which would not end the check.
-        is_heeded = callable(getsignal(SIGINT))
-        with handle_signal(SIGINT, default_int_handler) if is_heeded else nullcontext():
+        self.scheduler.report(self.scheduler.progress, Method.LIVENESS)
+        with heeding_interrupts():
             self._check(self._next_states, memory, self.options.engine == "python", end)
         if self.found:
-            raise SearchAbandoned
+            raise SearchAbandoned(Method.LIVENESS)
 
     def _is_due(self, progress: Progress) -> bool:
         seconds = self._share.elapsed
-        if seconds < self._start_seconds or progress.distinct < self._next_states:
+        start = SAFETY_SECONDS if self._is_safety_first else SHARES[Method.LIVENESS].start
+        if seconds < start or progress.distinct < self._next_states:
             return False
-        if progress.found:  # a violation of safety comes first
+        if self.scheduler.found:  # a violation of safety comes first
             return False
         is_long = seconds + estimate_seconds_to_end(progress) >= NEAR_END_SECONDS
         return is_long and self._share.available > self._expected

@@ -19,6 +19,7 @@ from spectrace.core.checking.auditing.budget import Budget
 from spectrace.core.system.clocks import perf_counter
 
 if TYPE_CHECKING:
+    from spectrace.core.checking.scheduler import Scheduler
     from spectrace.core.engines.profiles import ActionCounts
 
 
@@ -35,7 +36,7 @@ class SearchOptions:
     """The number of threads was not given, but taken from the machine."""
 
     engine: Literal["native", "compiled", "python", "symbolic"] = "native"
-    """Only TLA+ has "compiled": machine code even if the reference evaluator would end sooner."""
+    """With "compiled", a small model gets machine code too, and a `.spec` has no rivals."""
 
     tries_interpreter: bool = False
     """Plain Python may search a small `.spec`, and the cycles of a small TLA+ model."""
@@ -83,8 +84,8 @@ class SearchOptions:
 
     progress: Callable[[Progress], None] | None = None
 
-    poll: Callable[[], None] | None = None
-    """Called in the check of liveness, which reports no progress. It may raise like Ctrl-C."""
+    scheduler: Scheduler | None = None
+    """Runs the methods beside the search. `check_model` sets it."""
 
     depth_first: bool = False
     """Expand the newest state first. Only TLA+ has this."""
@@ -104,8 +105,8 @@ class SearchOptions:
     single_steps: bool = False
     """`reduce` must join no steps, so that a counterexample is a shortest one."""
 
-    rivals: Literal["off", "announce", "first"] = "off"
-    """What becomes of the verdict of other methods beside a long search without `reduce`."""
+    rivals: Literal["off", "announce", "first"] | None = None
+    """What becomes of the verdict of other methods. With None, only `reduce` has a rival."""
 
     def __post_init__(self) -> None:
         if self.ray:

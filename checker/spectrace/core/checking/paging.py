@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING
 
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.limits import Progress
+from spectrace.core.base.limits import MEMORY_LEFT, Progress
 from spectrace.core.checking.interface import C
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.system import IS_LINUX
@@ -89,7 +89,7 @@ def _open_pager(options: SearchOptions) -> Pager:
     from spectrace.core.engines.native.searching.search import memory_budget
     from spectrace.core.engines.native.searching.temporary import SPARE_DISK, find_parent_folder
 
-    memory = memory_budget(options.limits)
+    memory = MEMORY_LEFT.get()(memory_budget(options.limits))
     named = options.resume or options.save or options.disk
     if isinstance(named, bool):
         return Pager(find_parent_folder(options.disk_parent), memory, SPARE_DISK)

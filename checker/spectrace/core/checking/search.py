@@ -1,9 +1,9 @@
-"""Runs the search of `check` for a model of either language, with two helpers beside it.
+"""Runs the search of `check` for a model of either language, with other methods beside it.
 
-The search itself is `CheckedModel.search` (interface.py). While it runs, its progress callback
-gives a share of the time to random walks, which find deep violations of safety
-(background_walks.py), and to checks of liveness on the first states (early_liveness.py). Either can
-end the search early, and its counterexample then becomes the result.
+The search itself is `CheckedModel.search` (interface.py). While it runs, a scheduler (scheduler.py)
+gives a share of the time to random walks, which find deep violations of safety, and to checks of
+liveness on the first states. Either can end the search early, and its counterexample then becomes
+the result. The search of a `.spec` adds its rivals to the same scheduler.
 
 With `--all`, the search is repeated without each property that has failed.
 """
@@ -18,6 +18,7 @@ from spectrace.core.checking.background_walks import BackgroundWalks
 from spectrace.core.checking.early_liveness import EarlyLiveness
 from spectrace.core.checking.interface import C, CheckedModel
 from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.scheduler import Scheduler
 from spectrace.core.engines.results import Result, Verdict
 
 
@@ -48,14 +49,14 @@ def _check_once(model: CheckedModel[C], options: SearchOptions, end: float | Non
 def _search(model: CheckedModel[C], options: SearchOptions, end: float | None) -> tuple[C, bool]:
     """Returns the conclusion of one search, and whether Ctrl-C has ended it.
 
-    Even after Ctrl-C, the conclusion may have a failure from one of the helpers.
+    Even after Ctrl-C, the conclusion may have a failure from one of the other methods.
     """
-    liveness = EarlyLiveness(model, options, end)
-    with BackgroundWalks(model, liveness.search_options, end) as walks:
-        conclusion = model.search(walks.search_options, end)
-        # Both helpers end a search by raising a KeyboardInterrupt, which is not the user's.
-        is_abandoned = walks.is_abandoned or liveness.found is not None
-        was_interrupted = conclusion.result.stopped_by == StopCause.INTERRUPT and not is_abandoned
+    with Scheduler(options.limits, options.progress) as scheduler:
+        walks = BackgroundWalks(model, options, scheduler, end)
+        liveness = EarlyLiveness(model, options, scheduler, end)
+        watched = replace(options, progress=scheduler.watch, scheduler=scheduler)
+        conclusion = model.search(watched, end)
+        was_interrupted = (scheduler.cause or conclusion.result.stopped_by) == StopCause.INTERRUPT
         is_decided = conclusion.has_safety_failure or liveness.found is not None
         discovery = None if is_decided else walks.conclude(conclusion.result)
     if discovery:

@@ -233,15 +233,17 @@ def _search_for_test(
     """Searches a model in the way that suits the expected result, until the time `end` at most.
 
     An expected `holds` gets the search of `check`, whose random walks (`swarm`) may find what a
-    view hides. A search for an expected counterexample restarts with `reduce` once it has found
-    MIN_STATES_TO_REDUCE states, unless a count other than the counterexample's `length` is
-    expected.
+    view hides. If no counts are expected, the first verdict of any method is taken. A search for an
+    expected counterexample restarts with `reduce` once it has found MIN_STATES_TO_REDUCE states,
+    unless a count other than the counterexample's `length` is expected.
     """
+    # `strict` makes a rival list what the search would, so that the winner cannot decide a test.
+    racing = replace(options, rivals="first", strict=True)
     if expect.verdict == "holds":
-        return check_model(model, replace(options, swarm=True, early_liveness=True), end)
+        return check_model(model, replace(racing, swarm=True, early_liveness=True), end)
     is_small = (options.limits.max_states or math.inf) <= MIN_STATES_TO_REDUCE
     if is_small or not model.is_reducible or expect.counts.keys() - {"length"}:
-        return check_model(model, options, end)
+        return check_model(model, racing, end)
     trial_limits = replace(options.limits, max_states=MIN_STATES_TO_REDUCE)
     result = check_model(model, replace(options, limits=trial_limits), end)
     if result.stopped_by != StopCause.STATES:

@@ -13,6 +13,7 @@ from typing import Any
 
 from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.spec_files import is_tla
 from spectrace.core.checking.api import check
 from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.commands.flags import REPORT_FLAGS, SHARED, Flag, reword
@@ -20,6 +21,7 @@ from spectrace.core.commands.printing import Printer
 from spectrace.core.report.text import ProgressLine
 from spectrace.core.system.files import is_terminal
 
+NEED_STATES = ("save", "resume", "ray", "profile", "crosscheck", "max_states", "max_depth")
 FLAGS = [
     Flag("--follow -f", "Check again whenever a file of the spec is saved."),
     Flag("--no-symmetry", "Disable symmetry reduction."),
@@ -28,6 +30,13 @@ FLAGS = [
         "Partial-order reduction: postpone steps that nothing else can see, and merge states that "
         "differ only in data that can no longer matter. In TLA+, find symmetry in model values, "
         "strings and numbers. State counts change; the verdict does not.",
+    ),
+    Flag(
+        "--rivals MODE",
+        "If a reduced search or decision diagrams finish a long check of a .spec sooner: first "
+        "takes their verdict (default in a terminal), announce prints it and goes on for the "
+        "counts (default elsewhere), and off starts neither.",
+        default=None,
     ),
     Flag("--depth-first", "TLA+: expand the newest state first, for trace specs."),
     reword(
@@ -38,8 +47,7 @@ FLAGS = [
         "--engine ENGINE",
         "python always interprets, and compiled always compiles; native and auto interpret small "
         "models (default: auto, or native with --json, --verbose or --html). symbolic checks a "
-        ".spec on decision diagrams. Without this flag, a long check of a .spec also tries these "
-        "and --reduce.",
+        ".spec on decision diagrams. Naming an engine also means --rivals off.",
         default=None,
     ),
     SHARED["witness"]._replace(keyword="witnesses", parse=lambda name: [name]),
@@ -63,8 +71,8 @@ def command(printer: Printer, follow: bool, **keywords: Any) -> int:
     An instance gives the spec its sizes and faults. A pass is audited: a second, independent
     interpreter rechecks some or all of its states.
 
-    Random walks get a share of a long search's time, to find bugs that are too deep for it.
-    TLA+ takes all flags but --faults, --witness and --crosscheck.
+    A long search shares its time with random walks, which find bugs that are too deep for it, and
+    with its rivals. TLA+ takes all flags but --faults, --witness, --crosscheck and --rivals.
 
     Exit codes: 0 holds, 1 usage, 2 error in the spec, 10 assumption fails, 11 deadlock, 12
     violated, 13 liveness violated, 20 a limit was hit or --strict fails, 71 the audit or
@@ -73,10 +81,12 @@ def command(printer: Printer, follow: bool, **keywords: Any) -> int:
     keeps_files = any(map(keywords.get, ("save", "resume", "disk", "ray")))
     # Unlike the library, the command uses all cores and the disk unless it is told otherwise.
     keywords = {"threads": None, "disk": True} | keywords
-    if "engine" in keywords:
+    if keywords.get("rivals", "off") != "off":
+        _refuse_rivals(keywords)
+    elif "engine" in keywords and not keywords.get("reduce"):
         keywords["rivals"] = "off"
     elif is_terminal(sys.stdout):
-        keywords["rivals"] = "first"
+        keywords.setdefault("rivals", "first")
     describes_engine = printer.json or printer.verbose or printer.html
     keywords.setdefault("engine", "native" if describes_engine else "auto")
 
@@ -96,3 +106,14 @@ def command(printer: Printer, follow: bool, **keywords: Any) -> int:
 
     on_error = partial(print_failure, json=printer.json, brief=printer.brief)
     return following.follow(keywords["spec"], run, on_error)
+
+
+def _refuse_rivals(keywords: dict[str, Any]) -> None:
+    """Raises UsageError if other arguments rule out the rivals that the user has asked for."""
+    if is_tla(keywords["spec"]):
+        raise UsageError("--rivals is only for .spec files")
+    flags = [f"--{name.replace('_', '-')}" for name in NEED_STATES if keywords.get(name)]
+    if keywords.get("engine", "auto") not in ("auto", "native"):
+        flags.append(f"--engine {keywords['engine']}")
+    if flags:
+        raise UsageError(f"--rivals {keywords['rivals']} cannot be combined with {flags[0]}")

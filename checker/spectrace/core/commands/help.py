@@ -16,7 +16,8 @@ NOTES = re.compile(r"  \[(?:(default: [^;]*);? ?)?(?:\d*[<=]*x[<>=]+\d+|required
 OWN_GROUPS = {
     "check": {
         "What to check": "faults deadlock every witnesses watch follow",
-        "How to search": "reduce symmetry engine swarm seed early_liveness depth_first profile",
+        "How to search": "reduce symmetry engine depth_first profile",
+        "Beside a long search": "rivals swarm seed early_liveness",
         "Second checks": "audit crosscheck",
     },
     "prove": {

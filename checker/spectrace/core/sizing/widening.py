@@ -278,8 +278,11 @@ def with_finite_capacities(instance: Instance, state: State | None = None) -> In
 def rebind(instance: Instance, capacities: Capacities) -> Instance:
     """Binds an instance again with other capacities. Dropped properties stay dropped."""
     from spectrace.core.spec.instantiate.bind import bind
+    from spectrace.core.spec.typed.antecedents import PREMISE, list_premise_goals
 
     rebound = bind(replace(instance.model, capacities=capacities), instance.name, instance.sizes)
+    if any(x.name.startswith(PREMISE) for x in instance.properties):
+        rebound = replace(rebound, properties=rebound.properties + list_premise_goals(rebound))
     kept: dict[str, Any] = {}  # the caller may have dropped some properties
     for part in ("properties", "temporal", "refinements"):
         names = {x.name for x in getattr(instance, part)}

@@ -8,10 +8,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from spectrace.core.base.deadline import enforce_limits, memory_limit
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.field_tables import read_fields
+from spectrace.core.base.stops import STOPS, name_stop
 from spectrace.core.checking.interface import Conclusion
-from spectrace.core.engines.results import Limits, Result
+from spectrace.core.checking.options import shorten_limits
+from spectrace.core.engines.results import Limits, Result, Verdict
 
 if TYPE_CHECKING:
     from spectrace.core.base.command_result import CommandResult
@@ -28,10 +31,29 @@ class SpecConclusion(Conclusion):
     """The instance of the counterexample, if that needs other capacities or hidden variables."""
     end: float | None = None
     """The time limit, which also applies to the explanation."""
+    completed: Result | None = None
+    """The result with the scenarios, if they were checked while the search went on."""
 
     @property
     def has_safety_failure(self) -> bool:
         return self.result.trace is not None and self.result.trace.loop is None
+
+
+def add_scenarios(conclusion: SpecConclusion, limits: Limits, end: float | None) -> Result:
+    """Returns the result after the scenarios, which are checked if nothing else has failed."""
+    from spectrace.core.engines.order import nothing_failed
+
+    instance, result = conclusion.instance, conclusion.result
+    if not (instance.scenarios and nothing_failed(result)):
+        return result
+    from spectrace.core.models.spec.scenarios import check_scenarios
+
+    try:
+        with enforce_limits(end, memory_limit(limits.max_memory)):
+            return check_scenarios(instance, result, shorten_limits(limits, end))
+    except STOPS as stop:
+        safety = result if result.verdict is Verdict.HOLDS else result.safety
+        return result.with_(verdict=Verdict.UNKNOWN, stopped_by=name_stop(stop), safety=safety)
 
 
 def copy_failure(result: Result, failure: Result) -> Result:

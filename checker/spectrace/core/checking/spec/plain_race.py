@@ -8,25 +8,22 @@ from __future__ import annotations
 
 import shutil
 from contextlib import suppress
-from math import factorial, prod
-from typing import Self
+from math import factorial, inf, prod
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.checking.options import SearchOptions
-from spectrace.core.checking.spec.conclusion import SpecConclusion
-from spectrace.core.checking.spec.rival import DIAGRAMS, REDUCTION, Race, Rival, allows_rivals
-from spectrace.core.engines.results import Progress, Result, Verdict
+from spectrace.core.checking.reach import estimate_seconds_to_end
+from spectrace.core.checking.scheduler import MANY_CORES, SHARES, Method, heeding_interrupts
+from spectrace.core.checking.spec.conclusion import SpecConclusion, add_scenarios
+from spectrace.core.checking.spec.rival import DESCRIPTIONS, Race, allows_rivals, name_method
+from spectrace.core.engines.results import Progress, Result
 from spectrace.core.report.text import verdicts
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.cores import count_cores
 
-START_SECONDS = 5.0  # of both CPU time and real time
-# The rivals get FIRST_SHARE of the search's FIRST_SECONDS and MIDDLE_SHARE of its further time, but
-# at least LAST_SHARE of all. That is 14% after three minutes.
-FIRST_SECONDS = 45.0
-FIRST_SHARE = 0.42
-MIDDLE_SHARE = 0.04
-LAST_SHARE = 0.12
-WEIGHTS = {DIAGRAMS: 2, REDUCTION: 1}  # the diagrams finish about twice as many designs
+LONG_SECONDS = 4.0  # a check that will take less in all has no rivals
+LIVENESS_FACTOR = 2.5  # a check with liveness takes about this many times as long as its search
+ALONE_SECONDS = 10.0  # of CPU time, that a rival gets at least if the search runs out of memory
 # No search stores a state in fewer bits: in a hash table, or sorted and compressed on disk.
 HASHED_BITS = 32
 SORTED_BITS = 1
@@ -35,84 +32,85 @@ SORTED_BITS = 1
 def wants_rivals(instance: Instance, options: SearchOptions) -> bool:
     same_counts = set() if instance.temporal else {"length"}  # a rival's lasso may be longer
     expects_counts = instance.expect and instance.expect.counts.keys() - same_counts
-    needs_search = options.rivals == "off" or expects_counts or instance.refinements
+    needs_search = options.rivals is None or expects_counts or instance.refinements
     return not (needs_search or options.reduce) and allows_rivals(instance, options)
 
 
 class PlainRace(Race):
     def __init__(self, instance: Instance, options: SearchOptions, end: float | None) -> None:
         super().__init__(instance, options, end)
+        self.methods = [Method.DIAGRAMS]
         if not instance.model.limited:  # a reduction would hide that the network overflows
-            self.rivals.append(Rival(self, REDUCTION))
-        self._started = perf_counter()
+            self.methods.append(Method.REDUCTION)
         self._least_states = 0  # that the search has to store
-        self._progress = Progress(0, 0, 0, 0, 0.0, 0)
-        self._is_announced = False
+        self._has_own_cores = False
 
-    def __enter__(self) -> Self:
-        """The rivals start later, so that a short check does not even get a thread."""
-        return self
+    def _is_due(self) -> bool:
+        """Does the forecast say that the check will be long? A short one gets not even a thread."""
+        seconds = self.scheduler.clock.elapsed
+        if self.rivals or seconds < SHARES[Method.DIAGRAMS].start:
+            return False
+        total = seconds + estimate_seconds_to_end(self.scheduler.progress)
+        return total * (LIVENESS_FACTOR if self.instance.temporal else 1) >= LONG_SECONDS
 
-    def watch(self, progress: Progress) -> None:
-        self._progress = progress
-        super().watch(progress)
+    def _start_rivals(self) -> None:
+        self._has_own_cores = count_cores() >= MANY_CORES
+        super()._start_rivals()
 
     def poll(self) -> None:
-        if min(self.searched, perf_counter() - self._started) >= START_SECONDS:
+        if self._is_due():
             self._start_rivals()
-        super().poll()
-        if self.verdict and self.options.progress and not self._is_announced:
-            self._is_announced = True
-            super().watch(Progress(0, 0, 0, 0, 0.0, 0, note=self._describe(self.verdict.result)))
+        if not self.verdict:
+            return
+        if self.options.rivals == "first" or self._least_states > self._measure_room():
+            super().poll()
+        if not self.verdict.completed:
+            self._announce(self.verdict)
 
-    def _describe(self, result: Result) -> str:
+    def _announce(self, verdict: SpecConclusion) -> None:
+        """Checks the scenarios now, since the search may use up the time for its counts."""
+        with heeding_interrupts():
+            result = add_scenarios(verdict, self.options.limits, self.end)
+        verdict.completed = result
+        if result.stopped_by == StopCause.INTERRUPT:
+            raise KeyboardInterrupt
         claim = verdicts.with_verdict(result, verdicts.format_claim(self.instance, result)).plain
-        if self.instance.scenarios and result.verdict is Verdict.HOLDS:
-            claim += "; the scenarios are still to check"
-        method = DIAGRAMS if result.engine == "symbolic" else REDUCTION
-        return (
-            f"{claim}\nThat is the verdict of a {method}. The plain search goes on, for its counts."
-        )
+        method = DESCRIPTIONS[name_method(result)]
+        remark = f"That is the verdict of a {method}. The plain search goes on, for its counts."
+        self.scheduler.report(Progress(0, 0, 0, 0, 0.0, 0, note=f"{claim}\n{remark}"))
 
-    def _ends_search(self) -> bool:
-        if self.verdict is None:
-            return False
-        return self.options.rivals == "first" or self._least_states > self._measure_room()
+    def _finish_alone(self, stopped: Result) -> None:
+        if stopped.stopped_by != StopCause.SIZE:  # more memory would not help an endless model
+            self._start_rivals()
+        super()._finish_alone(stopped)
 
     def _measure_room(self) -> int:
         """Returns more states than the search could store."""
+        from spectrace.core.engines.native.searching.search import memory_budget
         from spectrace.core.engines.native.searching.temporary import find_parent_folder
 
-        room = self.memory
+        room = memory_budget(self.options.limits, self.scheduler.progress.memory)
         if self.options.disk:
             with suppress(OSError):
                 room += shutil.disk_usage(find_parent_folder(self.options.disk_parent)).total
         is_sorted = self.options.disk and not self.instance.temporal
         return 8 * room // (SORTED_BITS if is_sorted else HASHED_BITS)
 
-    def receive(self, kind: str, conclusion: SpecConclusion) -> None:
-        if conclusion.result.engine == "symbolic":
+    def note(self, result: Result) -> None:
+        if result.engine == "symbolic":
             sizes = self.instance.sorts.values() if self.options.symmetry else ()
-            self._least_states = conclusion.result.distinct_states // prod(map(factorial, sizes))
-        super().receive(kind, conclusion)
+            self._least_states = result.distinct_states // prod(map(factorial, sizes))
         if self.verdict and self._least_states:  # nothing is left to find out
-            self.is_over.set()
+            self.stop()
 
-    def may_run(self, rival: Rival) -> bool:
-        seconds = self.searched
-        if rival.method == DIAGRAMS and self._progress.distinct and not self.is_alone:
+    def measure_allowance(self, method: Method) -> float:
+        if self._has_own_cores:
+            return inf
+        scheduler, share = self.scheduler, SHARES[method]
+        seconds, progress = scheduler.clock.cpu, scheduler.progress
+        if method is Method.DIAGRAMS and progress.distinct:
             # Once they have counted the states, the search is known to need this long.
-            factor = min(self._least_states // self._progress.distinct, 1 << 32)
-            seconds = max(seconds, factor * min(seconds, self._progress.seconds))
-        others = [x for x in self.rivals if x is not rival]
-        seconds = measure_share(seconds)
-        seconds -= sum(x.seconds for x in others if x.has_left)
-        weight = WEIGHTS[rival.method]
-        weights = weight + sum(WEIGHTS[x.method] for x in others if not x.has_left)
-        return rival.seconds < seconds * weight / weights
-
-
-def measure_share(searched: float) -> float:
-    """The CPU time that all rivals together may have had."""
-    first = min(searched, FIRST_SECONDS)
-    return max(FIRST_SHARE * first + MIDDLE_SHARE * (searched - first), LAST_SHARE * searched)
+            factor = min(self._least_states // progress.distinct, 1 << 32)
+            seconds = max(seconds, factor * min(seconds, progress.seconds))
+        earned = share.racing * seconds if self.options.rivals == "first" else share.earn(seconds)
+        return max(earned, ALONE_SECONDS) if scheduler.has_stopped else earned

@@ -49,7 +49,7 @@ def _search_twice(
         only_safety=bool(remaining),
     )
     if instance.refinements:
-        race.is_over.set()
+        race.stop()
     elif not remaining or first is race.verdict:
         return first
     safety = first.result

@@ -1,49 +1,36 @@
-"""The child process in which a rival of a search runs. rival.py starts it.
+"""The job of a rival (rival.py) in its child process. It sends these messages:
 
-It reads its job from stdin, and writes pickled messages to stdout:
-
-    usage     its CPU time and memory, after each slice of time
-    safety    a conclusion: nothing but liveness and refinement can fail
-    verdict   a conclusion on the whole instance
-    ended     whether a second try would be useless, and its internal errors
-
-After each message it waits for a byte. It ends if stdin is closed, so it never outlives the search.
+safety    a conclusion: nothing but liveness and refinement can fail
+verdict   a conclusion on the whole instance
+bug       an internal error
 """
 
 from __future__ import annotations
 
-import os
-import pickle
-import threading
 from collections.abc import Callable
-from contextlib import suppress
 from functools import partial
 from math import inf
 
 from spectrace.core.base.errors import UnsupportedError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.stops import STOPS, describe_bug
-from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.checking.auditing import budget
+from spectrace.core.checking.child import Connection
 from spectrace.core.checking.options import SearchOptions, find_end
+from spectrace.core.checking.scheduler import Method
 from spectrace.core.checking.spec.conclusion import SpecConclusion
 from spectrace.core.checking.spec.hidden_ghosts import confirm_with_ghosts
 from spectrace.core.checking.spec.reduced import search_reduced
-from spectrace.core.checking.spec.rival import DIAGRAMS, is_final
+from spectrace.core.checking.spec.rival import DESCRIPTIONS, is_final
 from spectrace.core.checking.spec.symbolic import SymbolicCheck
-from spectrace.core.checking.spec.untaken import has_doubts
+from spectrace.core.checking.spec.untaken import has_doubts, has_true_premises
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.engines.vacuity import NOT_WITH_REDUCTION
-from spectrace.core.spec.language.model_cache import pickle_spec, unpickle_spec
+from spectrace.core.spec.language.model_cache import pickle_spec
 from spectrace.core.spec.lower.lowering import Lowering
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import ErrorKind
-from spectrace.core.system.files import take_standard_streams
-from spectrace.core.system.memory import memory_in_use, volunteer_for_oom_kill
-from spectrace.core.system.processes import kill_own_tree
-from spectrace.core.system.signals import ticking
 
-SLICE_SECONDS = 0.1  # of CPU time
 SKIPPED_VACUITY = replace(
     NOT_WITH_REDUCTION,
     reason="a reduced search has finished first, and skips this",
@@ -54,14 +41,14 @@ Report = Callable[[str, SpecConclusion], None]
 
 
 def compete(
-    method: str, instance: Instance, options: SearchOptions, is_alone: bool, report: Report
+    method: Method, instance: Instance, options: SearchOptions, is_alone: bool, report: Report
 ) -> bool:
     """Reports what the search would conclude too. Returns False if it has given up."""
     end = find_end(options.limits)
     options = replace(options, threads=1, disk=False)
     on_safety = partial(report, "safety")
     try:
-        if method == DIAGRAMS:
+        if method is Method.DIAGRAMS:
             check = SymbolicCheck(instance, options, end)
             check.has_rival = not is_alone
             check.on_safety = on_safety
@@ -88,6 +75,9 @@ def _search_reduced(
     if result.macro_steps and result.trace is not None:  # another failure may be nearer
         conclusion = search_reduced(instance, replace(options, single_steps=True), end)
         result = conclusion.result
+    must_confirm = options.strict and NOT_WITH_REDUCTION in result.omissions
+    if must_confirm and has_true_premises(conclusion.instance, options, end):
+        result.omissions.remove(NOT_WITH_REDUCTION)
     # The report must not speak of a flag that the user has not given.
     omissions = [SKIPPED_VACUITY if x == NOT_WITH_REDUCTION else x for x in result.omissions]
     return replace(conclusion, result=result.with_(omissions=omissions, obstacles=[], advice=""))
@@ -119,44 +109,27 @@ def _may_liveness_fail(instance: Instance) -> bool:
     return any(lowering.checks(x.expr) for x, _ in instance.asked() if x.kind == "temporal")
 
 
-class Connection:
-    """The pipes to the search."""
+def run_rival(
+    connection: Connection,
+    method: Method,
+    instance: Instance,
+    options: SearchOptions,
+    is_alone: bool,
+) -> bool:
+    budget.OVERRUN_SECONDS = inf  # this process may wait, so no clock may cut its audit short
 
-    def __init__(self) -> None:
-        self.input, self._output = take_standard_streams()
-        self._sending = threading.Lock()
+    def report(kind: str, conclusion: SpecConclusion) -> None:
+        connection.send(kind, pack_conclusion(conclusion))
 
-    def send(self, kind: str, content: object) -> None:
-        with self._sending, suppress(OSError):
-            self._output.write(pickle.dumps((kind, content)))
-            self._output.flush()
-            if self.input.read(1):
-                return
-        kill_own_tree()
-
-    def report(self, kind: str, conclusion: SpecConclusion) -> None:
-        shown = conclusion.shown and replace(conclusion.shown)  # a copy has no caches
-        copy = SpecConclusion(conclusion.result, replace(conclusion.instance), shown)
-        self.send(kind, pickle_spec(copy))
-
-    def report_usage(self, *_: object) -> None:
-        if not self._sending.locked():  # as a signal handler, it may interrupt another message
-            self.send("usage", (sum(os.times()[:4]), memory_in_use()))
-
-
-@with_deep_stack
-def main() -> None:
-    volunteer_for_oom_kill()
-    budget.OVERRUN_SECONDS = inf  # this process mostly waits, so no clock may cut its audit short
-    connection = Connection()
-    method, instance, options, is_alone = unpickle_spec(pickle.load(connection.input))
-    is_done = True
-    bugs = {}
     try:
-        with ticking(connection.report_usage, SLICE_SECONDS):
-            is_done = compete(method, instance, options, is_alone, connection.report)
+        return compete(method, instance, options, is_alone, report)
     except (*STOPS, MemoryError):
-        is_done = False
+        return False
     except Exception as error:  # the search does not depend on a rival, and goes on
-        bugs[method] = describe_bug(error)
-    connection.send("ended", (is_done, bugs))
+        connection.send("bug", {DESCRIPTIONS[method]: describe_bug(error)})
+        return True
+
+
+def pack_conclusion(conclusion: SpecConclusion) -> bytes:
+    shown = conclusion.shown and replace(conclusion.shown)  # a copy has no caches
+    return pickle_spec(SpecConclusion(conclusion.result, replace(conclusion.instance), shown))

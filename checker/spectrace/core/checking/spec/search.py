@@ -555,8 +555,8 @@ class NativeSearch:
             for name in options.witnesses
             if name in result.witnesses
         }
-        if exploration.search:
-            exploration.search.poll = options.poll
+        if exploration.search and options.scheduler:
+            exploration.search.poll = options.scheduler.poll
         result = check_graph(exploration, result, limits)
         if exploration.search:  # the audit may fork
             exploration.search.poll = None

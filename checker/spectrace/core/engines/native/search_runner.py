@@ -23,7 +23,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from spectrace.core.base.exits import StopCause
-from spectrace.core.base.limits import Limits, Progress
+from spectrace.core.base.limits import MEMORY_LEFT, Limits, Progress
 from spectrace.core.engines.native.searching.checkpoint import (
     FORMAT,
     Checkpoint,
@@ -109,6 +109,7 @@ class SearchRunner:
         limits, threads, progress, upgrade, clock = self._disk_settings
         levels = DiskLevels(folder, kernel.words, self._hash_layout(), saved[1] if saved else None)
         start = levels, counters, SearchClock(*clock)
+        memory = MEMORY_LEFT.get()(memory)
         return DiskSearch(kernel, limits, threads, memory, *start, progress, upgrade)
 
     def _run_search(

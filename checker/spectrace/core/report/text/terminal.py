@@ -154,21 +154,25 @@ def _format_progress(progress: Progress, width: int, states_per_second: float = 
         memory += f" + {format_bytes(progress.disk)} on disk"
     speed = f"{format_large_number(rate)}/s"
     frontier = f"frontier {progress.frontier:,}"
+    depth = f"depth {progress.depth}"
     parts = [
         format_count(progress.distinct, "state"),
         speed,
         frontier,
-        f"depth {progress.depth}",
+        depth,
         memory,
         format_seconds(progress.seconds),
     ]
+    beside = [f"with {', '.join(progress.methods)}"] if progress.methods else []
     if progress.nodes is not None:
-        return " · ".join([format_count(progress.nodes, "diagram node"), *parts[-2:]])[:width]
+        nodes = format_count(progress.nodes, "diagram node")
+        return " · ".join([nodes, *parts[-2:], *beside])[:width]
+    parts += beside
     # `forecast` estimates from the sizes of the finished levels how large the search will be.
     bytes_per_state = (progress.disk or progress.memory) / max(1, progress.distinct)
     if estimate := forecast(progress.levels, bytes_per_state, states_per_second):
         parts.append(estimate.short)
-    for part in (frontier, speed, memory):
+    for part in (frontier, speed, memory, depth):
         if len(" · ".join(parts)) > width:
             parts.remove(part)
     return " · ".join(parts)[:width]

@@ -16,6 +16,7 @@ is `If(a, true, b)`. `Read` reads a variable and `Sent` the network; either may 
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from functools import reduce
 from typing import NamedTuple
@@ -24,11 +25,13 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import Expr, If, Let, Quant, Read, Sent
-from spectrace.core.spec.typed.model import Temporal
+from spectrace.core.spec.typed.model import Property, Temporal
 from spectrace.core.spec.typed.operators.table import FALSE, TRUE
 from spectrace.core.spec.typed.temporal import TemporalExpr, TemporalOp, TemporalQuant
 from spectrace.core.spec.typed.traversal import conjuncts, free_names, map_parts, parts, reads
 from spectrace.core.spec.typed.types import BOOL
+
+PREMISE = "premise "  # begins the names of `list_premise_goals`, which no spec can declare
 
 
 class Antecedent(NamedTuple):
@@ -68,6 +71,17 @@ def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
             if is_examined and (same[0].is_whole or name not in lemmas):
                 either = reduce(lambda left, right: If(BOOL, left, TRUE, right), conditions)
                 yield name, same[0]._replace(condition=either)
+
+
+def list_premise_goals(instance: Instance) -> tuple[Property, ...]:
+    """Returns a `reachable` property for each antecedent."""
+    counts: Counter[str] = Counter()
+    goals = []
+    for name, antecedent in list_antecedents(instance):
+        counts[name] += 1
+        goal = f"{PREMISE}{counts[name]} of {name}"
+        goals.append(Property("reachable", goal, antecedent.condition))
+    return tuple(goals)
 
 
 def _reverse_steps(instance: Instance) -> list[tuple[str, Expr]]:

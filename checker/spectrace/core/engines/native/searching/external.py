@@ -39,7 +39,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.core.base.exits import StopCause
-from spectrace.core.base.limits import Limits, Progress
+from spectrace.core.base.limits import THREADS_LEFT, Limits, Progress
 from spectrace.core.base.threads import start_pool
 from spectrace.core.engines.native.kernels import fields as k
 from spectrace.core.engines.native.kernels.event_fields import EVENT_WORDS
@@ -362,10 +362,8 @@ class DiskSearch(SpilledSearch):
             # LAST keeps the kernel from going on to the next level by itself. WANT is the mask of
             # the predicates that it still has to evaluate.
             part.put(DEPTH=level, LAST=level, WANT=self._findings.want)
-        self._run_in_pool(
-            self._expand_chunks,
-            self._parts if self._unexpanded >= PARALLEL_LEVEL else self._parts[:1],
-        )
+        threads = THREADS_LEFT.get()(self.threads) if self._unexpanded >= PARALLEL_LEVEL else 1
+        self._run_in_pool(self._expand_chunks, self._parts[:threads])
 
     def _split_index(self, index: Index) -> Iterator[Index]:
         """Divides the index of some blocks into chunks."""

@@ -41,7 +41,7 @@ import numpy as np
 
 from spectrace.core.base.deadline import TimeLimitExceeded
 from spectrace.core.base.exits import StopCause
-from spectrace.core.base.limits import Limits, Progress
+from spectrace.core.base.limits import THREADS_LEFT, Limits, Progress
 from spectrace.core.engines.native.kernels import fields as k
 from spectrace.core.engines.native.kernels.event_fields import CUT, ERROR_SITE
 from spectrace.core.engines.native.searching.checkpoint import Checkpoint, Ids, SavedLevels
@@ -485,7 +485,7 @@ class MemorySearch(MemoryLevels):
         sources = math.ceil(frontier / max(1, rounds))
         # How many threads the round can keep busy, judged by its states or by its time.
         work = max(2 * sources / PARALLEL_LEVEL, sources * self._seconds_per_state / THREAD_SECONDS)
-        threads = min(self.threads, sources, int(work))
+        threads = min(THREADS_LEFT.get()(self.threads), sources, int(work))
         if threads < 2:
             return None
         workers = self._rounds.take_workers(self.kernel, threads)

@@ -42,7 +42,7 @@ import numpy as np
 from spectrace.core.base.deadline import enforce_deadline
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import StopCause
-from spectrace.core.base.limits import Limits, Progress
+from spectrace.core.base.limits import MEMORY_LEFT, Limits, Progress
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.search_runner import SearchRunner, seconds_until
@@ -410,8 +410,9 @@ class TlaExploration(SearchRunner):
             sorted_levels = DiskLevels(folder, kernel.words, self._hash_layout(), data)
             memory = self._memory // 2
             return SortedSearch(heap, kernel, limits, threads, memory, sorted_levels, *start)
-        levels = SerialLevels(folder, self._hash_layout(), self._memory, data)
-        settings = limits, threads, self._memory, levels, *start
+        memory = MEMORY_LEFT.get()(self._memory)
+        levels = SerialLevels(folder, self._hash_layout(), memory, data)
+        settings = limits, threads, memory, levels, *start
         self._serialised = TlaDiskSearch(self.machine, kernel, *settings)
         return self._serialised
 

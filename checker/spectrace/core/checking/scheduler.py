@@ -1,0 +1,271 @@
+"""Shares the time and the memory of a long check among its search and the methods beside it.
+
+    search ── progress ──> Scheduler.watch ──> the user's callback
+                             ├─ random walks      a child process    background_walks.py
+                             ├─ early liveness    in this thread     early_liveness.py
+                             └─ two rivals        a process each     spec/rival.py
+
+SHARES says when each method starts, and how much CPU time it earns as the search goes on. A child
+process (child.py) asks for each slice of time, so it waits while it is ahead of its *allowance*.
+
+The search comes first where memory is short: once all processes exceed the limit, the largest child
+is evicted, and starts again when there is room. A search that moves to disk leaves that room.
+
+A method ends the search by raising `SearchAbandoned` from `watch`. The engines take that for
+Ctrl-C, so they save their levels and return their counts, and `Scheduler.cause` says who it was.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections import deque
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack, contextmanager, nullcontext
+from enum import StrEnum
+from math import inf
+from typing import TYPE_CHECKING, Any, NamedTuple, Self
+
+from spectrace.core.base.exits import StopCause
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.base.limits import MEMORY_LEFT, THREADS_LEFT, Limits, Progress
+from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.cores import count_cores
+from spectrace.core.system.memory import available_memory, memory_in_use
+from spectrace.core.system.signals import SIGINT, default_int_handler, getsignal, handle_signal
+
+if TYPE_CHECKING:
+    from spectrace.core.checking.child import Child, Job
+
+
+class Method(StrEnum):
+    """The values are the names in the progress line."""
+
+    WALKS = "walks"
+    LIVENESS = "early liveness"
+    DIAGRAMS = "diagrams"
+    REDUCTION = "reduced search"
+
+
+class Share(NamedTuple):
+    """The CPU time of a method, as a fraction of that of the search."""
+
+    start: float
+    """The seconds of the search before the method may start."""
+    first: float
+    until: float = inf
+    """After so many seconds, the fraction is `later`."""
+    later: float = 0.0
+    racing: float = 0.0
+    """The lasting fraction of a rival, if the first verdict ends the check."""
+
+    def earn(self, seconds: float) -> float:
+        early = min(seconds, self.until)
+        return self.first * early + self.later * (seconds - early)
+
+
+# In a race, the two rivals together get as much time as the search. So on two cores, each has about
+# half a core, and the search is half as fast at worst. The reduced search gets more than the
+# diagrams, since with its flag it would have several threads.
+SHARES = {
+    Method.WALKS: Share(start=2.0, first=0.2, until=35.0, later=0.05),
+    Method.LIVENESS: Share(start=5.0, first=0.15),
+    Method.DIAGRAMS: Share(start=2.5, first=0.28, until=45.0, later=0.07, racing=0.45),
+    Method.REDUCTION: Share(start=2.5, first=0.14, until=45.0, later=0.04, racing=0.55),
+}
+MANY_CORES = 4  # from this many on, each rival has a core of its own
+CHILD_BYTES = 64 << 20  # the room that a child needs to start
+# A search on disk leaves each child so many bytes, or this share of its budget if that is more.
+RESERVED_BYTES = 96 << 20
+RESERVED_SHARE = 0.1
+MAX_RESERVED_SHARE = 0.75  # for all of them
+WAIT_SECONDS = 0.05  # between two looks at the others
+
+
+class SearchAbandoned(KeyboardInterrupt):
+    """Ends a search that the method `cause` has made needless."""
+
+    def __init__(self, cause: Method) -> None:
+        super().__init__()
+        self.cause = cause
+
+
+class Stopwatch:
+    def __init__(self) -> None:
+        self._started = perf_counter()
+        self._cpu_started = time.process_time()
+
+    @property
+    def real(self) -> float:
+        return perf_counter() - self._started
+
+    @property
+    def cpu(self) -> float:
+        return time.process_time() - self._cpu_started
+
+    @property
+    def elapsed(self) -> float:
+        """The lesser of real time and CPU time.
+
+        On a busy machine the clock would overrate the work, and with threads the CPU time would.
+        """
+        return min(self.real, self.cpu)
+
+
+class Scheduler:
+    """A context around one search, which must use `watch` as its progress callback."""
+
+    def __init__(self, limits: Limits, report: Callable[[Progress], None] | None) -> None:
+        self.clock = Stopwatch()
+        self.progress = Progress(0, 0, 0, 0, 0.0, 0)  # the last counts of the search
+        self.found = ""  # what the walks have found, for the progress line
+        self.cause: Method | StopCause | None = None  # who has ended the search, if not itself
+        self.has_stopped = False  # has the search run out of room, so that others may have it all?
+        self.watchers: list[Callable[[Progress], None]] = []
+        self.planned: set[Method] = set()  # those that have a child, or may get one
+        self.children: list[Child] = []
+        self.messages: deque[tuple[Child, str, Any]] = deque()
+        self.lock = threading.RLock()  # for the states and the memory of the children
+        self._report = report
+        self._polls: list[Callable[[], None]] = []
+        self._shown: tuple[str, ...] = ()
+        self._max_memory = limits.max_memory
+        self._memory_before = memory_in_use()
+        self._cleanup = ExitStack()
+
+    def __enter__(self) -> Self:
+        self._cleanup.callback(THREADS_LEFT.reset, THREADS_LEFT.set(self.leave_threads))
+        self._cleanup.callback(MEMORY_LEFT.reset, MEMORY_LEFT.set(self.leave_memory))
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._cleanup.close()
+
+    # ── in the thread of the search ──
+
+    def start(
+        self,
+        method: Method,
+        make_job: Callable[[], Job],
+        allowance: Callable[[], float],
+        on_message: Callable[[str, Any], None],
+    ) -> Child:
+        """Returns a child, whose process starts once it has an allowance and room."""
+        from spectrace.core.checking.child import Child
+
+        child = Child(self, method, make_job, allowance, on_message)
+        self.children.append(child)
+        self._cleanup.callback(child.stop)
+        child.start()
+        return child
+
+    def watch(self, progress: Progress) -> None:
+        """Gives each method its turn. Raises SearchAbandoned."""
+        if not progress.note:
+            self.progress = progress
+        with self._noting_cause():
+            self.deliver()
+            self.report(progress)
+            for watcher in self.watchers:
+                watcher(progress)
+        self.poll()
+
+    def poll(self) -> None:
+        """Takes the place of `watch` in the search for cycles, which reports no progress."""
+        with self._noting_cause():
+            self.deliver()
+            if self._list_running() != self._shown:
+                self.report(self.progress)
+            for poll in self._polls:
+                poll()
+
+    @contextmanager
+    def polling(self, poll: Callable[[], None]) -> Iterator[None]:
+        """Calls a function whenever the search in this block calls `watch` or `poll`."""
+        self._polls.append(poll)
+        try:
+            yield
+        finally:
+            self._polls.remove(poll)
+
+    @contextmanager
+    def _noting_cause(self) -> Iterator[None]:
+        try:
+            yield
+        except SearchAbandoned as stop:
+            self.cause = stop.cause
+            raise
+
+    def report(self, progress: Progress, *also_running: Method) -> None:
+        self._shown = (*self._list_running(), *also_running)
+        if self._report:
+            self._report(replace(progress, found=self.found, methods=tuple(map(str, self._shown))))
+
+    def _list_running(self) -> tuple[Method, ...]:
+        running = {child.method for child in self.children if child.is_running}
+        return tuple(method for method in reversed(Method) if method in running)
+
+    def deliver(self) -> None:
+        """Passes on the messages that have come from the children."""
+        while self.messages:
+            child, kind, content = self.messages.popleft()
+            child.on_message(kind, content)
+
+    def wait(
+        self, children: Sequence[Child], end: float | None, until: Callable[[], object] = bool
+    ) -> None:
+        """Pauses the search while one of the children can go on, or until something is true."""
+        with heeding_interrupts():
+            while True:
+                self.deliver()  # which may raise an allowance
+                with self.lock:
+                    is_busy = any(map(self.may_run, children)) or bool(self.messages)
+                if until() or not is_busy or perf_counter() > (end or inf):
+                    return
+                time.sleep(WAIT_SECONDS)
+
+    def leave_threads(self, threads: int) -> int:
+        """Returns how many of its threads the search may use now."""
+        rivals = sum(method is not Method.WALKS for method in self._list_running())
+        if rivals and (cores := count_cores()) >= MANY_CORES:
+            return min(threads, cores - rivals)
+        return threads
+
+    def leave_memory(self, budget: int) -> int:
+        """Returns how much of its budget a search may use on disk."""
+        methods = self.planned - {child.method for child in self.children if child.is_done}
+        reserve = len(methods) * max(RESERVED_BYTES, RESERVED_SHARE * budget)
+        reserve = min(reserve, MAX_RESERVED_SHARE * budget)
+        return budget - int(reserve) if reserve > CHILD_BYTES else budget
+
+    # ── in the threads of the children too ──
+
+    def may_run(self, child: Child) -> bool:
+        if child.is_done or child.seconds >= child.allowance():
+            return False
+        if child.is_running:
+            return True
+        is_due = self.has_stopped or not child.has_given_up
+        return is_due and child.needed_memory <= self._measure_room()
+
+    def must_evict(self, child: Child) -> bool:
+        is_largest = child.memory == max(each.memory for each in self.children)
+        return is_largest and self._measure_room() < 0
+
+    def _measure_room(self) -> int:
+        """Returns the bytes that the children may still take, by the machine and by the limit."""
+        from spectrace.core.engines.native.searching.memory import UNCOUNTED_BYTES
+
+        own = 0 if self.has_stopped else memory_in_use() - self._memory_before
+        room = available_memory() - max(UNCOUNTED_BYTES, own // 8)  # the search will grow
+        if self._max_memory is None:
+            return room
+        return min(room, self._max_memory - own - sum(each.memory for each in self.children))
+
+
+@contextmanager
+def heeding_interrupts() -> Iterator[None]:
+    """Lets Ctrl-C end a block within a search, whose own handler would only note it."""
+    is_heeded = callable(getsignal(SIGINT))
+    with handle_signal(SIGINT, default_int_handler) if is_heeded else nullcontext():
+        yield

@@ -1,0 +1,225 @@
+"""A long `check` as users get it: walks, early liveness and both rivals together, in real processes.
+
+No search here can finish. Each one waits until all methods have begun, and no message of a child is
+read before that, so no result depends on time.
+"""
+
+import signal
+import time
+from math import inf
+from types import SimpleNamespace
+
+import pytest
+
+import spectrace
+from spectrace.core.checking import background_walks, child, early_liveness, scheduler
+from spectrace.core.checking.scheduler import SHARES, Method, Scheduler, Share
+from spectrace.core.checking.spec import plain_race
+from spectrace.core.engines.native.searching import running
+from spectrace.core.report.text.terminal import _format_progress
+
+MB = 1 << 20
+DIALS = """protocol dials
+type Dial = 1..30
+var stage: 0..40 = 0
+process Dial
+    var position: 0..2 = 0
+    fair action Turn
+        position := (position + 1) % 3
+action Rise
+    require stage < 40
+    stage += 1
+invariant Low: sum(position[x] for x in Dial) <= 60
+liveness Returns: always eventually position[1] == 0
+"""
+DEEP_BUG = DIALS + "invariant Shallow: stage < 40\n"
+LASSO = DIALS + "liveness Rises: eventually stage == 1\n"
+# Its numbers are too large for the diagrams, and the invariant leaves nothing to reduce.
+HOPELESS = """protocol meters
+var reading: map 1..60 -> 0..999999 = {x: 0 for x in 1..60}
+fair action Count(x: 1..9)
+    reading[x] := (7 * reading[x] + x) % 999983
+invariant Low: sum(reading[x] for x in 1..9) < 9000000
+liveness Counts: always eventually reading[1] != 1
+"""
+
+
+@pytest.fixture
+def begun(monkeypatch):
+    """Starts all methods at once. Returns those that have begun, and asserts that all end."""
+    monkeypatch.delenv("SPECTRACE_SWARM")
+    monkeypatch.delenv("SPECTRACE_DIAGRAMS")
+    monkeypatch.setattr(running, "PROGRESS_SECONDS", 0.0)
+    monkeypatch.setattr(plain_race, "LONG_SECONDS", 0)
+    monkeypatch.setattr(plain_race, "ALONE_SECONDS", 0)
+    monkeypatch.setattr(background_walks, "LEAST_SECONDS", 0)
+    monkeypatch.setattr(background_walks, "NEAR_END_SECONDS", 0)
+    monkeypatch.setattr(early_liveness, "NEAR_END_SECONDS", 0)
+    monkeypatch.setattr(early_liveness, "LAST_SECONDS", 0)
+    for method, share in SHARES.items():
+        monkeypatch.setitem(SHARES, method, share._replace(start=0))
+    methods, processes = set(), []
+    serve, deliver = child.Child._serve, Scheduler.deliver
+    is_due = early_liveness.EarlyLiveness._is_due
+
+    def note_and_serve(self, process):
+        methods.add(self.method)
+        processes.append(process)
+        return serve(self, process)
+
+    def wait_for_children(self, progress):
+        if not is_due(self, progress) or len(self.scheduler.children) < 3:
+            return False
+        while len(processes) < 3:
+            time.sleep(0.01)
+        methods.add(Method.LIVENESS)
+        return True
+
+    def deliver_later(self):
+        if methods == set(Method):
+            deliver(self)
+
+    monkeypatch.setattr(child.Child, "_serve", note_and_serve)
+    monkeypatch.setattr(early_liveness.EarlyLiveness, "_is_due", wait_for_children)
+    monkeypatch.setattr(Scheduler, "deliver", deliver_later)
+    yield methods
+    assert methods == set(Method)
+    assert all(process.poll() is not None for process in processes)
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.usefixtures("begun")
+@pytest.mark.parametrize(
+    ("spec", "code", "name"),
+    [(DIALS, 0, None), (DEEP_BUG, 12, "Shallow"), (LASSO, 13, "Rises")],
+    ids=["pass", "deep_bug", "lasso"],
+)
+def test_all_methods_together_decide_what_no_search_can(spec, code, name):
+    result = spectrace.check(spec, rivals="first", disk=True, audit=0.01)
+    assert (result.exit, result.property) == (code, name), str(result)
+    assert code or result.distinct_states == 41 * 3**30
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.usefixtures("begun")
+def test_a_limit_ends_all_methods():
+    result = spectrace.check(HOPELESS, max_memory=400 * MB)
+    assert (result.exit, result.stopped_by, result.internal_errors) == (20, "memory", {})
+
+
+@pytest.mark.slow(drafts=True)
+def test_ctrl_c_ends_all_methods_and_all_searches(begun):
+    def press_ctrl_c(progress):
+        if Method.LIVENESS in progress.methods:
+            assert "walks, early liveness" in _format_progress(progress, 200)
+            signal.raise_signal(signal.SIGINT)
+
+    result = spectrace.check(HOPELESS, rivals="first", every=True, progress=press_ctrl_c)
+    assert (result.exit, result.stopped_by, result.others) == (130, "interrupt", ())
+
+
+PARTS = """protocol parts
+var stored: map 1..24 -> 0..2 = {p: 0 for p in 1..24}
+action Store(p: 1..24)
+    stored[p] := (stored[p] + 1) % 3
+invariant Low: sum(stored[p] for p in 1..24) <= 48
+"""
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("disk", [False, True])
+def test_the_rivals_get_room_once_the_memory_is_full(disk, monkeypatch):
+    """They may start only then, as if the search had filled it in its first seconds."""
+    monkeypatch.delenv("SPECTRACE_DIAGRAMS")
+    monkeypatch.setattr(plain_race.PlainRace, "_is_due", lambda x: x.scheduler.progress.disk)
+    monkeypatch.setattr(plain_race, "ALONE_SECONDS", inf)
+    result = spectrace.check(PARTS, max_memory=250 * MB, disk=disk, rivals="first", audit=0.01)
+    assert (result.verdict, result.distinct_states) == ("holds", 3**24)
+
+
+def make_scheduler(monkeypatch, megabytes, *methods):
+    """A scheduler whose search has no memory yet, and whose children have no threads."""
+    monkeypatch.setattr(child.Child, "start", lambda _: None)
+    monkeypatch.setattr(scheduler, "memory_in_use", lambda: 0)
+    monkeypatch.setattr(scheduler, "available_memory", lambda: 1 << 40)
+    made = Scheduler(spectrace.Limits(max_memory=megabytes and megabytes * MB), None)
+    for method in methods:
+        made.planned.add(method)
+        made.start(method, pytest.fail, lambda: 1.0, pytest.fail)
+    return made
+
+
+@pytest.mark.parametrize(
+    ("own", "sizes", "evicted"),
+    [
+        (200, (100, 200), [False, False]),
+        (250, (100, 200), [False, True]),
+        (0, (501, 0), [True, False]),
+    ],
+    ids=["fits", "search_grows", "child_grows"],
+)
+def test_the_largest_child_leaves_when_all_exceed_the_limit(own, sizes, evicted, monkeypatch):
+    shared = make_scheduler(monkeypatch, 500, Method.WALKS, Method.DIAGRAMS)
+    monkeypatch.setattr(scheduler, "memory_in_use", lambda: own * MB)
+    for each, size in zip(shared.children, sizes, strict=True):
+        each.memory = size * MB
+    assert list(map(shared.must_evict, shared.children)) == evicted
+
+
+def test_the_children_give_way_when_the_machine_is_full(monkeypatch):
+    shared = make_scheduler(monkeypatch, None, Method.WALKS)
+    (walks,) = shared.children
+    for megabytes, may_start, must_leave in (
+        (1000, True, False),
+        (230, False, False),
+        (100, False, True),
+    ):
+        monkeypatch.setattr(scheduler, "available_memory", lambda: megabytes * MB)  # noqa: B023
+        assert (shared.may_run(walks), shared.must_evict(walks)) == (may_start, must_leave)
+
+
+def test_a_search_on_disk_leaves_memory_only_while_it_is_wanted(monkeypatch):
+    shared = make_scheduler(monkeypatch, 500, Method.DIAGRAMS, Method.REDUCTION)
+    left = []
+    for each in shared.children:
+        left.append(shared.leave_memory(500 * MB) // MB)
+        each.stop()
+    assert [*left, shared.leave_memory(500 * MB) // MB] == [308, 404, 500]
+
+
+@pytest.mark.parametrize(("cores", "threads", "left"), [(2, 2, 2), (4, 4, 2), (8, 8, 6), (8, 3, 3)])
+def test_with_many_cores_each_rival_has_one(cores, threads, left, monkeypatch):
+    shared = make_scheduler(monkeypatch, None, Method.WALKS, Method.DIAGRAMS, Method.REDUCTION)
+    monkeypatch.setattr(scheduler, "count_cores", lambda: cores)
+    assert shared.leave_threads(threads) == threads
+    for each in shared.children:
+        each.is_running = True
+    assert shared.leave_threads(threads) == left
+
+
+def spin(connection):
+    while True:
+        pass
+
+
+@pytest.mark.slow
+def test_a_child_waits_for_its_allowance_and_returns_after_an_eviction(monkeypatch):
+    allowance = SimpleNamespace(seconds=0.5)
+    with Scheduler(spectrace.Limits(), None) as shared:
+        job = shared.start(Method.WALKS, lambda: spin, lambda: allowance.seconds, pytest.fail)
+        shared.wait([job], None)
+        first = job._process
+        assert job.seconds >= 0.5 and first.poll() is None
+        with monkeypatch.context() as full:
+            full.setattr(scheduler, "available_memory", lambda: 0)
+            first.wait()
+        allowance.seconds = job.seconds + 0.1
+        while job._process is first:
+            time.sleep(0.01)
+        shared.wait([job], None)
+        assert job.seconds >= allowance.seconds and not job.is_done
+
+
+def test_a_share_shrinks_after_its_first_seconds():
+    share = Share(start=0, first=0.5, until=10, later=0.1)
+    assert [share.earn(seconds) for seconds in (4, 10, 30)] == [2, 5, 7]
