@@ -145,7 +145,7 @@ def make_scheduler(monkeypatch, megabytes, *methods):
     made = Scheduler(spectrace.Limits(max_memory=megabytes and megabytes * MB), None)
     for method in methods:
         made.planned.add(method)
-        made.start(method, pytest.fail, lambda: 1.0, pytest.fail)
+        child.Child(made, method, pytest.fail, lambda: 1.0, pytest.fail)
     return made
 
 
@@ -206,7 +206,9 @@ def spin(connection):
 def test_a_child_waits_for_its_allowance_and_returns_after_an_eviction(monkeypatch):
     allowance = SimpleNamespace(seconds=0.5)
     with Scheduler(spectrace.Limits(), None) as shared:
-        job = shared.start(Method.WALKS, lambda: spin, lambda: allowance.seconds, pytest.fail)
+        job = child.Child(
+            shared, Method.WALKS, lambda: spin, lambda: allowance.seconds, pytest.fail
+        )
         shared.wait([job], None)
         first = job._process
         assert job.seconds >= 0.5 and first.poll() is None

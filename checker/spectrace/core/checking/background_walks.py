@@ -155,6 +155,7 @@ class BackgroundWalks:
             self.scheduler.found = f"{discovery.claim} after {discovery.steps} steps"
 
     def _start(self) -> None:
+        from spectrace.core.checking.child import Child
         from spectrace.core.checking.walk_options import WalkOptions
 
         if (load := self.model.pack()) is None:
@@ -169,8 +170,8 @@ class BackgroundWalks:
             threads=min(options.threads, max(2, options.threads // 4)),
         )
         job = partial(run_walks, load, walks)
-        self._child = self.scheduler.start(
-            Method.WALKS, lambda: job, lambda: self._allowance, self._receive
+        self._child = Child(
+            self.scheduler, Method.WALKS, lambda: job, lambda: self._allowance, self._receive
         )
 
     # after the search

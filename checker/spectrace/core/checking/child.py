@@ -26,7 +26,7 @@ from typing import Any
 from spectrace.core.base.python_process import python_command
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.base.threads import start_thread
-from spectrace.core.checking.scheduler import CHILD_BYTES, WAIT_SECONDS, Method, Scheduler
+from spectrace.core.checking.scheduler import WAIT_SECONDS, Account, Method, Scheduler
 from spectrace.core.system.files import take_standard_streams
 from spectrace.core.system.memory import IGNORES_FILE_PAGES, memory_in_use, volunteer_for_oom_kill
 from spectrace.core.system.processes import ProcessTree, kill_own_tree
@@ -40,12 +40,8 @@ Job = Callable[["Connection"], bool]
 """Does the work of a child. It returns False if it has given up, but may do more on its own."""
 
 
-class Child:
-    """The process of one method, and the thread that serves it.
-
-    allowance: returns the CPU seconds that it may have used in all.
-    on_message: gets what the job sends, in the thread of the search.
-    """
+class Child(Account):
+    """The process of one method, and the thread that starts it once it has time and room."""
 
     def __init__(
         self,
@@ -55,19 +51,13 @@ class Child:
         allowance: Callable[[], float],
         on_message: Callable[[str, Any], None],
     ) -> None:
+        super().__init__(method, allowance, on_message)
         self.scheduler = scheduler
-        self.method = method
         self.make_job = make_job
-        self.allowance = allowance
-        self.on_message = on_message
-        self.seconds = 0.0  # of CPU time
-        self.memory = 0
-        self.needed_memory = CHILD_BYTES
-        self.is_running = False
-        self.has_given_up = False  # it then gets another try if the search stops too
-        self.is_done = False
         self._thread: threading.Thread | None = None
         self._process: ProcessTree | None = None
+        scheduler.children.append(self)
+        self.start()
 
     def start(self) -> None:
         try:
@@ -76,7 +66,7 @@ class Child:
             self.is_done = True
 
     def stop(self) -> None:
-        self.is_done = True
+        super().stop()
         while self._thread and self._thread.is_alive():
             if self._process:
                 self._process.kill()

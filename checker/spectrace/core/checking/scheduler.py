@@ -24,7 +24,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, nullcontext
 from enum import StrEnum
 from math import inf
-from typing import TYPE_CHECKING, Any, NamedTuple, Self
+from typing import Any, NamedTuple, Self
 
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
@@ -33,9 +33,6 @@ from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.cores import count_cores
 from spectrace.core.system.memory import available_memory, memory_in_use
 from spectrace.core.system.signals import SIGINT, default_int_handler, getsignal, handle_signal
-
-if TYPE_CHECKING:
-    from spectrace.core.checking.child import Child, Job
 
 
 class Method(StrEnum):
@@ -112,6 +109,30 @@ class Stopwatch:
         return min(self.real, self.cpu)
 
 
+class Account:
+    """What the scheduler knows of a child.
+
+    allowance: returns the CPU seconds that it may have used in all.
+    on_message: gets what the child sends, in the thread of the search.
+    """
+
+    def __init__(
+        self, method: Method, allowance: Callable[[], float], on_message: Callable[[str, Any], None]
+    ) -> None:
+        self.method = method
+        self.allowance = allowance
+        self.on_message = on_message
+        self.seconds = 0.0  # of CPU time
+        self.memory = 0
+        self.needed_memory = CHILD_BYTES
+        self.is_running = False
+        self.has_given_up = False  # it then gets another try if the search stops too
+        self.is_done = False
+
+    def stop(self) -> None:
+        self.is_done = True
+
+
 class Scheduler:
     """A context around one search, which must use `watch` as its progress callback."""
 
@@ -123,8 +144,8 @@ class Scheduler:
         self.has_stopped = False  # has the search run out of room, so that others may have it all?
         self.watchers: list[Callable[[Progress], None]] = []
         self.planned: set[Method] = set()  # those that have a child, or may get one
-        self.children: list[Child] = []
-        self.messages: deque[tuple[Child, str, Any]] = deque()
+        self.children: list[Account] = []
+        self.messages: deque[tuple[Account, str, Any]] = deque()
         self.lock = threading.RLock()  # for the states and the memory of the children
         self._report = report
         self._polls: list[Callable[[], None]] = []
@@ -140,24 +161,10 @@ class Scheduler:
 
     def __exit__(self, *_: object) -> None:
         self._cleanup.close()
+        for child in self.children:
+            child.stop()
 
     # ── in the thread of the search ──
-
-    def start(
-        self,
-        method: Method,
-        make_job: Callable[[], Job],
-        allowance: Callable[[], float],
-        on_message: Callable[[str, Any], None],
-    ) -> Child:
-        """Returns a child, whose process starts once it has an allowance and room."""
-        from spectrace.core.checking.child import Child
-
-        child = Child(self, method, make_job, allowance, on_message)
-        self.children.append(child)
-        self._cleanup.callback(child.stop)
-        child.start()
-        return child
 
     def watch(self, progress: Progress) -> None:
         """Gives each method its turn. Raises SearchAbandoned."""
@@ -212,7 +219,7 @@ class Scheduler:
             child.on_message(kind, content)
 
     def wait(
-        self, children: Sequence[Child], end: float | None, until: Callable[[], object] = bool
+        self, children: Sequence[Account], end: float | None, until: Callable[[], object] = bool
     ) -> None:
         """Pauses the search while one of the children can go on, or until something is true."""
         with heeding_interrupts():
@@ -240,7 +247,7 @@ class Scheduler:
 
     # ── in the threads of the children too ──
 
-    def may_run(self, child: Child) -> bool:
+    def may_run(self, child: Account) -> bool:
         if child.is_done or child.seconds >= child.allowance():
             return False
         if child.is_running:
@@ -248,7 +255,7 @@ class Scheduler:
         is_due = self.has_stopped or not child.has_given_up
         return is_due and child.needed_memory <= self._measure_room()
 
-    def must_evict(self, child: Child) -> bool:
+    def must_evict(self, child: Account) -> bool:
         is_largest = child.memory == max(each.memory for each in self.children)
         return is_largest and self._measure_room() < 0
 

@@ -12,6 +12,7 @@ from functools import partial
 from math import inf
 
 from spectrace.core.base.errors import UnsupportedError
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.stops import STOPS, describe_bug
 from spectrace.core.checking.auditing import budget
@@ -22,12 +23,14 @@ from spectrace.core.checking.spec.conclusion import SpecConclusion
 from spectrace.core.checking.spec.hidden_ghosts import confirm_with_ghosts
 from spectrace.core.checking.spec.reduced import search_reduced
 from spectrace.core.checking.spec.rival import DESCRIPTIONS, is_final
+from spectrace.core.checking.spec.search import run_search
 from spectrace.core.checking.spec.symbolic import SymbolicCheck
-from spectrace.core.checking.spec.untaken import has_doubts, has_true_premises
+from spectrace.core.checking.spec.untaken import FIRST_STATES, GROWTH, has_doubts
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.engines.vacuity import NOT_WITH_REDUCTION
 from spectrace.core.spec.language.model_cache import pickle_spec
 from spectrace.core.spec.lower.lowering import Lowering
+from spectrace.core.spec.typed.antecedents import list_premise_goals
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import ErrorKind
 
@@ -76,11 +79,28 @@ def _search_reduced(
         conclusion = search_reduced(instance, replace(options, single_steps=True), end)
         result = conclusion.result
     must_confirm = options.strict and NOT_WITH_REDUCTION in result.omissions
-    if must_confirm and has_true_premises(conclusion.instance, options, end):
+    if must_confirm and _has_true_premises(conclusion.instance, options, end):
         result.omissions.remove(NOT_WITH_REDUCTION)
     # The report must not speak of a flag that the user has not given.
     omissions = [SKIPPED_VACUITY if x == NOT_WITH_REDUCTION else x for x in result.omissions]
     return replace(conclusion, result=result.with_(omissions=omissions, obstacles=[], advice=""))
+
+
+def _has_true_premises(instance: Instance, options: SearchOptions, end: float | None) -> bool:
+    """Is no property vacuous?
+
+    A premise may be true only in states that the reduction merges, but not if it is a goal.
+    """
+    goals = list_premise_goals(instance)
+    options = replace(options, deadlock=False, witnesses=(), audit=None, strict=False)
+    states = FIRST_STATES  # most premises are true soon
+    while True:
+        limited = replace(options, limits=replace(options.limits, max_states=states))
+        result = run_search(replace(instance, properties=goals), limited, end).result
+        is_confirmed = all(x.name in result.witnesses for x in goals)
+        if is_confirmed or result.stopped_by != StopCause.STATES:
+            return is_confirmed
+        states *= GROWTH
 
 
 def _is_same(instance: Instance, options: SearchOptions, result: Result) -> bool:
