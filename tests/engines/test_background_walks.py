@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 import signal
+import threading
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -18,7 +19,7 @@ from spectrace.core.base.limits import Progress
 from spectrace.core.checking import background_walks, child
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.reach import estimate_seconds_to_depth, estimate_seconds_to_end
-from spectrace.core.checking.scheduler import SHARES, Method, Scheduler
+from spectrace.core.checking.scheduler import SHARES, Method, Scheduler, SearchAbandoned
 from spectrace.core.engines.native.searching import running
 from spectrace.core.engines.native.searching.halt import HaltFlag
 
@@ -198,9 +199,18 @@ def test_ctrl_c_ends_the_wait_for_a_shorter_counterexample(monkeypatch: pytest.M
         signal.raise_signal(signal.SIGINT)
         pytest.fail("it is still waiting")
 
-    walks._child = Mock(is_done=False, allowance=press_ctrl_c)
+    walks._child = Mock(done=threading.Event(), allowance=press_ctrl_c)
     with HaltFlag()(None), pytest.raises(KeyboardInterrupt):
         walks.watch(at_level([10**level for level in range(6)]))
+
+
+def test_a_hang_does_not_end_a_check_between_its_two_searches() -> None:
+    walks = make_walks(Mock(spec=[]))
+    walks.discovery = background_walks.Discovery(None, "Ends is violated", 50, is_hang=True)
+    walks.scheduler.watch(Progress(9, 9, 0, 3, 0.0, 0, note="safety holds", is_safe=True))
+    with pytest.raises(SearchAbandoned):
+        walks.scheduler.watch(at_level([10**level for level in range(6)]))
+    assert walks.scheduler.cause is Method.WALKS
 
 
 @pytest.mark.parametrize(("width", "expected"), [(2, False), (1000, True)])

@@ -235,8 +235,8 @@ def test_the_first_verdict_ends_a_check_in_a_terminal(
 
 @pytest.mark.parametrize(
     "flags",
-    [["--save", "saved"], ["--max-depth", "9"], ["--engine", "compiled"]],
-    ids=["save", "depth", "engine"],
+    [["--save", "x"], ["--max-depth", "0"], ["--disk", "x"], ["--engine", "compiled"]],
+    ids=["save", "depth", "disk", "engine"],
 )
 def test_rivals_that_cannot_start_are_refused(flags, cli):
     run = cli("check", "die_hard", "--rivals", "first", *flags)
@@ -248,8 +248,8 @@ def test_rivals_that_cannot_start_are_refused(flags, cli):
     [
         ("announce", 2, 5, 0.2, 0.5),
         ("announce", 2, 9000, 0.05, 0.15),
-        ("first", 2, 5, 0.9, 1.1),
-        ("first", 2, 9000, 0.9, 1.1),
+        ("first", 2, 5, 1, 1.3),
+        ("first", 2, 9000, 1, 1.3),
         ("announce", 4, 5, inf, inf),
     ],
 )
@@ -261,6 +261,10 @@ def test_the_share_of_the_rivals(mode, cores, searched, least, most, monkeypatch
     race.poll()
     allowances = [each.allowance() for each in race.rivals]
     assert len(allowances) == 2 and least <= sum(allowances) / searched <= most
+    race.rivals[0].has_given_up = True
+    assert mode == "first" or race.rivals[1].allowance() >= least * searched
+    race.scheduler.has_stopped = True
+    assert all(10 <= each.allowance() <= max(10, searched) for each in race.rivals)
 
 
 @pytest.mark.parametrize(
@@ -292,6 +296,16 @@ def test_scenarios_are_checked_when_a_verdict_is_announced(step, stop, code, mon
     with winning(Method.DIAGRAMS):
         result = spectrace.check(DIALS.format(f"{step}scenario turn\n    _: Turn"))
     assert (result.exit, result.is_from_rival) == (code, True)
+
+
+def test_scenarios_that_have_passed_are_not_checked_again(monkeypatch):
+    def forbid_them(progress):
+        if progress.note:
+            monkeypatch.setattr("spectrace.core.models.spec.scenarios.check_scenarios", pytest.fail)
+
+    with winning(Method.DIAGRAMS):
+        result = spectrace.check(DIALS.format("scenario turn\n    _: Turn"), progress=forbid_them)
+    assert (result.exit, result.is_from_rival) == (0, False)
 
 
 @pytest.mark.parametrize(

@@ -120,6 +120,7 @@ def test_ctrl_c_ends_all_methods_and_all_searches(begun):
 
 PARTS = """protocol parts
 var stored: map 1..24 -> 0..2 = {p: 0 for p in 1..24}
+var padding: map 1..60 -> 0..999999 = {x: 0 for x in 1..60}
 action Store(p: 1..24)
     stored[p] := (stored[p] + 1) % 3
 invariant Low: sum(stored[p] for p in 1..24) <= 48
@@ -183,8 +184,8 @@ def test_a_search_on_disk_leaves_memory_only_while_it_is_wanted(monkeypatch):
     left = []
     for each in shared.children:
         left.append(shared.leave_memory(500 * MB) // MB)
-        each.stop()
-    assert [*left, shared.leave_memory(500 * MB) // MB] == [308, 404, 500]
+        each.done.set()
+    assert [*left, shared.leave_memory(500 * MB) // MB] == [244, 372, 500]
 
 
 @pytest.mark.parametrize(("cores", "threads", "left"), [(2, 2, 2), (4, 4, 2), (8, 8, 6), (8, 3, 3)])
@@ -219,7 +220,7 @@ def test_a_child_waits_for_its_allowance_and_returns_after_an_eviction(monkeypat
         while job._process is first:
             time.sleep(0.01)
         shared.wait([job], None)
-        assert job.seconds >= allowance.seconds and not job.is_done
+        assert job.seconds >= allowance.seconds and not job.has_left
 
 
 def test_a_share_shrinks_after_its_first_seconds():

@@ -26,7 +26,7 @@ def winning(method: Method | None, kinds=("safety", "verdict")):
                 child.on_message(kind, content)
             assert kind != "bug", content
 
-        child.is_done = True
+        child.done.set()
         if child.method == method:
             with patch.object(budget, "OVERRUN_SECONDS"):  # which the job sets for its process
                 child.make_job()(SimpleNamespace(send=send))

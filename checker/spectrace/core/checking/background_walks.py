@@ -21,6 +21,7 @@ import os
 from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
+from itertools import count
 from math import inf
 from typing import TYPE_CHECKING, Any
 
@@ -34,13 +35,20 @@ from spectrace.core.checking.reach import (
     estimate_seconds_to_depth,
     estimate_seconds_to_end,
 )
-from spectrace.core.checking.scheduler import SHARES, Method, Scheduler, SearchAbandoned
+from spectrace.core.checking.scheduler import (
+    CHILD_BYTES,
+    SHARES,
+    Method,
+    Scheduler,
+    SearchAbandoned,
+    stop_children,
+)
 from spectrace.core.engines.results import Result, SwarmSummary, Verdict
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.cores import count_cores
 
 if TYPE_CHECKING:
-    from spectrace.core.checking.child import Child, Connection
+    from spectrace.core.checking.child import Child, Connection, Job
     from spectrace.core.checking.walk_options import WalkOptions
 
 SWITCH_VARIABLE = "SPECTRACE_SWARM"  # "off" acts like --no-swarm
@@ -93,7 +101,9 @@ class BackgroundWalks:
         if progress.is_safe and not (self.options.early_liveness and self.model.has_liveness):
             self.scheduler.planned.discard(Method.WALKS)
             if self._child:
-                self._child.stop()
+                stop_children([self._child])
+        if progress.note:  # no search is running, which could be ended
+            return
         if Method.WALKS in self.scheduler.planned:
             self._grant_share(progress)
         # The test is made twice, since the minimised trace may be short enough for the search.
@@ -148,6 +158,11 @@ class BackgroundWalks:
         self._allowance = inf  # the check will fail, so minimising is the most useful work
         if not (discovery := self.model.confirm_walk(failure.content)):
             return
+        if (known := self.discovery) and (known.is_hang, known.steps) < (
+            discovery.is_hang,
+            discovery.steps,
+        ):
+            return  # walks that have started again
         self.discovery = discovery
         self._summary = failure.summary
         # That would end the checks of early_liveness.py, which find shorter lassos.
@@ -161,17 +176,22 @@ class BackgroundWalks:
         if (load := self.model.pack()) is None:
             self.scheduler.planned.discard(Method.WALKS)
             return
-        options = self.options
-        walks = WalkOptions(
-            options.seed,
-            deadlock=options.deadlock,
-            finds_hangs=options.early_liveness,
-            limits=Limits(max_memory=options.limits.max_memory),
-            threads=min(options.threads, max(2, options.threads // 4)),
-        )
-        job = partial(run_walks, load, walks)
+        options, seeds = self.options, count(self.options.seed)
+
+        def make_job() -> Job:
+            """After an eviction, the walks take other paths."""
+            room = options.limits.max_memory and self.scheduler.measure_room() + CHILD_BYTES
+            walks = WalkOptions(
+                next(seeds),
+                deadlock=options.deadlock,
+                finds_hangs=options.early_liveness,
+                limits=Limits(max_memory=room and room // 2),
+                threads=min(options.threads, max(2, options.threads // 4)),
+            )
+            return partial(run_walks, load, walks)
+
         self._child = Child(
-            self.scheduler, Method.WALKS, lambda: job, lambda: self._allowance, self._receive
+            self.scheduler, Method.WALKS, make_job, lambda: self._allowance, self._receive
         )
 
     # after the search

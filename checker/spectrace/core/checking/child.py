@@ -17,7 +17,6 @@ from __future__ import annotations
 import os
 import pickle
 import threading
-import time
 from collections.abc import Callable
 from contextlib import suppress
 from subprocess import DEVNULL, PIPE
@@ -26,7 +25,7 @@ from typing import Any
 from spectrace.core.base.python_process import python_command
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.base.threads import start_thread
-from spectrace.core.checking.scheduler import WAIT_SECONDS, Account, Method, Scheduler
+from spectrace.core.checking.scheduler import CHILD_BYTES, WAIT_SECONDS, Account, Method, Scheduler
 from spectrace.core.system.files import take_standard_streams
 from spectrace.core.system.memory import IGNORES_FILE_PAGES, memory_in_use, volunteer_for_oom_kill
 from spectrace.core.system.processes import ProcessTree, kill_own_tree
@@ -34,7 +33,6 @@ from spectrace.core.system.signals import ticking
 
 CHILD_SCRIPT = "from spectrace.core.checking.child import main; main()"
 SLICE_SECONDS = 0.1  # of CPU time
-RETRY_GROWTH = 1.5  # an evicted child starts again once it has this many times the room
 
 Job = Callable[["Connection"], bool]
 """Does the work of a child. It returns False if it has given up, but may do more on its own."""
@@ -63,10 +61,9 @@ class Child(Account):
         try:
             self._thread = start_thread(self._run)
         except RuntimeError:  # the search can do without it
-            self.is_done = True
+            self.done.set()
 
-    def stop(self) -> None:
-        super().stop()
+    def join(self) -> None:
         while self._thread and self._thread.is_alive():
             if self._process:
                 self._process.kill()
@@ -76,15 +73,16 @@ class Child(Account):
         """Starts a process whenever the scheduler allows it."""
         scheduler = self.scheduler
         try:
-            while not self.is_done:
+            while not self.done.is_set():
                 with scheduler.lock:
                     if scheduler.may_run(self):
-                        self.is_running, self.memory = True, self.needed_memory
+                        self.is_running, self.memory = True, CHILD_BYTES
                 if self.is_running:
                     self._run_process()
-                time.sleep(0 if self.is_done else WAIT_SECONDS)
+                self.done.wait(WAIT_SECONDS)
         finally:
-            self.is_done = True
+            self.done.set()
+            self.is_running, self.memory = False, 0
 
     def _run_process(self) -> None:
         is_last_try = self.scheduler.has_stopped
@@ -100,9 +98,9 @@ class Child(Account):
                 self._process.stop()
         with self.scheduler.lock:
             if is_done is None:
-                self.needed_memory = max(self.needed_memory, int(RETRY_GROWTH * self.memory))
+                self.evicted_at = max(self.evicted_at, self.memory)
             elif is_done or is_last_try:
-                self.is_done = True
+                self.done.set()
             else:
                 self.has_given_up = True
             self.is_running, self.memory = False, 0
@@ -127,10 +125,10 @@ class Child(Account):
 
     def _wait_for_turn(self) -> bool:
         """Returns False if the process has to end instead."""
-        while not (self.is_done or self.scheduler.must_evict(self)):
+        while not (self.done.is_set() or self.scheduler.must_evict(self)):
             if self.scheduler.may_run(self):
                 return True
-            time.sleep(WAIT_SECONDS)
+            self.done.wait(WAIT_SECONDS)
         return False
 
 

@@ -107,7 +107,7 @@ class EarlyLiveness(Generic[C]):
         # The check gets the memory that the search leaves, and is skipped if that is too little.
         memory = self.options.limits.max_memory
         if memory is not None:
-            memory -= progress.memory
+            memory -= progress.memory + sum(child.memory for child in self.scheduler.children)
             if memory < progress.memory // GROWTH:
                 return
         end = shorten_end(self.end, OVERRUN * self._share.available)

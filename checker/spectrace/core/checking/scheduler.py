@@ -61,21 +61,20 @@ class Share(NamedTuple):
         return self.first * early + self.later * (seconds - early)
 
 
-# In a race, the two rivals together get as much time as the search. So on two cores, each has about
-# half a core, and the search is half as fast at worst. The reduced search gets more than the
-# diagrams, since with its flag it would have several threads.
+# In a race on two cores, each rival then has about half a core, and the search most of the other.
 SHARES = {
     Method.WALKS: Share(start=2.0, first=0.2, until=35.0, later=0.05),
     Method.LIVENESS: Share(start=5.0, first=0.15),
-    Method.DIAGRAMS: Share(start=2.5, first=0.28, until=45.0, later=0.07, racing=0.45),
-    Method.REDUCTION: Share(start=2.5, first=0.14, until=45.0, later=0.04, racing=0.55),
+    Method.DIAGRAMS: Share(start=2.5, first=0.28, until=45.0, later=0.07, racing=0.65),
+    Method.REDUCTION: Share(start=2.5, first=0.14, until=45.0, later=0.04, racing=0.6),
 }
 MANY_CORES = 4  # from this many on, each rival has a core of its own
 CHILD_BYTES = 64 << 20  # the room that a child needs to start
 # A search on disk leaves each child so many bytes, or this share of its budget if that is more.
-RESERVED_BYTES = 96 << 20
-RESERVED_SHARE = 0.1
+RESERVED_BYTES = 128 << 20
+RESERVED_SHARE = 0.05
 MAX_RESERVED_SHARE = 0.75  # for all of them
+RETRY_GROWTH = 1.5  # an evicted child starts again once it has this many times the room
 WAIT_SECONDS = 0.05  # between two looks at the others
 
 
@@ -124,13 +123,17 @@ class Account:
         self.on_message = on_message
         self.seconds = 0.0  # of CPU time
         self.memory = 0
-        self.needed_memory = CHILD_BYTES
+        self.evicted_at = 0  # the most memory that it has had to give up
         self.is_running = False
         self.has_given_up = False  # it then gets another try if the search stops too
-        self.is_done = False
+        self.done = threading.Event()
 
-    def stop(self) -> None:
-        self.is_done = True
+    @property
+    def has_left(self) -> bool:
+        return self.has_given_up or self.done.is_set()
+
+    def join(self) -> None:
+        """Returns once its process has ended, which `done` brings about."""
 
 
 class Scheduler:
@@ -161,8 +164,7 @@ class Scheduler:
 
     def __exit__(self, *_: object) -> None:
         self._cleanup.close()
-        for child in self.children:
-            child.stop()
+        stop_children(self.children)
 
     # ── in the thread of the search ──
 
@@ -180,11 +182,14 @@ class Scheduler:
     def poll(self) -> None:
         """Takes the place of `watch` in the search for cycles, which reports no progress."""
         with self._noting_cause():
-            self.deliver()
-            if self._list_running() != self._shown:
-                self.report(self.progress)
+            self._catch_up()
             for poll in self._polls:
                 poll()
+
+    def _catch_up(self) -> None:
+        self.deliver()
+        if self._list_running() != self._shown:
+            self.report(self.progress)
 
     @contextmanager
     def polling(self, poll: Callable[[], None]) -> Iterator[None]:
@@ -224,7 +229,7 @@ class Scheduler:
         """Pauses the search while one of the children can go on, or until something is true."""
         with heeding_interrupts():
             while True:
-                self.deliver()  # which may raise an allowance
+                self._catch_up()  # which may raise an allowance
                 with self.lock:
                     is_busy = any(map(self.may_run, children)) or bool(self.messages)
                 if until() or not is_busy or perf_counter() > (end or inf):
@@ -240,27 +245,30 @@ class Scheduler:
 
     def leave_memory(self, budget: int) -> int:
         """Returns how much of its budget a search may use on disk."""
-        methods = self.planned - {child.method for child in self.children if child.is_done}
+        methods = self.planned - {child.method for child in self.children if child.has_left}
         reserve = len(methods) * max(RESERVED_BYTES, RESERVED_SHARE * budget)
         reserve = min(reserve, MAX_RESERVED_SHARE * budget)
-        return budget - int(reserve) if reserve > CHILD_BYTES else budget
+        return budget - int(reserve) if reserve >= RESERVED_BYTES else budget
 
     # ── in the threads of the children too ──
 
     def may_run(self, child: Account) -> bool:
-        if child.is_done or child.seconds >= child.allowance():
+        if child.done.is_set() or child.seconds >= child.allowance():
             return False
         if child.is_running:
             return True
         is_due = self.has_stopped or not child.has_given_up
-        return is_due and child.needed_memory <= self._measure_room()
+        needed = max(CHILD_BYTES, child.evicted_at * (1 if self.has_stopped else RETRY_GROWTH))
+        return is_due and needed < self.measure_room()
 
     def must_evict(self, child: Account) -> bool:
+        if self.has_stopped and {*self._list_running()} <= {child.method, Method.WALKS}:
+            return False  # it keeps to the limit by itself
         is_largest = child.memory == max(each.memory for each in self.children)
-        return is_largest and self._measure_room() < 0
+        return is_largest and self.measure_room() < 0
 
-    def _measure_room(self) -> int:
-        """Returns the bytes that the children may still take, by the machine and by the limit."""
+    def measure_room(self) -> int:
+        """Returns the bytes that the other methods may take, by the machine and by the limit."""
         from spectrace.core.engines.native.searching.memory import UNCOUNTED_BYTES
 
         own = 0 if self.has_stopped else memory_in_use() - self._memory_before
@@ -268,6 +276,13 @@ class Scheduler:
         if self._max_memory is None:
             return room
         return min(room, self._max_memory - own - sum(each.memory for each in self.children))
+
+
+def stop_children(children: Sequence[Account]) -> None:
+    for child in children:  # first, so that all end even if Ctrl-C interrupts the rest
+        child.done.set()
+    for child in children:
+        child.join()
 
 
 @contextmanager

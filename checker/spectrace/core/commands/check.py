@@ -47,7 +47,7 @@ FLAGS = [
         "--engine ENGINE",
         "python always interprets, and compiled always compiles; native and auto interpret small "
         "models (default: auto, or native with --json, --verbose or --html). symbolic checks a "
-        ".spec on decision diagrams. Naming an engine also means --rivals off.",
+        ".spec on decision diagrams. Without --reduce, any engine means --rivals off.",
         default=None,
     ),
     SHARED["witness"]._replace(keyword="witnesses", parse=lambda name: [name]),
@@ -112,7 +112,10 @@ def _refuse_rivals(keywords: dict[str, Any]) -> None:
     """Raises UsageError if other arguments rule out the rivals that the user has asked for."""
     if is_tla(keywords["spec"]):
         raise UsageError("--rivals is only for .spec files")
-    flags = [f"--{name.replace('_', '-')}" for name in NEED_STATES if keywords.get(name)]
+    given = [name for name in NEED_STATES if keywords.get(name, False) is not False]
+    given += ["disk"] * (not isinstance(keywords["disk"], bool))
+    given += ["reduce"] * (keywords["rivals"] == "announce" and bool(keywords.get("reduce")))
+    flags = [f"--{name.replace('_', '-')}" for name in given]
     if keywords.get("engine", "auto") not in ("auto", "native"):
         flags.append(f"--engine {keywords['engine']}")
     if flags:

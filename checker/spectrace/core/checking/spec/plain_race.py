@@ -11,11 +11,18 @@ from contextlib import suppress
 from math import factorial, inf, prod
 
 from spectrace.core.base.exits import StopCause
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.reach import estimate_seconds_to_end
 from spectrace.core.checking.scheduler import MANY_CORES, SHARES, Method, heeding_interrupts
 from spectrace.core.checking.spec.conclusion import SpecConclusion, add_scenarios
-from spectrace.core.checking.spec.rival import DESCRIPTIONS, Race, allows_rivals, name_method
+from spectrace.core.checking.spec.rival import (
+    DESCRIPTIONS,
+    Race,
+    allows_rivals,
+    is_final,
+    name_method,
+)
 from spectrace.core.engines.results import Progress, Result
 from spectrace.core.report.text import verdicts
 from spectrace.core.spec.typed.instance import Instance
@@ -44,6 +51,7 @@ class PlainRace(Race):
             self.methods.append(Method.REDUCTION)
         self._least_states = 0  # that the search has to store
         self._has_own_cores = False
+        self._is_announced = False
 
     def _is_due(self) -> bool:
         """Does the forecast say that the check will be long? A short one gets not even a thread."""
@@ -64,17 +72,23 @@ class PlainRace(Race):
             return
         if self.options.rivals == "first" or self._least_states > self._measure_room():
             super().poll()
-        if not self.verdict.completed:
+        if not self._is_announced:
+            self._is_announced = True
             self._announce(self.verdict)
 
     def _announce(self, verdict: SpecConclusion) -> None:
         """Checks the scenarios now, since the search may use up the time for its counts."""
+        limits = replace(self.options.limits, max_memory=self.scheduler.measure_room())
         with heeding_interrupts():
-            result = add_scenarios(verdict, self.options.limits, self.end)
-        verdict.completed = result
+            result = add_scenarios(verdict, limits, self.end)
         if result.stopped_by == StopCause.INTERRUPT:
             raise KeyboardInterrupt
+        if is_final(result):  # or they get another try, with the memory of the search
+            verdict.completed = result
+        result = verdict.completed or verdict.result
         claim = verdicts.with_verdict(result, verdicts.format_claim(self.instance, result)).plain
+        if not verdict.completed:
+            claim += "; the scenarios are still to check"
         method = DESCRIPTIONS[name_method(result)]
         remark = f"That is the verdict of a {method}. The plain search goes on, for its counts."
         self.scheduler.report(Progress(0, 0, 0, 0, 0.0, 0, note=f"{claim}\n{remark}"))
@@ -104,13 +118,18 @@ class PlainRace(Race):
             self.stop()
 
     def measure_allowance(self, method: Method) -> float:
-        if self._has_own_cores:
+        scheduler = self.scheduler
+        if self._has_own_cores and not scheduler.has_stopped:
             return inf
-        scheduler, share = self.scheduler, SHARES[method]
         seconds, progress = scheduler.clock.cpu, scheduler.progress
         if method is Method.DIAGRAMS and progress.distinct:
             # Once they have counted the states, the search is known to need this long.
             factor = min(self._least_states // progress.distinct, 1 << 32)
             seconds = max(seconds, factor * min(seconds, progress.seconds))
-        earned = share.racing * seconds if self.options.rivals == "first" else share.earn(seconds)
+        if self.options.rivals == "first" or self._has_own_cores:
+            earned = SHARES[method].racing * seconds
+        else:  # it also gets what another rival has not used
+            left = [x for x in self.rivals if x.has_left and x.method is not method]
+            earned = SHARES[method].earn(seconds)
+            earned += sum(max(0, SHARES[x.method].earn(seconds) - x.seconds) for x in left)
         return max(earned, ALONE_SECONDS) if scheduler.has_stopped else earned
