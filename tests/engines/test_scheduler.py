@@ -12,6 +12,7 @@ from types import SimpleNamespace
 import pytest
 
 import spectrace
+from spectrace.core.base.limits import PROGRAM_BYTES
 from spectrace.core.checking import background_walks, child, early_liveness, scheduler
 from spectrace.core.checking.scheduler import SHARES, Method, Scheduler, Share
 from spectrace.core.checking.spec import plain_race
@@ -103,7 +104,7 @@ def test_all_methods_together_decide_what_no_search_can(spec, code, name):
 @pytest.mark.slow(drafts=True)
 @pytest.mark.usefixtures("begun")
 def test_a_limit_ends_all_methods():
-    result = spectrace.check(HOPELESS, max_memory=400 * MB)
+    result = spectrace.check(HOPELESS, max_memory=300 * MB)
     assert (result.exit, result.stopped_by, result.internal_errors) == (20, "memory", {})
 
 
@@ -120,7 +121,6 @@ def test_ctrl_c_ends_all_methods_and_all_searches(begun):
 
 PARTS = """protocol parts
 var stored: map 1..24 -> 0..2 = {p: 0 for p in 1..24}
-var padding: map 1..60 -> 0..999999 = {x: 0 for x in 1..60}
 action Store(p: 1..24)
     stored[p] := (stored[p] + 1) % 3
 invariant Low: sum(stored[p] for p in 1..24) <= 48
@@ -134,7 +134,7 @@ def test_the_rivals_get_room_once_the_memory_is_full(disk, monkeypatch):
     monkeypatch.delenv("SPECTRACE_DIAGRAMS")
     monkeypatch.setattr(plain_race.PlainRace, "_is_due", lambda x: x.scheduler.progress.disk)
     monkeypatch.setattr(plain_race, "ALONE_SECONDS", inf)
-    result = spectrace.check(PARTS, max_memory=250 * MB, disk=disk, rivals="first", audit=0.01)
+    result = spectrace.check(PARTS, max_memory=200 * MB, disk=disk, rivals="first", audit=0.01)
     assert (result.verdict, result.distinct_states) == ("holds", 3**24)
 
 
@@ -161,7 +161,7 @@ def make_scheduler(monkeypatch, megabytes, *methods):
 )
 def test_the_largest_child_leaves_when_all_exceed_the_limit(own, sizes, evicted, monkeypatch):
     shared = make_scheduler(monkeypatch, 500, Method.WALKS, Method.DIAGRAMS)
-    monkeypatch.setattr(scheduler, "memory_in_use", lambda: own * MB)
+    monkeypatch.setattr(scheduler, "memory_in_use", lambda: own * MB + PROGRAM_BYTES)
     for each, size in zip(shared.children, sizes, strict=True):
         each.memory = size * MB
     assert list(map(shared.must_evict, shared.children)) == evicted

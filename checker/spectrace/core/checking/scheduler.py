@@ -28,7 +28,7 @@ from typing import Any, NamedTuple, Self
 
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.limits import MEMORY_LEFT, THREADS_LEFT, Limits, Progress
+from spectrace.core.base.limits import MEMORY_LEFT, PROGRAM_BYTES, THREADS_LEFT, Limits, Progress
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.cores import count_cores
 from spectrace.core.system.memory import available_memory, memory_in_use
@@ -154,7 +154,7 @@ class Scheduler:
         self._polls: list[Callable[[], None]] = []
         self._shown: tuple[str, ...] = ()
         self._max_memory = limits.max_memory
-        self._memory_before = memory_in_use()
+        self._uncounted = memory_in_use() + PROGRAM_BYTES  # the program comes on top of the limit
         self._cleanup = ExitStack()
 
     def __enter__(self) -> Self:
@@ -271,7 +271,7 @@ class Scheduler:
         """Returns the bytes that the other methods may take, by the machine and by the limit."""
         from spectrace.core.engines.native.searching.memory import UNCOUNTED_BYTES
 
-        own = 0 if self.has_stopped else memory_in_use() - self._memory_before
+        own = 0 if self.has_stopped else max(0, memory_in_use() - self._uncounted)
         room = available_memory() - max(UNCOUNTED_BYTES, own // 8)  # the search will grow
         if self._max_memory is None:
             return room
