@@ -112,7 +112,7 @@ def test_a_limit_ends_all_methods():
 def test_ctrl_c_ends_all_methods_and_all_searches(begun):
     def press_ctrl_c(progress):
         if Method.LIVENESS in progress.methods:
-            assert "walks, early liveness" in _format_progress(progress, 200)
+            assert _format_progress(progress, 79).endswith("walks, liveness")
             signal.raise_signal(signal.SIGINT)
 
     result = spectrace.check(HOPELESS, rivals="first", every=True, progress=press_ctrl_c)

@@ -39,9 +39,9 @@ class Method(StrEnum):
     """The values are the names in the progress line."""
 
     WALKS = "walks"
-    LIVENESS = "early liveness"
+    LIVENESS = "liveness"
     DIAGRAMS = "diagrams"
-    REDUCTION = "reduced search"
+    REDUCTION = "reduction"
 
 
 class Share(NamedTuple):

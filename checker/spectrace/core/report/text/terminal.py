@@ -154,12 +154,11 @@ def _format_progress(progress: Progress, width: int, states_per_second: float = 
         memory += f" + {format_bytes(progress.disk)} on disk"
     speed = f"{format_large_number(rate)}/s"
     frontier = f"frontier {progress.frontier:,}"
-    depth = f"depth {progress.depth}"
     parts = [
         format_count(progress.distinct, "state"),
         speed,
         frontier,
-        depth,
+        f"depth {progress.depth}",
         memory,
         format_seconds(progress.seconds),
     ]
@@ -170,9 +169,12 @@ def _format_progress(progress: Progress, width: int, states_per_second: float = 
     parts += beside
     # `forecast` estimates from the sizes of the finished levels how large the search will be.
     bytes_per_state = (progress.disk or progress.memory) / max(1, progress.distinct)
+    dispensable = [frontier, speed, memory]
     if estimate := forecast(progress.levels, bytes_per_state, states_per_second):
         parts.append(estimate.short)
-    for part in (frontier, speed, memory, depth):
+        if beside:  # one of them may end the check sooner
+            dispensable.append(estimate.short)
+    for part in dispensable:
         if len(" · ".join(parts)) > width:
             parts.remove(part)
     return " · ".join(parts)[:width]
