@@ -72,7 +72,6 @@ nav:
           - how-to/embed.md
           - how-to/recover.md
           - how-to/compare.md
-          - how-to/choosing.md
           - how-to/sweep.md
       - Set up tools:
           - how-to/test.md
@@ -123,7 +122,6 @@ nav:
           - reference/watch.md
       - Clusters:
           - reference/run-settings.md
-          - reference/distributions.md
           - reference/clusters.md
   - Examples:
       - protocols.md

@@ -43,6 +43,18 @@ def test_released_names_still_work(release: str) -> None:
         assert read(name)[1].startswith("#"), name
 
 
+@pytest.mark.parametrize(
+    ("name", "heading"),
+    [
+        ("choosing", "## Choose a protocol"),
+        ("choosing#locks", "### Locks"),
+        ("reference/distributions.md", "### What a simulation draws"),
+    ],
+)
+def test_a_page_that_became_a_section_keeps_its_name(name: str, heading: str) -> None:
+    assert read(name)[1].startswith(f"{heading}\n")
+
+
 def test_one_section(cli: Command) -> None:
     found = cli("docs", "prove#time-limits").out
     assert found.startswith("## Time limits\n") and found.count("\n## ") == 0 and found in PROVE

@@ -1,4 +1,4 @@
-"""The timed run draws as docs/reference/distributions.md says. Formulas are the witnesses."""
+"""The timed run draws as docs/reference/clusters.md says. Formulas are the witnesses."""
 
 import math
 import random
