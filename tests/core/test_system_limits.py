@@ -22,6 +22,13 @@ def test_a_cgroup_has_its_lowest_limit_and_its_cache(tmp_path, monkeypatch, file
     assert memory.available_memory() == free
 
 
+def test_a_cgroup_without_statistics_keeps_its_limit(tmp_path, monkeypatch):
+    (tmp_path / "memory.max").write_text("900\n")
+    (tmp_path / "memory.current").write_text("800\n")
+    monkeypatch.setattr(memory, "list_cgroups", lambda _: [tmp_path])
+    assert memory.available_memory() == 100
+
+
 def test_macos_does_its_work_without_a_fork(monkeypatch):
     monkeypatch.setattr("spectrace.core.base.side_task.IS_MACOS", True)
     done = []

@@ -92,10 +92,12 @@ def _free_in_group(group: Path, limit: str, usage: str, prefix: str) -> int | No
         if (max_bytes := int((group / limit).read_text())) >= UNLIMITED:
             return None
         used = int((group / usage).read_text())
-        stat = dict(line.split() for line in (group / "memory.stat").read_text().splitlines())
-        return max_bytes - used + sum(int(stat.get(prefix + key, 0)) for key in _RECLAIMABLE)
     except (OSError, ValueError):  # no such group, or its limit is "max"
         return None
+    with suppress(OSError, ValueError):  # some sandboxes have a limit, but no statistics
+        stat = dict(line.split() for line in (group / "memory.stat").read_text().splitlines())
+        used -= sum(int(stat.get(prefix + key, 0)) for key in _RECLAIMABLE)
+    return max_bytes - used
 
 
 def volunteer_for_oom_kill() -> None:
