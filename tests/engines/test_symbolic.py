@@ -295,3 +295,11 @@ def test_a_long_search_suggests_reduce_once():
     for seconds in (1, 20, 30):
         watch(Progress(1, 1, 1, 1, seconds, 0))
     assert [(x.seconds, "--reduce" in x.note) for x in seen if x.note] == [(20, True)]
+
+
+def test_the_report_says_that_the_count_ignores_symmetry(cli):
+    def report(managers):
+        return cli("check", "two_phase_commit", "-D", f"RM={managers}", "--engine", "symbolic").out
+
+    assert "counted without symmetry" in report(2)
+    assert "symmetry" not in report(1)

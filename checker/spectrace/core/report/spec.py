@@ -271,6 +271,8 @@ class SpecReport(SearchReport):
         counts = [text.format_count(result.transitions, "transition"), f"depth {result.depth}"]
         if result.engine == "symbolic":
             counts = ["searched on decision diagrams"]
+            if text.symmetric_sorts(self.instance):  # so the count far exceeds the plain search's
+                counts.append("counted without symmetry")
         if result.trace is not None:  # otherwise the verdict has the number of states
             counts.insert(
                 0, f"{text.format_count(result.distinct_states, 'distinct state')} so far"
