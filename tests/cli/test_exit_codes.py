@@ -7,6 +7,11 @@ from __future__ import annotations
 
 import pytest
 
+import spectrace
+from spectrace.cli import COMMANDS
+from spectrace.core.base.exits import StopCause
+from spectrace.core.base.fast_dataclass import replace
+
 CHECKS = {
     "holds": (["lock.spec"], 0),
     "holds within a bound": (["bounded.spec"], 0),
@@ -101,12 +106,10 @@ def test_test(cli):
 
 
 def test_a_bug_is_reported_without_a_traceback(cli, monkeypatch):
-    import spectrace.core.commands.check
-
     def break_down(*_, **__):
         raise RuntimeError("out of cheese")
 
-    monkeypatch.setattr(spectrace.core.commands.check, "check", break_down)
+    monkeypatch.setattr("spectrace.core.commands.check.check", break_down)
     outcome = cli("check", "lock.spec")
     assert outcome.code == 70
     assert (
@@ -138,3 +141,17 @@ def test_limits_apply_before_the_search(cli, tmp_path):
             (20, "unknown", "time"),
             (20, "unknown", "memory"),
         ]
+
+
+def test_an_export_that_is_interrupted_before_its_trace_is_no_usage_error(cli, monkeypatch):
+    stopped = replace(spectrace.check("lock.spec", max_states=5), stopped_by=StopCause.INTERRUPT)
+    monkeypatch.setattr("spectrace.core.authoring.export.explore", lambda *_, **__: stopped)
+    assert cli("export", "lock.spec", "--to", "itf").code == 130
+
+
+@pytest.mark.parametrize("name", COMMANDS)
+def test_a_list_of_exit_codes_has_that_of_strict(cli, name):
+    text = " ".join(cli(name, "--help").out.split())
+    description, _, flags = text.partition(" Arguments: ")
+    _, has_list, codes = description.partition("Exit codes: 0 ")
+    assert not has_list or "--strict Fail" not in flags or " 20 " in codes

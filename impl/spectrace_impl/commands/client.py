@@ -43,8 +43,7 @@ def command(printer: Printer, **keywords: Any) -> int:
     lock NAME, which prints a token; renew NAME TOKEN; unlock NAME TOKEN. `none` is the value of a
     key that is absent.
 
-    Exit codes: 1 for a usage error or a refused request (a key has another value, another client
-    holds the lock, a node refuses); 20 if no node answers, in which case the request may have been
-    executed.
+    Exit codes: 0 executed; 1 usage, or a refused request (a key has another value, another client
+    holds the lock, a node refuses); 20 no reply, so the request may have been executed.
     """
     return printer.print(client(**keywords))

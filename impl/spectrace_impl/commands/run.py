@@ -123,10 +123,12 @@ def command(
 ) -> int:
     """Run a spec as a cluster, over TCP or simulated.
 
+    A real cluster runs until Ctrl-C or --duration, and is then checked from its records.
+
     Exit codes: 0 no violation was found (which is not a proof), 1 usage, 2 error in the spec,
-    10 an assumption is false, 11 deadlock, 12 violated, 13 liveness violated, 14 the run diverged
-    from the spec or a step of --replay is not possible, 20 with --strict, a stall or something not
-    checked, 75 evaluation error. A real cluster is checked from its records, when it ends.
+    10 assumption fails, 11 deadlock, 12 violated, 13 liveness violated, 14 the run diverged from
+    the spec or a step of --replay is not possible, 20 --strict fails for a stall or something not
+    checked, 75 evaluation error, 130 a simulation was interrupted.
     """
     from spectrace_impl.runtime.account import list_idle
     from spectrace_impl.runtime.simulation.faults import parse_rates

@@ -17,7 +17,7 @@ import msgspec
 from spectrace.core.base import arguments, hooks, spec_files
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import Exit
+from spectrace.core.base.exits import Exit, StopCause
 from spectrace.core.checking.api import check, explore
 from spectrace.core.checking.interface import make_report
 from spectrace.core.checking.loading import choose_loader
@@ -66,9 +66,10 @@ def export_itf(result: Result, witness: str | None = None) -> Files:
     spec, instance = report.names
     name = f"{spec}, instance {instance}"
     description = "a shortest trace to a deepest state"
-    trace = result.trace
+    trace = result.witness_traces.get(witness) if witness else result.trace
+    if trace is None and result.stopped_by == StopCause.INTERRUPT:
+        raise KeyboardInterrupt  # the search has caught it
     if witness:
-        trace = result.witness_traces.get(witness)
         description = f"a witness of {witness}"
         if trace is None:
             raise UsageError(f"{witness} was not reached")

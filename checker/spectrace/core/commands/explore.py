@@ -99,7 +99,7 @@ def command(
     The page is served to this machine only, until Ctrl-C. --json prints the state and the enabled
     steps.
 
-    Exit codes: 0 done, 1 usage, 2 error in the spec.
+    Exit codes: 0 done, 1 usage, 2 error in the spec, 10 assumption fails.
     """
     if counterexample and start:
         raise UsageError("--counterexample and --from cannot be combined")

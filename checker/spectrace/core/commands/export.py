@@ -42,7 +42,8 @@ def command(json: bool, **keywords: Any) -> int:
     The trace is the counterexample, a witness, or a shortest trace to a deepest state. -o names the
     output file, or a folder if there are several files.
 
-    Exit codes: 0 done, 1 usage, 2 error in the spec.
+    Exit codes: 0 done, 1 usage, 2 error in the spec, 10 assumption fails, 20 a limit was hit,
+    130 interrupted.
     """
     result = export(**keywords)
     write_stderr("".join(f"warning: {warning}\n" for warning in result.warnings))

@@ -26,7 +26,12 @@ OWN_GROUPS = {
         "How to prove": "method depth k timeout show",
         "Second checks": "audit cvc5",
     },
-    "validate": {COMMON_FLAGS: "binding explain coverage", "Output": "coverage_html"},
+    "validate": {
+        COMMON_FLAGS: "binding explain coverage",
+        "How to read the log": "per follow history",
+        "Second checks": "audit",
+        "Output": "coverage_html",
+    },
     "run": {
         COMMON_FLAGS: "simulate nodes duration",
         "Simulation": "faults seed clients workload timers network explore replay bug",

@@ -44,7 +44,7 @@ def command(
     Folders are searched recursively. The limits apply to each instance separately.
 
     Exit codes: 0 all as expected, 1 not as expected or an error in a spec, 20 a limit was hit
-    before a verdict.
+    before a verdict or --strict fails, 130 interrupted.
     """
     json = printer.json
     aside = is_stdout(junit, json) or is_stdout(sarif, json)

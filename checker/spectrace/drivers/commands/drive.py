@@ -64,9 +64,9 @@ def command(printer: Printer, **keywords: Any) -> int:
     `spectrace drive SPEC --write-tour FOLDER` writes test cases for your own test runner: see
     `spectrace docs test-cases`.
 
-    Exit codes: 0 nothing was found, 1 usage, 2 error in the spec, 12 a property is violated, 14 the
-    code differs from the spec, 20 no verdict or --strict fails, 75 evaluation error,
-    130 interrupted.
+    Exit codes: 0 nothing was found, 1 usage, 2 error in the spec, 10 assumption fails, 12 a
+    property is violated, 14 the code differs from the spec, 20 no verdict or --strict fails,
+    75 evaluation error, 130 interrupted.
     """
     # What the code prints must not get into the result.
     with redirect_stdout(sys.stderr), ExitStack() as cleanup:

@@ -40,7 +40,7 @@ def command(printer: Printer, spec: str, **keywords: Any) -> int:
     step do not count.
 
     Exit codes: 0 done; 1 usage, or the instance does not hold; 2 error in the spec; 10 assumption
-    fails; 20 a limit was hit before the last change.
+    fails; 20 a limit was hit before the last change, or --strict fails; 130 interrupted.
     """
     from spectrace.experiments.sweeps.progress import ProgressBar
 

@@ -92,8 +92,8 @@ FLAGS = [
 def command(printer: Printer, history: str, more: list[str] | None = None, **keywords: Any) -> int:
     """Is a history of clients linearizable?
 
-    Exit codes: 0 accepted, 1 usage, a history that cannot be read, 14 rejected, 20 inconclusive: a
-    bound was hit, or no outcome or order is known (also if --strict fails),
-    71 the audit contradicts an ACCEPT.
+    Exit codes: 0 accepted, 1 usage or an unreadable history, 2 error in the spec of --object,
+    14 rejected, 20 inconclusive or --strict fails, 71 the audit contradicts an ACCEPT,
+    130 interrupted.
     """
     return printer.print(linearizable([history, *(more or ())], **keywords))
