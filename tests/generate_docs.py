@@ -17,6 +17,7 @@ import json
 import re
 import runpy
 import textwrap
+from collections import Counter
 from collections.abc import Callable
 from functools import partial
 from importlib import import_module
@@ -73,6 +74,9 @@ IN_PYTHON = {  # what a keyword takes, by the parser of its flag
     parse_duration: "seconds",
     parse_memory: "bytes",
 }
+MIN_SHARING = 4  # A flag that so many commands describe in the same words is described once.
+# In `help()`, this paragraph stands for the keywords that the reference lists.
+OTHER_KEYWORDS = re.compile(r" *The other keywords are like the flags [^.]*\.\n\n")
 ESCAPES = {"<": "&lt;", "[": "\\[", "*": "\\*"}
 
 
@@ -193,13 +197,26 @@ def describe_flag(param: Any) -> tuple[str, str]:
 
 def flags() -> str:
     group: Any = typer.main.get_command(app)
-    parts = []
-    for name in COMMANDS:
-        command = group.get_command(None, name)
+    commands = {name: group.get_command(None, name) for name in COMMANDS}
+    rows = {
+        name: [describe_flag(param) for param in command.params if not param.hidden]
+        for name, command in commands.items()
+    }
+    uses = Counter(row for own in rows.values() for row in own if row[0].startswith("`-"))
+    shared = [row for row, count in uses.most_common() if count >= MIN_SHARING]
+    parts = ["## Shared flags", format_table(("flag", "meaning"), shared)]
+    for name, command in commands.items():
         parts += [f"## spectrace {name}", *format_docstring(command.help, "sh")]
-        if rows := [describe_flag(param) for param in command.params if not param.hidden]:
-            parts.append(format_table(("argument", "meaning"), rows))
+        if own := [row for row in rows[name] if row not in shared]:
+            parts.append(format_table(("argument", "meaning"), own))
+        if names := [name_flag(row[0]) for row in rows[name] if row in shared]:
+            parts.append(f"[Shared flags](#shared-flags): {', '.join(names)}.")
     return "\n\n".join(parts) + "\n"
+
+
+def name_flag(written: str) -> str:
+    """Shortens `-i, --instance NAME` to `--instance`."""
+    return "`{}`".format(re.findall(r"-[\w-]+", written)[-1])
 
 
 def format_signature(name: str, function: Callable[..., Any]) -> str:
@@ -245,9 +262,9 @@ def functions() -> str:
         for name, member in members.items():
             if inspect.isfunction(member):
                 parts += [f"### {name}", format_signature(name, member)]
-                parts += format_docstring(member.__doc__, "python")
+                parts += format_docstring(OTHER_KEYWORDS.sub("", member.__doc__), "python")
                 if keywords := [describe_keyword(*each) for each in find_flags(member).items()]:
-                    parts.append(f"These are like [flags](flags.md): {', '.join(keywords)}.")
+                    parts.append(f"Keywords like [flags](flags.md): {', '.join(keywords)}.")
     return "\n\n".join(parts) + "\n"
 
 

@@ -103,15 +103,9 @@ def linearizable(
         history: requests and responses of clients, as NDJSON, JSON, CSV or EDN (also compressed).
             Several files need timestamps.
         object: the sequential spec of the object (default: a shipped one with these operations).
-        instance: the name of an instance of that spec.
-        whole: treat all keys as one object, and all transactions as those of one store.
         max_states: the maximum number of configurations for each key.
         initial: the initial value, or a dict of values by key (None: every other key).
         uncertainty: the maximum clock skew, in seconds or as "5ms".
-        isolation: check transactions for "serializable", "snapshot-isolation" or "read-committed"
-            instead of strict serializability, also with the prefix "strong-session-" or "strong-".
-        null_reply: statuses or error texts, such as 404, that mean that a read has returned null.
-        not_checked: the entries of the result's `not_checked` that are intended.
 
     The other keywords are like the flags of `spectrace linearizable --help`, with times in seconds.
 

@@ -66,7 +66,6 @@ def compare(
     protocols: names or paths of specs, optionally with an instance (`raft:small`).
     instance: the instance of the protocols that name none (default: the first).
     seed: one or more seeds; each gives one run under each condition.
-    condition: the conditions to measure, named as for `--condition` (default: all).
     sizes: values of sorts and parameters, for the protocols that have them.
     progress: as for `sweep`.
 

@@ -74,8 +74,6 @@ def weaken(
 
     - all_instances: A change is noticed if any instance is no longer as it expects.
     - counts: With `all_instances`, that includes its declared numbers of states and steps.
-    - kinds: Any of "quorum", "durable", "require", "condition", "send", "assignment",
-      "comparison", "reversal" and "extremum".
     - max_memory, time_limit: Limits for all changes together, in bytes and seconds.
     - progress: Called with the number of changes tried, their total, and the text of the last.
 

@@ -87,8 +87,6 @@ def run(
     final: expressions by name, whose values at the end are in `result.outcome.final`.
     time_to: conditions by name. `result.outcome.time_to` has the seconds until each held, or None.
     duration: simulated seconds; by default 60, or as long as the instance has steps.
-    check: also check the properties of the spec.
-    not_checked: the entries of the result's `not_checked` that are intended.
 
     The other keywords are like the flags of `spectrace run --help`.
 
