@@ -81,6 +81,9 @@ def test_tools() -> None:
             assert response["verdict"] == "impossible" and "n < 3" in "".join(response["lines"])
             assert (await ask("prove", spec="lock_server", instance="fenced"))["verdict"] == "holds"
             assert "n: 1 → 2" in (await ask("explain", spec=SPEC + "instance one:\n"))["result"]
+            long = SPEC.replace("3", "300").replace("n < 2", "n < 280") + "instance one:\n"
+            _, end = (await ask("explain", spec=long))["result"].split(" lines left out")
+            assert "n: 279 → 280" in end and "Small (line 7) is false" in end
             trace = "traces/two_phase_commit/accepted/abort.ndjson"
             binding = "traces/two_phase_commit/binding.toml"
             response = await ask(
