@@ -126,9 +126,9 @@ def test_verdicts(spec: File, editor: Editor) -> None:
     while "checking … (stop)" in titles():
         editor.wait("workspace/codeLens/refresh")
     lens_titles = titles()
-    assert lens_titles[0].startswith("violates Served, expected holds, 6 orbits, ") and lens_titles[
-        1:
-    ] == [
+    assert lens_titles[0].startswith(
+        "violates Served, expected holds, 6 states up to symmetry, "
+    ) and lens_titles[1:] == [
         "show the counterexample",
         "check",
     ]

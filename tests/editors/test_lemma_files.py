@@ -9,8 +9,10 @@ from test_names_in_editors import unknown
 
 from spectrace.core.base import spec_files
 from spectrace.core.base.errors import UsageError
+from spectrace.editors.lsp.hover import hover
 from spectrace.editors.lsp.renaming import apply_edits, rename
 from spectrace.editors.lsp.specs import Specs
+from spectrace.editors.lsp.worker import handle_request
 
 SPEC = """protocol desk
 sort Clerk
@@ -93,3 +95,39 @@ def test_a_rename_that_would_break_the_lemma_file_is_refused(lemmas, old, new, f
     name = next(x for x in document.all_names() if document.source.snippet(x) == old)
     with pytest.raises(UsageError, match="cannot rename"):
         rename(specs, document, name, new)
+
+
+@pytest.mark.parametrize(("file", "old"), [("desk.spec", "Low"), ("desk.lemmas", "Small")])
+def test_renaming_reaches_the_hints_but_no_other_comment(file, old, folder):
+    hints = "# Low uses Small\n# Small follows from Smaller,\n#     Low\n"
+    prose = "# Low and Small are easy.\n"
+    (folder / "desk.spec").write_text(SPEC + "invariant Low: forall c: Clerk. drawn[c] < 3\n")
+    (folder / "desk.lemmas").write_text(hints + prose + LEMMAS)
+    specs = Specs()
+    document = specs.document(str(folder / file))
+    name = next(x for x in document.all_names() if document.source.snippet(x) == old)
+    edits = rename(specs, document, name, "Fresh")[str(folder / "desk.lemmas")]
+    renamed = apply_edits(hints + prose + LEMMAS, edits)
+    assert renamed.startswith(re.sub(rf"\b{old}\b", "Fresh", hints) + prose)
+
+
+def test_a_name_that_only_the_lemma_file_reads_is_not_unused(folder):
+    lets = "let old = drawn\n        let spare = drawn\n        drawn := amount"
+    (folder / "desk.spec").write_text(SPEC.replace("drawn := amount", lets))
+    (folder / "desk.lemmas").write_text(LEMMAS.replace("latest := amount", "latest := old"))
+    specs = Specs()
+    (problem,) = specs.list_problems(specs.document(str(folder / "desk.spec")))
+    assert "`spare` is never used" in problem.message
+
+
+def test_hover_in_a_lemma_file_shows_no_unknown_type(folder):
+    specs = Specs()
+    document = specs.document(str(folder / "desk.lemmas"))
+    texts = [hover(specs, document, document.places.range(x)[0])[0] for x in document.all_names()]
+    assert any("`drawn`: `0..2`" in x for x in texts) and not any("?" in x for x in texts)
+
+
+@pytest.mark.parametrize(("file", "instance"), [("desk.spec", "nine"), ("desk.lemmas", "two")])
+def test_a_missing_instance_is_no_error_in_the_spec(file, instance, folder):
+    answer = handle_request({"path": str(folder / file), "texts": {}, "instance": instance})
+    assert answer["found"] == "this file has no such instance"

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import asyncio
+import re
 import sys
 from typing import Any
 
 import pytest
 from called import REPO, environment
+
+import spectrace
 
 SPEC = """protocol counter
 var n: 0..3 = 0
@@ -82,7 +85,7 @@ def test_tools() -> None:
             assert (await ask("prove", spec="lock_server", instance="fenced"))["verdict"] == "holds"
             assert "n: 1 → 2" in (await ask("explain", spec=SPEC + "instance one:\n"))["result"]
             long = SPEC.replace("3", "300").replace("n < 2", "n < 280") + "instance one:\n"
-            _, end = (await ask("explain", spec=long))["result"].split(" lines left out")
+            _, end = (await ask("explain", spec=long))["result"].split(" left out")
             assert "n: 279 → 280" in end and "Small (line 7) is false" in end
             trace = "traces/two_phase_commit/accepted/abort.ndjson"
             binding = "traces/two_phase_commit/binding.toml"
@@ -93,3 +96,19 @@ def test_tools() -> None:
             assert "protocol election" in (await ask("guide"))["result"]
 
     asyncio.run(session())
+
+
+@pytest.mark.slow
+def test_a_long_trace_loses_whole_steps_and_keeps_its_cycle() -> None:
+    from spectrace.editors.mcp.server import shorten_trace
+
+    spec = SPEC.replace("3", "300").replace("action Up", "fair action Up")
+    spec = spec.replace("n += 1", "n := n + 1 if n < 299 else 100")
+    spec = spec.replace("invariant Small: n < 2", "liveness Ends: eventually n == 300")
+    lines = str(spectrace.check(spec + "instance one:\n", engine="python")).splitlines()
+    text = "\n".join(shorten_trace(lines))
+    cut = r"→ (\d+)\n… steps (\d+) to (\d+) left out\nrepeat forever, from step 101\n *(\d+)  Up"
+    before, first, last, after = map(int, re.search(cut, text).groups())
+    assert (first, last) == (before + 1, after - 1) and text.endswith(lines[-1])
+    assert shorten_trace(lines[:200]) == lines[:200]
+    assert len(shorten_trace(["x"] * 900)) == 401

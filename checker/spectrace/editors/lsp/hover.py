@@ -20,6 +20,7 @@ from spectrace.editors.lsp.positions import Place
 from spectrace.editors.lsp.specs import Specs
 from spectrace.editors.lsp.words import describe_word
 
+UNKNOWN = "?"  # how a type is described that needs another file, as in a lemma file
 MAX_LINES = 8  # most lines of a declaration that are shown
 SYMBOLS = re.compile(r":=|[+\-]=|[<>=!]=|//|[+\-*%|&<>]|\w+")
 
@@ -51,21 +52,19 @@ def _describe_name(specs: Specs, document: Document, name: Span) -> str:
     # declaration is shown, from `owner`, the file that has it.
     bound = owner.reading.names.uses.bound.get(declared) if owner.reading else None
     t = uses.types.get(name) or (bound.type if bound else None)
-    if t is None:
+    if t is None or describe(t) == UNKNOWN:
         t = _find_declared_type(owner, declared)
     parts = []
     if bound:
-        parts += [
-            f"```spectrace\n{text}: {describe(bound.type)}\n```",
-            f"{bound.what} of line {declared.line}",
-        ]
+        typed = f"{text}: {describe(bound.type)}".removesuffix(f": {UNKNOWN}")
+        parts += [f"```spectrace\n{typed}\n```", f"{bound.what} of line {declared.line}"]
     else:
         block = owner.block(declared.line)
         if len(block) > MAX_LINES:
             block[MAX_LINES:] = ["    …"]
         shown = dedent("\n".join(block)).rstrip()
         parts += [f"```spectrace\n{shown}\n```"]
-        if t is not None and describe(t) != text:
+        if t is not None and describe(t) not in (text, UNKNOWN):
             parts.append(f"`{text}`: `{describe(t)}`")
         if owner is not document:
             parts.append(f"declared in {owner.path}")

@@ -10,6 +10,7 @@ the rename is refused.
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -21,6 +22,9 @@ from spectrace.core.spec.language.syntax import RESERVED
 from spectrace.editors.lsp.document import Document, indent_of
 from spectrace.editors.lsp.lemma_document import LemmaDocument
 from spectrace.editors.lsp.specs import Specs, list_implicit_mappings
+
+# A hint for the prover, such as `# A uses B, C`. It continues on indented comment lines.
+HINT = re.compile(r"^# \w+ (?:uses?|follows from) .*(?:\n#  +.*)*", re.MULTILINE)
 
 
 @dataclass(frozen=True)
@@ -76,8 +80,21 @@ def rename(specs: Specs, document: Document, name: Span, new: str) -> dict[str, 
     for other in lemma_files:
         if not other.is_merged and re.search(rf"\b{old}\b", other.text):
             raise UsageError(f"cannot rename `{old}` while {other.path} has errors")
+    if declared in owner.by_span and owner.by_span[declared].kind in ("lemma", "invariant"):
+        for each in {owner, *lemma_files}:
+            for span in _find_in_hints(each, old):
+                edits.setdefault(each.path, []).append(TextChange(span, new))
     _verify(specs, {other.path: [] for other in lemma_files} | edits, new)
     return edits
+
+
+def _find_in_hints(document: Document, name: str) -> Iterator[Span]:
+    text = document.source.text
+    for hint in HINT.finditer(text):
+        for word in re.compile(rf"\b{name}\b").finditer(text, hint.start(), hint.end()):
+            line = text.count("\n", 0, word.start()) + 1
+            column = word.start() - text.rfind("\n", 0, word.start())
+            yield Span(line, column, line, column + len(name))
 
 
 def _is_protocol(document: Document, declared: Span) -> bool:

@@ -201,7 +201,7 @@ class SpecServer(LanguageServer):
         refines = (decl.spec.span for decl in document.decls if isinstance(decl, s.RefinesDecl))
         fallback = next(refines, Span(1, 1, 1, 1))
         diagnostics = []
-        for problem in document.problems:
+        for problem in self.specs.list_problems(document):
             if problem.source.name == document.path:
                 diagnostic = to_diagnostic(document, problem, problem.span)
             else:

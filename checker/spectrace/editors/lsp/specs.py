@@ -25,7 +25,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from spectrace.core.base import spec_files
-from spectrace.core.base.errors import SpecErrors, UsageError
+from spectrace.core.base.errors import Diagnostic, SpecErrors, UsageError
 from spectrace.core.base.source import LEMMAS_ENDING, Source, Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.load import read_text
@@ -37,6 +37,7 @@ from spectrace.editors.lsp.lemma_document import LemmaDocument
 # This matches `refines` or `import` with a quoted path (group 1) or a bare name (group 2).
 REFINES = re.compile(r'^ *(?:refines|import)\s+(?:"([^"\n]+)"|(\w+))', re.M)
 MAX_SEARCHED = 3000  # limit on folders searched for specs, and on references followed across files
+UNUSED = ("W601", "W603")  # the warnings "never read" and "never used"
 LISTING_SECONDS = 5.0  # seconds for which a folder listing is cached
 
 
@@ -203,6 +204,14 @@ class Specs:
                 if is_use:
                     by_file.setdefault(other.path, []).append(span)
         return by_file
+
+    def list_problems(self, document: Document) -> Iterator[Diagnostic]:
+        """Its errors and warnings, except that a name is unused if its lemma file uses it."""
+        lemma_file = str(Path(document.path).with_suffix(LEMMAS_ENDING))
+        for problem in document.problems:
+            may_be_used = problem.code in UNUSED and document.path != lemma_file
+            if not may_be_used or lemma_file not in self.references(document, problem.span):
+                yield problem
 
 
 def _find_specs(folder: str) -> Iterator[Path]:

@@ -33,7 +33,8 @@ class InstanceVerdict:
         current: the texts are unchanged since the check.
         """
         result = self.result
-        sizes = [f"{result[what]:,} {what}" for what in ("states", "orbits") if result.get(what)]
+        nouns = {"states": "states", "orbits": "states up to symmetry"}
+        sizes = [f"{result[key]:,} {noun}" for key, noun in nouns.items() if result.get(key)]
         parts = [result["found"] or "no verdict", *sizes[:1], f"{result.get('seconds', 0):.1f} s"]
         if result["status"] == "FAIL" and result.get("expected") not in ("", None, result["found"]):
             parts.insert(1, f"expected {result['expected']}")

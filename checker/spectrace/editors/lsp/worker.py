@@ -11,6 +11,7 @@ import os
 import sys
 from typing import Any
 
+from spectrace.core.base.source import LEMMAS_ENDING
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.checking.api import check
 from spectrace.core.checking.spec.loader import make_test
@@ -35,8 +36,10 @@ def handle_request(request: dict[str, Any]) -> dict[str, Any]:
     path = request["path"]
     specs.texts = request["texts"]
     model = specs.document(path).model
-    if model is None or request["instance"] not in model.instances:
+    if model is None and not path.endswith(LEMMAS_ENDING):
         return {"status": "FAIL", "found": "the spec has errors"}
+    if model is None or request["instance"] not in model.instances:
+        return {"status": "FAIL", "found": "this file has no such instance"}
     if request.get("page"):
         result = check(
             model, request["instance"], time_limit=request["seconds"], max_memory=MAX_MEMORY

@@ -7,6 +7,7 @@ its description, and INSTRUCTIONS as that of the server.
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any, Literal, cast
 
@@ -20,6 +21,7 @@ from spectrace.editors.mcp.strict import StrictServer, error_result
 
 MAX_LINES = 400  # in an answer of the tool `explain`
 FIRST_LINES = 150  # of a longer one; the others are from its end
+STEP = re.compile(r" {0,3}(\d+)  \S")  # the first line of a step
 INSTRUCTIONS = """Checks specs of distributed protocols, in TLA+, PlusCal or spectrace's language.
 Call `guide` before you write one in the latter: it is neither Python nor TLA+.
 
@@ -39,6 +41,21 @@ READ_ONLY = ToolAnnotations(read_only_hint=True, open_world_hint=False)
 Json = dict[str, Any]
 Names = list[str] | None
 Sizes = dict[str, int | bool | str] | None
+
+
+def shorten_trace(lines: list[str]) -> list[str]:
+    """Leaves out the middle steps of a long report, since its end and the reason matter most."""
+    middle = range(FIRST_LINES, len(lines) + FIRST_LINES - MAX_LINES)
+    steps = {i: int(step[1]) for i in middle if (step := STEP.match(lines[i]))}
+    if len(steps) < 2:  # the report is short, or a single state or step is long
+        note = [f"… {len(middle)} lines left out"] if middle else []
+        return [*lines[: middle.start], *note, *lines[max(middle.start, middle.stop) :]]
+    start, stop = min(steps), max(steps)
+    note = [f"… steps {steps[start]} to {steps[stop] - 1} left out"]
+    for i, number in steps.items():
+        if i > start and lines[i - 1] == "repeat forever":
+            note.append(f"repeat forever, from step {number}")
+    return [*lines[:start], *note, *lines[stop:]]
 
 
 def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPServer[Any]:
@@ -108,12 +125,7 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
         """Show a counterexample: what each step changes and sends, and why the property fails."""
         inputs = runner.open(spec, config, modules, library, instance, sizes, faults)
         code, output, errors = await runner.run("check", inputs, limit)
-        lines = (output + errors).splitlines()
-        if len(lines) > MAX_LINES:  # the last steps and the reason matter most
-            lines[FIRST_LINES : FIRST_LINES - MAX_LINES] = [
-                f"… {len(lines) - MAX_LINES} lines left out"
-            ]
-        text = "\n".join(lines)
+        text = "\n".join(shorten_trace((output + errors).splitlines()))
         if code not in RESULT_CODES or not output:
             return cast(str, error_result(text, {"result": text}))
         return text
