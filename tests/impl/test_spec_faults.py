@@ -52,7 +52,7 @@ def test_a_fault_of_a_property_is_reported_with_its_location(property: str, faul
     for answer in (spectrace.validate(file, "log", BINDING), spectrace.validate(file, "record")):
         diagnosis = answer.data()["diagnosis"]
         assert answer.verdict == "reject" and diagnosis["property"] == "I"
-        assert f"I: the spec has a fault here: {fault} (p.spec:8)" in diagnosis["reasons"][0]
+        assert f"I: evaluation error: {fault} (p.spec:8)" in diagnosis["reasons"][0]
 
 
 def test_a_property_that_overflows_is_named_as_not_checked() -> None:

@@ -37,7 +37,7 @@ def test_a_deadlock_that_the_audit_meets_is_reported():
         assert (proof.exit, len(proof.data()["trace"])) == (11, 5)
         assert "deadlock: no action" in str(proof)
     assert spectrace.prove(STOCK, deadlock=False).verdict == "holds"
-    assert "fails in this way after 4 steps" in str(spectrace.prove(STOCK, unbounded=True))
+    assert "has a counterexample of 4 steps" in str(spectrace.prove(STOCK, unbounded=True))
 
 
 @pytest.mark.parametrize("unbounded", [False, True])

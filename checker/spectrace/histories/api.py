@@ -102,7 +102,6 @@ def linearizable(
     Args:
         history: requests and responses of clients, as NDJSON, JSON, CSV or EDN (also compressed).
             Several files need timestamps.
-        object: the sequential spec of the object (default: a shipped one with these operations).
         max_states: the maximum number of configurations for each key.
         initial: the initial value, or a dict of values by key (None: every other key).
         uncertainty: the maximum clock skew, in seconds or as "5ms".

@@ -112,7 +112,7 @@ def note_failure(entries: Iterable[NotChecked], failure: SpecReport | None) -> I
             name = failure.result.property
             if entry.title == (f"property {name}" if name else subject.title):
                 steps = format_count(len(failure.result.trace), "step")
-                found = f"the instance {failure.instance.name} fails in this way after {steps}"
+                found = f"instance `{failure.instance.name}` has a counterexample of {steps}"
                 entry = replace(entry, reason=f"{entry.reason}, and {found}", _out_of_scope=False)
         yield entry
 

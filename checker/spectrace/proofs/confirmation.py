@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from importlib.util import find_spec
 
-from spectrace.core.interface.errors import AuditError, UsageError
+from spectrace.core.interface.errors import AuditError, UsageError, suggest_install
 from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
 from spectrace.core.interface.runtime import run_in_workers, suspend_limits
 from spectrace.proofs.options import ProveArguments
@@ -49,7 +49,7 @@ class Confirmation:
 
 def require_cvc5() -> None:
     if find_spec("cvc5") is None:
-        raise UsageError("--cvc5 needs the package cvc5", "pip install cvc5")
+        raise UsageError("--cvc5 needs the package cvc5", suggest_install("cvc5"))
 
 
 def confirm_files(files: Mapping[str, str], options: ProveArguments) -> Confirmation:

@@ -203,7 +203,7 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
         # This line continues the claim, which lists the assumed sizes.
         yield "a lemma can limit them, and --unbounded needs none"
     if lemma_file := _lemma_file(proof):
-        yield f"with the lemmas in {lemma_file}, which have to be proved too"
+        yield f"with the lemmas in {lemma_file} as further claims"
     if proof.scope is None:
         if conditions := text.format_conditions(proof.instance):
             yield conditions

@@ -39,21 +39,20 @@ FLAGS = [
     Flag(
         "--faults LIST",
         "Faults to inject: crash, leader, partition, disconnect, loss, duplicate, torn, delay, "
-        "drift; set a rate as in loss=0.1.",
+        "drift; set a rate as in loss=0.1. Except on a set network, a lost message is repeated "
+        "unless the instance has `fault loss`.",
         default="",
     ),
     Flag(
         "--timers LIST",
-        "Override timers: Timeout=150ms..300ms,Arrive=~5ms,Fail=never (simulated).",
+        "Override timers: Timeout=150ms..300ms,Arrive=~5ms,Fail=never.",
         default="",
     ),
-    Flag(
-        "--network FILE", "Sites, links, costs and crashes, as a TOML file or its text (simulated)."
-    ),
-    Flag("--final NAME=EXPR", "Report this number at the end (simulated).", kind=list[str]),
-    Flag("--time-to NAME=EXPR", "Report when this first holds (simulated).", kind=list[str]),
-    Flag("--stop-early", "End the run once each --time-to has held (simulated)."),
-    Flag("--warm-up TIME", "Measure only after this time (simulated).", parse=parse_duration),
+    Flag("--network FILE", "Sites, links, costs and crashes, as a TOML file or its text."),
+    Flag("--final NAME=EXPR", "Report this number at the end.", kind=list[str]),
+    Flag("--time-to NAME=EXPR", "Report when this first holds.", kind=list[str]),
+    Flag("--stop-early", "End the run once each --time-to has held."),
+    Flag("--warm-up TIME", "Measure only after this time.", parse=parse_duration),
     Flag(
         "--duration TIME",
         "Length of the run: 30s, 2m (simulated: 60s; real: until Ctrl-C).",
@@ -62,18 +61,18 @@ FLAGS = [
     Flag(
         "--explore N",
         "First let the checker look for bugs, for N rounds of about 10 ms "
-        "(simulated; default: 5 for each second of the duration, at most 300).",
+        "(default: 5 for each second of the duration, at most 300).",
         least=0,
     ),
     Flag(
         "--replay TRACE",
-        "Only play this trace of `check` or `simulate`, also on a fixed spec (ITF; simulated).",
+        "Only play this trace of `check` or `simulate`, also on a fixed spec (ITF).",
         kind=Path,
     ),
     reword(
         "not_checked",
-        "An entry of `not checked` that passes --strict. 'crash P' also keeps P up, "
-        "if the instance does not let it crash.",
+        "Let this `not checked` entry pass --strict. With 'crash P', --faults also spares "
+        "a process P for which the instance has no `fault crash`.",
     ),
     Flag(
         "--record FILE",
@@ -98,10 +97,10 @@ FLAGS = [
         "Replace these damaged nodes by empty ones, if the others have their data.",
     ),
     Flag("--force", "With --replace: do so even if acknowledged writes may be lost."),
-    Flag("--clients N", "N clients make requests (simulated).", least=0),
-    Flag("--workload NAME", "Workload of the store: store or lock."),
+    Flag("--clients N", "N clients make requests.", least=0),
+    Flag("--workload NAME", "What clients do: `store` reads and writes keys, `lock` takes a lock."),
     Flag("--detector FILE", "Allow SPEC.run.toml to use this failure detector.", kind=list[Path]),
-    Flag("--bug NAME", "Inject a known bug into the runtime, to test its detection (simulated)."),
+    Flag("--bug NAME", "Inject a known bug into the runtime, to test its detection."),
 ]
 
 
@@ -123,6 +122,7 @@ def command(
 ) -> int:
     """Run a spec as a cluster, over TCP or simulated.
 
+    Faults, clients, timers, networks, exploration, replays and measurements need --simulate.
     A real cluster runs until Ctrl-C or --duration, and is then checked from its records.
 
     Exit codes: 0 no violation was found (which is not a proof), 1 usage, 2 error in the spec,

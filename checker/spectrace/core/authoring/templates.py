@@ -111,7 +111,6 @@ def new(
     name: that of the protocol; or a TLA+ module, for which a configuration is drafted.
     write: write the spec to NAME.spec, or to NAME if it already has the extension of a spec, and a
         configuration beside its module. The file must not exist.
-    binding: create a binding for this log instead of a spec.
 
     The other keywords are like the flags of `spectrace new --help`.
 

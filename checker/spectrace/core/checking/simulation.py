@@ -69,8 +69,7 @@ def simulate(
     - engine: "python" is the slow reference interpreter. "native" falls back to it for instances
       that machine code cannot represent.
     - swarm: Let the walks vary their weights, leave out actions, and restart from states with new
-      coverage, which `result.swarm` describes. Without `traces` and a time limit, they end after
-      30 s, or when they find no new states.
+      coverage, which `result.swarm` describes.
     - threads: For a swarm and for TLA+; by default all cores. The result does not depend on it.
     - on_print: As for `check`.
 

@@ -45,9 +45,10 @@ FLAGS = [
     reword("max_memory", "Use this much memory, then continue on disk: 500M, 4G."),
     Flag(
         "--engine ENGINE",
-        "python always interprets, and compiled always compiles; native and auto interpret small "
-        "models (default: auto, or native with --json, --verbose or --html). symbolic checks a "
-        ".spec on decision diagrams. Without --reduce, any engine means --rivals off.",
+        "python always interprets, and compiled always compiles. native interprets only small "
+        "TLA+ models, and auto also a small .spec (default: auto, or native with --json, --verbose "
+        "or --html). symbolic checks a .spec on decision diagrams. Without --reduce, any engine "
+        "means --rivals off.",
         default=None,
     ),
     SHARED["witness"]._replace(keyword="witnesses", parse=lambda name: [name]),

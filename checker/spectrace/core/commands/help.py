@@ -36,8 +36,9 @@ OWN_GROUPS = {
         COMMON_FLAGS: "simulate nodes duration",
         "Simulation": "faults seed clients workload timers network explore replay bug",
         "Measurement in a simulation": "final time_to stop_early warm_up",
-        "Records and checks": "record whole_state check keeps_records record_size",
+        "Records and checks": "record whole_state check not_checked keeps_records record_size",
         "Real cluster": "data addresses node max_data replace force detector",
+        "Output": "json verbose",
     },
     "drive": {OTHER_FLAGS: "threads"},  # it means something else there
 }

@@ -61,7 +61,7 @@ class ModelError(UsageError):
 
     def describe(self) -> str:
         """The error as the reason why a step of the code is rejected or not checked."""
-        what = "the spec has a fault here"
+        what = "evaluation error"
         if self.is_limit:
             what = "a value is too large for this program"
         text = self.message if self.is_violation else f"{what}: {self.message}"

@@ -160,7 +160,7 @@ class SpecObject(CallReader):
                 what = (
                     "a value is too large for this program"
                     if fault.is_limit
-                    else "the spec has a fault here"
+                    else "evaluation error"
                 )
                 text = (
                     f"`{action.name}` in {self.state(s)}: {what}: {fault.message} ({fault.where})"

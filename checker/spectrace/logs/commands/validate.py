@@ -19,8 +19,10 @@ from spectrace.core.interface.files import exists
 from spectrace.core.interface.reports import write_stderr
 from spectrace.logs.api.validate import validate
 
-BINDING = Flag("--binding -b FILE", "Maps lines to steps (default: binding.toml beside the trace).")
-INSTANCE = Flag("--instance -i NAME", "The instance (default: the binding's, or else none).")
+BINDING = Flag("--binding -b FILE", "Maps lines to steps (default: binding.toml beside the log).")
+INSTANCE = Flag(
+    "--instance -i NAME", "The instance (default: the binding's, or else the spec's defaults)."
+)
 FLAGS = [
     Flag("TRACE...", "Logs (NDJSON, OTLP), an ITF file, or `-`.", "traces", list[str]),
     BINDING,
@@ -61,8 +63,9 @@ def command(
     With --history, check a history of clients instead, as `linearizable` does.
 
     Exit codes: 0 accepted, 1 usage error or unreadable log or binding, 2 error in the spec, 10
-    assumption fails, 14 rejected, 20 a limit was hit or --strict fails, 71 the audit contradicts an
-    ACCEPT, 130 interrupted (with --follow: all lines so far are accepted).
+    assumption fails, 14 rejected (also by an evaluation error), 20 a limit was hit or --strict
+    fails, 71 the audit contradicts an ACCEPT, 130 interrupted (with --follow: all lines so far are
+    accepted).
     """
     if coverage_html and is_stdout(coverage_html):
         raise UsageError("--coverage-html needs a file")

@@ -54,7 +54,7 @@ def _widen_integers(t: types.Type) -> types.Type:
 
 def fault_text(instance: Instance, fault: EvaluationError) -> str:
     """A fault with its location, for a diagnosis."""
-    what = "the spec has a fault here"
+    what = "evaluation error"
     if is_overflow(fault):
         what = "a value is too large for this program"
     return f"{what}: {fault.text} ({instance.model.place(fault.node)})"

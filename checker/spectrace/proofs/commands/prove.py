@@ -53,11 +53,12 @@ FLAGS = [
 def command(printer: Printer, **keywords: Any) -> int:
     """Prove a spec's invariants with a solver, for one instance or for any size.
 
-    induction: proves that the invariants hold initially and that every action preserves them;
-    `lemma` declarations strengthen the hypothesis. bmc: searches for counterexamples of up to
-    --depth steps.
+    By default it proves that the invariants hold initially and that every action preserves them;
+    `lemma` declarations strengthen the hypothesis. --method bmc instead searches for
+    counterexamples of up to --depth steps.
 
-    Exit codes: those of check; 15 not inductive; 20 also if there is no counterexample of up to
-    --depth steps, or a query is undecided; 71 the audit contradicts the proof.
+    Exit codes: 0 holds, 1 usage, 2 error in the spec, 10 assumption fails, 11 deadlock,
+    12 violated, 15 not inductive, 20 undecided (also if bmc finds nothing) or --strict fails,
+    71 the audit or --cvc5 contradicts the proof, 75 evaluation error, 130 interrupted.
     """
     return printer.run(lambda progress: prove(**keywords, progress=progress))

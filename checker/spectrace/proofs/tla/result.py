@@ -232,7 +232,7 @@ class TlaProof(CommandResult):
         yield f"{verb}: {', '.join(self.theorem.properties)}{'; no deadlock' * deadlock}"
         yield from self.theorem.list_scope()
         if self.lemma_file:
-            yield f"with the lemmas in {self.lemma_file}, which have to be proved too"
+            yield f"with the lemmas in {self.lemma_file} as further claims"
         if self.exit == Exit.INTERRUPTED:
             yield "stopped by Ctrl-C"
         if self.verdict is Verdict.UNKNOWN and isinstance(self.translated, Inductive):

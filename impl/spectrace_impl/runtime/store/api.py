@@ -63,10 +63,8 @@ def client(
     request: the words of `spectrace client`. Numbers are sent as text, and None is `none`, the
         value of an absent key.
     data: the folder of `spectrace run --data`.
-    ttl: the seconds for which a lock is leased.
-    wait: the seconds to wait for a lock.
-    node: the only node to ask, for a spec's own request.
-    timeout: the seconds to wait for a reply.
+
+    The other keywords are like the flags of `spectrace client --help`, with times in seconds.
 
     Raises UsageError if the request was not executed, and NoReplyError if that is unknown.
     """

@@ -40,7 +40,7 @@ def explain_lasso(instance: Instance, result: Result) -> Iterator[str]:
         yield "This behaviour is fair:"
         yield from (f"    {line}" for line in conditions)
     else:
-        yield "The spec's fairness conditions allow this behaviour."
+        yield "No fairness condition excludes this behaviour."
     candidates = _list_neglected(instance, trace)
     cures = find_cures(instance, str(result.property), trace, candidates) if candidates else ()
     if texts := [_format_cure(instance, cure) for cure in cures]:

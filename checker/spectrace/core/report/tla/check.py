@@ -397,7 +397,7 @@ class TlaReport(SearchReport):
             reasons = [Text(f"    {reason}") for reason in self.fairness]
             return [*lines, Text("This behaviour is fair:"), *reasons]
         if self.model.fairness:
-            return [*lines, Text("The spec's fairness conditions allow this behaviour.")]
+            return [*lines, Text("No fairness condition excludes this behaviour.")]
         return [*lines, Text("The spec has no fairness conditions, so it may stop in any state.")]
 
     def _name_origin(self, error: EvaluationError) -> str:
