@@ -30,11 +30,6 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.checking.interface import CheckedModel, Discovery, SwarmFailure
 from spectrace.core.checking.options import SearchOptions
-from spectrace.core.checking.reach import (
-    MIN_LEVELS,
-    estimate_seconds_to_depth,
-    estimate_seconds_to_end,
-)
 from spectrace.core.checking.scheduler import (
     CHILD_BYTES,
     SHARES,
@@ -114,6 +109,8 @@ class BackgroundWalks:
 
     def _grant_share(self, progress: Progress) -> None:
         """Raises the allowance to the walks' share of the time, if the search needs walks."""
+        from spectrace.core.checking.reach import MIN_LEVELS, estimate_seconds_to_end
+
         share = SHARES[Method.WALKS]
         real, seconds = self.scheduler.clock.real, self.scheduler.clock.elapsed
         if self.options.ray is not None:  # other processes search
@@ -140,6 +137,8 @@ class BackgroundWalks:
 
     def _is_hopeless(self, progress: Progress) -> bool:
         """Would the search take too long to reach the depth of the discovery?"""
+        from spectrace.core.checking.reach import estimate_seconds_to_depth, estimate_seconds_to_end
+
         if self.discovery is None:
             return False
         if self.discovery.is_hang:  # the search needs all states for it, but safety comes first

@@ -25,7 +25,6 @@ from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.checking.background_walks import LIMITS
 from spectrace.core.checking.interface import C, CheckedModel
 from spectrace.core.checking.options import SearchOptions
-from spectrace.core.checking.reach import estimate_seconds_to_end
 from spectrace.core.checking.scheduler import (
     SHARES,
     Method,
@@ -118,6 +117,8 @@ class EarlyLiveness(Generic[C]):
             raise SearchAbandoned(Method.LIVENESS)
 
     def _is_due(self, progress: Progress) -> bool:
+        from spectrace.core.checking.reach import estimate_seconds_to_end
+
         seconds = self._share.elapsed
         start = SAFETY_SECONDS if self._is_safety_first else SHARES[Method.LIVENESS].start
         if seconds < start or progress.distinct < self._next_states:
