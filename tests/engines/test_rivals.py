@@ -168,6 +168,17 @@ def test_a_limit_leaves_what_a_rival_has_shown(kinds, verdict):
     assert (result.verdict, result.safety.distinct_states) == (verdict, 9)
 
 
+def test_a_pass_that_strict_does_not_take_still_shows_safety(monkeypatch):
+    def run_out_of_time(instance, options, _):
+        options.scheduler.poll()
+        return SpecConclusion(Result(Verdict.UNKNOWN, stopped_by="time"), instance)
+
+    monkeypatch.setattr("spectrace.core.checking.spec.search.run_search", run_out_of_time)
+    with winning(Method.REDUCTION):
+        result = spectrace.check(DIALS.format(VACUOUS), strict=True, rivals="first")
+    assert result.exit == 20 and "safety holds (Low, Odd" in str(result)
+
+
 def stop_at_the_news(stop):
     def watch(progress):
         if progress.note:

@@ -235,7 +235,7 @@ class SpecReport(SearchReport):
             names = verdicts.list_beyond_safety(instance) + [x.name for x in instance.scenarios]
             names = [name for name in names if name not in safety.holding]
             heading = "undecided" if len(names) == 1 else "not all decided"
-            yield f"{heading}: {verdicts.join_properties(names, verbose)}"
+            yield f"{heading}: {verdicts.join_properties(names, verbose) or 'what --strict asks'}"
         yield from verdicts.list_conditions(instance, result)
         if verbose or result.verdict is Verdict.UNKNOWN:
             yield from verdicts.describe_capacities(instance, result)

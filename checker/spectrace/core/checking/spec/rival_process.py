@@ -63,6 +63,8 @@ def compete(
         return True
     if is_final(conclusion.result) and _is_same(instance, options, conclusion.result):
         report("verdict", conclusion)
+    elif conclusion.result.verdict is Verdict.HOLDS:
+        report("safety", conclusion)
     return is_final(conclusion.result)
 
 
