@@ -176,7 +176,7 @@ def test_a_pass_that_strict_does_not_take_still_shows_safety(monkeypatch):
     monkeypatch.setattr("spectrace.core.checking.spec.search.run_search", run_out_of_time)
     with winning(Method.REDUCTION):
         result = spectrace.check(DIALS.format(VACUOUS), strict=True, rivals="first")
-    assert result.exit == 20 and "safety holds (Low, Odd" in str(result)
+    assert result.exit == 20 and "safety holds (Odd, Low" in str(result)
 
 
 def stop_at_the_news(stop):
