@@ -43,6 +43,7 @@ single process Server
 terminal: true
 instance breaks: fault disconnect <= 2
 instance crashes: fault crash(Server) <= 1, fault crash(Client) <= 1
+instance both: fault crash(Server) <= 1, fault disconnect <= 2
 """
 BUY = "Client: Buy"
 BREAK = "the network breaks connection 0 between Server and Client"
@@ -73,8 +74,26 @@ CRASH_STORIES = {
     "what it has sent may arrive": (True, [BUY, "Client crashes", FIRST]),
     "the peer learns of it": (True, ["Server crashes", LEARNS]),
     "the process itself does not": (False, ["Client crashes", LEARNS]),
+    "both may restart and not be told": (
+        True,
+        ["Client crashes", BUY, "Server crashes", f"{FIRST} on connection 1"],
+    ),
     "it restarts connected": (True, ["Client crashes", BUY, f"{FIRST} on connection 1"]),
 }
+CRASH, NEXT = "Server crashes", f"{FIRST} on connection 1"
+LEARNS_AGAIN = LEARNS.replace("0", "1")
+RECONNECT_STORIES = {
+    "a message waits for the reconnect": (True, [BREAK, LEARNS, BUY, CRASH, NEXT]),
+    "even if both know of the break": (True, [BREAK, LEARNS, SERVER_LEARNS, BUY, CRASH, NEXT]),
+    "or the crash breaks that one too": (True, [BREAK, LEARNS, CRASH, LEARNS_AGAIN]),
+    "one that has delivered is open": (False, [BREAK, LEARNS, BUY, BUY, NEXT, CRASH, SECOND]),
+    "the old one is lost all the same": (False, [BUY, BREAK, LEARNS, CRASH, FIRST]),
+    "a restart may be behind": (
+        True,
+        [BREAK, LEARNS, BREAK.replace("0", "1"), CRASH, SERVER_LEARNS.replace("0", "1")],
+    ),
+}
+INSTANCES = {"breaks": STORIES, "crashes": CRASH_STORIES, "both": RECONNECT_STORIES}
 
 
 def tell(lines, is_possible=True, instance="breaks", spec=SHOP):
@@ -83,10 +102,10 @@ def tell(lines, is_possible=True, instance="breaks", spec=SHOP):
 
 
 @pytest.mark.mostly_slow(every=4)
-@pytest.mark.parametrize("name", [*STORIES, *CRASH_STORIES])
+@pytest.mark.parametrize("name", [name for stories in INSTANCES.values() for name in stories])
 def test_the_rules_of_the_manual(name):
-    is_possible, lines = (STORIES | CRASH_STORIES)[name]
-    instance = "breaks" if name in STORIES else "crashes"
+    instance = next(x for x, stories in INSTANCES.items() if name in stories)
+    is_possible, lines = INSTANCES[instance][name]
     result = spectrace.check(tell(lines, is_possible, instance), instance, engine="python")
     assert result.verdict == "holds", str(result)
 

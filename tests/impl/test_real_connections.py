@@ -8,9 +8,12 @@ import signal
 import socket
 import struct
 from contextlib import AsyncExitStack, suppress
+from functools import partial
 
 import pytest
-from connected_runs import RETRY, STREAM, assert_checker_follows, read_lines, write_spec
+from connected_runs import RETRY, STREAM, WITNESS, assert_checker_follows, assert_oracle_follows, read_lines, write_spec
+from fuzz.tcp_protocols import TcpProtocol
+from tiers import split_seeds
 
 import spectrace
 from spectrace import Node, prepare_cluster
@@ -201,29 +204,135 @@ def test_nodes_connect_again_over_tls(tmp_path):
     assert_valid(spec, data)
 
 
+class Nodes:
+    """Embedded nodes that a test restarts. Each dials through a proxy, which it can block."""
+
+    def __init__(self, data, stack):
+        self.data, self.stack = data, stack
+        self.up = {}
+        self.blocked = set()  # of pairs, with the dialler first
+        stack.push_async_callback(self._stop_all)
+
+    async def start(self, *names):
+        for name in names:
+            await self.stop(name)
+            node = Node(self.data, name)
+            for peer, endpoint in list(node._config.endpoints.items()):
+                if name < peer:
+                    proxy = Proxy(endpoint, partial(self._cut, (name, peer)))
+                    await proxy.stand_between(node, peer, self.stack)
+            self.up[name] = await node.__aenter__()
+
+    def _cut(self, pair, data):
+        return 0 if pair in self.blocked else None
+
+    async def stop(self, name):
+        if node := self.up.pop(name, None):
+            await node.__aexit__(None, None, None)
+
+    async def _stop_all(self):
+        for name in list(self.up):
+            await self.stop(name)
+
+    def find_socket(self, name, peer):
+        return self.up[name]._host.links[peer].writer
+
+    async def wait_for(self, condition):
+        while not condition():
+            await asyncio.sleep(0.01)
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("alone", ["Feed", "Reader"])
-def test_after_both_have_restarted_one_learns_of_the_other(tmp_path, alone):
-    """One of them restarts twice, and the messages of the later crash arrive."""
+@pytest.mark.parametrize("cause", ["reset", "restart"])
+def test_a_message_that_waits_for_a_reconnect_survives_a_crash(tmp_path, cause):
+    spec, data = prepare(tmp_path, WITNESS, cause, '[timers]\nTell = "1ms"')
+
+    async def main():
+        async with AsyncExitStack() as stack:
+            nodes = Nodes(data, stack)
+            await nodes.start("Carol", "Bob", "Alice")
+            await nodes.wait_for(lambda: nodes.find_socket("Alice", "Bob"))
+            nodes.blocked.add(("Alice", "Bob"))
+            if cause == "reset":
+                nodes.find_socket("Alice", "Bob").transport.abort()
+            else:
+                await nodes.start("Alice")
+            await nodes.wait_for(lambda: nodes.up["Bob"].read("heard"))
+            await nodes.start("Bob")
+            nodes.blocked.clear()
+            await nodes.wait_for(lambda: nodes.up["Bob"].read("surprised"))
+
+    run(main())
+    assert "Lost" in str(spectrace.validate(spec, list_records(data)))
+    assert spectrace.check(spec, cause, engine="python").verdict == "violated"
+    assert_checker_follows(spec, list_records(data), 1)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("alone", "notices"), [("Feed", [1]), ("Reader", [1]), (None, [])])
+def test_of_two_that_restart_only_one_that_is_behind_is_told(tmp_path, alone, notices):
     spec, data = prepare(tmp_path, STREAM, "fixed", length=1)
 
-    async def run_both(breaks):
+    async def run_both(session):
         async with Node(data, "Feed") as feed, Node(data, "Reader") as reader:
-            await feed.until(lambda: feed.read("online") and feed.read("breaks") == breaks)
-            await reader.until(lambda: reader.read("greeted"))
-            assert reader.read("closed") == 0
+            await feed.until(lambda: feed.read("session") == session)
+            for node, peer in (feed, "Reader"), (reader, "Feed"):
+                await node.until(lambda n=node, p=peer: n._host.core.noticed[p] == session)
             feed.stop()
+            reader.stop()
 
     async def main():
         await run_both(0)
-        async with Node(data, alone):
-            pass
-        await run_both(2 if alone == "Reader" else 1)
+        if alone:
+            async with Node(data, alone):
+                pass
+        await run_both(2 if alone else 1)
 
     run(main())
-    (line,) = (x for x in read_lines(*list_records(data)) if x["event"] == "renumber")
-    assert (line["node"], line["connection"]) == ("Reader", 3)
-    assert spectrace.validate(spec, list_records(data)).verdict == "accept"
+    told = [x for x in read_lines(*list_records(data)) if "peer" in x and x["node"] != alone]
+    assert [line["params"]["connection"] for line in told] == notices
+    assert_valid(spec, data)
+
+
+def check_random_faults(folder, seed):
+    """Three nodes of a random protocol are reset, kept apart and restarted."""
+    rng = random.Random(seed)
+    protocol = TcpProtocol(seed)
+    protocol.size, protocol.is_symmetric = 2, True
+    protocol.claims = lambda: ["terminal: true"]
+    text = protocol.text().replace(" capacity 2", "").replace("0..3", "int")
+    spec, data = prepare(folder, text.replace("0..1 = 1", "0..3 = 3"), "drawn")
+    faults = rng.choices(["reset", "block", "restart", "restart", "restart"], k=6)
+
+    async def main():
+        async with AsyncExitStack() as stack:
+            nodes = Nodes(data, stack)
+            await nodes.start("Server", "P2", "P1")
+            for fault in faults:
+                await asyncio.sleep(rng.choice([0, 0.02, 0.1, 0.2]))
+                pair = rng.choice(["P1", "P2"]), "Server"
+                if fault == "restart":
+                    await nodes.start(rng.choice(pair))
+                    continue
+                nodes.blocked ^= {pair} if fault == "block" else set()
+                if writer := nodes.find_socket(*rng.sample(pair, 2)):
+                    writer.transport.abort()
+            nodes.blocked.clear()
+            await nodes.wait_for(lambda: all(nodes.find_socket(x, "Server") for x in ("P1", "P2")))
+            await asyncio.sleep(0.1)
+
+    run(main())
+    result = spectrace.validate(spec, list_records(data))
+    assert result.verdict == "accept", str(result)
+    assert_oracle_follows(spec, list_records(data), unseen_breaks=20)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seeds", split_seeds(4, 15, in_ci=2), ids=str)
+def test_three_nodes_keep_the_rules(tmp_path, seeds):
+    for seed in seeds:
+        (tmp_path / str(seed)).mkdir()
+        check_random_faults(tmp_path / str(seed), seed)
 
 
 @pytest.mark.slow
@@ -247,7 +356,8 @@ def test_a_kill_runs_the_handler_at_the_peer_once(tmp_path, victim, peer):
         wait_for(peer, "on disconnect")
         wait_for("Feed", '"session":1')
     finally:
-        supervisor.stop()
+        reports = supervisor.stop()
+    assert supervisor.killed == {victim} and reports[victim]["steps"]
     lines = read_lines(*list_records(data))
     notices = [x for x in lines if "peer" in x and x["params"]["connection"] == 0]
     assert [line["node"] for line in notices] == [peer]
@@ -286,10 +396,10 @@ def validate_story(folder, *steps):
     [  # (a message, its connection), or (0, a broken connection)
         ([(0, 0), (1, 1), (2, 1)], "accept", False),
         ([(1, 1), (0, 0), (0, 1)], "accept", True),
-        ([(1, 2), (2, 2)], "accept", True),
+        ([(1, 2), (2, 2)], "reject", False),
         ([(2, 1)], "reject", False),
         ([(0, 0), (0, 1), (1, 1)], "reject", True),
-        ([(0, 0), (1, 1), (0, 1), (2, 2)], "reject", True),
+        ([(0, 0), (1, 1), (0, 1), (2, 1)], "reject", True),
     ],
 )
 def test_a_record_of_real_nodes_is_held_to_the_rules(tmp_path, steps, verdict, breaks):

@@ -4,7 +4,7 @@ import json
 from statistics import fmean
 
 import pytest
-from connected_runs import RETRY, STREAM, assert_checker_follows, read_lines, write_spec
+from connected_runs import RETRY, STREAM, WITNESS, assert_checker_follows, read_lines, write_spec
 from fuzz.tcp_protocols import TcpProtocol
 
 import spectrace
@@ -61,6 +61,13 @@ def test_a_trace_is_replayed_on_the_flaw_and_on_the_fix(tmp_path, cli):
     cli("export", str(spec), "-i", "flawed", "--to", "itf", "-o", str(trace))
     assert spectrace.run(spec, replay=trace).property == "Once"
     assert spectrace.run(spec, "fixed", replay=trace).verdict == "nothing_found"
+
+
+@pytest.mark.slow
+def test_the_exploration_crashes_a_node_before_a_reconnect(tmp_path):
+    run, spec, record = simulate(tmp_path, WITNESS, "reset", explore=None)
+    assert run.property == "Lost"
+    assert_checker_follows(spec, [record])
 
 
 def check_random_runs(folder, seeds, explore):

@@ -162,6 +162,31 @@ def test_what_is_refused(validate, options, message):
     assert message in str(error.value)
 
 
+def test_neither_a_trace_is_validated_nor_a_log_resumed(validate, tmp_path, cli, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    validate(send(1), spec=SPEC + "invariant Zero: last == 0\ninstance one: Client = 1\n")
+    (tmp_path / "trace.itf.json").write_text('{"vars": ["last"], "states": [{"last": 0}]}')
+    for command, user in [
+        ("validate feed.spec trace.itf.json", "the validation of an ITF trace"),
+        ("explore feed.spec --from log.ndjson:1 -b binding.toml", "starting from a log"),
+    ]:
+        result = cli(*command.split())
+        assert result.code in (1, 2) and f"{user} does not support `network tcp`" in result.err
+
+
+@pytest.mark.parametrize(("id", "verdict"), [(1, "reject"), (2, "accept")])
+def test_a_crash_before_a_reconnect_loses_what_the_process_has_queued(validate, id, verdict):
+    spec = SPEC.replace("    action", "    on restart\n        send Put(1)\n    action")
+    rules = RULES.replace("ev == 'send' else", "has(id) and ev != 'got' else")
+    rules += '[[event]]\nwhen = "ev == \'up\'"\ndo = "crash Client"\n'
+    rules += '[message.Put]\nconnection = "connection"\n'
+    rules = rules.replace("'n': n}", "'n': n, 'connection': 1}")
+    lines = [send(1) | {"ev": "up"}, send(2) | {"ev": "up"}, got(id)]
+    rules = rules.replace("'n': m.n}", "'n': m.n, 'connection': 1}")
+    result = validate(*lines, faults="crash(Client) <= 2", rules=rules, spec=spec)
+    assert result.verdict == verdict, result
+
+
 def test_a_request_is_answered_by_the_handler_of_a_break(validate, tmp_path):
     settings = '[requests.put]\naction = "Send"\nreply = { when = "told" }\n'
     (tmp_path / "feed.run.toml").write_text(settings)

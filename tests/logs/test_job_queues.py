@@ -302,4 +302,4 @@ def test_progress_names_the_step_that_links_the_ids(tmp_path, monkeypatch):
     texts = []
     found = Case(2, 3, lines).validate(tmp_path, "choice")
     api.Progress(texts.append).show_furthest(found.result.validation)
-    assert "silent `Lose` links lines about different ids" in texts[0]
+    assert "silent `Lose` ties distant lines together" in texts[0]

@@ -59,7 +59,9 @@ class Protocol(TcpProtocol):
 
     def items(self):
         other = self.pick(["crash(P)", "crash(Server)", "stop(P)", "stop(Server)"])
-        return [f"fault disconnect <= {self.breaks}", *self.maybe(0.4, f"fault {other} <= 1")]
+        crashes = ["fault crash(P) <= 2", "fault crash(Server) <= 1"]
+        others = self.pick([[], [], [f"fault {other} <= 1"], [f"fault {other} <= 1"], crashes])
+        return [f"fault disconnect <= {self.breaks}", *others]
 
     def text(self):
         text = super().text().replace(" capacity 2", "")

@@ -21,6 +21,7 @@ class End(NamedTuple):
     working: int = 0  # the connection that is not broken
     current: int = 0  # the one over which the process sends
     unnoticed: int = 0  # the oldest for which it has not run `on disconnect`
+    proven: int = 0  # the newest that a receipt has shown to be open, if the process can crash
 
 
 def get_end(state: State, actor: Actor, peer: Actor) -> End:
@@ -35,6 +36,14 @@ def set_end(state: State, actor: Actor, peer: Actor, **changes: int) -> State:
 def move_to(state: State, actor: Actor, peer: Actor, connection: int) -> State:
     is_newer = connection > get_end(state, actor, peer).current
     return set_end(state, actor, peer, current=connection) if is_newer else state
+
+
+def receive(state: State, actor: Actor, peer: Actor, connection: int) -> State:
+    for one, other in (actor, peer), (peer, actor):
+        can_crash = ("crash", one.process.name) in state
+        if can_crash and connection > get_end(state, one, other).proven:
+            state = set_end(state, one, other, proven=connection)
+    return move_to(state, actor, peer, connection)
 
 
 def choose_connection(state: State, sender: Actor, receiver: Actor) -> int:
@@ -104,18 +113,26 @@ def list_disconnects(spec: Spec, state: State) -> Iterator[tuple[Actor, Actor, i
                         yield one, other, ends[0].working, after
 
 
-def end_process(spec: Spec, state: State, actor: Actor) -> list[State]:
+def end_process(spec: Spec, state: State, actor: Actor, restarts: bool) -> list[State]:
     """The states after a crash or stop has broken the connections of a process."""
     states = [state]
     kinds = [peer for own, peer in list_connected(spec) if own is actor.process]
     for peer in (peer for kind in kinds for peer in list_actors(kind)):
-        new = get_end(state, actor, peer).working + 1
-        states = [
-            set_end(after, actor, peer, current=new, unnoticed=new)
-            for before in states
-            for after in _break(_set_channel(before, peer, actor, ()), actor, peer)
-        ]
+        states = [after for before in states for after in _leave(before, actor, peer, restarts)]
     return states
+
+
+def _leave(state: State, actor: Actor, peer: Actor, restarts: bool) -> Iterator[State]:
+    end = get_end(state, actor, peer)
+    for after in _break(_set_channel(state, peer, actor, ()), actor, peer):
+        yield set_end(after, actor, peer, current=end.working + 1, unnoticed=end.working + 1)
+    for new in range(end.current, end.working + 1):
+        if restarts and new > end.proven:  # the crash has hit no socket
+            inbound = [x for x in state[NETWORK].get((peer, actor), ()) if x.connection >= new]
+            after = _set_channel(state, peer, actor, tuple(inbound))
+            outbound = [x for x in after[NETWORK].get((actor, peer), ()) if x.connection < new]
+            after = _set_channel(after, actor, peer, tuple(outbound))
+            yield set_end(after, actor, peer, current=new, unnoticed=new)
 
 
 def _break(state: State, one: Actor, other: Actor) -> Iterator[State]:

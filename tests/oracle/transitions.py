@@ -185,7 +185,7 @@ def _list_receipts(handler: Action, thread: tuple, env: Environment) -> Iterator
             state = network.take(spec, env.state, envelope) if kind == "receive" else env.state
             state = channel_ghosts.record_receipt(spec, state, envelope, env.actor)
             if spec.network == "tcp":
-                state = connections.move_to(state, env.actor, envelope.sender, envelope.connection)
+                state = connections.receive(state, env.actor, envelope.sender, envelope.connection)
                 state = state.updated(connections.REPLYING, envelope)
             arguments = (*thread, *envelope.message.fields.values())
             event = Event(kind, env.actor, handler, arguments, envelope)
@@ -245,11 +245,11 @@ def _list_faults(spec: Spec, state: State) -> Iterator[Step]:
         most = evaluate_global(spec, budget)
         if kind == "stop" and len(used) < most:
             for actor in _list_running(spec.processes[subject], state):
-                for after in connections.end_process(spec, state, actor):
+                for after in connections.end_process(spec, state, actor, restarts=False):
                     yield Event(kind, actor), Outcome(state, after.updated(fault, used | {actor}))
         elif kind == "crash" and used < most:
             for actor in _list_running(spec.processes[subject], state):
-                for after in connections.end_process(spec, state, actor):
+                for after in connections.end_process(spec, state, actor, restarts=True):
                     start = Outcome(state, after.updated(fault, used + 1))
                     yield from ((Event(kind, actor), x) for x in _crash(spec, actor, start))
         elif kind == "disconnect" and used < most:

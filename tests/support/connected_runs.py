@@ -3,6 +3,10 @@
 import json
 from pathlib import Path
 
+from oracle import connections, transitions, verdicts
+from oracle.expressions import list_actors
+from oracle.values import Identity
+
 import spectrace
 from spectrace.core.interface.search import as_step, outcomes, with_unlimited_capacities
 from spectrace.core.interface.spec import bind, initial_states
@@ -103,6 +107,45 @@ instance fixed: length = 1, fault disconnect <= 2
 instance flawed: length = 1, compares = false, fault disconnect <= 1
 """
 
+# Bob crashes only after Carol has told him that Alice has sent Late.
+WITNESS = """protocol witness
+network tcp
+message Late
+message Told
+message Heard
+single process Alice
+    durable done: bool = false
+    action Tell
+        require not done and cut
+        done := true
+        send Late
+        send Told
+    var cut: bool = false
+    on disconnect(Bob)
+        cut := true
+    on restart
+        cut := true
+single process Carol
+    on Told
+        send Heard
+single process Bob
+    durable heard: bool = false
+    durable crashed_later: bool = false
+    durable surprised: bool = false
+    on Heard
+        heard := true
+    on Late
+        surprised := crashed_later
+    on disconnect(Alice)
+        require crashed_later
+    on restart
+        crashed_later := heard
+invariant Lost: not surprised
+terminal: true
+instance reset: fault disconnect <= 1, fault crash(Bob) <= 1
+instance restart: fault crash(Alice) <= 1, fault crash(Bob) <= 1
+"""
+
 
 def write_spec(folder: Path, text: str) -> Path:
     path = folder / f"{text.split()[1]}.spec"
@@ -114,11 +157,8 @@ def read_lines(*records: Path) -> list[dict]:
     return [json.loads(line) for record in records for line in record.read_bytes().splitlines()]
 
 
-def assert_checker_follows(spec: Path, records: list[Path], unseen_breaks: int = 0) -> None:
-    """The steps of a record are a behaviour of the instance that `check` explores.
-
-    That has the connections as variables. unseen_breaks: how many it may take by itself.
-    """
+def _read_record(spec: Path, records: list[Path], unseen_breaks: int) -> tuple:
+    """Returns its behaviour, and the text of the spec with an instance that has its faults."""
     model = spectrace.load(spec)
     behaviour = RecordedBehaviour(model, *(Log(str(x)) for x in records))
     assert not behaviour.result.rejected or behaviour.result.rejected.about == "property"
@@ -133,6 +173,17 @@ def assert_checker_follows(spec: Path, records: list[Path], unseen_breaks: int =
     items = [f"{x} = {json.dumps(local.sizes[x])}" for x in (*model.params, *model.sorts)]
     items += [f"fault {fault}" for fault in faults]
     text = spec.read_text().partition("\ninstance ")[0] + f"\ninstance own: {', '.join(items)}\n"
+    return behaviour, text
+
+
+def assert_checker_follows(spec: Path, records: list[Path], unseen_breaks: int = 0) -> None:
+    """The steps of a record are a behaviour of the instance that `check` explores.
+
+    That has the connections as variables. unseen_breaks: how many it may take by itself.
+    """
+    behaviour, text = _read_record(spec, records, unseen_breaks)
+    model, local = spectrace.load(spec), behaviour.result.instance
+    _follow_with_oracle(spec, behaviour, text, unseen_breaks)
     instance = with_unlimited_capacities(bind(spectrace.load(text), "own"))
 
     def list_successors(states, fits):
@@ -143,7 +194,7 @@ def assert_checker_follows(spec: Path, records: list[Path], unseen_breaks: int =
     states = list(initial_states(instance))
     for number, recorded in enumerate(behaviour.steps):
         broken = states
-        while unseen_breaks and broken:
+        while unseen_breaks and broken and _may_show_break(behaviour.lines[number].data):
             broken = list_successors(broken, lambda step: step.kind == "disconnect")
             states = [*states, *broken]
         # A simulation also knows what is in flight.
@@ -162,3 +213,65 @@ def assert_checker_follows(spec: Path, records: list[Path], unseen_breaks: int =
 
         states = list_successors(states, fits)
         assert states, f"the checker cannot take {behaviour.lines[number].data}"
+
+
+def _may_show_break(line: dict) -> bool:
+    """Trying breaks only before these lines keeps the states few."""
+    return "peer" in line or "connections" in line
+
+
+def assert_oracle_follows(spec: Path, records: list[Path], unseen_breaks: int) -> None:
+    _follow_with_oracle(spec, *_read_record(spec, records, unseen_breaks), unseen_breaks)
+
+
+def _follow_with_oracle(path: Path, behaviour: RecordedBehaviour, text: str, unseen_breaks: int) -> None:
+    path.with_name("own.spec").write_text(text)
+    spec = verdicts.load(path.with_name("own.spec"))
+    states = set(transitions.list_initial_states(spec))
+    for line in behaviour.lines:
+        todo, following = list(states), set()
+        for state in todo:
+            for event, outcome in transitions.list_steps(spec, state):
+                if unseen_breaks and event.kind == "disconnect":
+                    if _may_show_break(line.data):
+                        todo += {outcome.state} - states
+                        states.add(outcome.state)
+                elif outcome.state and _is_line(spec, event, outcome.state, line.data):
+                    following.add(outcome.state)
+        states = following
+        assert states, f"the oracle cannot take {line.data}"
+
+
+def _name_node(actor) -> str:
+    name, identity = actor.process.name, actor.identity
+    if isinstance(identity, Identity):
+        return f"{name}{identity.number + 1}"
+    return name if identity is None else f"{name}-{identity}"
+
+
+def _is_line(spec, event, after, line: dict) -> bool:
+    """Compares the kind of step, its ends, its connection, and the numbers and flags that it sets."""
+    node = _name_node(event.actor)
+    if event.kind == "disconnect":
+        other, number = event.arguments
+        seen = line["event"], {line["node"], line.get("peer")}, line.get("connection")
+        return seen == ("disconnect", {node, _name_node(other)}, number)
+    if node != line["node"]:
+        return False
+    if event.kind == "notice":
+        peer, number = event.arguments
+        fits = (line.get("peer"), line.get("params", {}).get("connection")) == (_name_node(peer), number)
+    elif event.kind == "receive":
+        sent = event.envelope
+        told = {"from": _name_node(sent.sender), "message": sent.message.name}
+        fits = (told | {"connection": sent.connection}).items() <= line.get("received", {}).items()
+    elif event.kind == "action":
+        fits = line.get("action") == event.action.header.name
+    else:
+        fits = line["event"] == event.kind.replace("crash", "restart")
+        for peer in (x for kind in spec.processes.values() for x in list_actors(kind)):
+            number = line.get("connections", {}).get(_name_node(peer))
+            fits &= number in (None, connections.get_end(after, event.actor, peer).current)
+    changed = {name: x for name, x in line.get("state", {}).items() if isinstance(x, int)}
+    own = (x for x in spec.variables if x.scope.process is event.actor.process)
+    return fits and all(after[x, event.actor] == changed[x.name] for x in own if x.name in changed)

@@ -157,9 +157,6 @@ class LineChecks:
         message = self._message(line.get("id"))
         as_sent = (message.source, message.target, message.message, message.payload)
         as_received = (str(line.get("from")), node.name, *self._content(line))
-        if connections := self.follower.connections:  # it checks the number, which may have changed
-            message = message._replace(payload=(*message.payload[:-1], *as_received[-1][-1:]))
-            as_sent = (*as_sent[:-1], message.payload)
         if as_received != as_sent:
             sent, received = (
                 f"{self._format_message(kind, fields)} from {source} to {target}"
@@ -173,7 +170,7 @@ class LineChecks:
                 self._dequeue(
                     self.channels[message.source, message.target], line["id"], message.source
                 )
-            elif connections:
+            elif connections := self.follower.connections:
                 skipped = self.earlier.handled if self.earlier else ()
                 connections.receive(line["id"], self._full_message(message), skipped)
             self.sent.remove(line["id"])

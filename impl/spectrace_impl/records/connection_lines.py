@@ -3,7 +3,7 @@
     {"event": "disconnect", "node": "Client1", "peer": "Server", "connection": 0, "lost": [ID, …]}
     {"event": "crash", "node": "Server", "lost": [ID, …]}
 
-Only a simulation has these, and only real nodes have `renumber` (connections.py).
+Only a simulation has these (connections.py).
 """
 
 from __future__ import annotations
@@ -21,10 +21,7 @@ SIMULATED_EVENTS = {
     "stop": {"node"},
     "lost": {"node", "id"},
 }
-REAL_EVENTS = {
-    "renumber": {"node", "peer", "connection"},
-    "resume": {"node", "state", "clock", "sent", "connections"},
-}
+REAL_EVENTS = {"resume": {"node", "state", "clock", "sent", "connections"}}
 
 
 def list_events(is_simulated: bool) -> dict[str, set[str]]:
@@ -60,8 +57,6 @@ def check_line(
             raise LineRejected("behaviour", f"{node.name} is not running")
         node.running = False
         connections.crash(node.name, lost)
-    elif event == "renumber":
-        connections.renumber(node.name, peer, number)
     elif event == "resume":
         for name, counters in read_field(data, "connections", dict[str, tuple[int, int]]).items():
             connections.resume(node.name, name, *counters)

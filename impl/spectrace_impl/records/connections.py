@@ -49,8 +49,9 @@ class Connections:
         self._broken = Counter[frozenset[str]]()  # and so the number of the one that works
         self._used = Counter[tuple[str, str]]()  # by node and peer
         self._noticed = Counter[tuple[str, str]]()
-        self._restarted: set[tuple[str, str]] = set()  # the ends whose number nobody has seen
+        self._opened = Counter[frozenset[str]]()  # the newest over which anything was received
         self._crashed: str | None = None  # whose restart or stop must come next
+        self._lost: set[str] = set()  # by that crash
         self._stopped: set[str] = set()
         self._under_way: dict[Channel, dict[str, Rec]] = {}  # by id, in their order
         self.sent_in_vain: dict[str, str] = {}  # id → receiver
@@ -66,7 +67,7 @@ class Connections:
         return other
 
     def position(self) -> Any:
-        return self._broken, self._used, self._noticed, self._stopped, self._under_way
+        return self._broken, self._used, self._noticed, self._opened, self._stopped, self._under_way
 
     def list_peers(self, node: str) -> list[str]:
         return [peer for peer in self._nodes if self._find_break(node, peer)]
@@ -95,10 +96,7 @@ class Connections:
 
     def receive(self, message_id: str, message: Rec, skipped: Container[str] = ()) -> None:
         """Call it before the step. skipped: those that may have been received before the record."""
-        source, target, number = channel = self._find_channel(message)
-        provisional = self._under_way.get((source, target, self._used[source, target]), ())
-        if message_id in provisional and number > self._used[source, target]:
-            self.renumber(source, target, number)  # by the clocks, its own line may come later
+        source, _, number = channel = self._find_channel(message)
         queue = self._under_way.get(channel, {})
         if message_id not in queue:
             raise ForbiddenStep(f"{message_id} is not under way on connection {number}")
@@ -127,8 +125,8 @@ class Connections:
             if replying < self._noticed[node, origin]:
                 raise ForbiddenStep(f"connection {replying} from {origin} has ended before")
             self._move(node, origin, replying)
-            if self._may_renumber(origin, node, replying):  # but now its number has been seen
-                self._restarted.discard((origin, node))
+            pair = frozenset((node, origin))
+            self._opened[pair] = max(self._opened[pair], replying)
         elif peer := self.find_peer(action, params):
             self._notice(node, peer, params[-1])
         numbered = []
@@ -140,7 +138,6 @@ class Connections:
 
     def _move(self, node: str, peer: str, number: int) -> None:
         self._used[node, peer] = max(self._used[node, peer], number)
-        self._restarted.discard((node, peer))
 
     def _notice(self, node: str, peer: str, number: int) -> None:
         if number != (oldest := self._noticed[node, peer]):
@@ -169,10 +166,7 @@ class Connections:
             return (
                 number == self._broken[frozenset((source, target))] and target not in self._stopped
             )
-        return number >= self._noticed[target, source] or self._may_renumber(source, target, number)
-
-    def _may_renumber(self, source: str, target: str, number: int) -> bool:
-        return (source, target) in self._restarted and number == self._used[source, target]
+        return number >= self._noticed[target, source]
 
     def add(self, message_id: str, message: Rec) -> None:
         if self.accepts(message):
@@ -199,14 +193,9 @@ class Connections:
         return action, tuple(zip((name for name, _ in action.params), values, strict=True))
 
     def crash(self, node: str, lost: Iterable[str]) -> None:
+        """It takes effect with the restart or stop, which tells what it breaks."""
         self._end_crash(None)
-        peers = self.list_peers(node)
-        outbound = [(node, peer, self._broken[frozenset((node, peer))]) for peer in peers]
-        self._lose_suffixes([*self._list_inbound(node), *outbound], lost)
-        for survivor in self.list_under_way(node):
-            raise ForbiddenStep(f"{survivor} cannot survive the crash of its receiver")
-        self._broken.update(frozenset((node, peer)) for peer in peers)
-        self._crashed = node
+        self._crashed, self._lost = node, set(lost)
 
     def _end_crash(self, node: str | None) -> None:
         """In the spec, a crash and its restart are one step."""
@@ -216,48 +205,50 @@ class Connections:
 
     def stop(self, process: str, identity: Value) -> None:
         self._end_crash(node := self._names[process, identity])
+        peers = self.list_peers(node)
+        self._leave(node, {peer: self._broken[frozenset((node, peer))] + 1 for peer in peers})
         self._stopped.add(node)
 
-    def restart(self, node: str, numbers: Mapping[str, int]) -> None:
-        """numbers: those of its new connections, by peer."""
+    def restart(self, node: str, numbers: Mapping[str, int], is_partial: bool = False) -> None:
+        """numbers: those of its new connections, by peer. is_partial: earlier steps are unknown."""
         self._end_crash(node)
-        for peer in self.list_peers(node):
-            number = numbers.get(peer, 0)
+        numbers = {peer: numbers.get(peer, 0) for peer in self.list_peers(node)}
+        for peer, number in numbers.items():
             pair = frozenset((node, peer))
-            is_working = number == self._broken[pair]
-            if number <= self._used[node, peer] or (self.is_exact and not is_working):
+            oldest = max(self._used[node, peer], self._opened[pair] + 1)
+            # Unseen, the newest connection that an end has moved to may have broken.
+            unseen = max(self._used[node, peer], self._used[peer, node]) + (node != peer)
+            newest = (self._broken[pair] if self.is_exact else unseen) + 1
+            if number < oldest or (number > newest and not is_partial):
                 raise ForbiddenStep(f"{node} cannot restart on connection {number} to {peer}")
-            self._broken[pair] += not self.is_exact  # no `crash` line has counted it
-            self._infer_breaks(pair, number)
-            self.resume(node, peer, number, number)
+            self._infer_breaks(pair, number - 1)
+        self._leave(node, numbers)
 
-    def resume(self, node: str, peer: str, used: int, noticed: int) -> None:
-        """Sets the counters of an end. What is under way to it on older connections is lost."""
+    def _leave(self, node: str, numbers: Mapping[str, int]) -> None:
+        """Moves a node that has crashed to new connections."""
+        breaking = []
+        certain: set[str] = set()
+        for peer, number in numbers.items():
+            if number > (working := self._broken[frozenset((node, peer))]):
+                breaking.append((node, peer, working))
+            certain.update(self._lose_all((node, peer, number)))
+            certain.update(self.resume(node, peer, number, number))
+        if self.is_exact and (survivors := certain - self._lost):
+            raise ForbiddenStep(f"{min(survivors)} cannot survive the crash of {node}")
+        self._lose_suffixes(breaking, self._lost - certain)
+
+    def resume(self, node: str, peer: str, used: int, noticed: int) -> list[str]:
+        """Sets the counters of an end. Returns the messages to it that older connections lose."""
         self._used[node, peer], self._noticed[node, peer] = used, noticed
         pair = frozenset((node, peer))
         self._broken[pair] = max(self._broken[pair], used)
-        self._restarted.add((node, peer))
-        for channel in self._list_inbound(node):
-            if channel[0] == peer and channel[2] < noticed:
-                self._lose_all(channel)
+        ended = [x for x in self._list_inbound(node) if x[0] == peer and x[2] < noticed]
+        return [message_id for channel in ended for message_id in self._lose_all(channel)]
 
-    def renumber(self, node: str, peer: str, number: int) -> None:
-        """Gives the first connection after a restart a higher number."""
-        old = self._used[node, peer]
-        if number == old and not self.is_exact:  # a receipt has shown it before
-            return
-        if self.is_exact or (node, peer) not in self._restarted or number < old:
-            raise ForbiddenStep(f"connection {old} from {node} to {peer} cannot become {number}")
-        self._infer_breaks(frozenset((node, peer)), number)
-        self.resume(node, peer, number, number)
-        for message_id, message in self._under_way.pop((node, peer, old), {}).items():
-            moved = renumber(message, number)
-            self._under_way.setdefault((node, peer, number), {})[message_id] = moved
-            self.changes += [(message, -1), (moved, 1)]
-
-    def _lose_all(self, channel: Channel) -> None:
-        if not self._may_renumber(*channel):
-            self.changes += [(message, -1) for message in self._under_way.pop(channel, {}).values()]
+    def _lose_all(self, channel: Channel) -> list[str]:
+        queue = self._under_way.pop(channel, {})
+        self.changes += [(message, -1) for message in queue.values()]
+        return list(queue)
 
     def _lose_suffixes(self, channels: Iterable[Channel], lost: Iterable[str]) -> None:
         left = set(lost)

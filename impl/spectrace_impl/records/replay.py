@@ -452,7 +452,8 @@ class Replay(LineChecks):
         self._check_cause(data, node, kind)
         connections = follower.connections
         if connections and kind == "restart":
-            connections.restart(node.name, read_field(data, "connections", dict[str, int], {}))
+            numbers = read_field(data, "connections", dict[str, int], {})
+            connections.restart(node.name, numbers, is_partial=self.earlier is not None)
         received = self._check_received(data.get("received"), node, data.get("clock"))
         full_message = self._full_message(received) if received else None
         step, messages = self._take(steps, data, node, received, full_message)

@@ -127,6 +127,7 @@ class Supervisor:
         self.last: dict[str, dict[str, Any]] = {}  # node → its last report
         self.listening: set[str] = set()  # nodes that have listened at least once
         self.restarts: dict[str, float] = {}  # node → when to start it again
+        self.killed: set[str] = set()  # nodes whose first process has ended without a summary
         self.down: dict[str, str] = {}  # node that stays down → the reason
         self.ended: set[subprocess.Popen[bytes]] = set()  # processes whose end was handled
         self.leaders: dict[str, bool] = {}  # node → whether it last said that it leads
@@ -225,6 +226,7 @@ class Supervisor:
         if self.running.get(name) is process and not self.failure and not self._has_spec_fault():
             how = f"was killed by signal {-code}" if code < 0 else f"has stopped with code {code}"
             self.tell(f"{name} {how}; it starts again in {RESTART_DELAY:g} s")
+            self.killed.add(name)
             self.restarts[name] = time.monotonic() + RESTART_DELAY
 
     def _has_spec_fault(self) -> bool:
@@ -335,7 +337,7 @@ class ClusterSummary:
     message: str | None
     # The location of a spec fault.
     place: str | None
-    # How many steps each node took.
+    # How many steps each node took, after a kill since its restart.
     steps: dict[str, int]
     # The folder of the cluster, unless it was temporary.
     data: str | None
@@ -345,12 +347,14 @@ class ClusterSummary:
     exit: int
     # What the records show.
     check: RunCheck
+    killed: frozenset[str]
 
     def lines(self) -> list[str]:
         """The text that the command prints at the end."""
         lines = []
-        if self.verdict != "interrupted":
-            lines = [f"{name}: {format_count(n, 'step')}" for name, n in self.steps.items()]
+        for name, n in self.steps.items() if self.verdict != "interrupted" else ():
+            since = " since its restart" if name in self.killed else ""
+            lines.append(f"{name}: {format_count(n, 'step')}{since}")
         if self.message:
             location = f" ({self.place})" if self.place else ""
             lines.append(self.message + location)
@@ -360,7 +364,9 @@ class ClusterSummary:
         return lines + to_lines([*steps])
 
     def to_json(self) -> dict[str, Any]:
-        plain = {name: value for name, value in vars(self).items() if name != "check"}
+        plain = {
+            name: value for name, value in vars(self).items() if name not in ("check", "killed")
+        }
         trace = JsonEncoder(self.check.instance).trace(self.check.trace)
         return plain | {"property": self.check.property, "trace": trace}
 
@@ -529,6 +535,7 @@ def _summarize(
         recorded=str(options.record) if options.record else None,
         exit=code,
         check=check,
+        killed=frozenset(cluster.killed),
     )
 
 

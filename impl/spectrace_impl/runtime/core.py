@@ -214,10 +214,6 @@ class Core:
         self.inbox = []
         self.refused_count = self.sent = 0
 
-    def renumber(self, peer: str, number: int) -> None:
-        """Changes the number of a connection that no step has seen yet."""
-        self.used[peer] = self.noticed[peer] = number
-
     def deliver(self, envelope: Envelope) -> None:
         """Puts a message into the inbox."""
         self.inbox.append(envelope)

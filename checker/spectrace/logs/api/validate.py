@@ -77,7 +77,7 @@ class Progress:
             last = validation.furthest.last
             text = f"{last.place}: explained up to here" if last else "still at the first lines"
             if names := ", ".join(f"`{name}`" for name in sorted(validation.linking)):
-                text += f"; silent {names} links lines about different ids"
+                text += f"; silent {names} ties distant lines together"
                 text += " (logging it would help)"
             self.show(text)
         event, _ = validation.furthest.find_shown()

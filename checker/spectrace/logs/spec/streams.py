@@ -10,7 +10,8 @@ connection, a *stream*:
     a break leaves one message         (8,)
 
 Receipts take from the front and breaks from the back, so the number of receipts and the length of
-the spec's queue tell which ids are left. A message without an id has MISSING.
+the spec's queue tell which ids are left. A crash may empty a stream that is then used again, which
+counts as taking from the front. A message without an id has MISSING.
 """
 
 from __future__ import annotations
@@ -94,9 +95,15 @@ class StreamDelivery(Delivery):
         return _with_ids(super().with_traffic(messages, progress), ids)
 
     def _list_left(self, messages: MessagesInFlight, progress: EventProgress) -> Ids:
-        """The ids without those that the steps of a run have received."""
-        received = Counter(map(self.machine.find_stream, progress.received))
-        return {stream: ids[received[stream] :] for stream, ids in _read_ids(messages).items()}
+        """The ids without those that the steps of a run have taken from the front."""
+        taken = Counter(map(self.machine.find_stream, progress.received))
+        for before, step, _ in progress.moves:
+            if step.action.kind == "crash":
+                sent = Counter(map(self.machine.find_stream, step.sent))
+                for stream, queue in self.machine.group_messages(before).items():
+                    if len(stream.read(step.require_state())) <= sent[stream]:
+                        taken[stream] += len(queue)
+        return {stream: ids[taken[stream] :] for stream, ids in _read_ids(messages).items()}
 
 
 def _place_ids(sent: list[Rec], listed: dict[Rec, list[Any]]) -> Iterator[dict[int, Any]]:

@@ -1,33 +1,20 @@
 """The connections of `network tcp` in a real cluster: one socket for each, in both directions.
 
 Of two nodes, the one with the smaller name *dials*. Each end has a `number`, that of the connection
-that works as far as it knows. It grows when a socket ends, and with each restart. A new socket
-begins by agreeing on the larger one. The end that was behind runs `on disconnect` for those in
-between, and what it has queued for them is lost. Nothing is ever sent twice.
+that works as far as it knows. It grows when a socket ends. A new socket begins by agreeing on the
+larger one. The end that was behind runs `on disconnect` for those in between, and what it has
+queued for them is lost. Nothing is ever sent twice.
 
-In the spec, crashes happen one after the other, so one end always learns of the other's. Two real
-nodes may restart without having met:
-
-    dialler   other
-    3         3       both are killed
-    4         4       each restarts on the next number that it knows of
-    5         5       they meet: the dialler counts as the first to crash, and learns that 4 is
-                      broken. The other *renumbers* its connection, which nothing has seen yet.
-
-The disk has two counters for each peer: the highest number that the node has used or had a socket
-for, and its restarts since the last socket.
+The disk has the highest number that the node has used or had a socket for, and a restart takes the
+next. So two nodes that both restart may meet on the same number, and neither learns of a break.
 """
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable
-from dataclasses import replace
 from typing import Any
 
-import msgspec
-
-from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.membership import Credentials, Endpoint
 from spectrace_impl.runtime.node.commits import GroupCommit
 from spectrace_impl.runtime.node.disk import Disk
@@ -44,18 +31,16 @@ from spectrace_impl.runtime.wire import (
 )
 
 NOTICE_DELAY = 0.05  # seconds; so the nodes of a cluster that stops do not see each other go
-OFFER = msgspec.msgpack.Decoder(tuple[int, int])  # the dialler's number and its restarts
 
 
 def count_restart(disk: Disk, peer: str) -> int:
     """Returns the number of the new connection. The transaction of the restart stores it."""
-    disk.count(f"restarts {peer}")
     return disk.count(f"connection {peer}")
 
 
-def count_notice(disk: Disk, ready: Ready) -> None:
-    name = f"connection {ready.peer}"
-    disk.count(name, max(disk.counter(name), ready.params[-1] + 1))
+def store_number(disk: Disk, peer: str, number: int) -> None:
+    name = f"connection {peer}"
+    disk.count(name, max(disk.counter(name), number))
 
 
 class ConnectionLink(PeerLink):
@@ -77,7 +62,6 @@ class ConnectionLink(PeerLink):
         self.deliver = deliver
         self.number = 0
         self.waiting: list[Envelope] = []  # for that connection
-        self._restarts = f"restarts {target}"
         self._one_socket = asyncio.Lock()
 
     # messages
@@ -89,17 +73,12 @@ class ConnectionLink(PeerLink):
             if self.writer:
                 self.writer.transport.abort()
             else:
-                self.commits.disk.count(self._restarts, 0)
                 self._break_until(self.number + 1)
 
     def due(self) -> list[bytes]:
         frames = [encode_message(0, self.codec.encode(e)) for e in self.waiting]
         self.waiting.clear()
         return frames
-
-    def label(self, e: Envelope) -> Envelope:
-        """Gives a message the number of its socket, since its sender may have renumbered."""
-        return replace(e, fields=(*e.fields[:-1], self.number))
 
     async def _listen(self, reader: asyncio.StreamReader) -> None:
         writer = self.writer
@@ -116,7 +95,7 @@ class ConnectionLink(PeerLink):
     async def _send(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Uses a socket that this node has dialled, until it ends."""
         try:
-            writer.write(encode_frame([self.number, self.commits.disk.counter(self._restarts)]))
+            writer.write(encode_frame(self.number))
             async with asyncio.timeout(CONNECT_TIMEOUT):
                 number = await read_frame(reader, MAX_SHORT_FRAME, NUMBER)
             if number < self.number:
@@ -128,29 +107,23 @@ class ConnectionLink(PeerLink):
 
     async def accept(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Uses a socket that the peer has dialled, until it ends."""
-        offer, restarts = await read_frame(reader, MAX_SHORT_FRAME, OFFER)
+        offer = await read_frame(reader, MAX_SHORT_FRAME, NUMBER)
         if self.writer:  # only the peer has seen that the last one is broken
             self.writer.transport.abort()
         async with self._one_socket:
-            if restarts and (own := self.commits.disk.counter(self._restarts)):
-                self._renumber(offer + own)
             self._open(max(offer, self.number))
             writer.write(encode_frame(self.number))
             await self._exchange(reader, writer)
 
-    def _renumber(self, number: int) -> None:
-        while self.commits.scheduled and not self.commits.failure:
-            self.commits.flush()  # the steps so far have the old number
-        if number > self.number:
-            self.number = number
-            self.commits.recording.core.renumber(self.target, number)
-            self.commits.recording.note_renumbering(self.target, number)
-
     def _open(self, number: int) -> None:
-        """Stores the number before any message has it, so that no restart uses it again."""
+        """Stores the number, so that a crash ends this connection.
+
+        Sockets may be several numbers ahead of the handlers. A restart must not skip that far,
+        since a connection of the spec breaks only once an end has moved to it.
+        """
         self._break_until(number)
-        self.commits.disk.count(f"connection {self.target}", number)
-        self.commits.disk.count(self._restarts, 0)
+        used = self.commits.recording.core.used[self.target]
+        store_number(self.commits.disk, self.target, min(number, used + 1))
         self.commits.flush()
         if self.commits.failure:
             raise OSError(self.commits.failure)

@@ -41,7 +41,7 @@ from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.membership import Credentials, Endpoint
 from spectrace_impl.runtime.node.clients import ClientHandler
 from spectrace_impl.runtime.node.commits import GroupCommit
-from spectrace_impl.runtime.node.connections import ConnectionLink, count_notice, count_restart
+from spectrace_impl.runtime.node.connections import ConnectionLink, count_restart, store_number
 from spectrace_impl.runtime.node.disk import Disk, DiskError
 from spectrace_impl.runtime.node.links import LossyLink, PeerLink, ReliableLink
 from spectrace_impl.runtime.node.messages import Codec, is_long
@@ -299,8 +299,8 @@ class Host:
             self.status.announce_work(self.disk.size)
         if ready.action.action.kind == "start":
             self.disk.mark_started()
-        if ready.peer:
-            count_notice(self.disk, ready)
+        if self.core.is_tcp and (peer := ready.received.source if ready.received else ready.peer):
+            store_number(self.disk, peer, self.core.used[peer])
         if self._stores_messages:
             self._store_messages(ready)
         if recorded:
@@ -359,8 +359,6 @@ class Host:
         self._guard(self.status.announce_work, len(body))
         # Decode the message before it is stored: an invalid one on disk would break every restart.
         e = self.codec.decode(source, body)
-        if isinstance(link := self.links[source], ConnectionLink):
-            e = link.label(e)
         if not self._stores_messages:
             self._guard(self._on_arrival, e)
             return

@@ -77,12 +77,6 @@ class Recording:
             more = {"connections": ends} if core.is_tcp else {}
             self.recorder.resume(time.time(), core.address.name, state, clock, sent, **more)
 
-    def note_renumbering(self, peer: str, number: int) -> None:
-        """Records the new number of the first connection after a restart (connections.py)."""
-        if self.recorder:
-            name = self.core.address.name
-            self.recorder.line(time.time(), name, "renumber", peer=peer, connection=number)
-
     def filter(self, ready: Ready) -> tuple[Ready, bool]:
         """Returns the step as it is to take effect, and whether to record it.
 

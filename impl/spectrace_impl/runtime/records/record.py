@@ -18,7 +18,7 @@ says where the committed commands are. `settings` has the requests that NAME.run
 |---|---|
 | `event` | `step`, `start`, `restart`, `resume`; for clients, `invoke` and `return` |
 | | for faults, `crash`, `lost`, `duplicated`, `partition` and `heal` |
-| | for connections, `disconnect`, `stop` and `renumber` (docs/reference/clusters.md) |
+| | for connections, `disconnect` and `stop` (docs/reference/clusters.md) |
 | | `failure` ends a run with what no step shows: a spec fault, or a broken guarantee of locks |
 | `at` | seconds on the clock of the run |
 | `clock` | the vector clock after the step |

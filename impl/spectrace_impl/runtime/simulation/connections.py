@@ -57,6 +57,7 @@ class Transport(Protocol):
     def draw_delay(self, source: str, target: str) -> float: ...
     def draw_lost(self, source: str, target: str, loses_all: bool = False) -> list[Envelope]: ...
     def send_notice(self, notice: Envelope) -> None: ...
+    def find_traced_connection(self, node: str, peer: str) -> int | None: ...
     def arrive(self, envelope: Envelope) -> None: ...
 
 
@@ -70,7 +71,7 @@ class SimulatedConnections:
         self._working = Counter[frozenset[str]]()  # the number, by the two ends
         self._used = Counter[frozenset[str]]()  # the newest to which one of them has moved
         self._unreceived = defaultdict[str, dict[str, Envelope]](dict)  # by receiver and id
-        self._down: set[str] = set()
+        self._down: dict[str, dict[str, int]] = {}  # with the connections of the restart, by peer
 
     # messages
 
@@ -124,15 +125,24 @@ class SimulatedConnections:
 
     def crash(self, node: str) -> None:
         """Breaks the connections of a node. Until `restart`, all messages to it are lost."""
-        lost = list(self._unreceived[node].values())
-        self.notices = [notice for notice in self.notices if notice.target != node]
+        numbers = self._down[node] = {}
+        lost = []
         for peer in self.plan.list_connected(node):
             pair = frozenset((node, peer))
-            if peer != node:
+            working = self._working[pair]
+            number = numbers[peer] = self.network.find_traced_connection(node, peer) or working + 1
+            if number <= working:  # it had no socket yet
+                outbound = self._unreceived[peer].values()
+                lost += [e for e in outbound if e.source == node and e.connection >= number]
+            elif peer != node:
                 lost += self.network.draw_lost(node, peer)
-                self._announce(peer, node, self._working[pair])
-            self._used[pair] = self._working[pair] = self._working[pair] + 1
-        self._down.add(node)
+                self._announce(peer, node, working)
+            self._working[pair] = max(working, number)
+            self._used[pair] = max(self._used[pair], number)
+        lost += [e for e in self._unreceived[node].values() if e.connection < numbers[e.source]]
+        self.notices = [
+            e for e in self.notices if e.target != node or e.connection >= numbers[e.source]
+        ]
         ids = self._lose(lost)
         self.cluster.note("crash", node, lost=ids)
         if (shadow := self.cluster.shadow) and shadow.connections:
@@ -140,8 +150,7 @@ class SimulatedConnections:
 
     def restart(self, node: str) -> dict[str, int]:
         """Returns the numbers of its new connections, by peer."""
-        self._down.discard(node)
-        return {x: self._working[frozenset((node, x))] for x in self.plan.list_connected(node)}
+        return self._down.pop(node)
 
     def _lose(self, messages: list[Envelope]) -> list[str]:
         for envelope in messages:

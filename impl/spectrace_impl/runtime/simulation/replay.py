@@ -17,7 +17,15 @@ from typing import Any
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.search import Step, Trace
-from spectrace.core.interface.spec import Display, EvaluationError, Instance, Rec, State, Value
+from spectrace.core.interface.spec import (
+    USED,
+    Display,
+    EvaluationError,
+    Instance,
+    Rec,
+    State,
+    Value,
+)
 from spectrace_impl.records.faults import EVENT_OF_FAULT
 from spectrace_impl.records.versions import EXTENDED_FORMAT
 from spectrace_impl.runtime.compiled import LocalAction, LocalStep
@@ -50,6 +58,9 @@ class LedNetwork(SimulatedNetwork):
         if self.cluster.is_led and self.connections:
             return self.cluster.find_lost(self.connections.list_unreceived(source, target))
         return super().draw_lost(source, target, loses_all)
+
+    def find_traced_connection(self, node: str, peer: str) -> int | None:
+        return self.cluster.read_connection(node, peer) if self.cluster.is_led else None
 
     def send_notice(self, notice: Envelope) -> None:
         if not self.cluster.is_led:
@@ -251,6 +262,12 @@ class Replay(Simulator):
     def _tell(self, step: Step) -> None:
         assert self.network.connections
         self.network.connections.deliver(self.plan.make_notice(*self._read_break(step)))
+
+    def read_connection(self, node: str, peer: str) -> int:
+        """The connection that a node uses after the current step of the trace."""
+        ends = self.plan.addresses[node], self.plan.addresses[peer]
+        me, other = (x.party for x in ends)
+        return int(self._step.state[f"{USED} {ends[0].process} {ends[1].process}"][me][other])
 
     def find_lost(self, unreceived: list[Envelope]) -> list[Envelope]:
         """The last of one connection's messages, as many as the current step of the trace loses."""

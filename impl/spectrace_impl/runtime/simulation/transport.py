@@ -221,6 +221,10 @@ class SimulatedNetwork:
         channel = self.channels.get(self.plan.find_channel(unreceived[0]), ()) if unreceived else ()
         return list(channel)[0 if loses_all else self.rng.randint(0, len(channel)) :]
 
+    def find_traced_connection(self, node: str, peer: str) -> int | None:
+        """The one on which a node restarts, if a trace says so. Otherwise a crash breaks all."""
+        return None
+
     def send_notice(self, notice: Envelope) -> None:
         assert self.connections
         self.connections.schedule(notice)

@@ -166,7 +166,8 @@ class InstanceBuilder:
         self.faults.declare()
         if self.numbers:
             self.actions.connections = Connections(binder, self.variables, self.numbers)
-            self.variables |= {v.name: v for v in self.actions.connections.list_variables()}
+            counters = self.actions.connections.list_variables(self.faults.declared)
+            self.variables |= {v.name: v for v in counters}
         binder.vars = {v.name: v.type for v in self.variables.values()}
         for name, var in list(self.variables.items()):
             # `var.hidden` marks the variables of the network and the faults, which have their

@@ -11,7 +11,14 @@ from collections.abc import Iterator
 from spectrace.core.spec.instantiate.connections import Connections, End
 from spectrace.core.spec.instantiate.faults import name_variable
 from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.connections import BROKEN, NOTICED, ONE_END, USED, read_connection
+from spectrace.core.spec.typed.connections import (
+    BROKEN,
+    NOTICED,
+    ONE_END,
+    OPENED,
+    USED,
+    read_connection,
+)
 from spectrace.core.spec.typed.model import FaultDecl
 from spectrace.core.spec.typed.operators.table import apply, either, fresh_element, number
 
@@ -40,6 +47,8 @@ def _list_conditions(connections: Connections, end: End, faults: ir.Expr) -> Ite
     yield apply("le", read(NOTICED, end), read(USED, end))
     yield apply("le", read(USED, end), read(BROKEN, end))
     yield apply("le", read(BROKEN, end), faults)
+    if connections.has_counter(OPENED, end):
+        yield apply("le", read(OPENED, end), read(USED, end))
     if queue := connections.read_queue(end):
         positions = apply("indices", queue)
         at = fresh_element(positions, "at")

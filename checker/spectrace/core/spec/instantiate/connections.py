@@ -13,6 +13,10 @@ Ask, and that the break loses the second. The columns are the counters of the cl
 A break decides at once what it loses. A later step for that would be enabled as long as a message
 waits on a broken connection, and so would hide the deadlock in which it waits for good.
 
+A crash breaks only sockets that exist. If the server crashes in the last row, the client may still
+be dialling, with Ask in its own memory. So the server restarts on connection 2, or on 1, where it
+gets Ask. It can be further behind, and restart on one that the client knows to be broken.
+
 What a process has sent to itself is lost only if it crashes or stops, and it gets no notice.
 """
 
@@ -31,6 +35,7 @@ from spectrace.core.spec.typed.connections import (
     LOSS,
     NOTICED,
     ONE_END,
+    OPENED,
     OTHER_END,
     USED,
     read_connection,
@@ -95,14 +100,18 @@ class Connections:
         linked = [*self.queues, *watched]
         self.pairs = sorted({*linked, *((q, p) for p, q in linked)})
 
-    def list_variables(self) -> Iterator[Var]:
+    def list_variables(self, faults: tuple[FaultDecl, ...]) -> Iterator[Var]:
+        crashing = {fault.target for fault in faults if fault.kind == "crash"}
         for process, peer in self.pairs:
             own, others = self.get_identities(process), self.get_identities(peer)
             t = types.MapOf(own, types.MapOf(others, self.numbers))
             row = Map((x, 0) for x in types.values(others))
             zeros = Map((x, row) for x in types.values(own))
-            for counter in (BROKEN, USED, NOTICED):
+            for counter in (BROKEN, USED, NOTICED, *[OPENED] * (process in crashing)):
                 yield hidden_var(f"{counter} {process} {peer}", t, zeros, "connection")
+
+    def has_counter(self, counter: str, end: End) -> bool:
+        return f"{counter} {end.process} {end.peer}" in self.variables
 
     def get_identities(self, process: str) -> types.Type:
         return self.binder.type(self.model.processes[process].identities)
@@ -157,7 +166,7 @@ class Connections:
             return replace(action, body=self.send_in(action.body, action.process))
         receive = self.binder.messages[action.receive.message].complete(action.receive)
         origin = self._find_origin(action.process, receive)
-        moves = [self._move_to(origin, self.connection)] if origin else []
+        moves = self._receive(origin) if origin else ()
         body = (*moves, *self.send_in(action.body, action.process, origin))
         return replace(action, receive=receive, body=body)
 
@@ -167,8 +176,14 @@ class Connections:
         assert receive.sender
         return self.make_end(process, min(senders), other=receive.sender) if senders else None
 
-    def _move_to(self, end: End, connection: ir.Expr) -> ir.Stmt:
-        return self._write(USED, end, build("max2", (self.read(USED, end), connection)))
+    def _receive(self, end: End) -> Iterator[ir.Stmt]:
+        yield self._raise(USED, end, self.connection)
+        for each in (end, end.opposite):
+            if self.has_counter(OPENED, each):
+                yield self._raise(OPENED, each, self.connection)
+
+    def _raise(self, counter: str, end: End, value: ir.Expr) -> ir.Stmt:
+        return self._write(counter, end, build("max2", (self.read(counter, end), value)))
 
     def _notice(self, end: End) -> Iterator[ir.Stmt]:
         """Yields the statements with which `on disconnect` begins."""
@@ -179,7 +194,7 @@ class Connections:
             yield ir.Require(either(apply("eq", apply("len", queue), number(0)), is_newer))
         following = apply("add", self.connection, number(1))
         yield self._write(NOTICED, end, following)
-        yield self._move_to(end, following)
+        yield self._raise(USED, end, following)
 
     def send_in(self, body: Block, process: str, origin: End | None = None) -> Block:
         """Gives each `send` its connection. `origin`: where the handler's message has arrived."""
@@ -246,45 +261,65 @@ class Connections:
             is_used = (
                 apply("eq", self.read(USED, x), self.connection) for x in (end, end.opposite)
             )
+            following = apply("add", self.connection, number(1))
             body = (
                 ir.Require(apply("ne", end.me, end.other) if process == peer else TRUE),
                 ir.Require(apply("eq", self.connection, self.read(BROKEN, end))),
                 ir.Require(either(*is_used)),
-                *self._lose_suffix(end),
-                *self._lose_suffix(end.opposite),
-                *self._count_break(end),
+                *self._lose_suffix(end.opposite, following),
+                *self._break_until(end, following),
             )
             params = tuple((x.name, x.type) for x in named)
             name = f"disconnect {process} {peer}"
             yield Transition(name, params, body, kind="disconnect", ends=(process, peer))
 
-    def break_all(self, process: str) -> Iterator[ir.Stmt]:
+    def break_all(self, fault: FaultDecl) -> Iterator[ir.Stmt]:
         """Breaks the connections of the process `self`, which crashes or stops."""
-        for peer in (q for p, q in self.pairs if p == process):
+        for process, peer in (pair for pair in self.pairs if pair[0] == fault.target):
             identities = self.get_identities(peer)
             # Each peer needs a choice of its own, which the body of a `for` cannot make.
             for identity in types.values(identities):
                 end = replace(self.make_end(process, peer), other=ir.Const(identities, identity))
-                yield from self._clear_queue(end.opposite)
-                yield from self._lose_suffix(end)
-                yield from self._count_break(end)
-                yield self._write(USED, end, self.read(BROKEN, end))
-                yield self._write(NOTICED, end, self.read(BROKEN, end))
+                yield from self._leave(end, restarts=fault.kind == "crash")
 
-    def _count_break(self, end: End) -> Iterator[ir.Stmt]:
-        yield self._write(BROKEN, end, apply("add", self.read(BROKEN, end), number(1)))
+    def _leave(self, end: End, restarts: bool) -> Iterator[ir.Stmt]:
+        """Moves an end to a connection that it may never have opened, and ends the older ones."""
+        oldest = newest = apply("add", self.read(BROKEN, end), number(1))
+        if restarts:
+            unopened = apply("add", self.read(OPENED, end), number(1))
+            oldest = build("max2", (self.read(USED, end), unopened))
+        numbers = apply("span", oldest, newest)
+        new = ir.Local(elem(numbers), fresh_name(LOSS))
+        yield ir.Choose(new.name, new.type, numbers, TRUE)
+        if queue := self.read_queue(end.opposite):
+            choice, at = _choose_cut(queue, new, new)
+            yield choice
+            yield self._write_queue(end.opposite, apply("slice", queue, at, apply("len", queue)))
+        yield from self._break_until(end, new)
+        yield self._write(USED, end, new)
+        yield self._write(NOTICED, end, new)
+
+    def _break_until(self, end: End, new: ir.Expr) -> Iterator[ir.Stmt]:
+        """Breaks the connections below `new`. The caller sees to the messages from the peer."""
+        yield from self._lose_suffix(end, new)
+        yield self._raise(BROKEN, end, new)
         yield self._write(BROKEN, end.opposite, self.read(BROKEN, end))
 
-    def _lose_suffix(self, end: End) -> Iterator[ir.Stmt]:
-        """Drops any number of the last messages that are on the working connection."""
-        if not (queue := self.read_queue(end)):
-            return
-        length = apply("len", queue)
-        counts = apply("span", number(0), length)
-        lost = ir.Local(elem(counts), fresh_name(LOSS))
-        kept = apply("sub", length, lost)
-        is_working = apply("eq", read_connection(queue, kept), self.read(BROKEN, end))
-        yield ir.Choose(
-            lost.name, lost.type, counts, either(apply("eq", lost, number(0)), is_working)
-        )
-        yield self._write_queue(end, apply("slice", queue, number(0), kept))
+    def _lose_suffix(self, end: End, new: ir.Expr) -> Iterator[ir.Stmt]:
+        """Drops all messages from connection `new` on, and the last ones of one that breaks."""
+        if queue := self.read_queue(end):
+            choice, at = _choose_cut(queue, build("min2", (self.read(BROKEN, end), new)), new)
+            yield choice
+            yield self._write_queue(end, apply("slice", queue, number(0), at))
+
+
+def _choose_cut(queue: ir.Expr, low: ir.Expr, high: ir.Expr) -> tuple[ir.Stmt, ir.Expr]:
+    """Chooses a position that has only connections below `high` before it, and from `low` after."""
+    length = apply("len", queue)
+    counts = apply("span", number(0), length)
+    behind = ir.Local(elem(counts), fresh_name(LOSS))
+    at = apply("sub", length, behind)
+    is_late = either(apply("eq", behind, number(0)), apply("le", low, read_connection(queue, at)))
+    previous = read_connection(queue, apply("sub", at, number(1)))
+    is_early = either(apply("eq", at, number(0)), apply("lt", previous, high))
+    return ir.Choose(behind.name, behind.type, counts, both(is_late, is_early)), at

@@ -134,7 +134,7 @@ class FaultBuilder:
         params, me = self.binder.process_identity(fault.target)
         within_budget, count = self._budget_statements(fault, used)
         alive = self.binder.running_guards(fault.target, me)
-        breaks = self._break_connections(fault.target)
+        breaks = self._break_connections(fault)
         body = (*alive, within_budget, count, *breaks, *self.actions.restart(fault.target))
         return _transition(fault, f"crash {fault.target}", params, body, fault.target)
 
@@ -144,12 +144,12 @@ class FaultBuilder:
         within_budget = _has_fewer(stopped, self._budget(fault))
         more = fit(build("union", (stopped, apply("set", me))), stopped.type)
         alive = self.binder.running_guards(fault.target, me)
-        breaks = self._break_connections(fault.target)
+        breaks = self._break_connections(fault)
         body = (*alive, within_budget, ir.Assign(stopped.var, (), more), *breaks)
         return _transition(fault, f"stop {fault.target}", params, body, fault.target)
 
-    def _break_connections(self, process: str) -> Iterable[ir.Stmt]:
-        return self.actions.connections.break_all(process) if self.actions.connections else ()
+    def _break_connections(self, fault: FaultDecl) -> Iterable[ir.Stmt]:
+        return self.actions.connections.break_all(fault) if self.actions.connections else ()
 
     def _disconnects(self, fault: FaultDecl, used: ir.Read) -> Iterator[Transition]:
         if not self.actions.connections:

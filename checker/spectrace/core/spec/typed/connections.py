@@ -7,7 +7,7 @@ so these numbers never decrease along a queue. A handler can take the first mess
     Pay/0  Ask/0  Pay/1  Ask/1  Ask/2
     ^             ^             ^
 
-Three counters belong to each *end*, which is a process and one of its peers. They are hidden
+Four counters belong to each *end*, which is a process and one of its peers. They are hidden
 variables, such as `broken Client Server`, which map both identities to a number.
 ../instantiate/connections.py has the statements that change them.
 """
@@ -23,11 +23,12 @@ from spectrace.core.spec.typed.values import Rec
 BROKEN = "broken"  # how many connections are broken, and so the number of the one that works
 USED = "used"  # the connection over which the process sends
 NOTICED = "noticed"  # for how many connections it has run `on disconnect`
+OPENED = "opened"  # the newest over which either end has received anything; only crashes need it
 
 # The names of parameters and choices in the generated steps.
 ONE_END = "one#tcp"
 OTHER_END = "other#tcp"
-LOSS = "lost messages"  # how many a break loses; no name in a spec has a space
+LOSS = "lost messages"  # decides what a break or crash loses; no name in a spec has a space
 
 POSITION = -3  # of the number among the values of a message, before its receiver and its sender
 
