@@ -11,7 +11,15 @@ from contextlib import AsyncExitStack, suppress
 from functools import partial
 
 import pytest
-from connected_runs import RETRY, STREAM, WITNESS, assert_checker_follows, assert_oracle_follows, read_lines, write_spec
+from connected_runs import (
+    RETRY,
+    STREAM,
+    WITNESS,
+    assert_checker_follows,
+    assert_oracle_follows,
+    read_lines,
+    write_spec,
+)
 from fuzz.tcp_protocols import TcpProtocol
 from tiers import split_seeds
 

@@ -224,7 +224,9 @@ def assert_oracle_follows(spec: Path, records: list[Path], unseen_breaks: int) -
     _follow_with_oracle(spec, *_read_record(spec, records, unseen_breaks), unseen_breaks)
 
 
-def _follow_with_oracle(path: Path, behaviour: RecordedBehaviour, text: str, unseen_breaks: int) -> None:
+def _follow_with_oracle(
+    path: Path, behaviour: RecordedBehaviour, text: str, unseen_breaks: int
+) -> None:
     path.with_name("own.spec").write_text(text)
     spec = verdicts.load(path.with_name("own.spec"))
     states = set(transitions.list_initial_states(spec))
@@ -260,7 +262,10 @@ def _is_line(spec, event, after, line: dict) -> bool:
         return False
     if event.kind == "notice":
         peer, number = event.arguments
-        fits = (line.get("peer"), line.get("params", {}).get("connection")) == (_name_node(peer), number)
+        fits = (line.get("peer"), line.get("params", {}).get("connection")) == (
+            _name_node(peer),
+            number,
+        )
     elif event.kind == "receive":
         sent = event.envelope
         told = {"from": _name_node(sent.sender), "message": sent.message.name}
