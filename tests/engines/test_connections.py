@@ -88,6 +88,10 @@ RECONNECT_STORIES = {
     "or the crash breaks that one too": (True, [BREAK, LEARNS, CRASH, LEARNS_AGAIN]),
     "one that has delivered is open": (False, [BREAK, LEARNS, BUY, BUY, NEXT, CRASH, SECOND]),
     "the old one is lost all the same": (False, [BUY, BREAK, LEARNS, CRASH, FIRST]),
+    "so is one that broke unopened": (
+        False,
+        [BREAK, LEARNS, BUY, BREAK.replace("0", "1"), CRASH, FIRST],
+    ),
     "a restart may be behind": (
         True,
         [BREAK, LEARNS, BREAK.replace("0", "1"), CRASH, SERVER_LEARNS.replace("0", "1")],
@@ -295,6 +299,32 @@ def test_nothing_waits_for_a_stopped_process():
     lines = ["Server stops", LEARNS, BUY, "expect sent Order"]
     text = tell(lines, False, "stops", SHOP + "instance stops: fault stop(Server) <= 1\n")
     assert spectrace.check(text, "stops", engine="python").verdict == "holds"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("breaks", "verdict"), [(0, "holds"), (1, "violated")])
+def test_a_stop_before_a_reconnect_may_go_unnoticed(breaks, verdict):
+    text = f"""protocol gone
+network tcp
+message Ask
+single process Client
+    var told: int = 0
+    fair action Call
+        require told == {breaks} and not called
+        called := true
+        send Ask
+    var called: bool = false
+    fair on disconnect(Server)
+        told += 1
+single process Server
+    durable served: bool = false
+    fair on Ask
+        served := true
+liveness Ends: (called and sent Ask) leads_to (served or told > {breaks})
+terminal: true
+instance stops: fault stop(Server) <= 1, fault disconnect <= {breaks}
+"""
+    assert spectrace.check(text, "stops", engine="python").verdict == verdict
 
 
 def test_a_variable_that_hides_the_connection_gets_a_warning(cli, tmp_path):

@@ -239,6 +239,8 @@ class Nodes:
             await node.__aexit__(None, None, None)
 
     async def _stop_all(self):
+        for node in self.up.values():
+            node.stop()  # all at once, so that none sees another go
         for name in list(self.up):
             await self.stop(name)
 
@@ -277,29 +279,44 @@ def test_a_message_that_waits_for_a_reconnect_survives_a_crash(tmp_path, cause):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("alone", "notices"), [("Feed", [1]), ("Reader", [1]), (None, [])])
-def test_of_two_that_restart_only_one_that_is_behind_is_told(tmp_path, alone, notices):
+@pytest.mark.parametrize("alone", ["Feed", "Reader"])
+def test_of_two_that_restart_without_meeting_neither_is_told(tmp_path, alone):
     spec, data = prepare(tmp_path, STREAM, "fixed", length=1)
 
     async def run_both(session):
         async with Node(data, "Feed") as feed, Node(data, "Reader") as reader:
             await feed.until(lambda: feed.read("session") == session)
-            for node, peer in (feed, "Reader"), (reader, "Feed"):
-                await node.until(lambda n=node, p=peer: n._host.core.noticed[p] == session)
             feed.stop()
             reader.stop()
 
     async def main():
         await run_both(0)
-        if alone:
-            async with Node(data, alone):
-                pass
-        await run_both(2 if alone else 1)
+        async with Node(data, alone):
+            pass
+        await run_both(1)
 
     run(main())
-    told = [x for x in read_lines(*list_records(data)) if "peer" in x and x["node"] != alone]
-    assert [line["params"]["connection"] for line in told] == notices
+    assert not [line for line in read_lines(*list_records(data)) if "peer" in line]
     assert_valid(spec, data)
+
+
+@pytest.mark.slow
+def test_a_crash_ends_a_socket_that_is_ahead_of_the_handler(tmp_path):
+    spec, data = prepare(tmp_path, WITNESS.replace("and cut", "and false"), "restart")
+
+    async def main():
+        async with AsyncExitStack() as stack:
+            nodes = Nodes(data, stack)
+            await nodes.start("Carol", "Bob")
+            for name in "Alice", "Alice", "Alice", "Bob":
+                await nodes.start(name)
+                await nodes.wait_for(lambda: nodes.find_socket("Alice", "Bob"))
+                await nodes.wait_for(lambda: nodes.find_socket("Bob", "Alice"))
+
+    run(main())
+    (restart,) = (x for x in read_lines(data / "Bob.ndjson") if x["event"] == "restart")
+    assert restart["connections"]["Alice"] == 3
+    assert_oracle_follows(spec, list_records(data), unseen_breaks=0)
 
 
 def check_random_faults(folder, seed):
@@ -332,7 +349,9 @@ def check_random_faults(folder, seed):
     run(main())
     result = spectrace.validate(spec, list_records(data))
     assert result.verdict == "accept", str(result)
-    assert_oracle_follows(spec, list_records(data), unseen_breaks=20)
+    assert_oracle_follows(
+        spec, list_records(data), unseen_breaks=len(faults) - faults.count("restart")
+    )
 
 
 @pytest.mark.slow

@@ -21,7 +21,7 @@ class End(NamedTuple):
     working: int = 0  # the connection that is not broken
     current: int = 0  # the one over which the process sends
     unnoticed: int = 0  # the oldest for which it has not run `on disconnect`
-    proven: int = 0  # the newest that a receipt has shown to be open, if the process can crash
+    proven: int = 0  # the newest that a receipt has shown to be open, if the process can fail
 
 
 def get_end(state: State, actor: Actor, peer: Actor) -> End:
@@ -40,8 +40,8 @@ def move_to(state: State, actor: Actor, peer: Actor, connection: int) -> State:
 
 def receive(state: State, actor: Actor, peer: Actor, connection: int) -> State:
     for one, other in (actor, peer), (peer, actor):
-        can_crash = ("crash", one.process.name) in state
-        if can_crash and connection > get_end(state, one, other).proven:
+        can_fail = any((kind, one.process.name) in state for kind in ("crash", "stop"))
+        if can_fail and connection > get_end(state, one, other).proven:
             state = set_end(state, one, other, proven=connection)
     return move_to(state, actor, peer, connection)
 
@@ -127,9 +127,10 @@ def _leave(state: State, actor: Actor, peer: Actor, restarts: bool) -> Iterator[
     for after in _break(_set_channel(state, peer, actor, ()), actor, peer):
         yield set_end(after, actor, peer, current=end.working + 1, unnoticed=end.working + 1)
     for new in range(end.current, end.working + 1):
-        if restarts and new > end.proven:  # the crash has hit no socket
-            inbound = [x for x in state[NETWORK].get((peer, actor), ()) if x.connection >= new]
-            after = _set_channel(state, peer, actor, tuple(inbound))
+        if new > end.proven:  # it has had no socket
+            inbound = state[NETWORK].get((peer, actor), ()) if restarts else ()
+            waiting = tuple(x for x in inbound if x.connection == end.working)
+            after = _set_channel(state, peer, actor, waiting)
             outbound = [x for x in after[NETWORK].get((actor, peer), ()) if x.connection < new]
             after = _set_channel(after, actor, peer, tuple(outbound))
             yield set_end(after, actor, peer, current=new, unnoticed=new)

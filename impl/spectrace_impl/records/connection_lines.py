@@ -18,7 +18,7 @@ from spectrace_impl.records.follower import PropertyFinding
 SIMULATED_EVENTS = {
     "disconnect": {"node", "peer", "connection", "lost"},
     "crash": {"node", "lost"},
-    "stop": {"node"},
+    "stop": {"node", "connections"},
     "lost": {"node", "id"},
 }
 REAL_EVENTS = {"resume": {"node", "state", "clock", "sent", "connections"}}
@@ -51,7 +51,8 @@ def check_line(
     if event == "disconnect":
         return follower.take_disconnect(node.name, peer, number, lost)
     if event == "stop":
-        return follower.take_stop(node.process, node.identity)
+        numbers = read_field(data, "connections", dict[str, int])
+        return follower.take_stop(node.process, node.identity, numbers)
     if event == "crash":
         if not node.running:
             raise LineRejected("behaviour", f"{node.name} is not running")

@@ -203,10 +203,11 @@ class Connections:
             raise ForbiddenStep(f"the crash of {node or self._crashed} needs one restart, at once")
         self._crashed = None
 
-    def stop(self, process: str, identity: Value) -> None:
-        self._end_crash(node := self._names[process, identity])
-        peers = self.list_peers(node)
-        self._leave(node, {peer: self._broken[frozenset((node, peer))] + 1 for peer in peers})
+    def stop(self, process: str, identity: Value, numbers: Mapping[str, int]) -> None:
+        """numbers: those with which it would restart."""
+        self.restart(node := self._names[process, identity], numbers)
+        for channel in self._list_inbound(node):
+            self._lose_all(channel)
         self._stopped.add(node)
 
     def restart(self, node: str, numbers: Mapping[str, int], is_partial: bool = False) -> None:
@@ -232,18 +233,19 @@ class Connections:
             if number > (working := self._broken[frozenset((node, peer))]):
                 breaking.append((node, peer, working))
             certain.update(self._lose_all((node, peer, number)))
-            certain.update(self.resume(node, peer, number, number))
+            self.resume(node, peer, number, number)
+            for channel in self._list_inbound(node):
+                if channel[0] == peer and channel[2] < max(working, number):
+                    certain.update(self._lose_all(channel))
         if self.is_exact and (survivors := certain - self._lost):
             raise ForbiddenStep(f"{min(survivors)} cannot survive the crash of {node}")
         self._lose_suffixes(breaking, self._lost - certain)
 
-    def resume(self, node: str, peer: str, used: int, noticed: int) -> list[str]:
-        """Sets the counters of an end. Returns the messages to it that older connections lose."""
+    def resume(self, node: str, peer: str, used: int, noticed: int) -> None:
+        """Sets the counters of an end."""
         self._used[node, peer], self._noticed[node, peer] = used, noticed
         pair = frozenset((node, peer))
         self._broken[pair] = max(self._broken[pair], used)
-        ended = [x for x in self._list_inbound(node) if x[0] == peer and x[2] < noticed]
-        return [message_id for channel in ended for message_id in self._lose_all(channel)]
 
     def _lose_all(self, channel: Channel) -> list[str]:
         queue = self._under_way.pop(channel, {})

@@ -443,10 +443,12 @@ class Follower:
         self._begin_changes()
         return self._end_fault(before, action, None, arguments)
 
-    def take_stop(self, process: str, identity: Value) -> PropertyFinding | None:
+    def take_stop(
+        self, process: str, identity: Value, numbers: dict[str, int]
+    ) -> PropertyFinding | None:
         """Lets the crash of a node in a tcp network take effect without a restart."""
         assert self.connections
-        self.connections.stop(process, identity)
+        self.connections.stop(process, identity, numbers)
         before = self.state
         self._begin_changes()
         action = Transition(f"stop {process}", (), (), process, kind="stop")

@@ -73,7 +73,7 @@ def merge_lines(logs: Sequence[Iterable[LogLine]]) -> Iterator[LogLine]:
 
 
 def _is_cause(stream: Stream, notice: dict[str, Any]) -> bool:
-    """Does a node restart next, and has its crash broken the connection of an `on disconnect`?
+    """Does a node restart next, and may its crash precede the break of an `on disconnect`?
 
     In the spec, a crash and its restart are one step, which so comes first.
     """
@@ -81,7 +81,7 @@ def _is_cause(stream: Stream, notice: dict[str, Any]) -> bool:
         return False
     match stream.head.data, notice:
         case {"connections": dict(new)}, {"node": str(node), "params": {"connection": int(old)}}:
-            return new.get(node) == old + 1
+            return new.get(node) in range(old + 2)
     return stream.head.data.get("event") == "run"  # a restart follows
 
 

@@ -39,7 +39,8 @@ def _list_causes(search: LogSearch, configs: list[Config]) -> Iterator[str]:
     rules = search.rules
     if (orders := len({c.waiting for c in configs})) > 1:
         yield f"{orders:,} orders of concurrent events that share variables are open"
-    if any(action.kind == "disconnect" for action in rules.machine.actions):
+    has_connections = any("on disconnect(" in action.name for action in rules.machine.actions)
+    if has_connections and any(x.kind in ("disconnect", "crash") for x in rules.machine.actions):
         yield "broken connections may have lost different messages (log what is received)"
     for n, rule in enumerate(rules.silent_rules):
         if any(c.used[n] for c in configs):

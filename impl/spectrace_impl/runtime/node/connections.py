@@ -5,8 +5,14 @@ that works as far as it knows. It grows when a socket ends. A new socket begins 
 larger one. The end that was behind runs `on disconnect` for those in between, and what it has
 queued for them is lost. Nothing is ever sent twice.
 
-The disk has the highest number that the node has used or had a socket for, and a restart takes the
-next. So two nodes that both restart may meet on the same number, and neither learns of a break.
+In the spec, a connection can break only once an end has moved to it. So no socket counts before:
+
+    dialler → other    its number, and the connection that it uses
+    other → dialler    the larger number, and whether one of them uses that; if not, both hang up
+    dialler → other    that number again, once it is stored
+
+The disk has the highest number that has had a socket or a notice, and a restart takes the next.
+So a crash spares a connection that has had neither, and what the peer has queued for it arrives.
 """
 
 from __future__ import annotations
@@ -14,6 +20,8 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable
 from typing import Any
+
+import msgspec
 
 from spectrace_impl.runtime.membership import Credentials, Endpoint
 from spectrace_impl.runtime.node.commits import GroupCommit
@@ -31,11 +39,12 @@ from spectrace_impl.runtime.wire import (
 )
 
 NOTICE_DELAY = 0.05  # seconds; so the nodes of a cluster that stops do not see each other go
+OFFER = msgspec.msgpack.Decoder(tuple[int, int])
+ANSWER = msgspec.msgpack.Decoder(tuple[int, bool])
 
 
-def count_restart(disk: Disk, peer: str) -> int:
-    """Returns the number of the new connection. The transaction of the restart stores it."""
-    return disk.count(f"connection {peer}")
+def find_next_number(disk: Disk, peer: str) -> int:
+    return disk.counter(f"connection {peer}") + 1
 
 
 def store_number(disk: Disk, peer: str, number: int) -> None:
@@ -95,35 +104,45 @@ class ConnectionLink(PeerLink):
     async def _send(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Uses a socket that this node has dialled, until it ends."""
         try:
-            writer.write(encode_frame(self.number))
+            self._commit()  # a crash must not undo the move that it tells of
+            writer.write(encode_frame([self.number, self._used]))
             async with asyncio.timeout(CONNECT_TIMEOUT):
-                number = await read_frame(reader, MAX_SHORT_FRAME, NUMBER)
+                number, is_used = await read_frame(reader, MAX_SHORT_FRAME, ANSWER)
             if number < self.number:
                 raise BadFrame(f"connection {number} is broken")
-            self._open(number)
-            await self._exchange(reader, writer)
+            self._break_until(number)
+            if is_used:
+                self._open()
+                writer.write(encode_frame(number))
+                await self._exchange(reader, writer)
         finally:
             writer.close()
 
     async def accept(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Uses a socket that the peer has dialled, until it ends."""
-        offer = await read_frame(reader, MAX_SHORT_FRAME, NUMBER)
+        offer, used = await read_frame(reader, MAX_SHORT_FRAME, OFFER)
         if self.writer:  # only the peer has seen that the last one is broken
             self.writer.transport.abort()
         async with self._one_socket:
-            self._open(max(offer, self.number))
-            writer.write(encode_frame(self.number))
+            self._break_until(offer)
+            if is_used := self.number in (used, self._used):
+                self._open()
+            writer.write(encode_frame([self.number, is_used]))
+            async with asyncio.timeout(CONNECT_TIMEOUT):
+                if not is_used or await read_frame(reader, MAX_SHORT_FRAME, NUMBER) != self.number:
+                    return
             await self._exchange(reader, writer)
 
-    def _open(self, number: int) -> None:
-        """Stores the number, so that a crash ends this connection.
+    @property
+    def _used(self) -> int:
+        return self.commits.recording.core.used[self.target]
 
-        Sockets may be several numbers ahead of the handlers. A restart must not skip that far,
-        since a connection of the spec breaks only once an end has moved to it.
-        """
-        self._break_until(number)
-        used = self.commits.recording.core.used[self.target]
-        store_number(self.commits.disk, self.target, min(number, used + 1))
+    def _open(self) -> None:
+        """Stores the number before any message has it, so that no restart uses it again."""
+        store_number(self.commits.disk, self.target, self.number)
+        self._commit()
+
+    def _commit(self) -> None:
         self.commits.flush()
         if self.commits.failure:
             raise OSError(self.commits.failure)

@@ -41,7 +41,7 @@ from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.membership import Credentials, Endpoint
 from spectrace_impl.runtime.node.clients import ClientHandler
 from spectrace_impl.runtime.node.commits import GroupCommit
-from spectrace_impl.runtime.node.connections import ConnectionLink, count_restart, store_number
+from spectrace_impl.runtime.node.connections import ConnectionLink, find_next_number, store_number
 from spectrace_impl.runtime.node.disk import Disk, DiskError
 from spectrace_impl.runtime.node.links import LossyLink, PeerLink, ReliableLink
 from spectrace_impl.runtime.node.messages import Codec, is_long
@@ -214,7 +214,7 @@ class Host:
     def _begin_connections(self) -> dict[str, int]:
         """Returns the numbers of the connections after a restart, by peer."""
         peers = self.plan.list_connected(self.address.name)
-        numbers = {peer: count_restart(self.disk, peer) for peer in peers}
+        numbers = {peer: find_next_number(self.disk, peer) for peer in peers}
         for peer, link in self.links.items():
             if isinstance(link, ConnectionLink):
                 link.number = numbers[peer]
@@ -299,8 +299,8 @@ class Host:
             self.status.announce_work(self.disk.size)
         if ready.action.action.kind == "start":
             self.disk.mark_started()
-        if self.core.is_tcp and (peer := ready.received.source if ready.received else ready.peer):
-            store_number(self.disk, peer, self.core.used[peer])
+        if ready.peer:
+            store_number(self.disk, ready.peer, ready.params[-1])
         if self._stores_messages:
             self._store_messages(ready)
         if recorded:

@@ -139,7 +139,7 @@ class SimulatedConnections:
                 self._announce(peer, node, working)
             self._working[pair] = max(working, number)
             self._used[pair] = max(self._used[pair], number)
-        lost += [e for e in self._unreceived[node].values() if e.connection < numbers[e.source]]
+        lost += [e for e in self._unreceived[node].values() if not self._is_working(e)]
         self.notices = [
             e for e in self.notices if e.target != node or e.connection >= numbers[e.source]
         ]
@@ -151,6 +151,11 @@ class SimulatedConnections:
     def restart(self, node: str) -> dict[str, int]:
         """Returns the numbers of its new connections, by peer."""
         return self._down.pop(node)
+
+    def stop(self, node: str) -> dict[str, int]:
+        """Loses what a crash has spared. Returns the numbers that `restart` would."""
+        self._lose(list(self._unreceived[node].values()))
+        return self._down[node]
 
     def _lose(self, messages: list[Envelope]) -> list[str]:
         for envelope in messages:

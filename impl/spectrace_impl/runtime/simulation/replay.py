@@ -137,9 +137,11 @@ class Replay(Simulator):
         address = node.address
         self.stop(node)
         if self.network.connections:  # its losses make it a step
-            self.note("stop", address.name)
+            numbers = self.network.connections.stop(address.name)
+            self.note("stop", address.name, connections=numbers)
             if self.shadow:
-                self.outcome.finding = self.shadow.take_stop(address.process, address.identity)
+                ends = address.process, address.identity, numbers
+                self.outcome.finding = self.shadow.take_stop(*ends)
         elif self.shadow:
             self.shadow.count_fault("stop", address.process)
 

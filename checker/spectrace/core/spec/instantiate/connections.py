@@ -101,13 +101,13 @@ class Connections:
         self.pairs = sorted({*linked, *((q, p) for p, q in linked)})
 
     def list_variables(self, faults: tuple[FaultDecl, ...]) -> Iterator[Var]:
-        crashing = {fault.target for fault in faults if fault.kind == "crash"}
+        failing = {fault.target for fault in faults}
         for process, peer in self.pairs:
             own, others = self.get_identities(process), self.get_identities(peer)
             t = types.MapOf(own, types.MapOf(others, self.numbers))
             row = Map((x, 0) for x in types.values(others))
             zeros = Map((x, row) for x in types.values(own))
-            for counter in (BROKEN, USED, NOTICED, *[OPENED] * (process in crashing)):
+            for counter in (BROKEN, USED, NOTICED, *[OPENED] * (process in failing)):
                 yield hidden_var(f"{counter} {process} {peer}", t, zeros, "connection")
 
     def has_counter(self, counter: str, end: End) -> bool:
@@ -284,15 +284,17 @@ class Connections:
 
     def _leave(self, end: End, restarts: bool) -> Iterator[ir.Stmt]:
         """Moves an end to a connection that it may never have opened, and ends the older ones."""
-        oldest = newest = apply("add", self.read(BROKEN, end), number(1))
-        if restarts:
-            unopened = apply("add", self.read(OPENED, end), number(1))
-            oldest = build("max2", (self.read(USED, end), unopened))
-        numbers = apply("span", oldest, newest)
+        working = self.read(BROKEN, end)
+        unopened = apply("add", self.read(OPENED, end), number(1))
+        oldest = build("max2", (self.read(USED, end), unopened))
+        numbers = apply("span", oldest, apply("add", working, number(1)))
         new = ir.Local(elem(numbers), fresh_name(LOSS))
         yield ir.Choose(new.name, new.type, numbers, TRUE)
-        if queue := self.read_queue(end.opposite):
-            choice, at = _choose_cut(queue, new, new)
+        if not restarts:
+            yield from self._clear_queue(end.opposite)
+        elif queue := self.read_queue(end.opposite):
+            spared = build("max2", (working, new))
+            choice, at = _choose_cut(queue, spared, spared)
             yield choice
             yield self._write_queue(end.opposite, apply("slice", queue, at, apply("len", queue)))
         yield from self._break_until(end, new)

@@ -23,7 +23,7 @@ from spectrace.core.spec.typed.values import Rec
 BROKEN = "broken"  # how many connections are broken, and so the number of the one that works
 USED = "used"  # the connection over which the process sends
 NOTICED = "noticed"  # for how many connections it has run `on disconnect`
-OPENED = "opened"  # the newest over which either end has received anything; only crashes need it
+OPENED = "opened"  # the newest over which either end has received anything; for crashes and stops
 
 # The names of parameters and choices in the generated steps.
 ONE_END = "one#tcp"
