@@ -112,8 +112,8 @@ class TcpProtocol:
     def items(self) -> list[str]:
         faults = ["disconnect"] * 4 + ["crash(P)", "crash(Server)", "stop(P)", "stop(Server)"]
         drawn = self.random.choices(faults, k=self.pick([1, 2, 2]) if self.size == 1 else 1)
-        if self.chance(0.3):  # only after another fault can a crash spare a connection
-            drawn = [self.pick(faults[2:6]), self.pick(faults[4:6])]
+        if self.chance(0.3):  # only after another fault can a crash or stop spare a connection
+            drawn = [self.pick(faults[2:6]), self.pick(faults[4:6] + faults[4:])]
             drawn += self.maybe(0.3, self.pick(faults[2:6]))
         items = [f"P = {self.size}"] * self.is_symmetric
         items += [f"fault {fault} <= {drawn.count(fault)}" for fault in dict.fromkeys(drawn)]

@@ -121,6 +121,11 @@ def test_a_logged_break_loses_what_is_sent_after_it(validate):
     assert validate(cut, send(1), got(1), rules=RULES + CUT).verdict == "reject"
 
 
+def test_inferred_breaks_are_not_counted_as_none(validate):
+    result = validate(RESET, rules=RULES + CUT)
+    assert result.verdict == "accept" and "silent steps" not in str(result)
+
+
 def test_a_silent_rule_for_breaks_replaces_the_inference(validate):
     rules = RULES + '[[silent]]\ndo = "disconnect"\nlimit = 0\n'
     assert validate(RESET, rules=rules).verdict == "reject"

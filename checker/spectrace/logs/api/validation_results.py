@@ -275,8 +275,8 @@ class LogReport(Validated):
         return min(used, key=sum, default=(0,) * len(self.result.rules.silent_rules))
 
     def _count_silent_steps(self) -> list[tuple[str, int]]:
-        steps = (rule.silent.do for rule in self.result.rules.silent_rules)
-        return list(zip(steps, self.silent(), strict=True))
+        counts = zip(self.result.rules.silent_rules, self.silent(), strict=True)
+        return [(rule.silent.do, n) for rule, n in counts if rule.is_counted]
 
     # ── text ──
 

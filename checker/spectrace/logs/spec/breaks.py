@@ -91,6 +91,7 @@ class Breaks:
             rules.add_silent_rule(anywhere, run=UNLIMITED)
         if rest:
             rule = rules.add_silent_rule(rest, run=UNLIMITED)
+            rule.is_counted = False
             conditions = [rules.reader.read_quietly(text) for text in counting]
             rule.when = lambda data: any(holds(data) for holds in conditions)
 

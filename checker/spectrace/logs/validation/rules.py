@@ -161,6 +161,7 @@ class SilentRule:
     when: Getter
     plan: list[PlanItem]
     own_plan: list[PlanItem]
+    is_counted: bool = True  # False if its steps are also inferred without it
 
 
 @dataclass(frozen=True)
