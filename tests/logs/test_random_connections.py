@@ -259,6 +259,6 @@ def test_a_few_logs_agree_with_brute_force(tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", split_seeds(10, 60, in_ci=16), ids=str)
+@pytest.mark.parametrize("seeds", split_seeds(10, 60, in_ci=13), ids=str)
 def test_logs_agree_with_brute_force(seeds, tmp_path, monkeypatch):
     compare(seeds, tmp_path, monkeypatch)
