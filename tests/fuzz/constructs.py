@@ -82,6 +82,7 @@ OTHER_FLAGS = {  # those of `check` and `prove` that no mode stands for
     "--timeout": "the result would depend on the clock",
     "--ray": "a cluster takes seconds to start; tests/distributed/test_spread.py compares the search",
     "--no-swarm": "the walks of `check` start by the clock; the mode `swarm` runs them alone",
+    "--rivals": "they start by the clock; fuzz/rivals.py lets each of them win on drawn specs",
     "--seed": "as for --no-swarm",
     "--follow": "it repeats the check; test_edits.py draws the edits",
     "--verbose": "it only adds lines to the report",

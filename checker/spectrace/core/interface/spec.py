@@ -91,7 +91,6 @@ if TYPE_CHECKING:
         OpenSize,
         has_capacities,
     )
-    from spectrace.core.spec.typed.connections import USED
     from spectrace.core.spec.typed.instance import (
         Instance,
         MessageType,

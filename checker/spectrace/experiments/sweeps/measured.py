@@ -75,7 +75,8 @@ def _measure_check(model: Model | Path, run: SweepRun) -> Row:
         run.sizes,
         max_memory=run.max_memory,
         time_limit=run.time_limit,
-        rivals="off",  # their counts are not those of the search that is measured
+        # Their counts are not those of the search that is measured, but `reduce` has its own.
+        rivals="first" if settings.get("reduce") else "off",
         **settings,
     )
     report = result.reporter and result.reporter(result)

@@ -32,6 +32,7 @@ COMMON = ("spec", "protocols", "instance", "sizes", "time_limit", "max_memory", 
 REFUSED = {
     "detector": "a sweep's file cannot run code; name the detector in SPECTRACE_DETECTORS",
     "ray": "use `spectrace sweep --ray`",
+    "rivals": "a sweep measures one method; choose it with `reduce` or `engine`",
     "show": "it gives no verdict",
     "config": "name the configuration in `instance`",
     **dict.fromkeys(

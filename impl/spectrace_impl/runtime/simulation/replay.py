@@ -18,7 +18,6 @@ from typing import Any
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.search import Step, Trace
 from spectrace.core.interface.spec import (
-    USED,
     Display,
     EvaluationError,
     Instance,
@@ -269,7 +268,8 @@ class Replay(Simulator):
         """The connection that a node uses after the current step of the trace."""
         ends = self.plan.addresses[node], self.plan.addresses[peer]
         me, other = (x.party for x in ends)
-        return int(self._step.state[f"{USED} {ends[0].process} {ends[1].process}"][me][other])
+        name = self._instance.name_used_connections(*(x.process for x in ends))
+        return int(self._step.state[name][me][other])
 
     def find_lost(self, unreceived: list[Envelope]) -> list[Envelope]:
         """The last of one connection's messages, as many as the current step of the trace loses."""

@@ -20,6 +20,7 @@ from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.base.not_checked import DeclaredIn
 from spectrace.core.spec.typed import ir, ranks, types
 from spectrace.core.spec.typed.build import elem, fit
+from spectrace.core.spec.typed.connections import USED
 from spectrace.core.spec.typed.model import (
     CONNECTION,
     HAS_CHANNELS,
@@ -282,6 +283,10 @@ class Instance:
     def refines_fairly(self) -> bool:
         """Is an action of an abstract instance fair?"""
         return any(a.fair for r in self.refinements for a in r.abstract.actions)
+
+    def name_used_connections(self, process: str, peer: str) -> str:
+        """The hidden variable with the connection over which each process sends to each peer."""
+        return f"{USED} {process} {peer}"
 
     def without(self, name: str) -> Instance:
         """A copy of the instance without the property, refinement or scenario of this name."""
