@@ -81,6 +81,8 @@ class Attempt:
             with enforce_deadline(self.settings.end):
                 self.encode_once()
         except TimeLimitExceeded:
+            if self.is_encoded:  # earlier, so `finish` has to ask the queries
+                self.proof.cut_short()
             return False
         if (end := self.settings.end) is not None:
             end -= (1 - share) * (end - perf_counter())

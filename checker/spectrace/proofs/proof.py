@@ -236,7 +236,9 @@ class Proof:
             return Verdict.NOT_INDUCTIVE
         if self.status("unknown") or self.vacuous or self.assumed:
             return Verdict.UNKNOWN
-        return Verdict.HOLDS
+        needed = {query for query in self.plan.rest(self.implied) if query.kind != p.POSSIBLE}
+        is_complete = needed <= {answer.query for answer in self.answered}
+        return Verdict.HOLDS if is_complete else Verdict.UNKNOWN
 
     @property
     def impossible(self) -> list[str]:
