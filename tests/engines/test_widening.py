@@ -122,7 +122,7 @@ def test_the_needed_sizes_are_reported() -> None:
         and data["Deep.heap"] == 3
         and data["Hello.words"] == 2
     )
-    assert "sizes that were needed: start 6, low -140..0, " in "\n".join(result.verbose())
+    assert "capacities that were needed: start 6, low -140..0, " in "\n".join(result.verbose())
 
 
 UNBOUNDED = """

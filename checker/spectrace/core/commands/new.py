@@ -13,7 +13,7 @@ from spectrace.core.report.output import print_lines
 
 FLAGS = [
     Flag("NAME", "The protocol, which goes to NAME.spec; or a .tla file, to draft its .cfg."),
-    Flag("--binding TRACE", "Write a starter binding for this log instead."),
+    Flag("--binding LOG", "Write a starter binding for this log instead."),
     Flag("--spec SPEC", "The spec of the binding."),
     Flag("--driver SPEC", "Write the outline of a driver instead."),
     reword("instance", "The instance of the driver."),

@@ -2,7 +2,7 @@
 
 Where a spec leaves out a size, as in `log: seq[Entry]`, the checker guesses a *capacity* for it
 (spec/typed/capacities.py). widening.py uses these measurements to choose better capacities, and the
-report shows them as the sizes that were needed.
+report shows them as the capacities that were needed.
 
 Decoding millions of states would be slow, so they are read in their packed form
 (spec/lower/layout.py) with vectorized operations on columns. A *row* is one state as 64-bit words,

@@ -140,7 +140,7 @@ def validate(
         spec: a `.spec` or `.tla` file, the name of a shipped spec, or a loaded model.
         traces: the NDJSON files (also .gz) or OTLP JSON of one run, an ITF file, or a record of
             `spectrace run`.
-        binding: maps lines to steps (default: binding.toml beside the trace). TLA+ needs none
+        binding: maps lines to steps (default: binding.toml beside the log). TLA+ needs none
             if each line names an action in `ev`.
         sizes: sizes or constants that replace those of the binding and the instance.
         follow: wait for more lines, until Ctrl-C, a rejection, or the end of a pipe.

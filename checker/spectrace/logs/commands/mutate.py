@@ -10,7 +10,7 @@ from spectrace.logs.commands.validate import BINDING, INSTANCE
 from spectrace.logs.mutation.mutants import KINDS
 
 FLAGS = [
-    Flag("TRACE...", "Logs that are accepted (NDJSON, .gz too), or `-`.", "traces", list[str]),
+    Flag("LOG...", "Logs that are accepted (NDJSON, .gz too), or `-`.", "traces", list[str]),
     BINDING,
     INSTANCE,
     Flag(

@@ -24,7 +24,7 @@ INSTANCE = Flag(
     "--instance -i NAME", "The instance (default: the binding's, or else the spec's defaults)."
 )
 FLAGS = [
-    Flag("TRACE...", "Logs (NDJSON, OTLP), an ITF file, or `-`.", "traces", list[str]),
+    Flag("LOG...", "Logs (NDJSON, OTLP), an ITF file, or `-`.", "traces", list[str]),
     BINDING,
     INSTANCE,
     Flag("--per SORT", "Check each identity of this sort in an instance of its own."),
@@ -38,7 +38,7 @@ FLAGS = [
     Flag(
         "--coverage-html FILE", "Write the spec as a page, with what never ran marked.", kind=Path
     ),
-    Flag("--history", "Check that the history TRACE is linearizable against SPEC."),
+    Flag("--history", "Read LOG as a history, and check that it is linearizable against SPEC."),
     *REPORT_FLAGS,
 ]
 

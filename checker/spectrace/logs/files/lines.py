@@ -144,7 +144,7 @@ class Log(metaclass=_LogType):
             what = "is a directory" if self.path.is_dir() else "no such file"
             raise UsageError(
                 f"{name}: {what}",
-                "a trace is an NDJSON file (compressed, too), an ITF file, or `-`",
+                "give a log as NDJSON (compressed, too), a trace as ITF, or `-`",
             ) from not_a_file(name)
 
     def read_tied_logs(self) -> dict[str, int]:

@@ -230,7 +230,7 @@ def _sizes(
             v = len(names[key])
         elif not isinstance(v, int | bool | str):
             raise binding.error(
-                f"`{key}` of [sizes] is a number, a list of names, or found in the trace", key
+                f"`{key}` of [sizes] is a number, a list of names, or found in the log", key
             )
         sizes[key] = v
     return sizes, names

@@ -261,7 +261,8 @@ def describe_capacities(instance: Instance, result: Result) -> Iterator[str]:
     from spectrace.core.report.needed_sizes import describe_needed_sizes
 
     if sizes := describe_needed_sizes(instance, result.needed):
-        heading = "sizes so far" if result.verdict is Verdict.UNKNOWN else "sizes that were needed"
+        is_open = result.verdict is Verdict.UNKNOWN
+        heading = "capacities so far" if is_open else "capacities that were needed"
         if result.distinct_states > SAMPLED_FROM:
             heading += " in a sample of the states"
         yield f"{heading}: {', '.join(sizes)}"
