@@ -2,7 +2,7 @@
 
     python benchmarks/code_leads.py [--seeds 5] [--only TEXT]
 
-It needs `pip install raftos==0.2.6 pyraftlog==3.0.0`. Runs have default options, and do not shrink.
+examples/README.md says how to install the libraries. Runs have default options, and do not shrink.
 A run ends at its first failure, so a library's case skips the requests or properties that would
 show another bug first. The planted bugs are in tests/drivers/raft_code.py. They served to tune the
 walks, so they are no independent test.
