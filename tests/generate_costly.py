@@ -21,7 +21,7 @@ import spectrace
 
 FILE = Path(__file__).with_name("costly.toml")
 NEXT_TIER = {"default": "slow", "slow": "long"}
-ENTERS_ABOVE = {"slow": 1.0, "long": 10.0}  # seconds on a 2 GHz Xeon
+ENTERS_ABOVE = {"slow": 1.0, "long": 3.0}  # seconds on a 2 GHz Xeon, as CI runs them
 LEAVES_BELOW = {"slow": 0.25, "long": 1.0}
 DURATION = re.compile(r"^([\d.]+)s call +tests/(.+)$", re.MULTILINE)
 WIDTH = 120
@@ -32,7 +32,13 @@ PROMISED = (
     "library/test_page.py::",
     "proofs/test_proved_specs.py::test_a_known_bug_breaks_the_proof",
     "proofs/test_proved_specs.py::test_the_proof_goes_through",
+    "protocols/test_traces.py::test_rejected",  # its snapshots must all be in one tier
     "test_docs.py::",
+)
+# Tests of these names look for a wrong verdict. Their cases leave CI only if they are listed by hand.
+SOUNDNESS = re.compile(
+    r"brute_force|oracle|audit|false_proofs|not_proved|nothing_is_proved|no_failing_variant"
+    r"|proved_exactly|random_bindings|test_rows|one_answer|fresh_build|test_tlc_|as_expected"
 )
 RANDOM_RELEASED = ("test_last_release.py", "test_a_rewritten_spec_has_the_released_steps")
 COMMENTS = {
@@ -87,6 +93,7 @@ def move_cases(listed, tier, times):
             by_cost = sorted(times, key=times.get, reverse=True)
             costly -= set({split_case(case)[0]: case for case in by_cost}.values())
             costly -= set(filter(is_promised, costly))
+            costly -= set(filter(SOUNDNESS.search, costly))
         listed[later] |= costly
 
 

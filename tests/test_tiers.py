@@ -37,6 +37,7 @@ TIMES = """=== slowest durations ===
 90.00s call     tests/test_docs.py::test_page[a]
 80.00s call     tests/test_docs.py::test_page[b]
 70.00s setup    tests/x.py::test_it[fixture]
+65.00s call     tests/x.py::test_it[brute_force]
 60.00s call     tests/x.py::test_it[a [b] c]
 50.00s call     tests/x.py::test_all[dear]
 40.00s call     tests/x.py::test_all[cheapest]

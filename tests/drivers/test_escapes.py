@@ -71,7 +71,7 @@ def test_each_label_belongs_to_a_mutant_of_the_sample(escapes, name):
         assert label["class"] in ("equivalent", "switched off", "outside", "missed")
 
 
-@pytest.mark.slow
+@pytest.mark.long(reason="it runs a benchmark; CI has the examples that it uses")
 @pytest.mark.skipif(not hasattr(os, "fork"), reason="the benchmark forks")
 def test_the_original_passes_a_mutant_is_rejected_and_a_second_run_resumes(tmp_path):
     results = tmp_path / "results.ndjson"
