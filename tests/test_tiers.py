@@ -117,7 +117,7 @@ for folder in sys.argv[1:]:  # a fork saves the work above
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long(reason="it checks only the tests, and collects all of them again")
 def test_each_folder_is_collected_alone():
     tests = Path(__file__).parent
     folders = sorted({file.parent for file in tests.glob("*/**/test_*.py")})
