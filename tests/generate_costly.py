@@ -41,6 +41,7 @@ SOUNDNESS = re.compile(
     r"|proved_exactly|random_bindings|test_rows|one_answer|fresh_build|test_tlc_|as_expected"
     r"|about_all_numbers|agree_with|check_is_needed|from_its_records|is_rejected|no_write_is_lost"
     r"|misses_no_choice|unoptimised|values_of_the_reference|large_constants|order_of_silent_steps"
+    r"|do_not_prove"
 )
 RANDOM_RELEASED = ("test_last_release.py", "test_a_rewritten_spec_has_the_released_steps")
 COMMENTS = {

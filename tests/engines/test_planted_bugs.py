@@ -13,7 +13,7 @@ import pytest
 CAMPAIGN = Path(__file__).parent / "planted" / "campaign.py"
 
 
-@pytest.mark.long(reason="it measures the audit, on dozens of checks of large models")
+@pytest.mark.slow
 def test_the_default_audit_stops_four_of_five_wrong_results():
     output = subprocess.run([sys.executable, CAMPAIGN], capture_output=True, text=True, check=True)
     outcomes = [json.loads(line) for line in output.stdout.splitlines()]

@@ -77,7 +77,7 @@ def test_random_specs() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("examples", [SPECS // 8, long(SPECS)])
+@pytest.mark.parametrize("examples", [SPECS // 4, long(SPECS)])
 def test_many_random_specs(examples: int) -> None:
     settings(COMMON, max_examples=examples)(seed(1000 + SEED)(given(specs())(compare)))()
 

@@ -20,7 +20,7 @@ TRUE = ["forall m in sent Put0. m.number <= issued[m.who]", "forall m in sent Pu
 FALSE = ["forall c: Client. issued[c] <= 1", "forall m in sent Put0. m.number <= 1"]
 
 
-@for_seeds(range(1), 18)
+@for_seeds(range(3), 18)
 def test_the_inductive_guesses_are_stored_and_assumed(seed, folder):
     guesses = {f"Found{i}": x for i, x in enumerate(Random(seed).sample(TRUE + FALSE, 4), 1)}
 

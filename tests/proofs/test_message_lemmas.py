@@ -41,7 +41,7 @@ def load_with_lemmas(folder, text, lemmas):
     return load_with_lemma_lines(spectrace.load(folder / "plain.spec"), lemmas)
 
 
-@for_seeds(range(2), 30)
+@for_seeds(range(3), 30)
 def test_a_design_is_proved_by_few_lemmas_that_hold_in_every_state(seed, folder):
     path, result = search(folder, write_service(seed))
     lemmas = result.data()["found_lemmas"]
@@ -58,7 +58,7 @@ def test_a_flawed_design_is_refuted(seed, folder):
     assert not result.data()["written_to"] and "no instance was sampled" not in str(result)
 
 
-@for_seeds(range(4), 30)
+@for_seeds(range(6), 30)
 def test_faults_count_and_a_bound_hides_nothing(seed, folder):
     fault = ["crash(Client)", "crash(Store)", "duplication", "stop(Client)"][seed % 4]
     if fault == "duplication" and "network set" in write_service(seed):
