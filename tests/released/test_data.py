@@ -15,6 +15,7 @@ import shutil
 import sqlite3
 from contextlib import closing
 from pathlib import Path
+from typing import Any
 
 import pytest
 from archives import DATA, unpack
@@ -62,6 +63,26 @@ def test_a_record_with_sites_and_its_own_sizes_is_accepted() -> None:
     assert result.verdict == "accept"
 
 
+@pytest.mark.parametrize("name", ["line", "real_line"])
+def test_a_record_of_format_5_with_connections_is_accepted(name: str) -> None:
+    result = validate(DATA.parent / "specs" / "line.spec", DATA / "services" / f"{name}.ndjson.gz")
+    assert result.verdict == "accept"
+
+
+@pytest.mark.slow
+def test_a_folder_of_format_4_with_connections_restarts(tmp_path: Path) -> None:
+    folder = unpack("services", "tcp_line", tmp_path)
+    spec = str(DATA.parent / "specs" / "line.spec")
+    metadata = choose_ports(folder)
+    (folder / "cluster.json").write_text(json.dumps(metadata | {"spec": spec}))
+    plan = load_cluster_plan(require_config(folder))
+    options = ClusterOptions(spec=spec, define=metadata["define"], seconds=1.0, data=folder)
+    messages: list[str] = []
+    assert run_cluster(plan, options, messages.append).exit == 0
+    assert sum("again, with what is on its disk" in x for x in messages) == 2
+    assert validate(spec, sorted(folder.glob("*.ndjson"))).verdict == "accept"
+
+
 def test_a_tour_is_validated_and_replayed(tmp_path: Path) -> None:
     specs = DATA.parent / "specs"
     tour = DATA / "tours" / "tour_000001.itf.json"
@@ -70,16 +91,21 @@ def test_a_tour_is_validated_and_replayed(tmp_path: Path) -> None:
     assert (result.verdict, result.steps) == ("accept", 4)
 
 
-def assert_restarts(name: str, parent: Path) -> None:
-    """Restarts a cluster from its stored folder, and validates the record of its run."""
-    folder = unpack("folders", name, parent)
-    spec = NAME_PREFIX.sub("", name)
-    metadata = json.loads((folder / "cluster.json").read_bytes())
-    # Another test may have been given one of the stored ports.
+def choose_ports(folder: Path) -> dict[str, Any]:
+    """Another test may have been given one of the stored ports. Returns the new cluster.json."""
+    metadata: dict[str, Any] = json.loads((folder / "cluster.json").read_bytes())
     endpoints = metadata["endpoints"].values()
     for endpoint, port in zip(endpoints, find_free_ports(len(endpoints))):
         endpoint[1] = port
     (folder / "cluster.json").write_text(json.dumps(metadata))
+    return metadata
+
+
+def assert_restarts(name: str, parent: Path) -> None:
+    """Restarts a cluster from its stored folder, and validates the record of its run."""
+    folder = unpack("folders", name, parent)
+    spec = NAME_PREFIX.sub("", name)
+    metadata = choose_ports(folder)
     plan = make_plan(load(spec), metadata["instance"], metadata["nodes"])
     messages: list[str] = []
     record = parent / "record.ndjson"

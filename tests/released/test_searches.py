@@ -180,3 +180,12 @@ def test_a_sweep_finds_its_runs_with_networks(name, folder, tmp_path, monkeypatc
     over_oceans = [row["time_to.done"] for row in result if "oceans" in (row.get("network") or "")]
     assert len(over_oceans) == 2
     assert sum(over_oceans) / 2 == pytest.approx(0.377, abs=0.001)
+
+
+def test_a_sweep_finds_its_runs_in_a_store_of_format_2(tmp_path):
+    store = unpack("sweeps", "varied.sqlite", tmp_path)
+    result = spectrace.sweep(SPECS / "varied.toml", store=store, jobs=1)
+    assert result.ran == 0
+    assert (
+        sorted((row["d"], row["final.answers"]) for row in result) == [(10, 3)] * 2 + [(40, 3)] * 2
+    )
