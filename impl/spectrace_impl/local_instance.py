@@ -48,6 +48,7 @@ from spectrace.core.spec.typed.model import (
     FaultDecl,
     InstanceDecl,
     Model,
+    NetworkKind,
     VarDecl,
 )
 from spectrace.core.spec.typed.operators.table import TRUE
@@ -209,7 +210,7 @@ class LocalInstanceBuilder(InstanceBuilder):
     def __init__(self, binder: Binder, decl: InstanceDecl, overridden: bool) -> None:
         super().__init__(binder, decl, overridden)
         self.actions = LocalActionBinder(binder, self.variables, decl)
-        self._is_tcp = self.model.network.kind == "tcp"
+        self._is_tcp = self.model.network.kind == NetworkKind.TCP
         self.numbers = None  # so that there are no variables for connections
 
     def instance(self) -> Instance:

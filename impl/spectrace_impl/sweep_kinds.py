@@ -17,7 +17,7 @@ from typing import Any
 
 from spectrace.core.interface.errors import Exit, UsageError, suggest_name
 from spectrace.core.interface.runtime import enforce_limits, memory_limit, perf_counter
-from spectrace.core.interface.spec import Model, types
+from spectrace.core.interface.spec import Model, NetworkKind, types
 from spectrace.experiments.sweeps.costs import message_figures
 from spectrace.experiments.sweeps.kind import (
     OMISSIONS,
@@ -139,7 +139,7 @@ def _measure_run(model: Model, run: SweepRun) -> Row:
         "throughput": measured.throughput,
         "dropped": measured.dropped,
         **{name: counts[event] for name, (event, _) in EVENTS.items()},
-        **({"disconnects": counts[BREAKS]} if result.plan.network == "tcp" else {}),
+        **({"disconnects": counts[BREAKS]} if result.plan.network == NetworkKind.TCP else {}),
         **_summarize_times("latency", measured.latencies + measured.unanswered),
         **_summarize_times("leaderless", measured.leaderless),
         **({"ends_leaderless": 1} if measured.ends_leaderless else {}),

@@ -19,7 +19,15 @@ from spectrace.core.interface.runtime import (
     perf_counter,
     seconds_left,
 )
-from spectrace.core.interface.spec import Instance, InstanceDecl, Model, bind, ir, types
+from spectrace.core.interface.spec import (
+    Instance,
+    InstanceDecl,
+    Model,
+    NetworkKind,
+    bind,
+    ir,
+    types,
+)
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.reachability import search_counterexample
 from spectrace.proofs.smt.always import keeps_order
@@ -73,7 +81,7 @@ def _list_relaxations(instance: Instance) -> Iterator[tuple[Model, str]]:
     if instance.bound is not None:
         yield drop_bound(instance), OF_BOUND
     if model.network.kind == "fifo" and model.messages and not keeps_order(model, decl):
-        bag = replace(model.network, kind="bag", capacity=None)
+        bag = replace(model.network, kind=NetworkKind.BAG, capacity=None)
         instances = {decl.name: replace(decl, network=None)}
         yield replace(model, network=bag, instances=instances), OF_ORDER
     # The budget of Byzantine processes is part of the claim.

@@ -13,7 +13,7 @@ from itertools import islice
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import Step
 from spectrace.core.interface.runtime import Budget, replace
-from spectrace.core.interface.spec import MESSAGE_FAULTS, Bag, State, Value
+from spectrace.core.interface.spec import MESSAGE_FAULTS, Bag, NetworkKind, State, Value
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.files.lines import Log
 from spectrace.logs.spec.reference import SpecReference
@@ -29,13 +29,15 @@ class RecordReference(SpecReference):
     def allows(self, before: State, step: Step, after: State, given: Mapping[str, Value]) -> bool:
         # These faults are no actions of the instance that nodes run.
         is_fault = step.action.kind in (*MESSAGE_FAULTS, "disconnect", "stop")
-        if self.machine.instance.network == "tcp":  # the follower has numbered the messages
+        if (
+            self.machine.instance.network == NetworkKind.TCP
+        ):  # the follower has numbered the messages
             step = replace(step, sent=tuple(renumber(message, 0) for message in step.sent))
         return is_fault or super().allows(before, step, after, given)
 
 
 class AuditedMachine(CompiledMachine):
-    networks = (*CompiledMachine.networks, "tcp")  # the follower has the connections
+    networks = (*CompiledMachine.networks, NetworkKind.TCP)  # the follower has the connections
 
 
 class RecordAudit:

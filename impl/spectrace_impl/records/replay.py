@@ -48,6 +48,7 @@ from spectrace.core.interface.spec import (
     EvaluationScope,
     Explainer,
     Model,
+    NetworkKind,
     Rec,
     State,
     Value,
@@ -105,7 +106,7 @@ class Replay(LineChecks):
         self.instance = instance_of(model, header)
         # A simulation begins at time 0, and a real node writes the time of day.
         self.simulated = data.get("at") == 0
-        is_tcp = self.instance.network == "tcp"
+        is_tcp = self.instance.network == NetworkKind.TCP
         try:
             self.earlier = EarlierMessages() if data.get("part") else None
             # properties that depend on what happened before the record

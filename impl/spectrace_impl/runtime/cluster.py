@@ -44,6 +44,7 @@ from spectrace.core.interface.runtime import (
     end_on_signal,
     python_command,
 )
+from spectrace.core.interface.spec import NetworkKind
 from spectrace_impl.runtime.account import list_missing_faults, list_untried_actions
 from spectrace_impl.runtime.checking import VALIDATE, RunCheck, check_records, skip_check
 from spectrace_impl.runtime.folder import (
@@ -461,7 +462,7 @@ def _find_fault(reports: dict[str, dict[str, Any]]) -> dict[str, Any]:
 
 def _check_storage_options(plan: ClusterPlan, options: ClusterOptions) -> None:
     check_names(options.replace, plan.addresses)
-    if options.replace and plan.network == "tcp":
+    if options.replace and plan.network == NetworkKind.TCP:
         raise UsageError("--replace does not support `network tcp`", "put back the node's files")
     if options.force and not options.replace:
         raise UsageError("--force needs --replace")

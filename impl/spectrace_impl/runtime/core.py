@@ -42,6 +42,7 @@ from spectrace.core.interface.spec import (
     EvaluationError,
     Id,
     Map,
+    NetworkKind,
     Rec,
     Value,
     assigned_variables,
@@ -134,7 +135,7 @@ class Core:
         self.state: State = {}
         self.clock: dict[str, int] = {}
         self.inbox: list[Envelope] = []
-        self.is_tcp = plan.network == "tcp"
+        self.is_tcp = plan.network == NetworkKind.TCP
         # By peer: the connection over which it sends, and the first whose break it has not handled.
         self.used = Counter[str]()
         self.noticed = Counter[str]()

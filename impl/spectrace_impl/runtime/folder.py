@@ -40,7 +40,7 @@ from spectrace.core.interface.files import (
 )
 from spectrace.core.interface.loading import load
 from spectrace.core.interface.runtime import lock_file, locking_folder
-from spectrace.core.interface.spec import Model
+from spectrace.core.interface.spec import Model, NetworkKind
 from spectrace_impl.records.versions import (
     FOLDER_FORMAT,
     TCP_FOLDER_FORMAT,
@@ -257,7 +257,7 @@ def _complete_config(
     """
     model = plan.nodes.instance.model
     sizes = sizes_to_json(plan.nodes.instance)
-    is_tcp = plan.network == "tcp"
+    is_tcp = plan.network == NetworkKind.TCP
     if old and is_tcp != (old.format == TCP_FOLDER_FORMAT):
         how = "without" if is_tcp else "with"
         raise UsageError(f"{folder} belongs to another cluster, made {how} `network tcp`", HINT)

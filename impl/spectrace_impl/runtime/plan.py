@@ -22,6 +22,7 @@ from spectrace.core.interface.spec import (
     Id,
     Instance,
     Model,
+    NetworkKind,
     Rec,
     Value,
     find_declaration,
@@ -127,7 +128,11 @@ class ClusterPlan:
 
     def find_channel(self, e: Envelope) -> tuple[Any, ...]:
         """What the messages have in common that a fifo or tcp network keeps in order."""
-        return (e.source, e.target, e.connection) if self.network == "tcp" else (e.source, e.target)
+        return (
+            (e.source, e.target, e.connection)
+            if self.network == NetworkKind.TCP
+            else (e.source, e.target)
+        )
 
     def receivers(self, message: str, to: Value) -> list[Address]:
         """The nodes that receive a message, in order."""

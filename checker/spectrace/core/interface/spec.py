@@ -108,6 +108,7 @@ if TYPE_CHECKING:
         InstanceDecl,
         MessageDecl,
         Model,
+        NetworkKind,
         Property,
         Quorum,
         Receive,

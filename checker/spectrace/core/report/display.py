@@ -30,6 +30,7 @@ from spectrace.core.spec.typed import data, types
 from spectrace.core.spec.typed.connections import BROKEN, LOSS, NOTICED, USED, get_connection
 from spectrace.core.spec.typed.instance import Instance, Transition, Var
 from spectrace.core.spec.typed.ir import Choose, Send
+from spectrace.core.spec.typed.model import NetworkKind
 from spectrace.core.spec.typed.traversal import statements
 from spectrace.core.spec.typed.types import Int, MapOf, Option, Record, Tuple, Type
 from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value, base_name
@@ -314,7 +315,7 @@ class Display:
 
     def list_dropped(self, step: Step, before: State) -> list[Rec]:
         """The messages that a step loses by breaking connections, or by sending on a broken one."""
-        if self.instance.network != "tcp" or not step.state:
+        if self.instance.network != NetworkKind.TCP or not step.state:
             return []
         missing = Counter([*self._list_queued(before), *step.sent])
         missing.subtract(self._list_queued(step.state))

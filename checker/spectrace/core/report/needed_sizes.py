@@ -15,13 +15,14 @@ from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.spec.typed import types
 from spectrace.core.spec.typed.capacities import LOWER_PREFIX, Capacity
 from spectrace.core.spec.typed.instance import Instance, Var
+from spectrace.core.spec.typed.model import NetworkKind
 
 MAX_SHOWN = 6
 IN_FLIGHT = "in_flight"  # how a spec writes the number of messages in the network
 NETWORK_NAMES = {
     "bag": "messages in the network",
     "fifo": "messages in a channel",
-    "tcp": "messages in a channel",
+    NetworkKind.TCP: "messages in a channel",
 }
 
 Sizes = Mapping[str, int]  # by the name of a capacity

@@ -13,7 +13,7 @@ from spectrace.core.models.machine import Action
 from spectrace.core.spec.semantics.interpreter import State
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.connections import BROKEN, LOSS, NOTICED, get_connection
-from spectrace.core.spec.typed.model import CONNECTION
+from spectrace.core.spec.typed.model import CONNECTION, NetworkKind
 from spectrace.core.spec.typed.traversal import statements
 from spectrace.core.spec.typed.uses import walk_with_definitions
 from spectrace.core.spec.typed.values import Rec, Value
@@ -41,7 +41,7 @@ class Stream(NamedTuple):
 class ConnectedMachine(CompiledMachine):
     """The machine for a caller that knows about connections."""
 
-    networks = (*CompiledMachine.networks, "tcp")
+    networks = (*CompiledMachine.networks, NetworkKind.TCP)
 
     def find_stream(self, message: Rec) -> Stream:
         *_, receiver, sender = message.values

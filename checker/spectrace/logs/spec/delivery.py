@@ -50,7 +50,7 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.spec import Env, Rec, State, sort_elements
+from spectrace.core.interface.spec import Env, NetworkKind, Rec, State, sort_elements
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.spec.duplicates import Duplicates
 from spectrace.logs.spec.in_flight import (
@@ -250,7 +250,7 @@ class Delivery:
             messages = messages.changed({DiscardedId(m): m for m in progress.discarded})
         if self.inferred and progress.received:
             messages = messages.changed(self.inferred.entries(progress.received))
-        if self.instance.network == "tcp":
+        if self.instance.network == NetworkKind.TCP:
             messages = self._forget_lost(messages, progress.state)
         return messages
 

@@ -29,6 +29,7 @@ from spectrace.core.interface.spec import (
     Instance,
     InstanceDecl,
     Model,
+    NetworkKind,
     VarDecl,
     bind,
     find_declaration,
@@ -194,7 +195,7 @@ def _fault(model: Model, binding: Binding, text: str) -> FaultDecl:
         )
     kind = "duplication" if match[1] == "duplicate" else match[1]  # as `run` spells it
     network = model.network.kind
-    if kind not in ("crash", "stop") and (kind == "disconnect") != (network == "tcp"):
+    if kind not in ("crash", "stop") and (kind == "disconnect") != (network == NetworkKind.TCP):
         hint = "`disconnect` is for `network tcp`, and `loss` and `duplication` are for the others"
         raise binding.error(f"a {network} network has no fault `{kind}`", text, hint)
     return FaultDecl(kind, match[2], ir.Const(types.INT, int(match[3] or UNLIMITED)))

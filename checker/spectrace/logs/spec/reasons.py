@@ -51,6 +51,7 @@ from spectrace.core.interface.spec import (
     Explainer,
     FaultDecl,
     Instance,
+    NetworkKind,
     Rec,
     State,
     Transition,
@@ -412,7 +413,7 @@ class SpecReasons(Reasons):
 
     def _no_duplicate(self) -> str:
         """Returns why a message that was received before cannot have arrived again as a copy."""
-        if self.instance.network == "tcp":
+        if self.instance.network == NetworkKind.TCP:
             return "a connection makes no copies"
         if any(a.kind == "duplication" for a in self.instance.actions):
             if self.search.delivery.duplicates:

@@ -21,7 +21,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from spectrace.core.interface.runtime import replace
-from spectrace.core.interface.spec import Rec, State, Value, ir, types
+from spectrace.core.interface.spec import NetworkKind, Rec, State, Value, ir, types
 from spectrace.logs.compiled.connections import ConnectedMachine
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.spec.delivery import Delivery
@@ -148,7 +148,7 @@ class RefusedMessages:
         left = Counter(config.in_flight.list_kept(attempt.decoded.env.get("self")))
         # An id is handled once: not again in this run, and not if the event itself receives it.
         used = {x.id for x in run.late} | {own.id if own else MISSING}
-        may_reuse_ids = self.machine.instance.network == "tcp"
+        may_reuse_ids = self.machine.instance.network == NetworkKind.TCP
         for kept in left - Counter(run.late):
             if kept.id is not MISSING and kept.id in used and not may_reuse_ids:
                 continue

@@ -14,7 +14,15 @@ from typing import Any
 
 from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.machine import Action
-from spectrace.core.interface.spec import Instance, Transition, Value, ir, statements, types
+from spectrace.core.interface.spec import (
+    Instance,
+    NetworkKind,
+    Transition,
+    Value,
+    ir,
+    statements,
+    types,
+)
 from spectrace.logs.compiled.connections import INFERRED_PARAMETERS
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.binding import Binding, Texts
@@ -37,7 +45,7 @@ class SpecPlanParser(PlanParser):
 
     def _calls(self, text: str, args: Texts, used: set[str], near: Any) -> list[ActionCall]:
         # In `on disconnect(Server)(connection = n)`, the first brackets belong to the name.
-        if self.machine.instance.network == "tcp":
+        if self.machine.instance.network == NetworkKind.TCP:
             text = re.sub(r"^([\w. ]*\bon disconnect)\s*\(\s*(\w+)\s*\)", r"\1 \2", text)
         return super()._calls(text, args, used, near)
 
@@ -141,7 +149,7 @@ class SpecRules(BindingRules):
         self._compound_names = [
             (name, bound) for name, bound in expressions.names.items() if types.children(bound.type)
         ]
-        if self.instance.network == "tcp":
+        if self.instance.network == NetworkKind.TCP:
             self._check_connections()
         if not (self.kinds or binding.request):
             raise UsageError(
@@ -160,7 +168,9 @@ class SpecRules(BindingRules):
 
     def note_taken(self, call: ActionCall, arguments: Iterable[str], e: LogEvent) -> None:
         has_break = call.action.origin.ends or call.action.kind in ("crash", "stop")
-        inferred = INFERRED_PARAMETERS if has_break and self.instance.network == "tcp" else ()
+        inferred = (
+            INFERRED_PARAMETERS if has_break and self.instance.network == NetworkKind.TCP else ()
+        )
         super().note_taken(call, [*arguments, *inferred], e)
 
     def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:

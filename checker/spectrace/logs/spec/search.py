@@ -44,7 +44,7 @@ from math import inf
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import ModelError, Step, Violation
 from spectrace.core.interface.runtime import replace
-from spectrace.core.interface.spec import Env, Rec, State, Value, types
+from spectrace.core.interface.spec import Env, NetworkKind, Rec, State, Value, types
 from spectrace.logs.compiled.connections import ConnectedMachine
 from spectrace.logs.compiled.properties import PropertyChecker
 from spectrace.logs.compiled.steps import CompiledMachine
@@ -90,7 +90,7 @@ class SpecSearch(LogSearch):
         super().__init__(rules, order, thorough)
         self.instance = rules.instance
         self.breaks: Breaks | None = None
-        if self.instance.network == "tcp":
+        if self.instance.network == NetworkKind.TCP:
             assert isinstance(self.machine, ConnectedMachine)
             self.breaks = Breaks(rules, self.machine, thorough)
         delivery = StreamDelivery if self.breaks and rules.messages.paired else Delivery

@@ -33,6 +33,7 @@ from spectrace.core.interface.reports import NotChecked, Unchecked, list_dropped
 from spectrace.core.interface.spec import (
     Instance,
     Model,
+    NetworkKind,
     Phrases,
     SpecCoverage,
     SpecMachine,
@@ -216,7 +217,7 @@ class SpecValidation(Validation):
 
     def _solve(self) -> Iterator[int | LogResult]:
         is_encoded = not (self.binding.request or self.binding.unlogged.do)
-        if is_encoded and not self.compares_states and self.instance.network != "tcp":
+        if is_encoded and not self.compares_states and self.instance.network != NetworkKind.TCP:
             with using_z3():  # slow to import, and it makes terms
                 from spectrace.logs.spec.solving.search import solve
             yield from solve(self)

@@ -22,6 +22,7 @@ from spectrace.core.interface.spec import (
     Instance,
     InstanceDecl,
     Model,
+    NetworkKind,
     Value,
     bind,
     ir,
@@ -342,7 +343,7 @@ def _add_senders(model: Model) -> Model:
 
 def _relax(model: Model, given: Instance, is_ordered: bool) -> Model:
     name = given.name
-    network = "bag" if given.network == "fifo" and not is_ordered else given.network
+    network = NetworkKind.BAG if given.network == "fifo" and not is_ordered else given.network
     decl = model.instances.get(name, InstanceDecl(name))
     many = ir.Const(types.INT, FAULTS)
     faults = tuple(x if x.kind == "byzantine" else replace(x, budget=many) for x in decl.faults)

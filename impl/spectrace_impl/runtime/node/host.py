@@ -35,7 +35,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from spectrace.core.interface.spec import EvaluationError, Value
+from spectrace.core.interface.spec import EvaluationError, NetworkKind, Value
 from spectrace_impl.runtime.argument_timers import Arguments
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.membership import Credentials, Endpoint
@@ -88,7 +88,7 @@ class Host:
         self.finished = finished or asyncio.Event()
         self.fault: SpecFault | None = None
         self._error: BaseException | None = None
-        self._stores_messages = plan.reliable and plan.network != "tcp"
+        self._stores_messages = plan.reliable and plan.network != NetworkKind.TCP
         self.observe: Callable[[Ready], None] = lambda ready: None  # gets each step once on disk
         self.counts: Counter[str] = Counter()  # steps by the names of their actions
         self.core = Core(plan, address, random.Random())

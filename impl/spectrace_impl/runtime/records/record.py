@@ -49,7 +49,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.diagrams import JsonEncoder
-from spectrace.core.interface.spec import ir, types
+from spectrace.core.interface.spec import NetworkKind, ir, types
 from spectrace_impl.records.versions import EXTENDED_FORMAT, TCP_FORMAT, sizes_to_json
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan, Envelope
@@ -130,7 +130,7 @@ class Recorder:
         }
         version = EXTENDED_FORMAT if interface and interface.values.data else version
         about = {
-            "format": TCP_FORMAT if instance.network == "tcp" else version,
+            "format": TCP_FORMAT if instance.network == NetworkKind.TCP else version,
             "spec": instance.model.name,
             "text": instance.model.source.packed,
             "instance": instance.name,

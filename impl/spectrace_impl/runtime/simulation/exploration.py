@@ -34,6 +34,7 @@ from spectrace.core.interface.spec import (
     Fairness,
     FaultDecl,
     Instance,
+    NetworkKind,
     Value,
     bind,
     find_declaration,
@@ -160,7 +161,7 @@ class Explorer:
         wanted = list_uncrashable(plan) if self._keywords["faults"].crash else []
         crashing = [name for name in wanted if name not in self._keywords["spared"]]
         extra = [FaultDecl("crash", name, EXTRA_FAULTS) for name in crashing]
-        may_break = plan.network == "tcp" and self._keywords["faults"].disconnect
+        may_break = plan.network == NetworkKind.TCP and self._keywords["faults"].disconnect
         if may_break and all(fault.kind != "disconnect" for fault in faults):
             extra.append(FaultDecl("disconnect", None, EXTRA_FAULTS))
         if is_changed and (declared.temporal or not extra):

@@ -30,6 +30,7 @@ from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import (
     Id,
     Instance,
+    NetworkKind,
     SpecReport,
     Value,
     find_declaration,
@@ -319,7 +320,9 @@ class Run(CommandResult):
     def data(self) -> dict[str, Any]:
         outcome = self.outcome
         instance = self.plan.nodes.instance
-        breaks = {"disconnect": outcome.counts[BREAKS]} if instance.network == "tcp" else {}
+        breaks = (
+            {"disconnect": outcome.counts[BREAKS]} if instance.network == NetworkKind.TCP else {}
+        )
         return {
             "spec": instance.model.name,
             "instance": instance.name,

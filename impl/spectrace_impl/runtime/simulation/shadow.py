@@ -18,6 +18,7 @@ from spectrace.core.interface.spec import (
     Display,
     EvaluationError,
     Explainer,
+    NetworkKind,
     Rec,
     State,
     Value,
@@ -54,7 +55,9 @@ class Shadow(Follower):
         measured = metrics.conditions.values() if metrics else ()
         instance = plan.nodes.instance
         nodes = {name: (a.process, a.identity) for name, a in plan.addresses.items()}
-        connections = Connections(instance, nodes, True) if plan.network == "tcp" else None
+        connections = (
+            Connections(instance, nodes, True) if plan.network == NetworkKind.TCP else None
+        )
         super().__init__(instance, len(nodes), [*watched, *measured], connections)
         self.metrics = metrics
         self.obligations = obligations if watched else None

@@ -13,7 +13,7 @@ from collections import Counter, deque
 from collections.abc import Callable
 from typing import Any
 
-from spectrace.core.interface.spec import FaultDecl
+from spectrace.core.interface.spec import FaultDecl, NetworkKind
 from spectrace_impl.records.faults import Budgets, find_fault
 from spectrace_impl.runtime.network import PLAIN_LINK, Link, Links
 from spectrace_impl.runtime.plan import Envelope
@@ -51,7 +51,7 @@ class SimulatedNetwork:
         self._arrivals = Counter[object]()  # see `deliver`
         # node → the last instant at which it sent messages that bypass the network, and how many
         self._bursts: dict[str, tuple[float, int]] = {}
-        is_tcp = self.plan.network == "tcp"
+        is_tcp = self.plan.network == NetworkKind.TCP
         self.connections = SimulatedConnections(cluster, self) if is_tcp else None
 
     # delays

@@ -12,7 +12,7 @@ candidate is one. All states are compared as their representatives.
 from __future__ import annotations
 
 from collections.abc import Hashable
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, assert_never
 
 from spectrace.core.base.meter import Meter
 from spectrace.core.checking.auditing.interface import AuditedModel, Engine, Refuted
@@ -24,6 +24,7 @@ from spectrace.core.engines.reduction.independence import Process
 from spectrace.core.engines.reduction.macro_search import MacroExploration
 from spectrace.core.engines.results import Result, State
 from spectrace.core.models.search import Path
+from spectrace.core.spec.typed.model import NetworkKind
 
 if TYPE_CHECKING:
     from spectrace.core.engines.native.run import Exploration
@@ -160,9 +161,11 @@ class CoverageAudit(SearchAudit):
         self.meter.spend(UNITS_PER_ROW)
         contents = [state[var] for var in self._rules.networks]
         match self._rules.instance.network:
-            case "set":
+            case NetworkKind.SET:
                 return set().union(*contents)
-            case "bag":
+            case NetworkKind.BAG:
                 return {(copy, m) for bag in contents for m in bag for copy in range(bag[m])}
-        queues = (queue for x in contents for row in x.values() for queue in row.values())
-        return {pair for queue in queues for pair in enumerate(reversed(queue))}
+            case NetworkKind.FIFO | NetworkKind.TCP:
+                queues = (queue for x in contents for row in x.values() for queue in row.values())
+                return {pair for queue in queues for pair in enumerate(reversed(queue))}
+        assert_never(self._rules.instance.network)

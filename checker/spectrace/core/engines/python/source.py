@@ -22,6 +22,7 @@ the network is not a variable of the state.
 from __future__ import annotations
 
 from collections.abc import Iterable
+from typing import assert_never
 
 from spectrace.core.engines.python.expressions import ExpressionWriter
 from spectrace.core.engines.python.hoisting import is_costly
@@ -33,6 +34,7 @@ from spectrace.core.spec.instantiate.subsets import MAX_LISTED, allowed_sizes
 from spectrace.core.spec.semantics.interpreter import capacity_node
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.instance import MessageType, Transition
+from spectrace.core.spec.typed.model import NetworkKind
 from spectrace.core.spec.typed.operators.table import TRUE
 from spectrace.core.spec.typed.subtyping import max_elements
 from spectrace.core.spec.typed.traversal import reads
@@ -261,15 +263,17 @@ class StatementWriter(ExpressionWriter):
         # sender.
         sender = f"{record}.values[-1]"
         receiver = f"{record}.values[-2]"
-        if self.instance.network == "set":
-            self.out.append(f"{network} = {network} | {{{record}}}")
-        elif self.instance.network == "bag":
-            self.out.append(f"{network} = {network}.add({record})")
-        else:
-            assert self.instance.has_channels
-            queues = self.temp(f"{network}[{sender}]")
-            extended = f"{queues}.set({receiver}, (*{queues}[{receiver}], {record}))"
-            self.out.append(f"{network} = {network}.set({sender}, {extended})")
+        match self.instance.network:
+            case NetworkKind.SET:
+                self.out.append(f"{network} = {network} | {{{record}}}")
+            case NetworkKind.BAG:
+                self.out.append(f"{network} = {network}.add({record})")
+            case NetworkKind.FIFO | NetworkKind.TCP:
+                queues = self.temp(f"{network}[{sender}]")
+                extended = f"{queues}.set({receiver}, (*{queues}[{receiver}], {record}))"
+                self.out.append(f"{network} = {network}.set({sender}, {extended})")
+            case unknown:
+                assert_never(unknown)
 
         node = self.module.add_node(capacity_node(s))
         raise_call = f"raise_misfit({node}, {network}, {ir.NETWORK_CAPACITY!r})"

@@ -17,8 +17,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Hashable, Sequence
+from typing import assert_never
 
 from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import NetworkKind
 from spectrace.core.spec.typed.values import Rec, Value
 
 
@@ -31,12 +33,15 @@ def describe_effect(instance: Instance, sent: Sequence[Rec]) -> Hashable:
 
 
 def _describe_sends(instance: Instance, sent: Sequence[Rec]) -> Hashable:
-    if instance.network == "set":
-        return None
     messages = [m for m in sent if m.name in instance.messages]
-    if instance.network == "bag":
-        return count_copies(messages)
-    return order_by_channel(messages)
+    match instance.network:
+        case NetworkKind.SET:
+            return None
+        case NetworkKind.BAG:
+            return count_copies(messages)
+        case NetworkKind.FIFO | NetworkKind.TCP:
+            return order_by_channel(messages)
+    assert_never(instance.network)
 
 
 def count_copies(messages: Sequence[Rec]) -> Hashable:

@@ -23,7 +23,7 @@ from spectrace.core.report.explanations.stuck import StuckStateExplainer
 from spectrace.core.spec.semantics.interpreter import successors
 from spectrace.core.spec.semantics.liveness import FairnessCondition, conditions_met
 from spectrace.core.spec.typed.instance import Instance, Transition
-from spectrace.core.spec.typed.model import Fairness
+from spectrace.core.spec.typed.model import Fairness, NetworkKind
 from spectrace.core.spec.typed.values import Rec, base_name
 
 
@@ -92,7 +92,7 @@ def _format_fair_action(display: Display, condition: FairnessCondition) -> str:
         if isinstance(message_or_sender, Rec):
             return f"{actor} receives {display.message(message_or_sender, ends=False)}"
         text = f"{actor} receives {action.receive.message} from {display.value(message_or_sender)}"
-        is_tcp = display.instance.network == "tcp"
+        is_tcp = display.instance.network == NetworkKind.TCP
         return f"{text} on connection {condition.given[-2]}" if is_tcp else text
     if action.ends:
         return display.format_break(action, condition.given)

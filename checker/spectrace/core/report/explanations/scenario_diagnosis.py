@@ -25,6 +25,7 @@ from spectrace.core.spec.instantiate.scenario import Candidate, ScenarioLine, fi
 from spectrace.core.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import NetworkKind
 from spectrace.core.spec.typed.traversal import reads
 
 # How far a step gets before it is blocked, from the earliest stage to the latest.
@@ -103,7 +104,7 @@ class ScenarioDiagnosis:
         messages = self.explainer.display.network_messages(state, [name])
         if not messages:
             return f"there is no {name} to receive"
-        if self.instance.network == "tcp":
+        if self.instance.network == NetworkKind.TCP:
             return f"no such {name} is next on its connection; under way: {', '.join(messages)}"
         return f"there is no such {name} to receive, only {', '.join(messages)}"
 

@@ -16,6 +16,7 @@ from spectrace.core.report.trace.actors import Actors
 from spectrace.core.spec.typed.connections import get_connection
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import base_name
+from spectrace.core.spec.typed.model import NetworkKind
 from spectrace.core.spec.typed.values import Rec
 
 NETWORK_FAULTS = ("loss", "duplication")  # the kinds of steps that the network takes
@@ -124,7 +125,7 @@ def _taken_message(
     sent_at = _take_sending_step(display.instance.network, step.kind, in_transit.get(message, []))
     sender = display.sender(message) or actor_of_step[sent_at or 0]
     receiver = actor if step.kind == "handler" else display.receiver(message)
-    connection = get_connection(message) if display.instance.network == "tcp" else None
+    connection = get_connection(message) if display.instance.network == NetworkKind.TCP else None
     return TakenMessage(display.message(message, ends=False), sender, receiver, sent_at, connection)
 
 

@@ -24,6 +24,7 @@ from spectrace.core.report.trace.values import ELSE, KEYS, ItfCodec
 from spectrace.core.spec.instantiate.sizes import find_declaration, sizes_of
 from spectrace.core.spec.semantics.bounds import describes_cut
 from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import NetworkKind
 from spectrace.core.spec.typed.types import (
     BagOf,
     Bool,
@@ -138,7 +139,7 @@ def to_itf(
     events = trace_events(instance, trace)
     for step, before, event in zip(trace.steps, trace.states, events, strict=False):
         fields = msgspec.to_builtins(event)
-        if instance.network != "tcp":
+        if instance.network != NetworkKind.TCP:
             del fields["lost"], fields["ends"]
             (fields["message"] or {}).pop("connection", None)
         metas.append(

@@ -57,6 +57,7 @@ from spectrace.core.spec.typed.model import (
     Expect,
     InstanceDecl,
     Model,
+    NetworkKind,
     RefinementDecl,
     Scenario,
     Temporal,
@@ -152,7 +153,7 @@ class InstanceBuilder:
         self.variables: dict[str, Var] = {}
         self.actions = ActionBinder(binder, self.variables, decl)
         self.faults = FaultBuilder(self.actions, decl.faults)
-        is_tcp = self.model.network.kind == "tcp"
+        is_tcp = self.model.network.kind == NetworkKind.TCP
         self.numbers = number_connections(binder, decl.faults) if is_tcp else None
 
     def instance(self) -> Instance:

@@ -21,6 +21,7 @@ the model's types and expressions. `types.card` is the number of values of a typ
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import assert_never
 
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import replace
@@ -40,6 +41,7 @@ from spectrace.core.spec.typed.instance import (
     check_finite,
     hidden_var,
 )
+from spectrace.core.spec.typed.model import NetworkKind
 from spectrace.core.spec.typed.operators.table import fresh_name
 from spectrace.core.spec.typed.subtyping import max_elements, trim_capacity
 from spectrace.core.spec.typed.traversal import rewrite_statements
@@ -69,15 +71,15 @@ class NetworkBuilder:
         network = self.model.network
         infos = {name: self._message(name) for name in self.model.messages}
         capacity = self.binder.capacity(network.capacity)
-        if network.kind == "set":
-            return self._declare_sets(infos, capacity)
-        if not infos:
-            return infos
-        if capacity is None:
-            capacity = get_capacity(self.model.capacities, NETWORK)
-        if network.has_channels:
-            return self._declare_channels(infos, capacity)
-        return self._declare_bag(infos, capacity)
+        size = get_capacity(self.model.capacities, NETWORK) if capacity is None else capacity
+        match network.kind:
+            case NetworkKind.SET:
+                return self._declare_sets(infos, capacity)
+            case NetworkKind.BAG:
+                return self._declare_bag(infos, size) if infos else infos
+            case NetworkKind.FIFO | NetworkKind.TCP:
+                return self._declare_channels(infos, size)
+        assert_never(network.kind)
 
     def _add_variable(self, name: str, t: types.Type, empty: Value) -> None:
         self.variables[name] = hidden_var(name, t, empty, "network")

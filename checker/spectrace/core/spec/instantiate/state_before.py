@@ -9,7 +9,7 @@ from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import build, elem, fit, keep_errors
 from spectrace.core.spec.typed.connections import read_connection
 from spectrace.core.spec.typed.instance import Instance, Transition
-from spectrace.core.spec.typed.model import CONNECTION
+from spectrace.core.spec.typed.model import CONNECTION, NetworkKind
 from spectrace.core.spec.typed.operators.table import (
     apply,
     fresh_element,
@@ -82,7 +82,7 @@ class StateBefore:
         if isinstance(variable.type, types.BagOf):
             element = apply("inject", message, attr=elem(variable))
             return fit(apply("bag_add", variable, element), variable.type)
-        return _put_back(variable, message, self.instance.network == "tcp")
+        return _put_back(variable, message, self.instance.network == NetworkKind.TCP)
 
     def _received_message(self) -> ir.Expr:
         """The message that the handler receives, built from the names that it binds."""

@@ -87,7 +87,7 @@ class Instances:
         asks: list[str] = []
         hidden: list[str] = []
         view: list[ir.Expr] = []
-        network: str | None = None
+        network: m.NetworkKind | None = None
         for item in d.items:
             match item:
                 case s.Setting():
@@ -378,7 +378,7 @@ class Instances:
         others = "invariant", "lemma", "step", "reachable", "scenario"
         return [name for name, kind in self.properties.items() if kind not in others]
 
-    def _network(self, item: s.NetworkItem, before: str | None) -> str | None:
+    def _network(self, item: s.NetworkItem, before: str | None) -> m.NetworkKind | None:
         """Reads the kind of network that overrides the spec's; None if it is no known kind."""
         kind = item.kind.name
         if before:
@@ -393,7 +393,7 @@ class Instances:
         if kind != "set" and first:
             text = f"a {kind} network forgets what is received, and line {first} says `discard`"
             self.report.error("E420", text, item.span, "a spec without `discard`")
-        return kind
+        return m.NetworkKind(kind)
 
     def _asks(self, item: s.AsksItem) -> None:
         """Checks an item that names a temporal property or a refinement for this instance to

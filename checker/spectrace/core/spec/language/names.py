@@ -26,6 +26,7 @@ from spectrace.core.spec.language.hints import FixableDiagnostic, did_you_mean
 from spectrace.core.spec.language.uses import Uses
 from spectrace.core.spec.language.wording import no_method
 from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.model import NetworkKind
 from spectrace.core.spec.typed.traversal import parts
 from spectrace.core.spec.typed.types import Enum, Type, Unknown
 
@@ -344,8 +345,8 @@ class Names:
     procedures: dict[str, Procedure] = field(default_factory=dict)  # global ones
     processes: dict[str, Process] = field(default_factory=dict)
     messages: dict[str, Message] = field(default_factory=dict)
-    network: str = "set"
-    networks: list[str] = field(default_factory=list)  # the spec's kind, then those of instances
+    network: NetworkKind = NetworkKind.SET
+    networks: list[NetworkKind] = field(default_factory=list)  # the spec's, then the instances'
     counter: int = 0  # see `fresh`
     busy: list[Definition] = field(default_factory=list)  # definitions whose bodies are being typed
     uses: Uses = field(default_factory=Uses)  # which declaration each use of a name refers to
@@ -396,7 +397,7 @@ class Names:
 
     def require_tcp(self, what: str, at: Span) -> None:
         """Reports a construct about connections if the spec or an instance has none."""
-        if others := [kind for kind in self.networks if kind != "tcp"]:
+        if others := [kind for kind in self.networks if kind != NetworkKind.TCP]:
             text = f"{what} needs connections, which a {others[0]} network does not have"
             self.report.error("E423", text, at, "`network tcp`, and no instance with another")
 

@@ -52,7 +52,7 @@ class Network:
         for kind in self.names.networks:
             if kind != "set":
                 self._check_one_receiver(msg, kind)
-        if ordered := [kind for kind in self.names.networks if m.HAS_CHANNELS[kind]]:
+        if ordered := [kind for kind in self.names.networks if kind.has_channels]:
             for site in [x for x in msg.sends if x.process is None]:
                 self.report.error(
                     "E414",

@@ -31,7 +31,7 @@ from spectrace.core.spec.language.names import (
 )
 from spectrace.core.spec.language.typenames import TypeReader
 from spectrace.core.spec.language.wording import a_kind, describe
-from spectrace.core.spec.typed.model import HAS_CHANNELS
+from spectrace.core.spec.typed.model import NetworkKind
 from spectrace.core.spec.typed.operators import CALLS
 from spectrace.core.spec.typed.types import INT, Bool, Enum, Int, MapOf, Sort, Type, Unknown
 
@@ -60,7 +60,7 @@ RESERVED = frozenset(
     ]
 )
 BUILT_IN = RESERVED | CALLS.keys() | {"reduce"}
-NETWORKS = tuple(HAS_CHANNELS)
+NETWORKS = tuple(kind.value for kind in NetworkKind)
 
 
 def each(tree: s.File, kind: type[D]) -> list[D]:
@@ -237,11 +237,11 @@ class Resolver:
         """Finds the spec's kind of network, and those that its instances set."""
         for declared in each(self.tree, s.NetworkDecl):
             if check_network(self.report, declared.kind):
-                self.names.network = declared.kind.name
+                self.names.network = NetworkKind(declared.kind.name)
         items = (x for d in each(self.tree, s.InstanceDecl) for x in d.items)
         kinds = [x.kind.name for x in items if isinstance(x, s.NetworkItem)]
         self.names.networks = [
-            k for k in dict.fromkeys([self.names.network, *kinds]) if k in NETWORKS
+            NetworkKind(k) for k in dict.fromkeys([self.names.network, *kinds]) if k in NETWORKS
         ]
 
     def _declare_messages(self) -> None:

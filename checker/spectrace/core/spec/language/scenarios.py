@@ -42,6 +42,7 @@ from spectrace.core.spec.language.typenames import TypeReader
 from spectrace.core.spec.language.wording import describe_fields, pluralize
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed import model as m
+from spectrace.core.spec.typed.model import NetworkKind
 from spectrace.core.spec.typed.traversal import statements
 from spectrace.core.spec.typed.types import Enum, Sort, Type
 from spectrace.core.spec.typed.values import Id
@@ -347,7 +348,7 @@ class ScenarioReader:
         """The number that a line gives for its connection; None for any."""
         if e.connection is None:
             return None
-        if others := sorted(self.networks - {"tcp"}):
+        if others := sorted(self.networks - {NetworkKind.TCP}):
             text = f"a {others[0]} network has no connections"
             self.report.error("E423", text, e.connection.span, "an instance with `network tcp`")
         return self._pattern_value(e.connection, Parameter("connection", types.INT, None))
@@ -385,7 +386,7 @@ class ScenarioReader:
         chosen = self._chosen(e, [x for a in handlers for x in self._choices(a.body)])
         to = self._endpoint(e.to, receivers, f"receive `{name}`")
         sender = self._endpoint(e.sender, senders, f"send `{name}`")
-        records_sender = all(m.HAS_CHANNELS[kind] for kind in self.networks)
+        records_sender = all(kind.has_channels for kind in self.networks)
         records_sender |= self.messages[name].sender is not None
         if e.sender and not e.forged and sender is not None and not records_sender:
             text = f"this network does not record the sender of `{name}`"

@@ -31,7 +31,7 @@ from spectrace.core.spec.semantics.interpreter import (
 from spectrace.core.spec.typed.connections import get_connection
 from spectrace.core.spec.typed.instance import Instance, Transition
 from spectrace.core.spec.typed.ir import Expr
-from spectrace.core.spec.typed.model import Temporal
+from spectrace.core.spec.typed.model import NetworkKind, Temporal
 from spectrace.core.spec.typed.values import Value
 
 Env = dict[str, Value]
@@ -62,7 +62,7 @@ def conditions_met(
     # `drawn` counts the parameters that range over quorums, which are the body's first choices.
     arguments = tuple(value for _, value in step.choices[: len(action.params) + action.drawn])
     if step.received is not None:
-        if instance.network == "tcp":
+        if instance.network == NetworkKind.TCP:
             arguments += (get_connection(step.received),)
         arguments += (step.received.values[-1] if instance.has_channels else step.received,)
     return frozenset(

@@ -23,10 +23,10 @@ from spectrace.core.spec.typed.build import elem, fit
 from spectrace.core.spec.typed.connections import USED
 from spectrace.core.spec.typed.model import (
     CONNECTION,
-    HAS_CHANNELS,
     Expect,
     Fairness,
     Model,
+    NetworkKind,
     Property,
     Receive,
     Scenario,
@@ -215,8 +215,7 @@ class Instance:
     """The value of every sort and parameter."""
     names: dict[str, tuple[str, ...]]
     """Display names of identities, by sort."""
-    network: str
-    """"set", "bag", "fifo" or "tcp"."""
+    network: NetworkKind
     messages: dict[str, MessageType]
     vars: dict[str, Var]
     actions: tuple[Transition, ...]
@@ -248,7 +247,7 @@ class Instance:
     @property
     def has_channels(self) -> bool:
         """Does the network have a queue for each sender and receiver?"""
-        return HAS_CHANNELS[self.network]
+        return self.network.has_channels
 
     @property
     def intended(self) -> tuple[str, ...]:

@@ -13,8 +13,9 @@ docs/reference/language.md explains each declaration.
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from enum import StrEnum
 from functools import cached_property
-from typing import Any
+from typing import Any, assert_never
 
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
@@ -87,20 +88,38 @@ class MessageDecl(Node):
     """The capacity for messages of this type in a set network."""
 
 
-# The kinds of network, and whether each has a queue for every sender and receiver.
-HAS_CHANNELS = {"set": False, "bag": False, "fifo": True, "tcp": True}
+class NetworkKind(StrEnum):
+    """A kind of network. It equals the word by which a spec names it."""
+
+    SET = "set"
+    BAG = "bag"
+    FIFO = "fifo"
+    TCP = "tcp"
+
+    def __repr__(self) -> str:
+        return repr(self.value)  # as part of the keys of stored data
+
+    @property
+    def has_channels(self) -> bool:
+        """Does it have a queue for each sender and receiver?"""
+        match self:
+            case NetworkKind.SET | NetworkKind.BAG:
+                return False
+            case NetworkKind.FIFO | NetworkKind.TCP:
+                return True
+        assert_never(self)
 
 
 @dataclass(frozen=True)
 class NetworkDecl(Node):
-    """A network of a kind in HAS_CHANNELS. `capacity` limits the set, the bag, or each channel."""
+    """`capacity` limits the set, the bag, or each channel."""
 
-    kind: str = "set"
+    kind: NetworkKind = NetworkKind.SET
     capacity: Expr | None = None
 
     @property
     def has_channels(self) -> bool:
-        return HAS_CHANNELS[self.kind]
+        return self.kind.has_channels
 
 
 @dataclass(frozen=True)
@@ -285,7 +304,7 @@ class InstanceDecl(Node):
     """The temporal properties and refinements that the instance explicitly checks."""
     steps: Expr | None = None
     """The bound on steps, over the states before and after."""
-    network: str | None = None
+    network: NetworkKind | None = None
     """Overrides the spec's kind of network."""
     hidden: tuple[str, ...] = ()
     """Ghosts that are left out of the state."""
@@ -505,7 +524,7 @@ class Model:
 
     def carried(self, d: InstanceDecl) -> Model:
         """The protocol with the kind of network that an instance has."""
-        if d.network in (None, self.network.kind):
+        if d.network is None or d.network == self.network.kind:
             return self
         return replace(self, network=NetworkDecl(d.network, span=d.span))
 

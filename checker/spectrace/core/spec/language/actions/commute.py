@@ -35,7 +35,6 @@ from spectrace.core.spec.language.actions.sums import (
 from spectrace.core.spec.language.names import Names
 from spectrace.core.spec.language.rules.comprehensions import LOOP_OVER_KEYS, warn_of_duplicates
 from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.model import HAS_CHANNELS
 from spectrace.core.spec.typed.traversal import (
     Block,
     expressions_of,
@@ -59,7 +58,7 @@ class Commute:
     def __init__(self, names: Names) -> None:
         self.names = names
         self.report = names.report
-        self.fifo = any(HAS_CHANNELS[kind] for kind in names.networks)
+        self.fifo = any(kind.has_channels for kind in names.networks)
         self.defs = names.defs_by_key
         self.sums = Sums(names)
 

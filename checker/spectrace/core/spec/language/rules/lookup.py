@@ -33,7 +33,7 @@ from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.definitions import call_definition
 from spectrace.core.spec.language.wording import describe, value_of_type
 from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.model import CONNECTION
+from spectrace.core.spec.typed.model import CONNECTION, NetworkKind
 from spectrace.core.spec.typed.operators import CALLS
 from spectrace.core.spec.typed.subtyping import variants
 from spectrace.core.spec.typed.types import (
@@ -52,7 +52,11 @@ IN_FLIGHT = "in_flight"  # how many messages are in the network
 
 
 def check_name(checker: TypeChecker, e: s.Name) -> ir.Expr:
-    if e.name == "connection" and checker.scope.is_handler and "tcp" in checker.names.networks:
+    if (
+        e.name == "connection"
+        and checker.scope.is_handler
+        and NetworkKind.TCP in checker.names.networks
+    ):
         _warn_if_declared(checker, e)
     local = checker.scope.locals.get(e.name)
     if local:
@@ -160,7 +164,9 @@ def _check_out_of_scope(checker: TypeChecker, e: s.Name) -> ir.Expr:
         report_message_as_value(checker, e.name, e.span)
     elif e.name == IN_FLIGHT:
         return _check_in_flight(checker, e)
-    elif e.name == "connection" and (checker.scope.is_handler or "tcp" in checker.names.networks):
+    elif e.name == "connection" and (
+        checker.scope.is_handler or NetworkKind.TCP in checker.names.networks
+    ):
         return _check_connection(checker, e)
     elif e.name in BUILT_IN:
         usage = CALLS[e.name][0].call if e.name in CALLS else f"{e.name}(…)"
