@@ -113,6 +113,18 @@ def test_the_settings_can_excuse_it(lead, declaration):
     assert result.exit == 0 and "STALLED" not in str(result), result
 
 
+def test_may_block_excuses_no_stall_that_needs_no_fault(lead):
+    @on("*")
+    def deliver(self, to, message, sender):
+        if not (message == "Ring" and self.tries[sender] >= 1):  # the door ignores the impatient
+            Bell.deliver(self, to, message, sender)
+
+    members = {"_repeats": False, "deliver": deliver}
+    result = lead(OPERATION + 'may_block = "it rings once"', members, shrink=True)
+    assert result.exit == 20 and "without any fault" in str(result), result
+    assert result.lost == 0 and not any("again receives" in text for text in result.inputs)
+
+
 def test_the_code_is_not_blamed_for_the_limits_of_the_test(lead):
     assert not lead(OPERATION, sizes={"most": 1}).stalls
     assert not lead(OPERATION, {"skip": ["Again"]}).stalls

@@ -265,3 +265,46 @@ def test_only_the_schedule_that_is_shown_logs(capsys, caplog, monkeypatch):
     assert (capsys.readouterr().err, caplog.text) == ("", "")
     assert race_visits(Logging, cancel=[Turnstile.visit]).verdict == "reject"
     assert (capsys.readouterr().err, caplog.text.count("leaves")) == ("leaves\n", 1)
+
+
+@pytest.mark.parametrize("after", ["raise", "return", "retry", "clean up"])
+def test_a_swallowed_cancellation_is_listed(after):
+    async def poll(_):
+        try:
+            await asyncio.sleep(0.1)
+        except asyncio.CancelledError:
+            if after in ("retry", "clean up"):
+                await asyncio.sleep(0.1)
+            if after in ("raise", "clean up"):
+                raise
+
+    async def rest(_):
+        await asyncio.sleep(0)
+
+    result = race(list, poll, rest, cancel=[poll], invariant=lambda _: True, strict=True)
+    assert result.verdict == "accept"
+    assert list_subjects(result) == ["cancel:poll"] * (after == "retry")
+
+
+def test_what_wait_for_swallows_is_intended():
+    async def wait(event):
+        await asyncio.wait_for(event.wait(), 100)
+        await asyncio.sleep(0)
+
+    async def wake(event):
+        event.set()
+
+    result = race(asyncio.Event, wait, wake, cancel=[wait], invariant=bool, schedules=200)
+    entries = [entry for entry in result.not_checked if entry.subject == "cancel:wait"]
+    assert [entry.intended for entry in entries] == [True] * (sys.version_info < (3, 12))
+
+
+def test_trio_is_refused():
+    trio = {"__name__": "trio._core"}
+    exec("import types\n@types.coroutine\ndef checkpoint():\n    yield 'to trio'", trio)
+
+    async def pause(_):
+        await trio["checkpoint"]()
+
+    with pytest.raises(DriverError, match="trio is not supported"):
+        race(list, pause, pause, observe=len)

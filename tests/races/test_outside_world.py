@@ -282,6 +282,21 @@ def test_any_client_switches_at_its_round_trips(check_race, add, lock):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("seconds", "verdict"), [(0.5, "reject"), (4, "accept")])
+def test_the_timeout_of_a_blocking_socket_fires_or_is_listed(seconds, verdict):
+    def ask(address):
+        with socket.create_connection(address, timeout=seconds) as connection:
+            connection.sendall(b"ECHO hello\n")
+            connection.recv(10)
+
+    with serving(Echo) as server:
+        options = {"invariant": bool, "switch_in": [__name__], "schedules": 40, "saved": False}
+        result = spectrace.race(lambda: server.server_address, ask, ask, **options)
+    assert result.verdict == verdict, result
+    assert "times out" in str(result) or "the timeout at" in str(result.warnings)
+
+
+@pytest.mark.slow
 def test_a_server_that_never_answers_is_a_limit(drive):
     with socket.create_server(("127.0.0.1", 0)) as server:
         result = drive(Add=add_through_socket, address=server.getsockname(), step_timeout=0.5)

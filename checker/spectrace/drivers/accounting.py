@@ -189,7 +189,7 @@ def _enter_comparisons(account: Account, result: DriveResult, player: Player) ->
     # steps get it as an argument, so nothing checks it.
     given = graph.taken_steps - methods.outputs - methods.returning - methods.requested
     for name in sorted(s.name for s in given if s.kind == "action" and RESULT in s.parameters):
-        supply(Unchecked.RESULT, name, "let its method return `result` instead of taking it")
+        supply(Unchecked.RESULT, name, methods.driver._advice_on_results)
     # These methods have returned a value, but the spec has nothing to compare it with.
     for name in sorted(player.runtime.steps_with_values - {s.name for s in methods.returning}):
         supply(Unchecked.RESULT, name, "give its action a parameter `result`")

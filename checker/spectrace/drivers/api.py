@@ -25,7 +25,7 @@ from __future__ import annotations
 import inspect
 import random
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
@@ -37,7 +37,7 @@ from spectrace.core.interface.search import Trace
 from spectrace.drivers.accounting import list_unused
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.driver import Driver
-from spectrace.drivers.errors import DriverError
+from spectrace.drivers.errors import DriverError, ReturnsResult
 from spectrace.drivers.graph import InputGraph
 from spectrace.drivers.methods import VARIADIC, DriverMethods, read_signature
 from spectrace.drivers.models.machine import DrivenModel
@@ -146,8 +146,6 @@ def drive(
         _check_driver(driver)
         with limit_loading(time_limit):
             spec = _load_spec(driver, instance, sizes, faults, replay, config, not code_leads)
-        graph = InputGraph(DriverMethods(driver, spec, bool(threads), code_leads))
-        script = None if replay is None else read_script(graph.methods, replay)
         fixtures = _select_fixtures(driver, fixtures or {})
         store = None
         if saved is not False:
@@ -155,18 +153,22 @@ def drive(
             plain = {name: x for name, x in fixtures.items() if type(x) in SCALARS}
             folder = Path(DEFAULT_FOLDER if saved is True else saved)
             store = FailureStore(folder, driver, spec, (spec.title, plain), code_leads)
-        runtime = Runtime(None if command else step_timeout)
         player_type, runner_type = _choose_classes(code_leads)
-        player = player_type(graph, runtime, fixtures)
-        with keeping_random_state():
-            if threads:
-                require_posix("drive --threads")
-                concurrent = hooks.ConcurrentRunner(player, options, started, threads, schedules)
-                result: DriveResult = concurrent.search(store)
-            else:
-                with runtime:
-                    runner = runner_type(player, options, started)
-                    result = runner.replay(script) if script else runner.search(store)
+        result: DriveResult | None = None
+        while result is None:
+            graph = InputGraph(DriverMethods(driver, spec, bool(threads), code_leads))
+            script = None if replay is None else read_script(graph.methods, replay)
+            runtime = Runtime(None if command else step_timeout)
+            player = player_type(graph, runtime, fixtures)
+            with keeping_random_state(), suppress(ReturnsResult):
+                if threads:
+                    require_posix("drive --threads")
+                    racer = hooks.ConcurrentRunner(player, options, started, threads, schedules)
+                    result = racer.search(store)
+                else:
+                    with runtime:
+                        runner = runner_type(player, options, started)
+                        result = runner.replay(script) if script else runner.search(store)
     # `result.scenario` is a failure as text for the spec. The remark goes on its first line.
     if result.scenario and spec.source and (sizes or faults):
         remark = "  # with the sizes and faults of this run"

@@ -28,6 +28,11 @@ UNTESTED = "so the code after the `await` was not tested"
 TIMEOUT_HINT = "let a step call `self.advance()` if it waits for a timeout (`asyncio.wait_for`)"
 
 
+def describe_unfinished(name: str, reason: str, remedy: str) -> NotChecked:
+    """The entry has a name of its own, so that to declare the step's result does not excuse it."""
+    return NotChecked(Unchecked.DEADLOCK, f"unfinished {name}", reason, remedy)
+
+
 @dataclass(slots=True)
 class WaitingCall:
     """A call of an async step whose task has not ended.
@@ -121,7 +126,7 @@ class Calls:
             hint = "start what is meant to wait for ever with `self.spawn(...)`"
             if name in self._with_timers:
                 hint = f"{TIMEOUT_HINT}, or else {hint}"
-            yield NotChecked(Unchecked.RESULT, name, f"{text}, {UNTESTED}", hint)
+            yield describe_unfinished(name, f"{text}, {UNTESTED}", hint)
         for name in sorted(self.cancelled_at_once):
             reason = f"a call of `{name}` is cancelled in its own step, {UNTESTED}"
             hint = "catch `asyncio.CancelledError` in the method if that is intended"

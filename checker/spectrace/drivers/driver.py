@@ -238,8 +238,11 @@ class Driver(AsyncControls):
         "let `observe` return a variable, give `self.network` to the code, or report outputs with "
         "`self.did`; set `checks_itself = True` if assertions in the code are the test"
     )
+    _advice_on_results = "let its method return `result` instead of taking it"
     _target: ClassVar[Target] = Target()
     _performed_requests: ClassVar[Sequence[str]] = ()  # these go to `perform`, without a method
+    # The actions of a program, each with its kind of process, whose answers have had a `result`.
+    _returning_actions: ClassVar[set[tuple[str, str | None]]] = set()
     _session: Session
 
     def __init_subclass__(

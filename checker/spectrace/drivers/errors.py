@@ -12,6 +12,8 @@ from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.machine import Property
 from spectrace.core.interface.reports import printable
 
+WRONG_LOOP = ("Task got bad yield", "must be called from async context")
+
 
 class Mismatch(AssertionError):
     """The code does something that the spec does not allow. The behaviour is shrunk and reported.
@@ -64,6 +66,18 @@ class DriverError(UsageError):
 
     def __str__(self) -> str:
         return printable(f"{self.text}\nhint: {self.hint}" if self.hint else self.text)
+
+
+class ReturnsResult(DriverError):
+    """A program has returned the `result` that it was given, so the test begins again without."""
+
+
+def refuse_trio(error: BaseException) -> None:
+    """Raises DriverError if an exception says that code for trio has run on an asyncio loop."""
+    if isinstance(error, RuntimeError) and str(error).startswith(WRONG_LOOP):
+        frames = traceback.walk_tb(error.__traceback__)
+        if any(str(frame.f_globals.get("__name__")).startswith("trio.") for frame, _ in frames):
+            raise DriverError("trio is not supported", "use asyncio, or anyio on top of it")
 
 
 def describe_exception(error: BaseException) -> str:

@@ -22,6 +22,7 @@ from __future__ import annotations
 from spectrace.core.interface.errors import Error
 from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
 from spectrace.drivers.assertions import has_assertions
+from spectrace.drivers.calls import describe_unfinished
 from spectrace.drivers.errors import DriverError
 from spectrace.drivers.player import Player
 from spectrace.drivers.result import DriveResult
@@ -134,7 +135,8 @@ class Judge:
         self.result.add_not_checked(*player.calls.list_unfinished(), warns=True)
         for name in player.runtime.background.list_endless():
             reason = f"no thread or job that `{name}` starts has ended, so it may yet fail"
-            self.warn(Unchecked.RESULT, name, reason, "end it in `teardown`")
+            entry = describe_unfinished(name, reason, "end it in `teardown`")
+            self.result.add_not_checked(entry, warns=True)
         # These are exceptions in the background that may not be the fault of the code.
         self.result.add_not_checked(*player.runtime.background.list_doubts())
 

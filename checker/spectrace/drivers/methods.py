@@ -104,7 +104,11 @@ class DriverMethods:
         self.ignored_messages = frozenset(self._list_names("ignored_messages"))
         self.intended = self._list_names("not_checked")
         """The entries of the result's `not_checked` that the driver declares to be intended."""
-        self.returning = {s for s in spec.actions if is_concurrent and _has_result(s)}
+        self.returning = {
+            s
+            for s in filter(_has_result, spec.actions)
+            if is_concurrent or (s.name, s.process) in driver._returning_actions
+        }
         """The actions whose methods return the parameter `result`, instead of getting it.
 
         `_bind` adds those whose methods have no parameter for it."""

@@ -47,7 +47,7 @@ from spectrace.drivers.aio.loop import INCARNATION
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.calls import Calls, WaitingCall
 from spectrace.drivers.driver import Driver, Input, Reply, Session
-from spectrace.drivers.errors import DriverError
+from spectrace.drivers.errors import DriverError, Mismatch, refuse_trio
 from spectrace.drivers.evidence import Evidence
 from spectrace.drivers.graph import (
     REFUSED_SUFFIX,
@@ -110,6 +110,7 @@ def as_failure(error: BaseException) -> BaseException:
     """Returns an error that is a failure of the code, and raises any other."""
     if isinstance(error, (Error, KeyboardInterrupt, SpecSideError, *list_pytest_outcomes())):
         raise error
+    refuse_trio(error)
     return error
 
 
@@ -484,7 +485,7 @@ class _ComparedRun(Run):
         # which selects among the candidates, or gets it as an argument.
         elif label.signature in self.graph.methods.returning:
             step = make_input(self.graph.methods, self.session, input, label)
-            task = self.runtime.step(self._perform_with_result, step)
+            task = self._perform_with_result(step)
         elif RESULT in label.signature.parameters and label.signature.kind == "action":
             step = make_input(self.graph.methods, self.session, input, label)
             task = self.runtime.step(self._perform_given_result, step, label)
@@ -521,14 +522,34 @@ class _ComparedRun(Run):
         if owed & serving.list_unanswered():
             serving.require_replies("none comes, even if time passes")
 
-    def _perform_with_result(self, step: Input) -> None:
-        returned = self.driver.perform(step)
-        if inspect.iscoroutine(returned):
-            returned.close()
-            text = f"`{step.action}` is async, so its `result` is compared only with `threads`"
-            raise DriverError(text, "pass `threads=2`, or let the method take `result`")
-        self.candidates.select_by_result(returned)
+    def _perform_with_result(self, step: Input) -> asyncio.Future[Any] | None:
+        """Compares what a call returns. An async one has to end in its own step."""
+        values = []
+
+        def call() -> Any:
+            values.append(self.driver.perform(step))
+            return values[0] if inspect.isawaitable(values[0]) else None
+
+        if task := self.runtime.step(call):
+            self._await_call(task, step.action)
+        self.candidates.select_by_result(task.result() if task else values[0])
         self.player.evidence.results += 1
+        return task
+
+    def _await_call(self, task: asyncio.Future[Any], name: str) -> None:
+        """Lets time pass until a call has ended, since its result may be that of a timeout."""
+        runtime = self.runtime
+        if not task.done():
+            runtime.settle()
+        if not task.done() and runtime.holds_calls:
+            hint = "let the method take `result`, or report the end of the call as an output"
+            raise DriverError(f"`{name}` returns its `result`, so it cannot wait in a gate", hint)
+        for _ in range(MAX_TIMERS):
+            if task.done() or runtime.idle:
+                break
+            runtime.fire_next_timer()
+        if not task.done() or task.cancelled():
+            raise Mismatch("the call does not return, but the spec has a result for it")
 
     def _perform_given_result(self, step: Input, label: Label) -> Any:
         returned = self.driver.perform(step)

@@ -64,7 +64,7 @@ class Shrinker:
         return self.best.plan.inputs
 
     def is_repeatable(self) -> bool:
-        behaviour = self._play_safely(self.best.plan, _follow(self._inputs, is_lenient=False))
+        behaviour = self._play_safely(self.best.plan, follow(self._inputs, is_lenient=False))
         return behaviour is not None and behaviour.error is not None
 
     def shrink(self) -> None:
@@ -83,7 +83,7 @@ class Shrinker:
         if key in self._tried:
             return False
         self._tried.add(key)
-        return self._is_better(self._play(self.best.plan, _follow(inputs, is_lenient)))
+        return self._is_better(self._play(self.best.plan, follow(inputs, is_lenient)))
 
     def _play(self, plan: Plan, choose: Chooser) -> Behaviour | None:
         if perf_counter() > self._end:
@@ -258,7 +258,7 @@ def _name_property(failure: Behaviour) -> str | None:
     return failure.error.property.name if isinstance(failure.error, PropertyViolation) else None
 
 
-def _follow(inputs: Sequence[AbstractInput], is_lenient: bool) -> Chooser:
+def follow(inputs: Sequence[AbstractInput], is_lenient: bool) -> Chooser:
     """Returns a chooser that takes these inputs, and skips those that are not possible.
 
     is_lenient: replace such an input by one of the same action, if possible of the same process.
@@ -286,4 +286,4 @@ def _find_similar(wanted: AbstractInput, inputs: Sequence[AbstractInput]) -> Abs
 
 def repeat(player: Player, plan: Plan, fires_timers: bool = False) -> Behaviour:
     """Plays the inputs of a plan again, skipping those that are not possible."""
-    return player.play(plan, _follow(plan.inputs, is_lenient=False), fires_timers)
+    return player.play(plan, follow(plan.inputs, is_lenient=False), fires_timers)

@@ -11,6 +11,7 @@ pass those on to their workers.
 
 from __future__ import annotations
 
+import math
 import os
 import sys
 from collections.abc import Iterator
@@ -62,6 +63,18 @@ FRAMEWORKS = {
     *("django", "asgiref", "flask", "werkzeug", "fastapi", "starlette", "anyio", "uvicorn"),
     *("httpx", "httpx2", "httpcore", "requests", "urllib3", "sqlalchemy", "flask_sqlalchemy"),
     *("sqlmodel", "psycopg", "psycopg2", "psycopg_pool", "asyncpg", "aiosqlite", "redis"),
+}
+# The timeouts in seconds that clients have by default, for a package or one of its functions.
+DEFAULT_TIMEOUTS = {
+    "asyncpg": [300],
+    "asyncpg.connect": [60],
+    "asyncpg.close": [60],
+    "psycopg_pool": [5, 30],
+    "sqlalchemy": [30],
+    "redis": [20],
+    "httpcore": [5],
+    "requests": [],
+    "urllib3": [],
 }
 # The frames outside this module have called `drive`: a test, pytest, coverage.py or a debugger.
 RUNNER = f"{__package__}.threads"
@@ -120,13 +133,30 @@ class Timeout(NamedTuple):
     """Rounded to one digit, since the code may compute them from a clock."""
     is_long: bool
     """Is it beyond the patience?"""
+    is_default: bool
+    """Does a framework or a client have it without being told?"""
 
 
 def identify_timeout(seconds: float, patience: float) -> Timeout:
     """Returns the timeout that the running code is setting."""
-    places = (Place(x.f_code.co_filename, x.f_lineno) for x in _walk_outwards(sys._getframe(1)))
-    own = islice((place for place in places if not _is_plumbing(place.file)), 2)
-    return Timeout(tuple(own), float(f"{seconds:.1g}"), seconds >= patience)
+    frames = (x for x in _walk_outwards(sys._getframe(1)) if not _is_plumbing(x.f_code.co_filename))
+    own = list(islice(frames, 2))
+    places = tuple(Place(x.f_code.co_filename, x.f_lineno) for x in own)
+    is_default = bool(own) and _is_default(own[0], seconds)
+    return Timeout(places, float(f"{seconds:.1g}"), seconds >= patience, is_default)
+
+
+def _is_default(frame: FrameType, seconds: float) -> bool:
+    """Is a timeout that this frame sets none of the user's? Only its length can tell."""
+    package = find_package(frame.f_code.co_filename)
+    if package not in DEFAULT_TIMEOUTS or not find_origin(frame):  # a pool's worker has no origin
+        return package in FRAMEWORKS
+    defaults = [
+        *DEFAULT_TIMEOUTS[package],
+        *DEFAULT_TIMEOUTS.get(f"{package}.{frame.f_code.co_name}", ()),
+        getattr(sys.modules.get(f"{package}._defaults"), "DEFAULT_SOCKET_TIMEOUT", 0),  # redis 8
+    ]
+    return any(math.isclose(seconds, default, rel_tol=0.02) for default in defaults)
 
 
 @cache

@@ -25,7 +25,7 @@ from typing import Any, NamedTuple
 
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.drivers.result import shorten_path
-from spectrace.races.events import CALL, FRAMEWORKS, Timeout, classify_file, find_package
+from spectrace.races.events import CALL, Timeout, classify_file, find_package
 from spectrace.races.schedules import SWITCHES, Event, Kind, Origin, Place
 from spectrace.races.tasks import MIN_DELAY, Task, local
 
@@ -169,13 +169,14 @@ class Findings:
 
 
 def _describe_unfired(subject: str, timeouts: list[Timeout]) -> NotChecked:
+    # Frameworks and clients have timeouts by default, which most tests would have to declare.
+    is_default = all(timeout.is_default for timeout in timeouts)
+    timeouts = [timeout for timeout in timeouts if timeout.is_default == is_default]
     places = {f"{shorten_path(x.file)}:{x.line}": 0 for each in timeouts for x in each.places[:1]}
     reason = f"the timeout at {' and '.join(places) or 'a call'} has fired in no schedule"
     is_long = any(timeout.is_long for timeout in timeouts)
     remedy = "raise `patience` above it" if is_long else "make it shorter than what it waits for"
     entry = NotChecked(Unchecked.CLOCK, subject, reason, remedy, warning=f"{reason}; {remedy}")
-    # Frameworks and clients have timeouts by default, which most tests would have to declare.
-    is_default = subject.partition(":")[2] in FRAMEWORKS
     return replace(entry, intended=True, warning="") if is_default else entry
 
 

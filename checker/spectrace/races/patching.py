@@ -32,7 +32,7 @@ WRAPPER_DEPTH = 3
 def describe_unknown_version(change: str) -> DriverError:
     python = f"{platform.python_implementation()} {platform.python_version()}"
     text = f"`threads` does not work with this version of Python ({python}) or a library: {change}"
-    return DriverError(text, "update spectrace, or use an older version of the other")
+    return DriverError(text, "if that version is old, update it; if it is new, update spectrace")
 
 
 def require_members(owner: object, *names: str) -> None:

@@ -134,10 +134,29 @@ def find_round_trips() -> RoundTrips | None:
 
 
 async def run_at_once(original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-    """Runs I/O without a switch. It wraps what other callers cannot notice, such as connecting."""
+    """Runs I/O without a switch. It wraps what takes no time, or is a part of a larger step."""
     operation = original(*args, **kwargs)
     trips = find_round_trips()
     return trips.finish(operation) if trips else await operation
+
+
+async def switch_and_connect(original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    """Wraps connecting. Other calls may run first, or this one may be cancelled.
+
+    That stands for any moment of the handshake, since a library drops a connection that is half
+    open, and nothing else has it yet.
+    """
+    if trips := find_round_trips():
+        await trips.switch("connect")
+    return await run_at_once(original, *args, **kwargs)
+
+
+async def close_and_switch(closing: Awaitable[Any]) -> None:
+    """Closes a connection. A library marks it as closed before it waits, so the switch is last."""
+    await run_at_once(lambda: closing)
+    if trips := find_round_trips():
+        note_step("close")
+        await trips.switch()
 
 
 def _run_as_client(function: Callable[[], Any]) -> Any:

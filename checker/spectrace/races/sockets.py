@@ -54,6 +54,7 @@ from spectrace.races.tasks import MAIN, Task, uncontrolled
 
 ANSWER_SECONDS = 0.1  # after which a request is taken to wait
 HTTP_SECONDS = 1.0  # the same for an HTTP request
+REPLY_SECONDS = 5.0  # for the answer to an adapter's request, before the socket's own timeout
 # The next three find a readable text in what is sent. COMMAND keeps passwords out of the report.
 # HTTP matches a request line, or the header of an encrypted TLS record, which is all that shows
 # when an event loop sends over TLS.
@@ -91,6 +92,8 @@ class Sockets:
         self.channels: dict[int, Channel] = {}
         self.inner: dict[int, Any] = {}
         """The sockets whose other end is scheduled, by their descriptors."""
+        self.asked: dict[Any, bool] = {}
+        """The blocking sockets of adapters that await an answer, and whether that may be late."""
         self.listening: set[object] = set()
         """The ports and paths of scheduled servers."""
         self.readers: dict[Task, Channel | None] = {}
@@ -207,11 +210,11 @@ def wait_for_input(
     # a client's background reader does, and must not keep virtual time from passing.
     is_needed = task.number == MAIN or CALL.get(None) is not None or (channel and channel.is_asking)
     with uncontrolled():
-        if poll(0):
-            return True
-        ready = await_answer(task, channel, poll) if channel and is_needed else partial(poll, 0)
+        ready = None
+        if not poll(0):
+            ready = await_answer(task, channel, poll) if channel and is_needed else partial(poll, 0)
     if ready is None:
-        return True
+        return not (channel and channel.is_asking and task.is_answer_late(timeout))
     source = f"an answer from {channel.peer}" if channel else "input"
     task.scheduler.moves += 1  # this thread may have done something that another one waits for
     if is_needed:
@@ -222,7 +225,9 @@ def wait_for_input(
     if not is_needed:
         sockets.readers[task] = channel
     try:
-        return task.wait(ready, timeout, source if is_needed else None)
+        if is_needed:
+            return task.wait_at_most(ready, timeout, outside=source)
+        return task.wait(ready, timeout)
     finally:
         sockets.readers.pop(task, None)
 
@@ -289,12 +294,17 @@ def _receive(
     """Wraps the methods that receive or accept, so that a thread blocks only in the scheduler.
 
     - Unscheduled I/O, and a non-blocking socket that is no known channel, are passed through.
+      If an adapter has `asked` there, the schedule decides whether the socket times out.
     - A blocking call waits in `wait_for_input`, unless TLS has data in its buffer.
     - A call that need not wait reads at once. But in an event loop, a channel with an open request
       seems to have no data until the scheduler lets the answer arrive (loops.py).
     """
     receive = partial(original, socket, *args, **kwargs)
     timeout, sockets = socket.gettimeout(), task.scheduler.sockets
+    if timeout and socket in sockets.asked:
+        is_readable(socket, REPLY_SECONDS)
+        if sockets.asked.pop(socket) and task.is_answer_late(timeout):
+            raise TimeoutError("timed out")
     if (timeout == 0 and socket.fileno() not in sockets.channels) or is_unscheduled():
         return receive()
     channel = sockets.find_channel(socket)

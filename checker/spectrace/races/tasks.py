@@ -46,7 +46,7 @@ from types import CodeType
 from typing import Any, ParamSpec, TypeVar
 
 from spectrace.drivers.aio.watchdog import Stack, read_stack
-from spectrace.races.events import CALL, find_package, identify_timeout, make_event
+from spectrace.races.events import CALL, Timeout, find_package, identify_timeout, make_event
 from spectrace.races.schedules import NO_CALL, TIMES_OUT, Kind, Need, Place, name_visit
 
 Scheduler = Any  # its module imports this one
@@ -55,6 +55,7 @@ T = TypeVar("T")
 
 MAIN = 0  # the thread that calls `drive`; it runs `setup`, `observe`, `teardown` and async actions
 FIRST_BACKGROUND = 1_000  # the number of the first thread that the code starts
+FIRST_LATE_ANSWER = 3_000_000  # plus a thread's number, it names the choice in `is_answer_late`
 MIN_DELAY = 0.001  # so that a loop around `sleep(0)` uses up the patience
 MAX_STOPS = 100  # how often a thread may swallow `Stop` before it is left asleep
 DENSE_VISITS = 1_000  # so many visits of one call to one site are each a point
@@ -366,20 +367,49 @@ class Task:
         return self.wait_at_most(ready, timeout, place)
 
     def wait_at_most(
-        self, ready: Callable[[], object], timeout: float | None, place: Place | None = None
+        self,
+        ready: Callable[[], object],
+        timeout: float | None,
+        place: Place | None = None,
+        outside: str | None = None,
     ) -> bool:
         """Like `wait`, for a timeout of the code. The findings learn whether it has fired."""
+        known = self.note_timeout(timeout)
+        is_ready = self.wait(ready, timeout, outside)
+        if known and not (is_ready or self.scheduler.is_ending):
+            self._note_firing(known, place)
+        return is_ready
+
+    def is_answer_late(self, timeout: float | None) -> bool:
+        """Lets the schedule decide that a server's answer, which is there, misses a short timeout.
+
+        The request has then had its effect, which is the case that retries get wrong.
+        """
+        known = self.note_timeout(timeout)
+        if not (timeout and known) or known.is_long:
+            return False
+        point = (FIRST_LATE_ANSWER + self.number, self.call, self.points)
+        if is_late := self.scheduler.schedule.toss(point, is_preemption=True):
+            self._note_firing(known, None)
+            with uncontrolled():
+                self.scheduler.advance(self.scheduler.now + timeout)
+            self.switch(None)
+        return bool(is_late)
+
+    def note_timeout(self, seconds: float | None) -> Timeout | None:
+        """Tells the findings of a timeout under which a call waits. None if it is no such."""
         scheduler = self.scheduler
         is_for_call = self.is_of_call or scheduler.has_calls
-        if timeout is None or not (is_for_call and scheduler.is_settling) or scheduler.is_ending:
-            return self.wait(ready, timeout)
+        if seconds is None or not (is_for_call and scheduler.is_settling) or scheduler.is_ending:
+            return None
         with uncontrolled():
-            known = identify_timeout(timeout, scheduler.patience)
+            known = identify_timeout(seconds, scheduler.patience)
         scheduler.findings.timeouts.setdefault(known, False)
-        if not (is_ready := self.wait(ready, timeout)) and not self.scheduler.is_ending:
-            scheduler.findings.timeouts[known] = True
-            self.record(Kind.INTERRUPTION, TIMES_OUT, place, False)
-        return is_ready
+        return known
+
+    def _note_firing(self, timeout: Timeout, place: Place | None) -> None:
+        self.scheduler.findings.timeouts[timeout] = True
+        self.record(Kind.INTERRUPTION, TIMES_OUT, place, False)
 
     def has_moved(self, moves: int) -> bool:
         """May a thread have done something since `scheduler.moves` had this value?

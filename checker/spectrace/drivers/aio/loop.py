@@ -84,6 +84,7 @@ class VirtualLoop(asyncio.BaseEventLoop):
         self.has_killed = False  # was a process killed, so that callbacks may have to be parked?
         self.callbacks: deque[_Callback | _Timer] = deque()  # those that are ready
         self.timers: list[_Timer] = []  # a heap
+        self.refusal: DriverError | None = None  # the first one, since the code may catch it
         self._generators: WeakSet[Any] | None = None
         self._incarnations: dict[Hashable, Incarnation] = {}
         # callbacks of killed processes, which run only to clean up
@@ -287,8 +288,12 @@ class VirtualLoop(asyncio.BaseEventLoop):
     def remove_signal_handler(self, sig: Any) -> bool:
         return False
 
+    def refuse(self, text: str, hint: str) -> NoReturn:
+        self.refusal = self.refusal or DriverError(text, hint)
+        raise DriverError(text, hint)
+
     def _refuse_io(self, *args: Any, **options: Any) -> NoReturn:
-        raise DriverError(
+        self.refuse(
             "the code uses a socket, a pipe or a subprocess through the driver's event loop",
             "give it a stand-in such as `self.gated(...)`, or use `spectrace drive -- COMMAND`; "
             "with `threads`, name its async functions in `clients`",
@@ -300,6 +305,8 @@ class VirtualLoop(asyncio.BaseEventLoop):
     create_unix_connection = create_unix_server = connect_accepted_socket = _refuse_io
     connect_read_pipe = connect_write_pipe = subprocess_exec = subprocess_shell = _refuse_io
     sock_accept = sock_connect = sock_recv = sock_recv_into = sock_sendall = _refuse_io
+    sock_recvfrom = sock_recvfrom_into = sock_sendto = sock_sendfile = sendfile = _refuse_io
+    remove_reader = remove_writer = start_tls = _refuse_io
 
 
 def _is_killed(handle: _Callback | _Timer) -> bool:

@@ -181,6 +181,9 @@ class Runtime:
                 result = run(function, args)
             finally:
                 watchdog.call = 0
+                if refusal := self._loop.refusal:  # it explains whatever else has happened
+                    self._loop.refusal = None
+                    raise refusal
         except Interrupted as interruption:
             watchdog.call = 0
             raise self.describe_hang() from interruption
@@ -349,8 +352,8 @@ class Runtime:
         loop.on_error = partial(_warn_of_cleanup, None if loop.has_killed else self.scope)
         try:
             self._watch(lambda cancel, _: cancel(), self._cancel_tasks)
-        except Mismatch as hang:
-            loop.on_error({"exception": hang})
+        except (Mismatch, DriverError) as error:
+            loop.on_error({"exception": error})
 
     def _cancel_tasks(self) -> None:
         loop = self._loop

@@ -49,6 +49,7 @@ class SimulatedNetwork(Mailbox):
         self.methods = methods
         self.processes = list_processes(self.spec)
         self.stopped: set[Process] = set()
+        self.has_dropped = False  # has a message in transit been lost other than by a step?
         self._runtime = runtime
         self.undelivered: set[str] = set()  # the names of messages that nobody handles
         self.pending: dict[Hashable, Envelope] = {}
@@ -184,6 +185,7 @@ class SimulatedNetwork(Mailbox):
         for kept in [self.redeliveries] if keeps_pending else [self.redeliveries, self.pending]:
             for envelope in list(filter(is_gone, kept.values())):
                 del kept[envelope.key]
+                self.has_dropped |= kept is self.pending
 
     def apply(self, envelope: Envelope, signature: Signature) -> None:
         """Changes the network by the delivery, loss or duplication of a message."""

@@ -12,6 +12,9 @@ time that is long compared with its timers.
 
 Where the test itself may be to blame, as with a bound that stops all elections, the recovery is
 inconclusive. All choices follow from the walk's seed, so a stall can be saved and shrunk.
+
+The settings' `may_block` excuses a stall only if it needs a fault. So such a walk is repeated
+without its faults, and later walks are still judged.
 """
 
 from __future__ import annotations
@@ -29,7 +32,7 @@ from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.errors import Mismatch
 from spectrace.drivers.graph import TURN, AbstractInput, InputGraph, Plan, Situation
-from spectrace.drivers.leading.events import Event, Offer
+from spectrace.drivers.leading.events import REDELIVERY, Event, Offer
 from spectrace.drivers.leading.player import (
     TIMER,
     SimulatedBehaviour,
@@ -41,6 +44,7 @@ from spectrace.drivers.leading.walks import draw_action
 from spectrace.drivers.models.machine import Signature
 from spectrace.drivers.models.opening import GOAL_ERRORS
 from spectrace.drivers.player import Behaviour, Chooser
+from spectrace.drivers.shrinking import follow
 from spectrace.drivers.strategies import Walker, is_fault
 from spectrace.drivers.tracking import call_spec
 
@@ -67,6 +71,10 @@ class Inconclusive(Exception):
     """A recovery has shown nothing, for the reason in its text."""
 
 
+def _is_mishap(input: AbstractInput) -> bool:
+    return is_fault(input) or input.signature is REDELIVERY
+
+
 class RecoveringPlayer(SimulationPlayer):
     """Lets the code recover after its behaviours, up to the first one that has `stalled`."""
 
@@ -75,6 +83,7 @@ class RecoveringPlayer(SimulationPlayer):
         self.patience = 0  # with 0, there is no recovery
         self.is_shrinking_stall = False  # then a stall is the error of its behaviour
         self.stalled: SimulatedBehaviour | None = None
+        self.excused: SimulatedBehaviour | None = None  # the first stall that `may_block` excuses
         self.recoveries = 0
         self.recovery_steps = 0
         self.watching_steps = 0
@@ -107,14 +116,29 @@ class RecoveringPlayer(SimulationPlayer):
     def play(self, plan: Plan, choose: Chooser, fires_timers: bool = False) -> Behaviour:
         has_steps = self.recovery_steps - self.watching_steps < FREE_STEPS + SHARE * self.steps
         is_due = not self.stalled and (has_steps or not isinstance(choose, Walker))
-        if self.patience and (is_due or self.is_shrinking_stall):
-            return self.play_run(_RecoveringRun(self, plan), choose)
-        return super().play(plan, choose)
+        if not (self.patience and (is_due or self.is_shrinking_stall)):
+            return super().play(plan, choose)
+        run = _RecoveringRun(self, plan)
+        self.play_run(run, choose)
+        if not run.is_excused:
+            return run.behaviour
+        calm = _RecoveringRun(self, plan)
+        calm.may_lose = False
+        self.play_run(calm, follow([x for x in run.inputs if not _is_mishap(x)], is_lenient=False))
+        return (
+            calm.behaviour
+            if calm.behaviour.error or calm.behaviour is self.stalled
+            else run.behaviour
+        )
 
     def list_unrecovered(self) -> Iterator[NotChecked]:
-        if self.stalled and (goals := self.monitor.base.goals):
-            warning = "; ".join(map(" ".join, self.stalled.stalls))
-            yield replace(goals.stall, warning=f"after the faults have ended, {warning}")
+        if stalled := self.stalled or self.excused:
+            entry = self.monitor.base.goals.stall
+            if self.stalled and entry.intended:
+                reason = "the code stalls without any fault, which `may_block` does not excuse"
+                entry = replace(entry, reason=reason, remedy="correct the code", intended=False)
+            warning = "; ".join(map(" ".join, stalled.stalls))
+            yield replace(entry, warning=f"after the faults have ended, {warning}")
         elif self.was_cut_short:
             reason = f"a recovery was cut short after {MAX_STEPS:,} steps"
             yield NotChecked(Unchecked.DEADLOCK, "stall", reason, "shorten the code's timers")
@@ -134,6 +158,8 @@ class RecoveringPlayer(SimulationPlayer):
 
 class _RecoveringRun(SimulatedRun):
     player: RecoveringPlayer
+    may_lose = True  # may the messages in transit be lost before the recovery?
+    is_excused = False  # has it stalled after a fault, which `may_block` allows?
 
     def _run(self, choose: Chooser) -> None:
         super()._run(choose)
@@ -154,9 +180,14 @@ class _RecoveringRun(SimulatedRun):
             behaviour.recovery = self.inputs[self._walked : shown]
             del self.inputs[self._walked :]
             del behaviour.effects[shown + 1 :], behaviour.states[shown + 1 :]
-            if player.is_shrinking_stall:
+            has_fault = self.network.has_dropped or any(map(_is_mishap, self.inputs))
+            self.is_excused = has_fault and bool(self._goals.protocol.may_block)
+            if self.is_excused:
+                player.excused = player.excused or behaviour
+            elif player.is_shrinking_stall:
                 raise Mismatch("the code does not recover")
-            player.stalled = behaviour
+            else:
+                player.stalled = behaviour
 
     @property
     def _goals(self) -> Any:
@@ -178,7 +209,7 @@ class _RecoveringRun(SimulatedRun):
         self._has_waited = False
         # Without timers or such actions, the test gives the code no occasion to repeat a message.
         can_repeat = self.runtime.has_timers or not self._goals.lacks_actions
-        loses = self.player.loses_messages and can_repeat
+        loses = self.player.loses_messages and can_repeat and self.may_lose
         self.behaviour.lost = len(self.network.pending) if loses else 0
         self.network.drop(lambda _: True, keeps_pending=not loses)
         if self._goals.protocol.service:

@@ -122,7 +122,7 @@ class SimulationRunner(Runner):
             result.report = ObservedTrace(stalled, stalled.model, self.player.observer.compared)
             result.inputs = [input.text for input in stalled.plan.inputs]
             self._stopwatch.end_phase("shrink")
-        self.player.stalled = stalled
+            self.player.stalled = stalled
         result.stalls = [{"node": node, "problem": problem} for node, problem in stalled.stalls]
         result.lost = stalled.lost
 
@@ -174,8 +174,8 @@ class SimulationRunner(Runner):
         result.add_not_checked(
             *self._list_untaken(), *self._list_unjudged(), *account.list_unused()
         )
-        if self.player.stalled:
-            self._report_stall(self.player.stalled)
+        if stalled := self.player.stalled or self.player.excused:
+            self._report_stall(stalled)
         result.add_not_checked(*self.player.list_unrecovered())
 
     def _list_untaken(self) -> Iterator[NotChecked]:

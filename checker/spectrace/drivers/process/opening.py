@@ -81,6 +81,7 @@ def _open_program(
             "not_checked": greeting.not_checked,
             "late_timers": greeting.late_timers,
             "_performed_requests": greeting.requests,
+            "_returning_actions": set(),
             "dictated": greeting.initial,
         }
         # The name also identifies the saved failures.

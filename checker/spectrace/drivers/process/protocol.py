@@ -20,7 +20,8 @@ from spectrace.core.interface.errors import suggest_name
 from spectrace.core.interface.files import TOO_DEEP, limit_json
 from spectrace.core.interface.runtime import join_words, perf_counter
 from spectrace.drivers.driver import Driver, Input
-from spectrace.drivers.errors import DriverError, Malfunction
+from spectrace.drivers.errors import DriverError, Malfunction, ReturnsResult
+from spectrace.drivers.methods import RESULT
 from spectrace.drivers.process.child import Child, NoAnswer
 from spectrace.drivers.values import to_json
 
@@ -88,6 +89,8 @@ class Report(Answer):
     sent: list[Sent] | None = None
     did: list[Did] | None = None
     replies: list[Replied] | None = None
+    # what an action has returned
+    result: Any = msgspec.UNSET
 
 
 A = TypeVar("A", bound=Answer)
@@ -239,6 +242,7 @@ class ProgramDriver(Driver):
     event_loop = False
     checks_itself = False
     _advice_on_comparing = f"answer steps with `state`, `sent` or `did`; {PAGE}"
+    _advice_on_results = "put `result` into the answers to this action"
 
     def setup(self) -> None:
         request = {
@@ -249,8 +253,15 @@ class ProgramDriver(Driver):
         }
         self._take_report(self.program.reset(request))
 
-    def perform(self, step: Input) -> None:
-        self._take_report(self.program.step(_request_for(step)))
+    def perform(self, step: Input) -> Any:
+        report = self.program.step(_request_for(step))
+        self._take_report(report)
+        if report.result is msgspec.UNSET:
+            return None
+        if step.kind == "action" and RESULT in step.arguments:
+            self._returning_actions.add((step.action, step.process))
+            raise ReturnsResult(f"`{step.action}` returns its `result`")
+        return report.result
 
     def observe(self) -> dict[str, Any]:
         return self._state

@@ -14,12 +14,14 @@ from __future__ import annotations
 
 import asyncio
 import sys
+import time
 import traceback
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterable, Iterator
 from contextlib import ExitStack, closing, contextmanager, suppress
 from dataclasses import dataclass
 from functools import partial
+from types import SimpleNamespace
 from typing import Any
 
 from spectrace.drivers.aio.loop import without_running_loop
@@ -44,8 +46,9 @@ from spectrace.races.round_trips import (
     POLL_SECONDS,
     Job,
     RoundTrips,
+    close_and_switch,
     find_round_trips,
-    run_at_once,
+    switch_and_connect,
 )
 from spectrace.races.statements import describe
 from spectrace.races.tasks import PROGRAM_WAITS
@@ -55,7 +58,7 @@ from spectrace.races.transactions import note_statement
 # so a schedule that switched there could not be replayed.
 STATEMENTS = ("query", "bind_execute", "bind_execute_many", "execute", "copy_in", "copy_out")
 SILENT = ("prepare", "bind", "close_portal", "close_statement")
-
+NEVER = 10**6  # the timeout that a library itself gets, since its own timer would run in real time
 
 Statement = Callable[[], Awaitable[Any]]
 
@@ -71,8 +74,6 @@ class _Backend:
     send: Callable[[str], Awaitable[Any]]
     roll_back: Callable[[], object]
     make_deadlock: Callable[[], Exception]
-    timeout: float | None = None
-    """The virtual seconds for which its statement may wait."""
     finish_cancellation: Statement | None = None
     """Waits until the library has cancelled a statement, if it does that in the background."""
 
@@ -121,8 +122,7 @@ class _AsyncServer(Server):
             self._settle()
         job = trips.start(statement())
         if not trips.poll([job], POLL_SECONDS):
-            async with asyncio.timeout(backend.timeout):
-                await self._wait(backend, job)
+            await self._wait(backend, job)
         return job.result()
 
     async def _wait(self, backend: _Backend, job: Job) -> None:
@@ -168,6 +168,17 @@ class _Client:
 
 
 class _AsyncPsycopg(_Client):
+    async def connect(self, original: Any, kind: type, conninfo: str = "", **kwargs: Any) -> Any:
+        settings = self._module.conninfo.conninfo_to_dict(conninfo) | kwargs
+        seconds = float(settings.get("connect_timeout") or 0) if find_round_trips() else 0
+        if seconds > 0:
+            kwargs["connect_timeout"] = NEVER
+        try:
+            async with asyncio.timeout(seconds if seconds > 0 else None):
+                return await switch_and_connect(original, kind, conninfo, **kwargs)
+        except TimeoutError:
+            raise self._module.errors.ConnectionTimeout("connection timeout expired") from None
+
     async def wait(
         self, original: Callable[..., Any], connection: Any, steps: Any, *args: Any, **kwargs: Any
     ) -> Any:
@@ -203,7 +214,7 @@ class _Asyncpg(_Client):
         monitor = finish(self._module.connect_utils._connect_addr(loop=loop, **origin, **classes))
         opened.callback(lambda: finish(asyncio.sleep(0)))  # closes the socket
         opened.callback(monitor.terminate)
-        return lambda query: finish(monitor.fetch(query))
+        return lambda query: finish(monitor.fetch(query, timeout=NEVER))
 
     def _find_connection(self) -> Any:
         """Finds the connection on the stack. A protocol does not tell it, but its caller has it."""
@@ -214,18 +225,35 @@ class _Asyncpg(_Client):
                 return owner
         raise describe_unknown_version("asyncpg sends a statement without a connection")
 
+    def _take_timeout(self, protocol: Any, args: list[Any], kwargs: dict[str, Any]) -> Any:
+        """Replaces the timeout of a protocol's method, its last parameter, by a virtual one."""
+        if "timeout" in kwargs:
+            given, kwargs["timeout"] = kwargs["timeout"], NEVER
+        else:
+            given, args[-1] = args[-1], NEVER
+        is_endless = given is self._module.protocol.NO_TIMEOUT
+        return asyncio.timeout(None if is_endless else protocol._get_timeout(given))
+
+    async def disconnect(self, original: Callable[..., Any], protocol: Any, timeout: Any) -> None:
+        if protocol.is_closed() or not find_round_trips():
+            await original(protocol, timeout)
+            return
+        async with self._take_timeout(protocol, [timeout], {}):
+            await close_and_switch(original(protocol, NEVER))
+
     async def call(
-        self, name: str, original: Callable[..., Any], protocol: Any, /, *args: Any, **kwargs: Any
+        self, name: str, original: Callable[..., Any], protocol: Any, /, *given: Any, **kwargs: Any
     ) -> Any:
-        statement = partial(original, protocol, *args, **kwargs)
         if (trips := find_round_trips()) is None:
-            return await statement()
+            return await original(protocol, *given, **kwargs)
+        timeout = self._take_timeout(protocol, args := list(given), kwargs)
+        statement = partial(original, protocol, *args, **kwargs)
         connection = self._find_connection()
         if connection._loop is not trips.loop:
             raise RuntimeError("a connection of asyncpg is attached to a different loop")
 
         def send(command: str) -> Any:
-            return protocol.query(command, None)
+            return protocol.query(command, NEVER)
 
         def roll_back() -> None:
             if protocol.is_in_transaction() and not protocol.is_closed():
@@ -233,12 +261,7 @@ class _Asyncpg(_Client):
 
         deadlock = partial(self._module.DeadlockDetectedError, DEADLOCK_TEXT)
         monitor, pid = partial(self._open_monitor, connection), protocol.get_server_pid()
-        # The timeout is the last parameter of these methods of the protocol.
-        given = kwargs["timeout"] if "timeout" in kwargs else args[-1]
-        timeout = (
-            None if given is self._module.protocol.NO_TIMEOUT else protocol._get_timeout(given)
-        )
-        backend = _Backend(trips, pid, monitor, send, roll_back, deadlock, timeout)
+        backend = _Backend(trips, pid, monitor, send, roll_back, deadlock)
         backend.finish_cancellation = protocol._wait_for_cancellation
         text, commits = None, False
         if name in STATEMENTS:
@@ -249,7 +272,14 @@ class _Asyncpg(_Client):
             commits = not protocol.is_in_transaction() and delays_commit(sql)
             if commits and getattr(query, "name", None) == "":  # BEGIN makes the server forget it
                 query.mark_unprepared()
-        return await self._servers[connection._addr].run(backend, text, statement, commits)
+        async with timeout:
+            return await self._servers[connection._addr].run(backend, text, statement, commits)
+
+
+def _read_clock() -> float:
+    """asyncpg deducts from a timeout how long it has prepared, which must not be real time."""
+    loop = asyncio._get_running_loop()
+    return loop.time() if loop else time.monotonic()
 
 
 @contextmanager
@@ -259,16 +289,20 @@ def patch(module: Any) -> Iterator[None]:
     if module.__name__ == "asyncpg":
         client, protocol = _Asyncpg(module), module.protocol.Protocol
         wrappers = [(protocol, name, partial(client.call, name)) for name in STATEMENTS + SILENT]
-        wrappers.append((protocol, "close", run_at_once))
-        wrappers.append((module.connect_utils, "_connect_addr", run_at_once))
+        wrappers.append((protocol, "close", client.disconnect))
+        wrappers.append((module.connect_utils, "_connect_addr", switch_and_connect))
         require_members(module.Connection, "_addr", "_params", "_config", "_loop")
         require_members(module.protocol.protocol.PreparedStatementState, "mark_unprepared")
         require_members(protocol, "_get_timeout", "_wait_for_cancellation")
     else:
         client = _AsyncPsycopg(sys.modules["psycopg"])
         wrappers = [(module.AsyncConnection, "wait", client.wait)]
-        wrappers.append((module.AsyncConnection, "connect", run_at_once))
+        wrappers.append((module.AsyncConnection, "connect", client.connect))
     with closing(client), ExitStack() as stack:
+        if isinstance(client, _Asyncpg):
+            clock = SimpleNamespace(**vars(time) | {"monotonic": _read_clock})
+            stack.callback(setattr, module.connection, "time", module.connection.time)
+            module.connection.time = clock
         for wrapper in wrappers:
             stack.enter_context(wrapping(*wrapper))
         yield

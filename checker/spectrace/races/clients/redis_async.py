@@ -1,6 +1,7 @@
 """Adapts `redis.asyncio` to race tests, as redis_server.py does for the blocking client.
 
-Other calls may run before each command or pipeline is sent, and before its reply reaches the code.
+Other calls may run before each command or pipeline is sent, before its reply reaches the code, and
+while a connection opens or closes.
 The I/O itself runs apart from the loop's other callbacks (`RoundTrips` in ../round_trips.py), so
 that its speed does not change the schedule.
 
@@ -10,7 +11,8 @@ If it keeps the connection then, the next command gets the old reply, as it woul
 
 A command such as BLPOP may block until another call pushes. A second connection, the *monitor*,
 then asks the server whether it does, and only the calling coroutine waits. Its timeout passes in
-virtual time, after which `CLIENT UNBLOCK` ends the wait as the server would.
+virtual time, after which `CLIENT UNBLOCK` ends the wait as the server would. A subscriber waits for
+its messages likewise.
 """
 
 from __future__ import annotations
@@ -21,7 +23,7 @@ import re
 import sys
 import traceback
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, nullcontext
 from dataclasses import dataclass
 from functools import partial
 from typing import Any
@@ -37,13 +39,13 @@ from spectrace.races.patching import require_members
 from spectrace.races.round_trips import (
     POLL_SECONDS,
     RoundTrips,
+    close_and_switch,
     find_round_trips,
     note_step,
     run_at_once,
 )
 
-# The methods whose I/O other clients cannot notice, and which run without a switch.
-SILENT = ("connect", "connect_check_health", "disconnect")
+TIMEOUTS = ("socket_timeout", "socket_connect_timeout")
 PROBES = ("can_read", "can_read_destructive")  # with these, a pool looks for old replies
 REPLY_SECONDS = 2.0  # after which other calls go on although the server is still at work
 
@@ -56,11 +58,43 @@ def patch(module: Any) -> Iterator[None]:
         client = _Client(stack)
         stack.enter_context(wrapping(owner, "send_packed_command", client.send))
         stack.enter_context(wrapping(owner, "read_response", client.read))
-        for name in vars(owner).keys() & SILENT:
-            stack.enter_context(wrapping(owner, name, run_at_once))
+        stack.enter_context(wrapping(owner, "disconnect", _disconnect))
+        for kind in (module.Connection, module.UnixDomainSocketConnection):
+            stack.enter_context(wrapping(kind, "_connect", _connect))
         for name in vars(owner).keys() & PROBES:
             stack.enter_context(wrapping(owner, name, client.probe))
         yield
+
+
+@contextmanager
+def _without_timeouts(connection: Any) -> Iterator[None]:
+    """Surrounds I/O that runs at once, whose timers would run in real time."""
+    kept = {name: getattr(connection, name) for name in TIMEOUTS}
+    for name in kept:
+        setattr(connection, name, None)
+    try:
+        yield
+    finally:
+        for name, seconds in kept.items():
+            setattr(connection, name, seconds)
+
+
+async def _run_untimed(original: Any, connection: Any, /, *args: Any, **kwargs: Any) -> Any:
+    with _without_timeouts(connection) if find_round_trips() else nullcontext():
+        return await run_at_once(original, connection, *args, **kwargs)
+
+
+async def _connect(original: Callable[..., Any], connection: Any) -> None:
+    if trips := find_round_trips():
+        async with asyncio.timeout(connection.socket_connect_timeout):
+            await trips.switch("connect")
+    await _run_untimed(original, connection)
+
+
+async def _disconnect(original: Any, connection: Any, nowait: bool = False, **kwargs: Any) -> None:
+    closing = _run_untimed(original, connection, nowait, **kwargs)
+    waits = connection.is_connected and not nowait
+    await (close_and_switch(closing) if waits else closing)
 
 
 @dataclass
@@ -83,12 +117,16 @@ class _Client:
         self._patches = patches
         self._parsers: set[type] = set()  # the classes that are patched
         self._sent: dict[int, _Request] = {}  # by the id of the connection's parser
+        self._readers: dict[int, Any] = {}  # likewise, the connections that are about to read
         self._abandoned: WeakSet[Any] = WeakSet()  # the streams whose reader was cancelled
 
     async def send(
         self, original: Callable[..., Any], connection: Any, packed: Any, *args: Any, **kwargs: Any
     ) -> Any:
-        send = partial(run_at_once, original, connection, packed, *args, **kwargs)
+        if find_round_trips() and not connection.is_connected:  # `send` would do so at once
+            connect = getattr(connection, "connect_check_health", None)
+            await (connect(check_health=False) if connect else connection.connect())
+        send = partial(_run_untimed, original, connection, packed, *args, **kwargs)
         commands = unpack(packed)
         if not ((trips := find_round_trips()) and (text := describe_commands(commands))):
             return await send()
@@ -111,8 +149,8 @@ class _Client:
     async def read(
         self, original: Callable[..., Any], connection: Any, *args: Any, **kwargs: Any
     ) -> Any:
-        if id(connection._parser) not in self._sent:
-            return await run_at_once(original, connection, *args, **kwargs)
+        if find_round_trips():
+            self._readers[id(connection._parser)] = connection
         if (kind := type(connection._parser)) not in self._parsers:
             self._parsers.add(kind)
             self._patches.enter_context(wrapping(kind, "read_response", self._parse))
@@ -121,12 +159,16 @@ class _Client:
     async def _parse(
         self, original: Callable[..., Any], parser: Any, *args: Any, **kwargs: Any
     ) -> Any:
-        if (trips := find_round_trips()) and (request := self._sent.pop(id(parser), None)):
-            try:
-                await _await_reply(trips, request)
-            except asyncio.CancelledError:
-                self._abandoned.update(filter(None, [request.connection._reader]))
-                raise
+        connection = self._readers.pop(id(parser), None)
+        if not (connection and (trips := find_round_trips())):
+            return await original(parser, *args, **kwargs)
+        if not (request := self._sent.pop(id(parser), None)):
+            return await _await_message(trips, connection, original(parser, *args, **kwargs))
+        try:
+            await _await_reply(trips, request)
+        except asyncio.CancelledError:
+            self._abandoned.update(filter(None, [connection._reader]))
+            raise
         return await run_at_once(original, parser, *args, **kwargs)
 
     async def probe(
@@ -152,11 +194,38 @@ async def _await_reply(trips: RoundTrips, request: _Request) -> None:
     await trips.switch()
 
 
+async def _await_message(trips: RoundTrips, connection: Any, reading: Any) -> Any:
+    """Reads a further reply, or a message for a subscriber. Others run only if none is there."""
+    job = trips.start(reading)
+    if trips.poll([job], POLL_SECONDS):
+        return job.result()
+    monitor = _make_monitor(connection)
+
+    def has_message() -> bool:
+        # The server has one thread. The first answer may overtake what it has written before.
+        for _ in range(2):
+            _ask(trips, monitor, "PING")
+        return trips.poll([job], 0)
+
+    try:
+        await trips.wait_until(has_message, "a message from Redis")
+        return job.result()
+    finally:
+        trips.cancel(job)
+        trips.finish(monitor.disconnect())
+
+
+def _make_monitor(connection: Any) -> Any:
+    monitor = copy.copy(connection)  # with its address and credentials, but not its socket
+    monitor._reader = monitor._writer = None
+    monitor._connect_callbacks = []  # or a subscriber would subscribe again
+    monitor.set_parser(type(connection._parser))
+    return monitor
+
+
 async def _wait(trips: RoundTrips, request: _Request) -> None:
     """Lets other calls run while the server blocks a command."""
-    monitor = copy.copy(request.connection)  # with its address and credentials, but not its socket
-    monitor._reader = monitor._writer = None
-    monitor.set_parser(type(request.connection._parser))
+    monitor = _make_monitor(request.connection)
 
     def has_answer() -> bool:
         while not request.has_reply():
@@ -183,5 +252,6 @@ async def _wait(trips: RoundTrips, request: _Request) -> None:
 
 
 def _ask(trips: RoundTrips, connection: Any, command: str) -> Any:
-    trips.finish(connection.send_command(*command.split()))
-    return trips.finish(connection.read_response())
+    with _without_timeouts(connection):
+        trips.finish(connection.send_command(*command.split()))
+        return trips.finish(connection.read_response())

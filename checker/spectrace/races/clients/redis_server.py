@@ -18,7 +18,7 @@ from typing import Any
 
 from spectrace.drivers.aio.patches import wrapping
 from spectrace.races.patching import require_members
-from spectrace.races.tasks import is_controlled, switch, uncontrolled, wait_until
+from spectrace.races.tasks import local, switch, uncontrolled, wait_until
 
 POLL_SECONDS = 0.001  # how often the server is asked; no result depends on it
 MAX_SHOWN = 40  # characters of an argument
@@ -56,14 +56,17 @@ class _Client:
     def send(
         self, original: Callable[..., Any], connection: Any, packed: Any, *args: Any, **kwargs: Any
     ) -> Any:
-        if not is_controlled():
+        if not (task := local.task):
             return original(connection, packed, *args, **kwargs)
         commands = unpack(packed)
         if text := describe_commands(commands):
             switch(text)
         timeout = find_timeout(commands)
         if timeout is None:
-            return original(connection, packed, *args, **kwargs)
+            original(connection, packed, *args, **kwargs)
+            task.scheduler.sockets.asked[connection._sock] = bool(text)
+            return None
+        task.note_timeout(connection.socket_timeout)
         with uncontrolled():
             connection.send_command("CLIENT", "ID")
             client = connection.read_response()

@@ -37,7 +37,7 @@ from spectrace.core.interface.errors import Error
 from spectrace.core.interface.machine import show_plain
 from spectrace.drivers.aio.runtime import refuse_generator
 from spectrace.drivers.driver import Driver, Input
-from spectrace.drivers.errors import DriverError, Mismatch, describe_exception
+from spectrace.drivers.errors import DriverError, Mismatch, describe_exception, refuse_trio
 from spectrace.races.cancellation import Cancellable
 from spectrace.races.playing import is_caused_by, refuse_adapter_error
 from spectrace.races.specless.values import Raised, freeze, name_function
@@ -90,6 +90,8 @@ class Subject:
     """The calls that a schedule may cancel."""
     cancelled: set[int] = field(default_factory=set)
     """Those that any schedule has cancelled."""
+    swallowing: dict[int, bool] = field(default_factory=dict)
+    """Those that have swallowed a cancellation, and whether `wait_for` may explain each time."""
 
 
 class CallsDriver(Driver):
@@ -155,6 +157,7 @@ class CallsDriver(Driver):
             if self._needs_loop(error):
                 raise NeedsLoop("it needs an event loop") from error
             refuse_adapter_error(error)
+            refuse_trio(error)
             is_failure = self.subject.invariant or isinstance(error, AssertionError | Error)
             if is_failure or is_caused_by(error, self.aborts):
                 raise
@@ -207,6 +210,9 @@ class AsyncCallsDriver(CallsDriver):
                     result = await result
                 else:
                     subject.unawaited.add(position)
+                if call.waits_again:
+                    is_explained = subject.swallowing.get(position, True) and call.is_in_wait_for
+                    subject.swallowing[position] = is_explained
             except CancelledError:
                 if not call.is_cancelled:  # the cancellation of another call may have spread
                     raise
