@@ -10,7 +10,8 @@ For each process P there are two more actions: "start P" gives every variable it
 "restart P", after a crash, does so for the volatile ones and runs `on restart`.
 
 In a tcp network, the runtime keeps the connections. A message has its number as the last field,
-which a `send` leaves at 0, and `on disconnect` has it as the last parameter.
+which a `send` leaves at 0, and `on disconnect` has it as the last parameter. But if the spec says
+`dials`, `close` or `connection(…)`, the steps keep the current numbers themselves (`LocalEnds`).
 """
 
 from __future__ import annotations
@@ -22,8 +23,10 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.instantiate.actions import ActionBinder
 from spectrace.core.spec.instantiate.bind import MAX_INITIAL_DOMAIN, InstanceBuilder
 from spectrace.core.spec.instantiate.binder import Binder
-from spectrace.core.spec.instantiate.connections import Connections
+from spectrace.core.spec.instantiate.connection_faults import list_parameters
+from spectrace.core.spec.instantiate.connections import list_missing_handlers
 from spectrace.core.spec.instantiate.discard import DiscardRule
+from spectrace.core.spec.instantiate.ends import Ends
 from spectrace.core.spec.instantiate.network import NetworkBuilder
 from spectrace.core.spec.instantiate.quorums import narrow_quorum_choice
 from spectrace.core.spec.instantiate.sizes import (
@@ -39,9 +42,10 @@ from spectrace.core.spec.typed.instance import (
     Instance,
     MessageType,
     Transition,
+    Var,
     hidden_var,
 )
-from spectrace.core.spec.typed.ir import Choose, Const, Expr, Local, Mapping, Node, Read, Send, Stmt
+from spectrace.core.spec.typed.ir import Choose, Const, Expr, Mapping, Node, Read, Send, Stmt
 from spectrace.core.spec.typed.model import (
     CONNECTION,
     Action,
@@ -56,6 +60,7 @@ from spectrace.core.spec.typed.traversal import free_names, parts
 from spectrace.core.spec.typed.types import Int, MapOf, Set, Sort, Type, Union, card, is_sparse
 from spectrace.core.spec.typed.values import Value
 from spectrace.logs.recent import RecentCache
+from spectrace_impl.local_ends import LocalEnds
 
 IN_FLIGHT = "in flight"  # the variable for the number of messages, if a property needs it
 IN_FLIGHT_TYPE = Int(0, 1 << 62)
@@ -177,7 +182,7 @@ class LocalBinder(Binder):
         return Read(IN_FLIGHT_TYPE, IN_FLIGHT)
 
     def _send(self, s: Send, env: dict[str, Type]) -> Send:
-        if self.messages[s.message].has_connection:
+        if self.messages[s.message].has_connection and not self.model.manages_connections:
             s = replace(s, args=(*s.args, Const(Int(0, 0), 0)))
         return super()._send(s, env)
 
@@ -186,6 +191,8 @@ class LocalActionBinder(ActionBinder):
     """Gives the handlers of a tcp network their `connection`."""
 
     def action(self, action: Action) -> Transition:
+        if self.connections:
+            return super().action(action)
         if action.peer:
             action = replace(action, params=(*action.params, (CONNECTION, CONNECTION_NUMBERS)))
         elif receive := action.receive:
@@ -211,7 +218,6 @@ class LocalInstanceBuilder(InstanceBuilder):
         super().__init__(binder, decl, overridden)
         self.actions = LocalActionBinder(binder, self.variables, decl)
         self._is_tcp = self.model.network.kind == NetworkKind.TCP
-        self.numbers = None  # so that there are no variables for connections
 
     def instance(self) -> Instance:
         instance = super().instance()
@@ -233,6 +239,11 @@ class LocalInstanceBuilder(InstanceBuilder):
         numbers = CONNECTION_NUMBERS if self._is_tcp else None
         return LocalNetwork(self.binder, self.variables, numbers)
 
+    def connect(self) -> Iterator[Var]:
+        if self.model.manages_connections:
+            self.actions.connections = ends = LocalEnds(self.binder, CONNECTION_NUMBERS)
+            yield from ends.list_variables()
+
     def discards(self) -> list[DiscardRule]:
         # a node discards a message when it arrives: `discard` is the first `require` of the handler
         return []
@@ -247,13 +258,11 @@ class LocalInstanceBuilder(InstanceBuilder):
 
     def _list_breaks(self) -> Iterator[Transition]:
         """Yields the missing `on disconnect`, and empty steps that stand for breaks in traces."""
-        connections = Connections(self.binder, self.variables, CONNECTION_NUMBERS)
-        for handler in connections.list_missing_handlers((FaultDecl("disconnect", None, TRUE),)):
+        for handler in list_missing_handlers(self.model, (FaultDecl("disconnect", None, TRUE),)):
             yield self.actions.action(replace(handler, fair=()))  # the spec may have no fairness
-        for process, peer in (pair for pair in connections.pairs if pair[0] <= pair[1]):
-            end = connections.make_end(process, peer, ONE_END)
-            named = (end.me, end.other, connections.connection)
-            params = tuple((x.name, x.type) for x in named if isinstance(x, Local))
+        ends = Ends(self.binder, CONNECTION_NUMBERS)
+        for process, peer in (pair for pair in self.model.connected if pair[0] <= pair[1]):
+            params = list_parameters(ends.make_end(process, peer, ONE_END), ends.connection)
             name = f"disconnect {process} {peer}"
             yield Transition(name, params, (), kind="disconnect", ends=(process, peer))
 

@@ -45,6 +45,7 @@ ONLY_FOR_STRICT = "it changes no verdict, only the exit code with --strict"
 COMPOSED = "composed/rules.py draws it"
 CONNECTIONS = """
 breaks connection learns "between" "breaks" "broken" "connection" "is" "learns" "that"
+CLOSE DIALS close dials listens refused "again" "down" "listens"
 """
 UNDRAWN_SYNTAX = {
     **dict.fromkeys(["local", "lambda_", "LAMBDA"], COMPOSED),

@@ -150,6 +150,8 @@ def _declare_behaviour(line: Line, scope: m.Scope) -> None:
             process.scope = m.Scope(spec, scope.path, process, parent=scope)
             spec.processes[process.name] = process
             _declare_all(line.block, process.scope)
+        case "dials":
+            scope.process.dials += line.read_list(Line.next)
         case "on" if line.peek() == "restart":
             scope.process.restart = read_block(line.block)
         case "action" | "on":

@@ -240,6 +240,10 @@ class Environment(NamedTuple):
                 return make_record(t, self.evaluate_arguments(t.fields, arguments), self)
             case _, ("name", "len"), [e] if (messages := self.list_sent(e)) is not None:
                 return len(messages)
+            case _, ("name", "connection"), [*own, peer]:
+                actor = self.find_actor(own[0]) if own else self.actor
+                _, current, *_ = self.state.get(("end", actor, self.find_actor(peer)), (0, 0))
+                return current
             case _, ("name", "copies"), [e]:
                 return tuple(self.list_sent(e))
             case _, ("name", "byzantine"), [("name", process)]:
@@ -255,6 +259,18 @@ class Environment(NamedTuple):
                 collection = items[0] if len(items) == 1 else ("tuple", items)
                 return self._call_with_key(name, collection, self._make_function(function))
         return FUNCTIONS[callee[1]](*self._tuple(arguments))
+
+    def find_actor(self, e: Node) -> m.Actor:
+        """The process that `close` or `connection` names."""
+        processes = self.scope.spec.processes
+        match e:
+            case ("name", name) if name in processes:
+                return m.Actor(processes[name], None)
+            case ("call", ("name", name), [identity]) if name in processes:
+                return m.Actor(processes[name], self.evaluate(identity))
+        identity = self.evaluate(e)
+        (actor,) = (x for p in processes.values() for x in list_actors(p) if x.identity == identity)
+        return actor
 
     def _make_function(self, e: Node) -> Callable:
         if e[0] == "lambda":

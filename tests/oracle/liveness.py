@@ -31,7 +31,7 @@ class Obligation(NamedTuple):
 
 
 def find_obligations(event: Event) -> set[Obligation]:
-    if event.kind not in ("action", "receive", "notice"):
+    if event.kind not in ("action", "receive", "notice", "listen"):
         return set()
     action = event.action
     instance = event
@@ -135,7 +135,7 @@ def is_recoverable(graph: Graph, condition: Node) -> bool:
     sources = defaultdict(set)
     for source, leaving in enumerate(graph.edges):
         for edge in leaving:
-            if edge.event.kind in ("action", "receive", "notice"):
+            if edge.event.kind in ("action", "receive", "notice", "listen"):
                 sources[edge.target].add(source)
     goals = graph.select(condition) | sources[None]
     return len(find_reachable(goals, sources.__getitem__)) == len(graph.states)

@@ -167,6 +167,7 @@ class Process:
     single: bool
     scope: Scope = field(init=False, repr=False)
     restart: list[Node] = field(default_factory=list, repr=False)
+    dials: list[str] = field(default_factory=list, repr=False)
 
 
 class Actor(NamedTuple):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import partial
 from typing import NamedTuple
 
 from oracle import connections
@@ -74,7 +75,8 @@ def send(spec: Spec, state: State, message: Record, to: object, sender: Actor | 
         new = [
             x._replace(connection=connections.choose_connection(state, sender, x.to)) for x in new
         ]
-        new = [x for x in new if x.to not in state.get(("stop", x.to.process.name), ())]
+        is_lost = partial(connections.has_stopped, state)
+        new = [x for x in new if connections.dials(sender, x.to) or not is_lost(x.to)]
         new = [x for x in new if x.connection == connections.get_end(state, sender, x.to).working]
     return store(spec, state, list_envelopes(state) + new)
 

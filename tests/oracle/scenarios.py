@@ -24,6 +24,7 @@ VERBS = {
     "duplicates": ("duplication",),
     "breaks": ("disconnect",),
     "learns": ("notice",),
+    "listens": ("listen",),
 }
 Who = tuple[str, int | None]  # `RM1`, `TM`, `Seat 2` or `_`
 
@@ -84,6 +85,11 @@ def _read_pattern(line: Line) -> Pattern:
     if pattern.kinds in (("crash",), ("stop",)):
         if line.accept("and", "for"):  # `and restarts`, `for good`
             line.next()
+    elif pattern.kinds == ("listen",) or (line.peek() == "that" and line.peek(1) != "connection"):
+        line.next()
+        pattern.connection, pattern.to = "None", _read_who(line)
+        line.accept("is")
+        line.next()
     elif pattern.kinds in (("disconnect",), ("notice",)):
         line.accept("that")
         pattern.connection = line.after("connection", Line.next)
@@ -119,7 +125,7 @@ def _read_who(line: Line) -> Who:
 
 def _matches(pattern: Pattern, edge: Edge, env: Environment) -> bool:
     kind, actor, action, arguments, envelope = edge.event
-    if kind in pattern.kinds and kind in ("disconnect", "notice"):
+    if kind in pattern.kinds and kind in ("disconnect", "notice", "listen"):
         return _matches_break(pattern, edge, env)
     if kind not in pattern.kinds or not _is_named(actor, pattern.actor, env):
         return False

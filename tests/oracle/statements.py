@@ -6,7 +6,7 @@ from contextlib import suppress
 from itertools import permutations
 from typing import NamedTuple
 
-from oracle import channel_ghosts, network
+from oracle import channel_ghosts, connections, network
 from oracle.control import find_next
 from oracle.datatypes import OVERFLOWED, fit, make_record
 from oracle.expressions import NETWORK, Environment, State
@@ -110,6 +110,8 @@ def _execute(statement: Node, env: Environment, outcome: Outcome) -> list[Outcom
             state = network.send(spec, env.state, message, address, env.actor)
             state = channel_ghosts.record_send(spec, state, message, address, env.actor)
             return [outcome._replace(state=state)]
+        case ("close", peer, number):
+            return [outcome._replace(state=connections.close(env, peer, number))]
         case ("advance", counter, stages):  # the end of a step of `steps`
             key = (counter, env.actor)
             thread = [env.names[field.name] for field in counter.fields]
@@ -261,6 +263,8 @@ def _skip(block: list[Node], env: Environment, outcome: Outcome) -> Outcome:
                 while not (variable := scope.resolve(target)):
                     target = target[1]
                 written.add(variable)
+            case ("close", *_):
+                raise Unspecified("a `close` may or may not depend on a value that is too large")
             case ("send", *_):
                 written.add(NETWORK)
             case ("advance" | "run", *_) | ("if", [_, _, _, *_]):

@@ -304,6 +304,10 @@ def read_statement(line: Line) -> Node:
         return ("let", line.next(), line.after("=", read_expression))
     if line.accept("for"):
         return ("for", line.next(), line.after("in", read_expression), read_block(line.block))
+    if line.peek() == "close" and (not line.peek(1) or line.peek(1)[0].isalnum()):
+        line.next()
+        peer = read_expression(line) if line.peek() else None
+        return ("close", peer, line.after("on", read_expression))
     if line.accept("send"):
         return ("send", line.next(), read_arguments(line), line.after("to", read_expression))
     if word := line.accept("pass", "break", "continue"):

@@ -39,7 +39,7 @@ from oracle.values import (
 class Event(NamedTuple):
     """What happens in a step, apart from its choices."""
 
-    kind: str  # "action", "receive", "receive forged", "notice", or a kind of fault
+    kind: str  # "action", "receive", "receive forged", "notice", "listen", or a kind of fault
     actor: Actor | None
     action: Action | None = None
     arguments: tuple = ()  # the thread of `steps`, then the fields or the parameters but quorums
@@ -117,6 +117,9 @@ def list_steps(spec: Spec, state: State) -> list[Step]:
                     [("advance", action.counter, action.continuation)], env, outcomes
                 )
             steps += [(event, _stop_replying(outcome)) for outcome in outcomes]
+    for server, client, after in connections.list_listening(spec, state):
+        event = Event("listen", server, connections.LISTENING, (client, None))
+        steps.append((event, Outcome(state, after)))
     steps += _list_faults(spec, state)
     return [(event, end_step(_remove_discarded(spec, outcome))) for event, outcome in steps]
 
@@ -170,7 +173,9 @@ def _list_parameters(action: Action, thread: tuple, env: Environment) -> Iterato
 def _list_notices(handler: Action, thread: tuple, env: Environment) -> Iterator[tuple]:
     kind = connections.find_peer(handler)
     for peer, number, state in connections.list_notices(env.state, env.actor, kind):
-        names = {handler.header.sender: peer.identity, CONNECTION: number}
+        current = connections.get_end(state, env.actor, peer).current
+        names = {handler.header.sender: peer.identity}
+        names[CONNECTION] = current if number is None else number
         yield Event("notice", env.actor, handler, (peer, number)), env.at(state).bind(names)
 
 
@@ -209,7 +214,7 @@ def is_enabled(spec: Spec, state: State, name: str, pattern: Sequence) -> bool:
             if event.kind != "receive forged" and matches(pattern, arguments):
                 outcomes += run(block, env, Outcome(state, env.state))
         if any(outcome.failed or outcome.overflowed for outcome in outcomes):
-            ensure(contains(block, "assign", "send", "run", "for", "if"))
+            ensure(contains(block, "assign", "send", "close", "run", "for", "if"))
             raise Unspecified("`enabled` may skip an effect that no condition needs")
     return bool(outcomes)
 

@@ -37,9 +37,13 @@ def _write_step(edge: Edge, graph: Graph) -> str:
     who = actor and _write_actor(actor, actor.process)
     if kind in ("crash", "stop"):
         return f"{who} {VERBS[kind]}"
-    if kind in ("disconnect", "notice"):
+    if kind in ("disconnect", "notice", "listen"):
         peer, number = arguments
         other = _write_actor(peer, peer.process)
+        if kind == "listen":
+            return f"{who} listens for {other} again"
+        if number is None:
+            return f"{who} learns that {other} is down"
         if kind == "notice":
             return f"{who} learns that connection {number} to {other} is broken"
         return f"the network breaks connection {number} between {other} and {who}"

@@ -83,6 +83,7 @@ CODES: dict[str, str] = {
     "E421": "not a block that can run here",
     "E422": "steps that have no order",
     "E423": "connections outside a tcp network",
+    "E424": "no such connection",
     # E5: instances
     "E501": "size or parameter without a value",
     "E502": "unknown name in an instance",

@@ -158,15 +158,16 @@ def list_untaken(instance: Instance, result: Result, walked: bool) -> Iterator[N
         if params := disabled.get(name):
             settings = (f"{param} = {display.value(instance.sizes[param])}" for param in params)
             yield describe_switched_off(name, ", ".join(settings))
-        elif action.kind == "handler" and action.ends and not _can_break(instance, action.ends[1]):
+        elif action.kind == "handler" and action.ends and not _can_break(instance, *action.ends):
             yield _describe_unbroken(instance, action)
         else:
             yield describe_untaken(name, instance.model.source.locate(action.span), result, walked)
 
 
-def _can_break(instance: Instance, peer: str) -> bool:
+def _can_break(instance: Instance, process: str, peer: str) -> bool:
     faults = (a for a in instance.actions if a.kind in ("disconnect", "crash", "stop"))
-    return any(fault.process in (None, peer) for fault in faults)
+    is_closed = (peer, process) in instance.model.closing
+    return is_closed or any(fault.process in (None, peer) for fault in faults)
 
 
 def _describe_unbroken(instance: Instance, handler: Transition) -> NotChecked:

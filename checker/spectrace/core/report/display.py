@@ -27,7 +27,14 @@ from spectrace.core.report.changes import (
 )
 from spectrace.core.spec.semantics.interpreter import EvaluationScope, messages_in_network
 from spectrace.core.spec.typed import data, types
-from spectrace.core.spec.typed.connections import BROKEN, LOSS, NOTICED, USED, get_connection
+from spectrace.core.spec.typed.connections import (
+    BROKEN,
+    LOSS,
+    NOTICED,
+    REFUSED,
+    USED,
+    get_connection,
+)
 from spectrace.core.spec.typed.instance import Instance, Transition, Var
 from spectrace.core.spec.typed.ir import Choose, Send
 from spectrace.core.spec.typed.model import NetworkKind
@@ -289,15 +296,19 @@ class Display:
                 return f"the network {verb} {self.message(affected) if affected else 'a message'}"
         action = self.transition(step)
         params = [name for name, _ in action.params] if action else []
-        if action and action.ends:
+        if action and (action.ends or action.listening):
             values = [value for _, value in step.binders]
             return self.format_break(action, values) + self._choices(step, params)
         text = base_name(step.action) + self.parameters(step) + self._choices(step, params)
         return f"{actor}: {text}" if actor else text
 
     def format_break(self, action: Transition, arguments: Iterable[Value]) -> str:
-        """The label of a `disconnect` or of its handler."""
+        """The label of a `disconnect`, of its handler, or of a server that listens again."""
         one, other, number = self.read_break(action, arguments)
+        if action.listening:
+            return f"{one} listens for {other} again"
+        if number == REFUSED:
+            return f"{one} learns that {other} is down"
         if action.kind == "disconnect":
             return f"the network breaks connection {number} between {one} and {other}"
         return f"{one} learns that connection {number} to {other} is broken"
@@ -309,9 +320,9 @@ class Display:
         values = iter(arguments)
         one, other = (
             self.process(kind, next(values) if self.instance.model.processes[kind].ident else None)
-            for kind in action.ends
+            for kind in action.ends or action.listening
         )
-        return one, other, next(values)
+        return one, other, next(values, 0)
 
     def list_dropped(self, step: Step, before: State) -> list[Rec]:
         """The messages that a step loses by breaking connections, or by sending on a broken one."""

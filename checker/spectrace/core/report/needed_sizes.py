@@ -14,8 +14,10 @@ from collections.abc import Iterator, Mapping
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.spec.typed import types
 from spectrace.core.spec.typed.capacities import LOWER_PREFIX, Capacity
+from spectrace.core.spec.typed.connections import NUMBERS
 from spectrace.core.spec.typed.instance import Instance, Var
 from spectrace.core.spec.typed.model import NetworkKind
+from spectrace.core.spec.typed.traversal import reads
 
 MAX_SHOWN = 6
 IN_FLIGHT = "in_flight"  # how a spec writes the number of messages in the network
@@ -62,6 +64,8 @@ def needed_sizes_data(instance: Instance, sizes: Sizes) -> dict[str, int | list[
 
 def unbounded_growth_hint(instance: Instance, growing: Sizes) -> str | None:
     """A hint for a search that did not finish while these sizes kept growing."""
+    if NUMBERS in growing and (remedy := suggest_connection_bound(instance)):
+        return remedy
     owners = _find_owners(instance)
     growing = {x: size for x, size in growing.items() if x in owners}
     if instance.network == "set":  # it keeps all messages, so a bound would only cut runs short
@@ -84,6 +88,19 @@ def unbounded_growth_hint(instance: Instance, growing: Sizes) -> str | None:
     )
 
 
+def suggest_connection_bound(instance: Instance) -> str | None:
+    """The remedy for endless closing, unless no process closes or the instance has that bound."""
+    variables = reads(instance.bound) if instance.bound else ()
+    if not instance.model.closing or any(
+        instance.vars[x].hidden == "connection" for x in variables
+    ):
+        return None
+    return (
+        "each `close` leads to a new connection, so a search ends only if the closing does: "
+        f"limit it with a counter, or give the instance `bound {_bound_numbers(instance)}2`"
+    )
+
+
 def _values_with(instance: Instance, sizes: Sizes) -> list[SizedValue]:
     """The values that own the capacities in `sizes`, each once."""
     owners = _find_owners(instance)
@@ -101,6 +118,8 @@ def _find_owners(instance: Instance) -> dict[str, SizedValue]:
 
 
 def _sized_values_of(instance: Instance, var: Var) -> Iterator[SizedValue]:
+    if var.hidden == "connection":
+        return iter([SizedValue("the number of connections", (NUMBERS,), _bound_numbers(instance))])
     if var.hidden == "network":
         message = next(m.name for m in instance.messages.values() if m.var == var.name)
         name = NETWORK_NAMES.get(instance.network, f"{message} messages")
@@ -109,6 +128,16 @@ def _sized_values_of(instance: Instance, var: Var) -> Iterator[SizedValue]:
         return _sized_values_in(var.type, var.name, var.name)
     entry_type = var.type.val if isinstance(var.type, types.MapOf) else var.type
     return _sized_values_in(entry_type, var.name, f"{var.name}[p]", f"forall p: {var.process}. ")
+
+
+def _bound_numbers(instance: Instance) -> str:
+    """The start of a bound on the connections of a process that moves on after a `close`."""
+    model = instance.model
+    pair = min(model.closing or model.connected)
+    kinds = dict(zip("pq", pair[::-1] if model.dials(pair[1], pair[0]) else pair))
+    binders = [f"{x}: {kind}" for x, kind in kinds.items() if model.processes[kind].ident]
+    ends = (x if model.processes[kind].ident else kind for x, kind in kinds.items())
+    return f"forall {', '.join(binders)}. " * bool(binders) + f"connection({', '.join(ends)}) <= "
 
 
 def _sized_values_in(

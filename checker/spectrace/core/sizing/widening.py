@@ -60,6 +60,7 @@ from spectrace.core.spec.typed.capacities import (
     has_capacities,
     record_needs,
 )
+from spectrace.core.spec.typed.connections import NUMBERS
 from spectrace.core.spec.typed.ir import ErrorKind
 from spectrace.core.spec.typed.relocation import move_capacities
 from spectrace.core.system.clocks import perf_counter
@@ -76,6 +77,7 @@ Explore = Callable[["Instance", Limits, bool], Result]
 
 MAX_ELEMENTS = 1 << 14  # a collection that needs more elements is taken to be unbounded
 MAX_MAGNITUDE = 1 << 62  # likewise for the magnitude of a number
+MAX_CLOSES = 100  # likewise for the connections of a spec that closes them, without a `bound`
 # limits of the first search, whose generous capacities are only a guess
 TRIAL = Limits(max_states=1 << 15, max_memory=1 << 28)
 # The trial's limit for a spec with a *view*, a list of expressions that alone tell states apart.
@@ -359,6 +361,12 @@ def explore_with_widening(
         # again with tighter capacities. Any other result is final.
         if needed := needed_capacities(instance, result):
             unbounded = {name: size for name, size in needed.items() if _is_unbounded(name, size)}
+            if (
+                needed.get(NUMBERS, 0) > MAX_CLOSES
+                and instance.model.closing
+                and not instance.bound
+            ):
+                unbounded = needed
             if unbounded:
                 return instance, give_up(result, StopCause.SIZE, unbounded)
             overflowed = instance, give_up(result, StopCause.TIME, needed)

@@ -40,6 +40,7 @@ KINDS = {  # the important ones first
     "require": "a `require`, or a part of it, is left out",
     "condition": "another condition, or a part of it, is left out",
     "send": "a message is not sent",
+    "close": "a connection is not closed",
     "assignment": "an assignment is left out",
     "comparison": "a comparison is moved: `<` is `<=`",
     "reversal": "a comparison is reversed: `<` is `>`; or a guard of TLA+ is negated",

@@ -84,6 +84,8 @@ class EditEnumerator:
             case ir.Send():
                 yield from self._delete("send", s)
                 yield from edit_field("args", self._arguments(s.args))
+            case ir.Close():
+                yield from self._delete("close", s)
             case ir.LetStmt():
                 yield from edit_field("value", self.expression(s.value))
             case ir.Choose():
@@ -275,4 +277,6 @@ def _map_statement(s: ir.Stmt, f: Callable[[ir.Expr], ir.Expr]) -> ir.Stmt:
             return replace(
                 s, args=tuple(map(f, s.args)), to=optional(s.to), sender=optional(s.sender)
             )
+        case ir.Close():
+            return replace(s, to=optional(s.to), number=optional(s.number))
     return s

@@ -42,6 +42,7 @@ from spectrace.core.sizing import widening
 from spectrace.core.sizing.exploring import reporting_unsupported
 from spectrace.core.sizing.masks import choose_masks
 from spectrace.core.spec.typed.antecedents import list_antecedents
+from spectrace.core.spec.typed.connections import NUMBERS
 
 if TYPE_CHECKING:
     from spectrace.core.engines.native.carry import PreviousSearch
@@ -131,16 +132,18 @@ def run_search(
 def _resume(
     instance: Instance, options: SearchOptions, end: float | None
 ) -> tuple[SpecConclusion, SearchFolder | None]:
-    """Continues a saved search, also if its states have other hidden variables for cut steps."""
+    """Continues a saved search, also if its states have other hidden variables."""
     from spectrace.core.engines.native.searching.checksums import LayoutChanged
 
     try:
         return _search_once(instance, options, end)
     except LayoutChanged:
-        if instance.bound is None and not instance.model.limited:
-            raise
-    for nesting in (2, 1, 0):
-        model = replace(instance.model, max_cut_nesting=nesting)
+        models = [replace(instance.model, has_all_numbers=True)]
+        if NUMBERS not in widening.capacities_of(instance):
+            if instance.bound is None and not instance.model.limited:
+                raise
+            models = [replace(instance.model, max_cut_nesting=n) for n in (2, 1, 0)]
+    for model in models:
         earlier = widening.rebind(replace(instance, model=model), dict(model.capacities))
         with suppress(LayoutChanged):
             return _search_once(earlier, options, end)

@@ -42,6 +42,7 @@ from spectrace.core.spec.semantics.interpreter import (
     render,
 )
 from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.connections import BROKEN
 from spectrace.core.spec.typed.instance import Instance, MessageType, Transition
 from spectrace.core.spec.typed.model import Property
 from spectrace.core.spec.typed.values import Rec, Value
@@ -193,7 +194,7 @@ class CompiledInstance:
             an EvaluationError            its evaluation has failed
         """
         action = step.action
-        for params, named, me in self._list_assignments(action, known):
+        for params, named, me in self._list_assignments(action, state, known):
             messages: Iterable[Rec | None] = (None,)
             if action.receive is not None:
                 messages = self._list_messages(action, state, me, known, received)
@@ -244,19 +245,22 @@ class CompiledInstance:
             yield tuple((get_chosen_name(sites, site), value) for site, value in choices), result
 
     def _list_assignments(
-        self, action: Transition, known: Mapping[str, Value]
+        self, action: Transition, state: State, known: Mapping[str, Value]
     ) -> Iterable[Assignment]:
         """The combinations of parameters. They are cached if none is given and there are few."""
         if not known and id(action) in self._cached_assignments:
             return self._cached_assignments[id(action)]
         names = [name for name, _ in action.params]
-        candidates = [self._list_candidates(name, t, known) for name, t in action.params]
+        domains = list(action.params)
+        if action.numbers and ir.base_name(names[-1]) not in known:
+            domains[-1] = names[-1], _limit_numbers(action, state)
+        candidates = [self._list_candidates(name, t, known) for name, t in domains]
         me = names.index("self") if "self" in names else None
         assignments = (
             (params, tuple(zip(names, params, strict=True)), None if me is None else params[me])
             for params in product(*candidates)
         )
-        if known or prod(map(len, candidates)) > MAX_COMBINATIONS:
+        if known or action.numbers or prod(map(len, candidates)) > MAX_COMBINATIONS:
             return assignments
         return self._cached_assignments.setdefault(id(action), list(assignments))
 
@@ -328,3 +332,10 @@ class CompiledInstance:
             state = consume_message(EvaluationScope(self.instance, state), kind, message)
         sender = message.values[-1] if action.receive.sender else None
         return state, message.values[: len(action.receive.fields)], sender
+
+
+def _limit_numbers(action: Transition, state: State) -> types.Type:
+    """The range of the connections in a break or its handler that exist in a state."""
+    rows = state[" ".join((BROKEN, *action.ends))].values()
+    lowest = next(types.values(action.params[-1][1]))
+    return types.Int(lowest, max(n for row in rows for n in row.values()))

@@ -177,7 +177,12 @@ class Steps:
     # The trees
 
     def _start(self, action: Transition, body: Block) -> Iterator[Run]:
-        for _, env in interpreter.list_parameters(self.instance, action, {}):
+        listed = action
+        if action.numbers:  # the values of the last parameter depend on the state
+            listed = replace(action, params=action.params[:-1], numbers=None)
+            choice = ir.Choose(*action.params[-1], action.numbers, TRUE)
+            body = (*self._rewrite((choice,)), *body)
+        for _, env in interpreter.list_parameters(self.instance, listed, {}):
             yield from self._advance(Run(action, {}, {}, env, body))
 
     def receive(self, channel: Cell, message: Rec) -> list[Run]:

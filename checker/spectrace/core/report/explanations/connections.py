@@ -6,13 +6,14 @@ They have no source text, so each is known by the first word of the hidden varia
 from __future__ import annotations
 
 from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.connections import BROKEN, NOTICED, USED
+from spectrace.core.spec.typed.connections import BROKEN, DOWN, NOTICED, USED
 from spectrace.core.spec.typed.instance import Transition
 from spectrace.core.spec.typed.traversal import reads
 
 OTHER_CONNECTION = "that is not the next connection between these processes"
 HANDLER_REASONS = {
     "stopped": "it has stopped",
+    DOWN: OTHER_CONNECTION,
     NOTICED: OTHER_CONNECTION,
     BROKEN: "the connection is not broken",
     "network": "it must first receive the rest of that connection's messages",

@@ -94,7 +94,7 @@ def _format_fair_action(display: Display, condition: FairnessCondition) -> str:
         text = f"{actor} receives {action.receive.message} from {display.value(message_or_sender)}"
         is_tcp = display.instance.network == NetworkKind.TCP
         return f"{text} on connection {condition.given[-2]}" if is_tcp else text
-    if action.ends:
+    if action.ends or action.listening:
         return display.format_break(action, condition.given)
     text = base_name(action.name)
     if arguments := [*values.values(), *condition.given[len(action.params) :]]:

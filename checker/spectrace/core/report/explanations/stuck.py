@@ -34,6 +34,7 @@ from spectrace.core.spec.semantics.interpreter import (
     deliverable_messages,
     evaluate,
     execute,
+    list_arguments,
     list_options,
     list_parameters,
 )
@@ -84,9 +85,8 @@ def run_action(
     given = given or {}
     world = EvaluationScope(instance, state)
     fixed = {x: given[ir.base_name(x)] for x, _ in action.params if ir.base_name(x) in given}
-    free = replace(action, params=tuple(x for x in action.params if x[0] not in fixed))
-    for _, env in list_parameters(instance, free if fixed else action, state):
-        env = env | fixed
+    drawn = (env for _, env in list_parameters(instance, action, state))
+    for env in list_arguments(instance, action, state, fixed) if fixed else drawn:
         arguments = {name: env[name] for name, _ in action.params}
         for end in _run_with_arguments(instance, action, env, world, given):
             yield arguments, end

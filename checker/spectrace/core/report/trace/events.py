@@ -87,6 +87,9 @@ def trace_events(instance: Instance, trace: Trace) -> Iterator[TraceEvent]:
             one, other, _ = display.read_break(action, (value for _, value in step.binders))
             ends = (one, other) if step.kind == "disconnect" else ()
             name, arguments = "disconnect", "" if ends else f"({other})"
+        elif action and action.listening:
+            _, client, _ = display.read_break(action, (value for _, value in step.binders))
+            name, arguments = "listen", f"({client})"
         elif taken:
             name, arguments = split_call(taken.text)
         elif step.kind == "byzantine" and sent:

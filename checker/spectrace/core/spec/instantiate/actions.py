@@ -14,6 +14,7 @@ from __future__ import annotations
 from spectrace.core.spec.instantiate.binder import Binder
 from spectrace.core.spec.instantiate.connections import Connections
 from spectrace.core.spec.instantiate.discard import DiscardRule
+from spectrace.core.spec.instantiate.ends import Ends
 from spectrace.core.spec.instantiate.network import limit_messages
 from spectrace.core.spec.instantiate.restart import restart_of
 from spectrace.core.spec.typed import ir, types
@@ -32,7 +33,7 @@ class ActionBinder:
         self.model = binder.model
         self.variables = variables
         self.decl = decl
-        self.connections: Connections | None = None  # set for a tcp network, once it is declared
+        self.connections: Ends | None = None  # set for a tcp network, once it is declared
 
     def action(self, action: Action) -> Transition:
         """The action, with the conditions under which its process can take steps."""
@@ -62,8 +63,17 @@ class ActionBinder:
             self._fair(action),
             action.drawn,
             (action.process, action.peer) if action.process and action.peer else (),
+            self._limit_numbers(action, params),
             span=action.span,
         )
+
+    def _limit_numbers(
+        self, action: Action, params: tuple[tuple[str, types.Type], ...]
+    ) -> ir.Expr | None:
+        if not (action.process and action.peer and isinstance(self.connections, Connections)):
+            return None
+        end = self.connections.make_end(action.process, action.peer, "self", action.params[0][0])
+        return self.connections.limit_numbers(end, ir.Local(params[-1][1], params[-1][0]))
 
     def _bind_block(
         self, body: tuple[ir.Stmt, ...], env: dict[str, types.Type]
@@ -100,7 +110,7 @@ class ActionBinder:
         params, me = self.binder.process_identity(process)
         restart = restart_of(self.model, self.decl, process)
         reset = {v.name for v in restart.reset}
-        body = self.connections.send_in(restart.body, process) if self.connections else restart.body
+        body = self.connections.connect(restart.body, process) if self.connections else restart.body
         return (*self._initialize(reset, me), *self._bind_block(body, dict(params)))
 
     def _initialize(self, names: set[str], me: ir.Expr) -> list[ir.Stmt]:

@@ -24,8 +24,9 @@ from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.instantiate.actions import ActionBinder
 from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.instantiate.connection_faults import ConnectionFaults
 from spectrace.core.spec.instantiate.connection_invariants import list_invariants
-from spectrace.core.spec.instantiate.connections import Connections, number_connections
+from spectrace.core.spec.instantiate.connections import number_connections
 from spectrace.core.spec.instantiate.cuts import add_cuts
 from spectrace.core.spec.instantiate.discard import DiscardRule, add_discards
 from spectrace.core.spec.instantiate.faults import FaultBuilder
@@ -165,10 +166,7 @@ class InstanceBuilder:
         # These two calls add the variables of the network and of the faults to `self.variables`.
         binder.messages = self.network().declare()
         self.faults.declare()
-        if self.numbers:
-            self.actions.connections = Connections(binder, self.variables, self.numbers)
-            counters = self.actions.connections.list_variables(self.faults.declared)
-            self.variables |= {v.name: v for v in counters}
+        self.variables |= {v.name: v for v in self.connect()}
         binder.vars = {v.name: v.type for v in self.variables.values()}
         for name, var in list(self.variables.items()):
             # `var.hidden` marks the variables of the network and the faults, which have their
@@ -196,7 +194,7 @@ class InstanceBuilder:
             scenarios=self._scenarios(),
             view=tuple(binder.expr(e, {}) for e in self.decl.view),
         )
-        if connections := self.actions.connections:
+        if connections := self.faults.connections:
             guarantees = tuple(list_invariants(connections, self.decl.faults))
             instance = replace(instance, guarantees=guarantees)
         # A step that the declaration excludes is made to leave `instance.bound`, the state
@@ -216,6 +214,13 @@ class InstanceBuilder:
 
     def network(self) -> NetworkBuilder:
         return NetworkBuilder(self.binder, self.variables, self.numbers)
+
+    def connect(self) -> Iterator[Var]:
+        """Gives a tcp network its connections, and yields their variables."""
+        if self.numbers:
+            connections = ConnectionFaults(self.binder, self.numbers)
+            self.actions.connections = self.faults.connections = connections
+            yield from connections.list_variables(self.faults.declared)
 
     def more_actions(self) -> list[Transition]:
         """The actions that are not declared in the spec."""

@@ -38,6 +38,7 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.instantiate.accumulators import least_type
 from spectrace.core.spec.instantiate.enabling import enabling_condition
+from spectrace.core.spec.instantiate.ends import Ends
 from spectrace.core.spec.instantiate.folding import fold_constant, is_all
 from spectrace.core.spec.instantiate.hiding import hidden_ghost_error
 from spectrace.core.spec.instantiate.matching import MatchingMessages
@@ -116,6 +117,8 @@ class Binder:
 
     def type(self, t: types.Type) -> types.Type:
         """The finite type that a model-level type has in this instance."""
+        if has_capacities(t):  # it is bound already, and equals the type with declared sizes
+            return t
         finite = self._types.get(t)
         if finite is None:
             finite = self._types[t] = self._type(t)
@@ -275,6 +278,8 @@ class Binder:
                 return self._in_flight()
             case ir.Byzantine():
                 return self._byzantine(e)
+            case ir.CurrentConnection():
+                return Ends(self).read_current(e, env)
             case ir.Enabled():
                 args = [None if arg is None else self.expr(arg, env) for arg in e.args]
                 return enabling_condition(self, e, args)

@@ -25,6 +25,7 @@ from typing import Any
 
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.spec.instantiate.ends import Ends
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import build, elem, fit, keep_errors
 from spectrace.core.spec.typed.connections import begins_connection
@@ -157,7 +158,9 @@ class GuardBuilder(EnablingTranslator):
     def __init__(self, binder: Any, e: ir.Enabled, action: Action) -> None:
         self.binder = binder
         self.e = e
-        if action.receive:
+        if binder.model.manages_connections:  # a guard may read what a receipt or `close` changes
+            action = Ends(binder).extend(action)
+        elif action.receive:
             receive = binder.messages[action.receive.message].complete(action.receive)
             action = replace(action, receive=receive)
         self.action = action

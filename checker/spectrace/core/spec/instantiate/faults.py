@@ -6,7 +6,7 @@ is chosen in the initial state, and never changes.
 
 The other faults are `stop`, after which a process takes no more steps, and the `loss` and
 `duplication` of messages in a bag or fifo network. In a tcp network, `disconnect`, `crash` and
-`stop` break connections (connections.py). The number after `<=` is the fault's *budget*.
+`stop` break connections (connection_faults.py). The number after `<=` is the fault's *budget*.
 The actions are built as statements of the IR, as if the user had written them; a `#` in a local
 name keeps it apart from the user's names.
 
@@ -32,6 +32,8 @@ from itertools import combinations
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.instantiate.actions import ActionBinder
+from spectrace.core.spec.instantiate.connection_faults import ConnectionFaults
+from spectrace.core.spec.instantiate.connections import list_missing_handlers
 from spectrace.core.spec.instantiate.network import MASK_LIMIT, count_messages
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import build, elem, elem_type, fit
@@ -80,6 +82,7 @@ class FaultBuilder:
         self.binder = actions.binder
         self.model = actions.model
         self.variables = actions.variables
+        self.connections: ConnectionFaults | None = None  # set for a tcp network
 
     def declare(self) -> None:
         """Adds the variables that count faults or hold the faulty processes."""
@@ -113,8 +116,9 @@ class FaultBuilder:
                     yield from self._disconnects(fault, variable)
                 case _:
                     yield from self._message_faults(fault, variable)
-        if connections := self.actions.connections:
-            yield from map(self.actions.action, connections.list_missing_handlers(self.declared))
+        if self.connections:
+            yield from map(self.actions.action, list_missing_handlers(self.model, self.declared))
+            yield from self.connections.list_listening(self.declared)
 
     def _budget(self, fault: FaultDecl) -> int:
         n = self.binder.evaluate_constant(fault.budget)
@@ -149,14 +153,14 @@ class FaultBuilder:
         return _transition(fault, f"stop {fault.target}", params, body, fault.target)
 
     def _break_connections(self, fault: FaultDecl) -> Iterable[ir.Stmt]:
-        return self.actions.connections.break_all(fault) if self.actions.connections else ()
+        return self.connections.break_all(fault) if self.connections else ()
 
     def _disconnects(self, fault: FaultDecl, used: ir.Read) -> Iterator[Transition]:
-        if not self.actions.connections:
+        if not self.connections:
             text = f"a {self.model.network.kind} network has no connections that could break"
             raise BindError(text, fault.span, "`fault disconnect` needs `network tcp`")
         within_budget, count = self._budget_statements(fault, used)
-        for step in self.actions.connections.list_breaks():
+        for step in self.connections.list_breaks():
             yield replace(step, body=(within_budget, *step.body, count), span=fault.span)
 
     def _byzantine(self, fault: FaultDecl, faulty: ir.Read) -> Iterator[Transition]:

@@ -60,6 +60,7 @@ from spectrace.core.spec.typed.traversal import (
 from spectrace.core.spec.typed.uses import walk_with_definitions
 from spectrace.core.spec.typed.values import Value
 
+NETWORK_READS = ir.Sent, ir.Enabled, ir.InFlight, ir.CurrentConnection
 FEW_CALLS = 4  # the most calls that are unfolded for one outermost call
 MAX_CALLS = 1000  # likewise, if its value is a constant
 MAX_DEPTH = 100  # the deepest nesting of unfolded calls, and the greatest first guess of a depth
@@ -247,7 +248,7 @@ class Unfolding:
 
     def _reads_state(self, d: Def) -> bool:
         nodes = walk_with_definitions(self.binder.model, d.body)
-        return any(isinstance(x, ir.Read | ir.Sent | ir.Enabled | ir.InFlight) for x in nodes)
+        return any(isinstance(x, (ir.Read, *NETWORK_READS)) for x in nodes)
 
     def _unfold(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
         """Replaces one call by its body, or by a stand-in where the unfolding ends.
@@ -312,10 +313,7 @@ class Unfolding:
         """
         model = self.binder.model
         variables = self.binder.vars
-        if any(
-            isinstance(x, ir.Sent | ir.Enabled | ir.InFlight)
-            for x in walk_with_definitions(model, d.body)
-        ):
+        if any(isinstance(x, NETWORK_READS) for x in walk_with_definitions(model, d.body)):
             return None
         bodies = self.bodies = {}
         # This binds the bodies of `d` and of the recursive definitions that it calls into `bodies`.

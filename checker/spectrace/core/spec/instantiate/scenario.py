@@ -339,6 +339,8 @@ def find_candidates(instance: Instance, e: ScenarioEvent) -> Iterator[tuple[int,
                 candidate = _break_candidate(instance, e, a)
             case "notice" if a.kind == "handler" and a.ends:
                 candidate = _break_candidate(instance, e, a)
+            case "listen" if a.listening:
+                candidate = _break_candidate(instance, e, a)
         if candidate:
             yield i, candidate
 
@@ -404,10 +406,11 @@ def _break_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> Can
     params = [ir.Local(t, n) for n, t in a.params]
     conds = [_equal(params[-1], e.connection)] if e.connection is not None else []
     named = [(e.process, e.identity), (e.peer, e.to)]
+    own_ends = a.ends or a.listening
     # A line may name the ends of a break in either order.
     for ends in (named, named[::-1]) if a.kind == "disconnect" else (named,):
-        if all(kind in (None, own) for (kind, _), own in zip(ends, a.ends)):
-            kinds = map(instance.model.processes.__getitem__, a.ends)
+        if all(kind in (None, own) for (kind, _), own in zip(ends, own_ends)):
+            kinds = map(instance.model.processes.__getitem__, own_ends)
             wanted = [identity for (_, identity), kind in zip(ends, kinds) if kind.ident]
             conds += [_equal(x, value) for x, value in zip(params, wanted) if value is not None]
             return _candidate(e, a, tuple(conds))

@@ -7,12 +7,11 @@ from spectrace.core.spec.instantiate.oversized import replace_at
 from spectrace.core.spec.lower.total import TotalExpressions
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import build, elem, fit, keep_errors
-from spectrace.core.spec.typed.connections import read_connection
+from spectrace.core.spec.typed.connections import count_older, read_connection
 from spectrace.core.spec.typed.instance import Instance, Transition
 from spectrace.core.spec.typed.model import CONNECTION, NetworkKind
 from spectrace.core.spec.typed.operators.table import (
     apply,
-    fresh_element,
     fresh_name,
     number,
 )
@@ -113,19 +112,10 @@ def _put_back(network: ir.Read, message: ir.Expr, has_connections: bool) -> ir.E
         types.Seq(elem(queue), 1), "seq", (apply("inject", message, attr=elem(queue)),)
     )
     if has_connections:
-        at = _count_older(queue)
+        at = count_older(queue, ir.Local(read_connection(queue, number(0)).type, CONNECTION))
         first = apply("concat", apply("slice", queue, number(0), at), first)
         rest = apply("slice", queue, at, apply("len", queue))
     else:
         rest = queue
     longer = fit(apply("concat", first, rest), queue.type)
     return replace_at(network, (sender, receiver), longer)
-
-
-def _count_older(queue: ir.Expr) -> ir.Expr:
-    """The number of messages in a queue whose connections are older than that of the handler."""
-    positions = apply("indices", queue)
-    at = fresh_element(positions, "at")
-    connection = read_connection(queue, at)
-    is_older = apply("lt", connection, ir.Local(connection.type, CONNECTION))
-    return ir.Fold(apply("len", queue).type, "sum", at.name, positions, is_older, number(1))

@@ -38,6 +38,7 @@ GROUPS: list[tuple[type[s.Decl], ...]] = [
     (s.ImportDecl,),
     (s.SortDecl, s.ParamDecl, s.TypeDecl, s.EnumDecl, s.RecordDecl, s.QuorumDecl, s.AssumeDecl),
     (s.NetworkDecl, s.MessageDecl),
+    (s.Dials,),
     (s.VarDecl,),
     (s.DefDecl,),
     (s.PropertyDecl, s.LivenessDecl),

@@ -249,7 +249,11 @@ class Loader:
             vars=variables,
             processes={
                 p.name: m.ProcessDecl(
-                    p.name, p.ident, self.bodies.restarts.get(p.name, ()), span=p.decl.span
+                    p.name,
+                    p.ident,
+                    self.bodies.restarts.get(p.name, ()),
+                    tuple(self.bodies.dialled.get(p.name, ())),
+                    span=p.decl.span,
                 )
                 for p in names.processes.values()
             },
@@ -268,6 +272,7 @@ class Loader:
             scenarios=declared_scenarios,
             dependencies=tuple(self._dependencies(refined)),
             has_channel_ghosts=self.has_channel_ghosts,
+            reads_connections=names.reads_connections,
         )
 
     def _dependencies(self, refinements: tuple[m.RefinementDecl, ...]) -> Iterator[m.Dependency]:

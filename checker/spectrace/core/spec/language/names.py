@@ -347,6 +347,7 @@ class Names:
     messages: dict[str, Message] = field(default_factory=dict)
     network: NetworkKind = NetworkKind.SET
     networks: list[NetworkKind] = field(default_factory=list)  # the spec's, then the instances'
+    reads_connections: bool = False  # does an expression ask for a current connection?
     counter: int = 0  # see `fresh`
     busy: list[Definition] = field(default_factory=list)  # definitions whose bodies are being typed
     uses: Uses = field(default_factory=Uses)  # which declaration each use of a name refers to

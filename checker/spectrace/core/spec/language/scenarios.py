@@ -42,6 +42,7 @@ from spectrace.core.spec.language.typenames import TypeReader
 from spectrace.core.spec.language.wording import describe_fields, pluralize
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed import model as m
+from spectrace.core.spec.typed.connections import REFUSED
 from spectrace.core.spec.typed.model import NetworkKind
 from spectrace.core.spec.typed.traversal import statements
 from spectrace.core.spec.typed.types import Enum, Sort, Type
@@ -186,7 +187,7 @@ class ScenarioReader:
                 crashing = [process] if process else self.names.processes
                 chosen = self._chosen(e, [x for p in crashing for x in self._crash_choices(p)])
                 return make_event(e.kind, process=process, identity=identity, chosen=chosen)
-            case "disconnect" | "notice":
+            case "disconnect" | "notice" | "refusal" | "listen":
                 return self._break(e)
         return self._message(e)  # "handler", "byzantine", "loss" or "duplication"
 
@@ -342,6 +343,8 @@ class ScenarioReader:
         handlers = [a for a in self.actions if a.peer and process in (None, a.process)]
         chosen = self._chosen(e, [x for a in handlers for x in self._choices(a.body)])
         event = m.ScenarioEvent(e.kind, "", process, identity, to=other, chosen=chosen, span=e.span)
+        if e.kind == "refusal":
+            return replace(event, kind="notice", peer=peer, connection=ir.Const(types.INT, REFUSED))
         return replace(event, peer=peer, connection=self._connection(e))
 
     def _connection(self, e: s.Event) -> ir.Expr | None:

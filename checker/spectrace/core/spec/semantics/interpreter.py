@@ -29,6 +29,7 @@ from spectrace.core.spec.typed.capacities import OVERFLOW_TEXT, Capacity, exceed
 from spectrace.core.spec.typed.connections import list_first_messages, remove_message
 from spectrace.core.spec.typed.instance import Instance, MessageType, Transition
 from spectrace.core.spec.typed.ir import Apply, Const, Fit, If, Let, Local, Quant, Read, Sent
+from spectrace.core.spec.typed.model import CONNECTION
 from spectrace.core.spec.typed.operators import TABLE, Undefined
 from spectrace.core.spec.typed.operators.logic import sort_key
 from spectrace.core.spec.typed.operators.sets import require_affordable
@@ -378,8 +379,8 @@ def list_parameters(
     instance: Instance, action: Transition, state: State
 ) -> Iterator[tuple[tuple[tuple[str, Value], ...], Env]]:
     """Yields each combination of parameters, with the `env` in which the body begins."""
-    if instance.draws is None:
-        for env in _assignments(action.params):
+    if instance.draws is None or action.numbers:
+        for env in list_arguments(instance, action, state, {}):
             yield tuple(env.items()), env
         return
     for drawn in instance.draws(action, state):
@@ -388,14 +389,27 @@ def list_parameters(
             yield tuple((name, env[name]) for name, _ in action.params), env
 
 
+def list_arguments(
+    instance: Instance, action: Transition, state: State, known: Env
+) -> Iterator[Env]:
+    """Yields each combination of parameters that includes the `known` ones."""
+    params = tuple(x for x in action.params if x[0] not in known)
+    if action.numbers is None or CONNECTION in known:
+        yield from (known | env for env in _assignments(params))
+        return
+    for env in _assignments(params[:-1]):
+        for n in sorted(evaluate(action.numbers, known | env, EvaluationScope(instance, state))):
+            yield known | env | {CONNECTION: n}
+
+
 def call_action(
     instance: Instance, action: Transition, state: State, given: Env
 ) -> Iterator[ActionOutcome]:
     """Yields the `successors` with these parameters and choices, without trying other values."""
     scope = EvaluationScope(instance, state)
     known = {x: given[ir.base_name(x)] for x, _ in action.params if ir.base_name(x) in given}
-    for others in _assignments(tuple(x for x in action.params if x[0] not in known)):
-        yield from _run(action.body, {**known, **others, GIVEN: given}, scope, ActionOutcome(state))
+    for env in list_arguments(instance, action, state, known):
+        yield from _run(action.body, {**env, GIVEN: given}, scope, ActionOutcome(state))
 
 
 def replay(

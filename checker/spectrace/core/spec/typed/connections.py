@@ -7,8 +7,8 @@ so these numbers never decrease along a queue. A handler can take the first mess
     Pay/0  Ask/0  Pay/1  Ask/1  Ask/2
     ^             ^             ^
 
-Four counters belong to each *end*, which is a process and one of its peers. They are hidden
-variables, such as `broken Client Server`, which map both identities to a number.
+A few counters belong to each *end*, which is a process and one of its peers. They are hidden
+variables, such as `broken Client Server`, which map both identities to a value.
 ../instantiate/connections.py has the statements that change them.
 """
 
@@ -17,13 +17,19 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.operators.table import apply, either, number
+from spectrace.core.spec.typed.operators.table import apply, either, fresh_element, number
 from spectrace.core.spec.typed.values import Rec
 
 BROKEN = "broken"  # how many connections are broken, and so the number of the one that works
 USED = "used"  # the connection over which the process sends
-NOTICED = "noticed"  # for how many connections it has run `on disconnect`
-OPENED = "opened"  # the newest over which either end has received anything; for crashes and stops
+NOTICED = "noticed"  # the oldest that it has not closed, and for which it has run no handler
+FINISHED = "finished"  # the set of newer ones for which it has; for servers, and peers that close
+OPENED = "opened"  # the newest over which either end has received anything; for peers that fail
+DOWN = "down"  # may this server refuse the client's dial?
+
+NUMBERS = "connections"  # the name of the capacity for their numbers
+REFUSED = -1  # in place of a number, the argument of `on disconnect` after a refused dial
+LISTEN = "listen "  # begins the name of the step that ends DOWN; the two kinds of process follow
 
 # The names of parameters and choices in the generated steps.
 ONE_END = "one#tcp"
@@ -70,3 +76,11 @@ def begins_connection(queue: ir.Expr, at: ir.Expr) -> ir.Expr:
     """The condition that a message in a queue is the first of its connection."""
     before = read_connection(queue, apply("sub", at, number(1)))
     return either(apply("eq", at, number(0)), apply("ne", before, read_connection(queue, at)))
+
+
+def count_older(queue: ir.Expr, connection: ir.Expr) -> ir.Expr:
+    """The number of messages in a queue that are on older connections."""
+    positions = apply("indices", queue)
+    at = fresh_element(positions, "at")
+    is_older = apply("lt", read_connection(queue, at), connection)
+    return ir.Fold(apply("len", queue).type, "sum", at.name, positions, is_older, number(1))

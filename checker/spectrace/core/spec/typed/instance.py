@@ -20,9 +20,10 @@ from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.base.not_checked import DeclaredIn
 from spectrace.core.spec.typed import ir, ranks, types
 from spectrace.core.spec.typed.build import elem, fit
-from spectrace.core.spec.typed.connections import USED
+from spectrace.core.spec.typed.connections import LISTEN, USED
 from spectrace.core.spec.typed.model import (
     CONNECTION,
+    ORIGIN,
     Expect,
     Fairness,
     Model,
@@ -144,7 +145,7 @@ class MessageType:
         if not self.has_connection:
             return receive
         fields = (*receive.fields, CONNECTION)
-        return replace(receive, fields=fields, sender=receive.sender or "from#tcp")
+        return replace(receive, fields=fields, sender=receive.sender or ORIGIN)
 
     def field(self, word: str) -> str:
         """The field of `full` that has the receiver ("to") or the sender ("from")."""
@@ -185,11 +186,19 @@ class Transition(ir.Node):
     ends: tuple[str, ...] = ()
     """The two kinds of process whose connection it breaks. For `on disconnect`, which is a handler
     without `receive`, its own and that of the peer. The connection is the last parameter."""
+    numbers: ir.Expr | None = None
+    """If that parameter has too many values to list, the set of those that are worth trying."""
 
     @property
     def is_implicit(self) -> bool:
-        """Does it stand for an `on disconnect` that the spec lacks?"""
-        return self.kind == "handler" and bool(self.ends) and self.span is None
+        """Does it stand for an `on disconnect` that the spec lacks, or for a server's listening?"""
+        is_missing = self.kind == "handler" and bool(self.ends) and self.span is None
+        return is_missing or bool(self.listening)
+
+    @property
+    def listening(self) -> tuple[str, ...]:
+        """If a server listens again in this step, its kind and that of the client."""
+        return tuple(self.name.split()[1:]) if self.name.startswith(LISTEN) else ()
 
 
 @dataclass(frozen=True)

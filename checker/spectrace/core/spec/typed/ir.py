@@ -303,6 +303,20 @@ class InFlight(Expr):
 
 
 @dataclass(frozen=True)
+class CurrentConnection(Expr):
+    """The number of the connection over which a process sends to a peer (level model only).
+
+    `me` and `other` are their identities; None for a single process.
+    """
+
+    process: str
+    peer: str
+    me: Expr | None
+    other: Expr | None
+    primed: bool = False
+
+
+@dataclass(frozen=True)
 class Enabled(Expr):
     """Can this action be taken, or a message of this name be received (level model only)?"""
 
@@ -404,3 +418,14 @@ class Send(Stmt):
     """The receiver; None broadcasts to all processes that handle the message."""
     sender: Expr | None = None
     """None outside of processes."""
+
+
+@dataclass(frozen=True)
+class Close(Stmt):
+    """Closes a connection to a process of the kind `peer` (level model only)."""
+
+    peer: str
+    to: Expr | None
+    """Its identity; None for a single process."""
+    number: Expr | None
+    """None for the current connection."""

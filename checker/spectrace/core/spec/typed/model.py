@@ -12,7 +12,7 @@ docs/reference/language.md explains each declaration.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from enum import StrEnum
 from functools import cached_property
 from typing import Any, assert_never
@@ -20,12 +20,13 @@ from typing import Any, assert_never
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.base.source import Source, Span
-from spectrace.core.spec.typed.ir import Expr, Node, Send, Stmt
+from spectrace.core.spec.typed.ir import Close, Expr, Node, Send, Stmt
 from spectrace.core.spec.typed.temporal import TemporalExpr
 from spectrace.core.spec.typed.traversal import statements
 from spectrace.core.spec.typed.types import Enum, Record, Type
 
 CONNECTION = "connection#tcp"  # the local name of `connection` in a handler
+ORIGIN = "from#tcp"  # that of the sender, in a handler without `from`
 ANY_VARIABLE = 3  # see `Model.max_cut_nesting`
 
 # The ghosts that a lemma file may name, each by sender and receiver.
@@ -131,6 +132,8 @@ class ProcessDecl(Node):
     """The type of its identities (sort, range or enum); None for a single process."""
     on_restart: tuple[Stmt, ...] = ()
     """The statements that run after a crash."""
+    dials: tuple[str, ...] = ()
+    """The kinds of process whose client it is."""
 
     @property
     def identities(self) -> Type:
@@ -356,8 +359,8 @@ class ScenarioEvent(Node):
     """A line of a scenario."""
 
     kind: str
-    """"anything" (any number of steps), "expect", "notice" (`on disconnect`), or the kind of the
-    Transition to take."""
+    """"anything" (any number of steps), "expect", "notice" (`on disconnect`), "listen", or the kind
+    of the Transition to take."""
     name: str = ""
     """The action or message."""
     process: str | None = None
@@ -447,6 +450,10 @@ class Model:
     """Is it TLA+ that is translated for a bounded check? Then large values are never built."""
     has_whole_logs: bool = False
     """Do losses and duplications leave the channel ghosts alone (proofs/whole_logs.py)?"""
+    reads_connections: bool = False
+    """Does it ask for the current connection of a process?"""
+    has_all_numbers: bool = False
+    """Is there room for all connections that the faults allow, as in a search of 0.12.0?"""
 
     def is_in_lemma_file(self, node: Node) -> bool:
         lemmas = self.source.lemmas
@@ -480,14 +487,40 @@ class Model:
     @cached_property
     def senders(self) -> dict[str, set[str]]:
         """The processes that send each message."""
-        bodies = [(a.process, a.body) for a in self.actions]
-        bodies += [(process.name, process.on_restart) for process in self.processes.values()]
         senders: dict[str, set[str]] = {}
-        for process, body in bodies:
-            for s in statements(body):
-                if process and isinstance(s, Send):
-                    senders.setdefault(s.message, set()).add(process)
+        for process, s in self._list_statements():
+            if isinstance(s, Send):
+                senders.setdefault(s.message, set()).add(process)
         return senders
+
+    def _list_statements(self) -> Iterator[tuple[str, Stmt]]:
+        """The statements of processes, each with its kind of process."""
+        bodies = [(a.process, a.body) for a in self.actions if a.process]
+        bodies += [(process.name, process.on_restart) for process in self.processes.values()]
+        return ((process, s) for process, body in bodies for s in statements(body))
+
+    def dials(self, client: str, server: str) -> bool:
+        return server in self.processes[client].dials
+
+    @cached_property
+    def closing(self) -> set[tuple[str, str]]:
+        """The kinds of process of which the first closes connections to the second."""
+        return {(process, s.peer) for process, s in self._list_statements() if isinstance(s, Close)}
+
+    @cached_property
+    def connected(self) -> list[tuple[str, str]]:
+        """The kinds of process that have connections in a tcp network, in both orders."""
+        pairs = {(min(kinds), self.handlers[name][0]) for name, kinds in self.senders.items()}
+        pairs |= {(a.process, a.peer) for a in self.actions if a.process and a.peer}
+        pairs |= {(p.name, server) for p in self.processes.values() for server in p.dials}
+        pairs |= self.closing
+        return sorted(pairs | {(peer, process) for process, peer in pairs})
+
+    @property
+    def manages_connections(self) -> bool:
+        """Does it say `dials`, `close` or `connection(…)`?"""
+        has_clients = any(p.dials for p in self.processes.values())
+        return has_clients or bool(self.closing) or self.reads_connections
 
     def name_ghosts(self, message: str) -> tuple[str, ...]:
         """Returns the names of the channel ghosts for a handled message; none if it is not sent."""

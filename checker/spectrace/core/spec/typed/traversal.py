@@ -134,6 +134,8 @@ def parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
             return e.function, e.value
         case ir.Enabled():
             return tuple(a for a in e.args if a is not None)
+        case ir.CurrentConnection():
+            return tuple(a for a in (e.me, e.other) if a is not None)
     return ()
 
 
@@ -188,6 +190,16 @@ def subst(e: ir.Expr, env: Env) -> ir.Expr:
     `let self = n in f(x)` into `let self2 = n in f(self)`.
     """
     return _substitute(env, e)
+
+
+def subst_in_block(body: Block, env: Env) -> Block:
+    """Like `subst`, for statements that bind none of these names."""
+    out = []
+    for s in body:
+        blocks = (name for name in ("then", "orelse", "body") if hasattr(s, name))
+        inner: dict[str, Any] = {name: subst_in_block(getattr(s, name), env) for name in blocks}
+        out.append(replace(map_expressions(s, partial(_substitute, env)), **inner))
+    return tuple(out)
 
 
 def _substitute(env: Env, e: ir.Expr) -> ir.Expr:
@@ -305,6 +317,8 @@ def map_parts(e: ir.Expr, change: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
             )
         case ir.Enabled():
             return replace(e, args=tuple(None if x is None else change(x) for x in e.args))
+        case ir.CurrentConnection():
+            return replace(e, me=e.me and change(e.me), other=e.other and change(e.other))
     return e
 
 

@@ -57,6 +57,7 @@ class ActionReader:
         self.report = types.report
         self.actions: list[m.Action] = []
         self.restarts: dict[str, Block] = {}  # by process
+        self.dialled: dict[str, list[str]] = {}  # likewise
 
     def read(self, tree: s.File) -> None:
         """Translates every body of the file, and then runs the passes over whole bodies."""
@@ -97,6 +98,8 @@ class ActionReader:
             process = self.names.processes[decl.name.name]
             for member in decl.members:
                 match member:
+                    case s.Dials():
+                        self._read_dials(member, process)
                     case s.ActionDecl():
                         self._read_action(member, process)
                     case s.Handler() if self.names.is_disconnect(member):
@@ -106,6 +109,20 @@ class ActionReader:
                     case s.Restart():
                         infer = self._checker(process)
                         self.restarts[process.name] = Statements(infer).block(member.body)
+
+    def _read_dials(self, d: s.Dials, process: Process) -> None:
+        self.names.require_tcp("`dials`", d.span)
+        for name in d.names:
+            if name.name not in self.names.processes:
+                kinds = self.names.processes
+                self.report.unknown("E203", "process", name, kinds, "a kind of process")
+                continue
+            self.names.use(name.name, name.span)
+            self.dialled.setdefault(process.name, []).append(name.name)
+            if process.name in self.dialled.get(name.name, ()):
+                text = f"{name.name} and {process.name} would each be the other's server"
+                hint = "without `dials`, they are peers, and either may dial"
+                self.report.error("E424", text, name.span, "a process that only listens", hint)
 
     def _read_procedure(self, b: Procedure) -> Block:
         """Checks the body of a procedure, even if it is never called."""
@@ -159,6 +176,9 @@ class ActionReader:
         sender = None
         if h.sender:
             sender = infer.declare(h.sender, self._sender_type(h), "the sender")
+        for origin in self.senders.get(h.message.name, ()):  # a tcp network allows only one
+            identity = sender or (ir.Local(origin.ident, m.ORIGIN) if origin.ident else None)
+            infer.scope.origin = origin, identity
         discard, body = self._read_handler_body(infer, h)
         if msg:
             before = sum(p is process for p, _ in msg.handlers[:-1])

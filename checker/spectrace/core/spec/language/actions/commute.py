@@ -116,6 +116,7 @@ class Commute:
                     )
                     self._error(st, what, f"`send … to {name}`")
         self._check_messages(loop, inside)
+        self._check_closes(loop, inside)
         writes = [st for st in inside if isinstance(st, ir.Assign)]
         sums = {}
         for var in dict.fromkeys(w.var for w in writes):
@@ -151,6 +152,24 @@ class Commute:
                         continue
                     hint = "`let` before the `for`, for what was sent before"
                     self._error(e if e.span else st, what, hint)
+
+    def _check_closes(self, loop: ir.ForAll, inside: list[ir.Stmt]) -> None:
+        """Reports iterations that use a connection which other iterations close."""
+        closes = [st for st in inside if isinstance(st, ir.Close)]
+        own = frozenset((loop.name,))
+        name = ir.base_name(loop.name)
+        for close in closes:
+            if not _is_local(close.to, own):
+                self._error(
+                    close, "several iterations may close this connection", f"`close {name}`"
+                )
+        for st in inside if closes else ():
+            for x in (x for e in expressions_of(st) for x in _list_parts(e)):
+                is_foreign = isinstance(x, ir.CurrentConnection) and not _is_local(x.other, own)
+                called = self.defs.get(x.name) if isinstance(x, ir.Call) else None
+                if is_foreign or (called and called.footprint.sent):
+                    what = "a connection is read here, and other iterations close one"
+                    self._error(st, what, f"`connection({name})`")
 
     def _network_reads(
         self, e: ir.Expr, loop_names: frozenset[str], seen: frozenset[object] = frozenset()
@@ -298,3 +317,9 @@ def _loop_index_position(w: ir.Assign, loop: str) -> int | None:
 
 def _same(a: AccessPath, b: AccessPath) -> bool:
     return list(map(without_fit, a)) == list(map(without_fit, b))
+
+
+def _list_parts(e: ir.Expr) -> Iterator[ir.Expr]:
+    yield e
+    for part in parts(e):
+        yield from _list_parts(part)

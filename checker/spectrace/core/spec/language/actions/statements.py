@@ -23,6 +23,7 @@ from spectrace.core.spec.language.actions.targets import find_present_after, rea
 from spectrace.core.spec.language.hints import unwrap_hint
 from spectrace.core.spec.language.infer import Infer
 from spectrace.core.spec.language.names import Message, Procedure, SendSite, Variable
+from spectrace.core.spec.language.rules.connections import check_close
 from spectrace.core.spec.language.rules.indexing import report_not_indexable
 from spectrace.core.spec.language.rules.lookup import (
     as_member,
@@ -145,6 +146,9 @@ class Statements:
             case s.Send():
                 self._send(stmt, out)
                 self._forget(self._reads_network)
+            case s.Close():
+                out += filter(None, [check_close(self.infer, stmt)])
+                self._forget(self._reads_network)
             case s.Run():
                 out += inline_procedure(self.infer, stmt.call, self.running, self.block)
 
@@ -193,7 +197,9 @@ class Statements:
 
     def _reads_network(self, e: ir.Expr) -> bool:
         called = self.names.defs_by_key.get(e.name) if isinstance(e, ir.Call) else None
-        if isinstance(e, ir.Sent | ir.InFlight) or (called and called.footprint.sent):
+        if isinstance(e, ir.Sent | ir.InFlight | ir.CurrentConnection) or (
+            called and called.footprint.sent
+        ):
             return True
         return any(map(self._reads_network, parts(e)))
 

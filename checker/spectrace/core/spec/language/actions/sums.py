@@ -232,7 +232,7 @@ class Sums:
         st = body[0]
         term = None
         after = changed | assigned_variables((st,))
-        if any(isinstance(x, ir.Send) for x in statements((st,))):
+        if any(isinstance(x, ir.Send | ir.Close) for x in statements((st,))):
             after |= {NETWORK}
         rest = self._sum(body[1:], writes, amount, after)
         match st:
@@ -265,7 +265,7 @@ class Sums:
 
     def _reads_network(self, e: ir.Expr) -> bool:
         return (
-            isinstance(e, ir.Sent | ir.InFlight)
+            isinstance(e, ir.Sent | ir.InFlight | ir.CurrentConnection)
             or (isinstance(e, ir.Call) and e.name in self.network_defs)
             or any(map(self._reads_network, parts(e)))
         )

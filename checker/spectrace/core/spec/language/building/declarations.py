@@ -16,7 +16,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.building.children import (
@@ -165,6 +165,9 @@ class Declarations(Children):
             span_over(c[: 2 + single]), self.ident(c[1 + single]), single, nodes(c)
         )
 
+    def dials(self, c: list[Any]) -> s.Decl:
+        return s.Dials(head_span(c), self.idents(c[1:]))
+
     def handler(self, c: list[Any]) -> s.Decl:
         fair, c = _fairness(c)
         fields = self.idents(c[3 : c.index(")")]) if c[2] == "(" else None
@@ -301,6 +304,12 @@ class Declarations(Children):
     def learns(self, c: list[Any]) -> s.Event:
         return self.event_of("notice", c)
 
+    def refused(self, c: list[Any]) -> s.Event:
+        return replace(self.event_of("refusal", c), to=c[3])
+
+    def listens(self, c: list[Any]) -> s.Event:
+        return s.Event(span_over(c), "listen", c[0], to=c[3])
+
     def breaks(self, c: list[Any]) -> s.Event:
         return s.Event(span_over(c), "disconnect", c[-3], to=c[-1], connection=c[3])
 
@@ -378,6 +387,9 @@ class Declarations(Children):
 
     def run(self, c: list[Any]) -> s.Stmt:
         return s.Run(c[0].span, c[0])
+
+    def close(self, c: list[Any]) -> s.Stmt:
+        return s.Close(head_span(c), c[1] if len(c) > 2 else None, after(c, "on"))
 
     def send(self, c: list[Any]) -> s.Stmt:
         args = self.message_fields(c)

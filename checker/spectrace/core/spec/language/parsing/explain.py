@@ -325,7 +325,7 @@ GROUPS: list[tuple[str, str, str]] = [
     (
         "a variable, definition, action or `on …`",
         "ON DURABLE",
-        "IMPORT STEPS VAR GHOST DURABLE DEF ACTION ON JOINTLY STRONGLY FAIR _DEDENT",
+        "IMPORT STEPS DIALS VAR GHOST DURABLE DEF ACTION ON JOINTLY STRONGLY FAIR _DEDENT",
     ),
     (
         "a step, `if`, `while` or `either`",

@@ -43,6 +43,8 @@ def format_declaration(d: s.Decl) -> list[Doc]:
     match d:
         case s.SortDecl():
             return _fill_names("sort", d.names)
+        case s.Dials():
+            return _fill_names("dials", d.names)
         case s.EnumDecl():
             return _fill_names(f"enum {d.name.name} =", d.members)
         case s.ParamDecl():
@@ -225,6 +227,11 @@ def format_statement(stmt: s.Stmt) -> list[Doc]:
             if stmt.to:
                 docs += [word(" to ", stmt.to), Nest(format_expr(stmt.to))]
             return docs
+        case s.Close():
+            docs = [word("close", stmt)]
+            for before, e in (" ", stmt.peer), (" on ", stmt.number):
+                docs += [word(before, e), Nest(format_expr(e))] if e else []
+            return docs
         case s.Pass():
             return [word("pass", stmt)]
         case s.Run():
@@ -281,6 +288,8 @@ def format_event(e: s.Event) -> list[Doc]:
         "duplication": "the network duplicates ",
         "disconnect": f"the network breaks {connection} between {actor} and {other}",
         "notice": f"{actor} learns that {connection} to {other} is broken",
+        "refusal": f"{actor} learns that {other} is down",
+        "listen": f"{actor} listens for {other} again",
     }[e.kind]
     docs: list[Doc] = [word(start + (e.name.name if e.name else ""), e)]
     if e.args is not None:

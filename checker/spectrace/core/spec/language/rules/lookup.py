@@ -205,7 +205,7 @@ def _check_connection(checker: TypeChecker, e: s.Name) -> ir.Expr:
     if checker.scope.is_handler:
         checker.names.require_tcp("`connection`", e.span)
     else:
-        hint = "a handler can pass it to a definition, or store it in a variable"
+        hint = "`connection(p)` is the current one to p; a handler can pass its own to a definition"
         checker.report.error("E203", "only a handler has a `connection`", e.span, "a name", hint)
     return ir.Local(INT, CONNECTION, span=e.span)
 

@@ -20,7 +20,7 @@ from spectrace.core.spec.typed.traversal import map_parts, parts, rewrite
 from spectrace.core.spec.typed.types import Unknown
 
 SELECTORS = ("index", "item", "field", "shape_field")
-PRIMEABLE = (ir.Read, ir.Sent, ir.InFlight, ir.Enabled, ir.Byzantine, ir.Call)
+PRIMEABLE = (ir.Read, ir.Sent, ir.InFlight, ir.Enabled, ir.Byzantine, ir.Call, ir.CurrentConnection)
 
 
 def check_prime(checker: TypeChecker, e: s.Prime) -> ir.Expr:

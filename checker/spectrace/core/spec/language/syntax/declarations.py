@@ -239,6 +239,13 @@ Stage: TypeAlias = (
 
 
 @dataclass(slots=True)
+class Dials(Decl):
+    """`dials A, B` in a process, which makes it the client of these kinds."""
+
+    names: list[Ident]
+
+
+@dataclass(slots=True)
 class ProcessDecl(Decl):
     """`process P`: one process for each value of the type P, or just one if `single`."""
 

@@ -26,7 +26,8 @@ class Event(Node):
     """A line of a scenario: a step as a trace prints it, `...` or `expect`.
 
     `kind` is "anything" (for `...`), "expect", or the kind of step: "action", "handler", "crash",
-    "stop", "byzantine", "loss", "duplication", "disconnect" or "notice" (`on disconnect`).
+    "stop", "byzantine", "loss", "duplication", "disconnect", "notice" (`on disconnect`), "refusal"
+    or "listen".
     """
 
     kind: str

@@ -86,6 +86,14 @@ class Run(Stmt):
 
 
 @dataclass(slots=True)
+class Close(Stmt):
+    """`close`, `close peer` or `close peer on number`."""
+
+    peer: Expr | None
+    number: Expr | None
+
+
+@dataclass(slots=True)
 class Send(Stmt):
     message: Ident
     args: list[Expr] | None

@@ -1,0 +1,64 @@
+"""What the steps of a node keep of its connections, if the spec says `dials`, `close` or asks.
+
+For each kind of peer, a process gets hidden variables. `used P Q` has the current numbers, so a
+step numbers its own messages. `closed P Q` tells the runtime what the last step with a `close` has
+closed. The runtime sets `used P Q` before a restart, and knows which connections have ended.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.spec.instantiate.ends import End, Ends
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.connections import USED
+from spectrace.core.spec.typed.instance import Var, hidden_var
+from spectrace.core.spec.typed.operators.table import apply
+from spectrace.core.spec.typed.traversal import Block, statements
+from spectrace.core.spec.typed.values import Map, Value
+
+CLOSED = "closed"
+
+
+class LocalEnds(Ends):
+    def list_variables(self) -> Iterator[Var]:
+        for process, peer in self.model.connected:
+            yield self._declare(USED, process, peer, self.numbers, 0)
+            if (process, peer) in self.model.closing:
+                yield self._declare(CLOSED, process, peer, self.make_set(), frozenset())
+
+    def _declare(self, word: str, process: str, peer: str, t: types.Type, first: Value) -> Var:
+        whole = self.make_map(process, peer, t)
+        assert isinstance(whole, types.MapOf)
+        row = Map((x, first) for x in types.values(self.get_identities(peer)))
+        name = f"{word} {process} {peer}"
+        if self.model.processes[process].ident is None:
+            return replace(
+                hidden_var(name, whole, Map({process: row}), "connection"), process=process
+            )
+        var = hidden_var(name, whole.val, row, "connection")
+        return replace(var, type=whole, keyed=True, process=process)
+
+    def connect(self, body: Block, process: str, origin: End | None = None) -> Block:
+        """A step that may close something first forgets what the one before it has closed."""
+        resets = []
+        for peer in sorted({s.peer for s in statements(body) if isinstance(s, ir.Close)}):
+            end = self.make_end(process, peer)
+            nothing = self._declare(CLOSED, process, peer, self.make_set(), frozenset())
+            assert isinstance(nothing.init, ir.Const)
+            row = nothing.init if nothing.keyed else apply("index", nothing.init, end.me)
+            resets.append(ir.Assign(nothing.name, (end.me,), row))
+        return (*resets, *super().connect(body, process, origin))
+
+    def close(self, end: End, connection: ir.Expr) -> Iterator[ir.Stmt]:
+        more = apply("union", self.read(CLOSED, end), apply("set", connection))
+        yield self.write(CLOSED, end, more)
+        yield from super().close(end, connection)
+
+    def send(self, s: ir.Send, end: End, connection: ir.Expr) -> ir.Stmt:
+        """The runtime closes after the step's messages, so it must not see those sent later."""
+        send = super().send(s, end, connection)
+        if (end.process, end.peer) not in self.model.closing:
+            return send
+        return ir.IfStmt(apply("in_set", connection, self.read(CLOSED, end)), (), (send,))
