@@ -14,6 +14,7 @@ from spectrace.core.report.display import Display
 from spectrace.core.sizing.widening import with_unlimited_capacities
 from spectrace.core.spec.semantics.bounds import is_within_bound
 from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.typed.connections import LOSS
 from spectrace.core.spec.typed.ir import base_name
 from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse
 from spectrace.drivers.models.spec import list_signatures
@@ -81,6 +82,9 @@ class Reference:
 
     def label(self, step, before):
         text = self.display.label(step, before)
+        losses = [str(x) for name, x in step.binders if base_name(name) == LOSS]
+        if set(losses) - {"0"}:
+            return f"{text} (outcome {', '.join(losses)})"
         position = step.chosen.get("at") if step.kind in ("loss", "duplication") else None
         return f"{text} (at position {position})" if position else text
 

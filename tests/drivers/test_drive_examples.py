@@ -66,3 +66,11 @@ def test_pysyncobj_is_rejected_if_it_forgets_its_vote() -> None:
     with mock.patch("pysyncobj.journal.FileJournal.getVotedForNodeId", return_value=None):
         result = drive("drive_pysyncobj.py", steps=2000, tour=False, shrink=False)
     assert result.failure.text == "`vote` differs" and "crashes" in result.inputs[-1]
+
+
+@pytest.mark.slow
+def test_redis_increments_twice_unless_it_has_no_retries() -> None:
+    pytest.importorskip("redis")
+    result = drive("drive_redis_retry.py:Retrying", code_leads=True, shrink=False)
+    assert result.violation == "AtMostOnce" and "INCRBY" in str(result)
+    assert drive("drive_redis_retry.py:Careful", code_leads=True, steps=300, strict=True).exit == 0

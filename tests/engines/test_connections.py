@@ -411,7 +411,6 @@ def test_a_break_needs_connections():
         "prove shop.spec -i crashes --unbounded",
         "prove shop.spec -i crashes --unbounded --find-lemmas",
         "export shop.spec --unbounded --to smt2 -o queries",
-        "drive driver.py",
     ],
 )
 def test_other_commands_refuse_it(command, cli, tmp_path, monkeypatch):
@@ -419,8 +418,6 @@ def test_other_commands_refuse_it(command, cli, tmp_path, monkeypatch):
     (tmp_path / "shop.spec").write_text(PLAIN)
     (tmp_path / "log.ndjson").write_text('{"action": "Buy"}\n')
     (tmp_path / "binding.toml").write_text("")
-    driver = "from spectrace.testing import Driver\nclass Shop(Driver, spec='shop.spec'): ...\n"
-    (tmp_path / "driver.py").write_text(driver)
     result = cli(*command.split())
     assert result.code in (1, 2, 20)
     assert "`network tcp`" in result.err and "shop.spec:2" in result.err

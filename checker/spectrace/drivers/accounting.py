@@ -41,6 +41,7 @@ from spectrace.drivers.assertions import list_used_names
 from spectrace.drivers.driver import MARKS, Driver
 from spectrace.drivers.graph import InputGraph
 from spectrace.drivers.methods import FAULT_HOOKS, REFUSED, RESULT, DriverMethods
+from spectrace.drivers.models.machine import DISCONNECT
 from spectrace.drivers.models.recorded import DrivenRecord
 from spectrace.drivers.player import Player
 from spectrace.drivers.result import DriveResult
@@ -86,6 +87,8 @@ def _enter_steps(account: Account, result: DriveResult, graph: InputGraph, budge
         if counts[name] > 1 and signature.process:
             name = f"{signature.process}.{name}"
             place = None if signature in graph.taken_steps else place
+        if signature.is_implicit and signature.kind != DISCONNECT:
+            continue
         if signature.is_switched_off or (signature in graph.taken_steps and not place):
             continue
         is_skipped = signature in graph.methods.skipped

@@ -30,7 +30,7 @@ from typing import Any
 from spectrace.core.interface.machine import read_run_table
 from spectrace.drivers.driver import MARKS, Driver, Input
 from spectrace.drivers.errors import DriverError, suggest
-from spectrace.drivers.models.machine import DrivenModel, Signature
+from spectrace.drivers.models.machine import CONNECTION, DISCONNECT, DrivenModel, Signature
 from spectrace.drivers.models.requests import DrivenRequests
 from spectrace.drivers.values import SCALARS
 
@@ -90,9 +90,11 @@ class DriverMethods:
         """The actions that the test takes by making requests."""
         # The test delivers messages and makes requests even where the spec refuses them
         # (refusals.py). "refused" in `skip` turns that off for all, and "refused Grant" for one.
-        guarded = [s for s in spec.actions if s.kind == "handler"] + self._requests
+        guarded = [s for s in spec.actions if s.kind == "handler" and not s.is_notice]
+        guarded += self._requests
         refused = {f"{REFUSED} {s.name}" for s in guarded}
-        others = {*FAULTS, REFUSED, *refused, TIMERS, *(p.name for p in spec.machine.properties)}
+        others = {*FAULTS, DISCONNECT, REFUSED, *refused, TIMERS}
+        others |= {p.name for p in spec.machine.properties}
         self.skipped = self.select("skip", spec.actions, also=others)
         self.skips_duplicates = "duplication" in self._list_names("skip")
         self.unrefused = {s for s in guarded if {REFUSED, f"{REFUSED} {s.name}"} & {*driver.skip}}
@@ -173,6 +175,20 @@ class DriverMethods:
         """The names of the methods for messages."""
         return {x.method for (kind, _, _), x in self._bindings.items() if kind == "handler"}
 
+    @property
+    def takes_messages(self) -> bool:
+        return bool(self.list_handlers()) or self.driver.perform is not Driver.perform
+
+    def takes_notice(self, process: str | None) -> bool:
+        """Does the driver want to know when a process of this kind learns of a break?"""
+        keys = {("handler", DISCONNECT, process), ("handler", DISCONNECT, None)}
+        return bool(keys & self._bindings.keys()) or self.driver.perform is not Driver.perform
+
+    def is_silent(self, signature: Signature) -> bool:
+        """Is it a step of a tcp network of which the code sees nothing?"""
+        is_heard = signature.is_notice and self.takes_notice(signature.process)
+        return signature.is_implicit and not is_heard
+
     def takes_message(self, name: str) -> bool:
         """If the code leads: does `@on` ask for a message for which the spec has no handler?"""
         return bool(self._fallback) or ("handler", name, None) in self._bindings
@@ -187,6 +203,7 @@ class DriverMethods:
         binding = self._bindings.get(key) or self._bindings.get((step.kind, step.action, None))
         if binding is None:
             every = {k: x for k, x in self._bindings.items() if k[0] == "handler"}
+            every = {k: x for k, x in every.items() if k[1] != DISCONNECT}
             own = [x for k, x in every.items() if k[2] in (step.process, None)] or [*every.values()]
             own = [x for x in own if x.method == self._fallback] or own
             if len({x.method for x in own}) == 1 and key not in map(_key, self.spec.actions):
@@ -224,6 +241,8 @@ class DriverMethods:
         selected = set()
         for name in self._list_names(attribute):
             found = find_signatures(name, among)
+            if (attribute, name) == ("skip", DISCONNECT):  # a crash still needs the handler
+                found = [s for s in found if not s.is_notice]
             if not found and name not in also:
                 text = f"`{attribute}` has `{name}`, but {self.spec.name} has no such step"
                 raise self._error(text, suggest(name, [s.name for s in among]))
@@ -282,7 +301,7 @@ class DriverMethods:
             return found
         if kind == "handler" and name == ALL_MESSAGES:
             self._fallback = method
-            if candidates:
+            if candidates := [s for s in candidates if not s.is_notice]:
                 return candidates
         if kind == "handler" and self.code_leads:
             return [Signature(kind, name, has_identity=True)]
@@ -296,6 +315,7 @@ class DriverMethods:
         """Raises DriverError if the test would take a step for which the driver has no method."""
         others = self.outputs | self.skipped | self.requested
         wanted = [s for s in self.spec.actions if s not in others and not s.is_switched_off]
+        wanted = [s for s in wanted if not s.is_implicit]
         missing = [s for s in wanted if s.kind in WRITTEN and _key(s) not in self._bindings]
         if missing and not self.code_leads:
             names = ", ".join(dict.fromkeys(f"`{s.name}`" for s in missing))
@@ -328,6 +348,8 @@ class DriverMethods:
         if not isinstance(inspect.getattr_static(self.driver, method), staticmethod | classmethod):
             parameters = parameters[1:]
         binding = None
+        if signature.kind == "handler" and self.spec.network == "tcp":
+            signature = replace(signature, choices=(*signature.choices, CONNECTION))
         if signature not in self.returning:
             binding = _match_parameters(method, parameters, signature)
         # A method without a parameter for the action's `result` has to return that value.
@@ -451,7 +473,7 @@ def _match_parameters(
     by_name = {name: name for name in (*signature.parameters, *signature.choices)}
     if signature.kind == "handler":
         by_name = {"sender": SENDER, **by_name, "message": MESSAGE, "to": ACTOR}
-        required = [ACTOR, MESSAGE]
+        required = [ACTOR, SENDER if signature.is_notice else MESSAGE]
     else:
         required = [ACTOR] * signature.has_identity + list(signature.parameters)
     if signature.kind == "request":
@@ -490,14 +512,13 @@ def _may_omit(omitted: Sequence[str], signature: Signature, taken: Sequence[str]
     """May a method do without these arguments?
 
     Only that of a handler may: it can take all fields instead of the message, and needs no `to` if
-    there is a single process of its kind.
+    there is a single process of its kind. That of `on disconnect` needs no peer.
     """
     if signature.kind != "handler":
         return False
     has_fields = all(field in taken for field in signature.parameters)
-    return all(
-        has_fields if source == MESSAGE else not signature.has_identity for source in omitted
-    )
+    needless = {MESSAGE: has_fields, SENDER: True, ACTOR: not signature.has_identity}
+    return all(needless[source] for source in omitted)
 
 
 def find_signatures(name: str, among: Collection[Signature]) -> list[Signature]:
@@ -521,6 +542,8 @@ def _decorator(signature: Signature) -> str:
 
 def format_definition(signature: Signature, method: str | None = None) -> str:
     """The head of the usual method for a step, such as `def Write(self, worker, value)`."""
+    if signature.is_notice:
+        return f"def {method or 'disconnected'}(self, to, peer)"
     if signature.kind == "handler":
         return f"def {method or 'deliver'}(self, to, message)"
     names = [python_name(name) for name in signature.parameters]

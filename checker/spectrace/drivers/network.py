@@ -22,6 +22,7 @@ from typing import Any, NamedTuple
 from spectrace.core.interface.machine import (
     TYPE,
     ConversionError,
+    Key,
     convert_fields,
     show_plain,
     split_tagged,
@@ -31,7 +32,9 @@ from spectrace.drivers.models.machine import DrivenModel, Label, Message, Messag
 from spectrace.drivers.models.shapes import Record, Value
 from spectrace.drivers.values import snapshot
 
+ORDERED = ("fifo", "tcp")
 UNTRANSLATED = "; with --code-leads, they need no translation"
+ANY_CONNECTION = -1  # the spec decides over which one a message of the code goes
 EVERYONE = object()  # the receiver of a broadcast
 
 
@@ -62,6 +65,17 @@ class Network:
         """Sends a message to every process that handles it, as `send` without `to` does."""
         self._mailbox.post(EVERYONE, message, sender)
 
+    def close(self, to: Any, connection: int | None = None, sender: Any = None) -> None:
+        """Closes the tcp connection that `send` would use, or the one with this number."""
+        self._mailbox.defer_error(self._mailbox._hang_up, to, connection, sender)
+
+    def listen(self, host: str, port: int, serve: Callable[..., Any] | None) -> None:
+        """Offers sockets in memory. `serve(reader, writer)` is awaited for each connection.
+
+        The connection is closed when that returns. With None, connections are refused.
+        """
+        self._mailbox.listen(host, port, serve)
+
     __call__ = send
 
 
@@ -79,17 +93,31 @@ class Mailbox:
         self.translate = translate
         self.ignored = ignored
         self.outbox: list[_Sent] = []
+        self.closes: list[tuple[Any, int | None]] = []  # of this step, each a peer and a number
         # Errors wait for the end of the step, since the code might catch them.
         self.error: Exception | None = None
         self._in_transit: dict[Message, list[Any]] = {}  # the code's objects, the oldest first
 
     def post(self, to: Any, message: Any, sender: Any) -> None:
-        """Puts a message of the code into the outbox. The first error is kept in `error`."""
+        """Puts a message of the code into the outbox."""
+        self.defer_error(self._post, to, message, sender)
+
+    def defer_error(self, function: Callable[..., None], *args: Any) -> None:
+        """Calls a function for the code. The first error is kept in `error`."""
         try:
-            self._post(to, message, sender)
+            function(*args)
         except Exception as error:
             if self.error is None:
                 self.error = error
+
+    def listen(self, host: str, port: int, serve: Any) -> None:
+        hint = "write `network tcp` in the spec, and pass --code-leads or `code_leads=True`"
+        raise DriverError("`listen` needs a tcp network, and that the code leads", hint)
+
+    def _hang_up(self, to: Any, number: int | None, sender: Any) -> None:
+        if self.spec.network != "tcp":
+            raise DriverError("only `network tcp` has connections to close")
+        self.closes.append((to, number))
 
     def close(self) -> None:
         """Drops later messages, and the reference to the driver."""
@@ -116,6 +144,8 @@ class Mailbox:
         try:
             converters = {field: shape.from_plain for field, shape in kind.fields.items()}
             values = convert_fields(name, converters, fields)
+            if self.spec.network == "tcp":
+                values += (ANY_CONNECTION,)
             for address in self._list_addresses(kind, to, sender):
                 self.outbox.append(_Sent(name, values + address, original))
         except ConversionError as error:
@@ -169,7 +199,7 @@ class Mailbox:
 
             set    both must send the same messages, however often
             bag    each message of the code uses up one of the spec
-            fifo   likewise, and that must be the first one left in its channel
+            fifo   likewise, and that must be the first one left in its channel; also in tcp
         """
         is_set = self.spec.network == "set"
         remaining = self._drop_ignored(expected)
@@ -180,7 +210,7 @@ class Mailbox:
         if len(outbox) > 1 and self.spec.network == "bag":
             outbox = sorted(outbox, key=lambda sent: -len(sent.values))
         for sent in outbox:
-            found = [m for m in (expected if is_set else remaining) if _is_same(sent, m)]
+            found = [m for m in (expected if is_set else remaining) if self._is_same(sent, m)]
             if not found:
                 return None
             if is_set:
@@ -194,12 +224,21 @@ class Mailbox:
             pairs.append((message, sent.original))
         return None if remaining else pairs
 
+    def _is_same(self, sent: _Sent, message: Message) -> bool:
+        """Is a message of the code one of the spec? Its values may lack the last, the sender."""
+        if sent.name != message.name:
+            return False
+        values = list(message.values[: len(sent.values)])
+        if self.spec.network == "tcp":
+            values[len(self.spec.messages[sent.name].fields)] = ANY_CONNECTION
+        return sent.values == tuple(values)
+
     def _drop_ignored(self, messages: Sequence[Message]) -> list[Message]:
         return [message for message in messages if message.name not in self.ignored]
 
     def _is_next(self, message: Message, remaining: Sequence[Message]) -> bool:
         """Does no earlier message of its fifo channel remain to be sent?"""
-        if self.spec.network != "fifo":
+        if self.spec.network not in ORDERED:
             return True
         channel = self._channel(message)
         return next(m for m in remaining if self._channel(m) == channel) == message
@@ -218,14 +257,15 @@ class Mailbox:
         has_senders = False
         for sent in self.outbox:
             kind = spec.messages[sent.name]
-            has_sender = len(sent.values) > len(kind.fields) + bool(kind.receiver)
+            unsigned = len(kind.fields) + bool(kind.receiver) + (spec.network == "tcp")
+            has_sender = len(sent.values) > unsigned
             has_senders |= has_sender
             actual.append(spec.describe_message(Message(sent.name, sent.values), has_sender))
         wanted = [spec.describe_message(m, has_senders) for m in self._drop_ignored(expected)]
         text = "the code sends other messages than the spec"
         if sorted(wanted) == sorted(actual):
             text = "the code sends the messages in another order than the spec"
-        elif spec.network != "fifo":
+        elif spec.network not in ORDERED:
             wanted.sort()
             actual.sort()
         return WrongStep(text, ", ".join(wanted) or "nothing", ", ".join(actual) or "nothing")
@@ -237,6 +277,18 @@ class Mailbox:
         for message, original in pairs:
             self._in_transit.setdefault(message, []).append(original)
         self.outbox.clear()
+
+    def forget_lost(self, key: Key, was_refused: bool) -> None:
+        """Drops the objects of the messages that a tcp network has lost on the way to a state.
+
+        Those are the newest, unless a refusal has lost all that were there before its step.
+        """
+        copies = self.spec.count_in_transit(key)
+        for message, originals in list(self._in_transit.items()):
+            count = copies.get(message, 0)
+            self._in_transit[message] = originals[-count:] if was_refused else originals[:count]
+            if not count:
+                del self._in_transit[message]
 
     def take(self, label: Label) -> Any:
         """Returns the code's object for the message that a step receives, loses or duplicates.
@@ -261,8 +313,3 @@ def _make_message(spec: DrivenModel, message: Message) -> Record:
     """A message of the spec as a plain value."""
     fields = zip(spec.messages[message.name].fields.items(), message.values)
     return Record({TYPE: message.name, **{n: shape.to_plain(x) for (n, shape), x in fields}})
-
-
-def _is_same(sent: _Sent, message: Message) -> bool:
-    """Is a message of the code one of the spec? Its values may lack the last one, the sender."""
-    return sent.name == message.name and sent.values == message.values[: len(sent.values)]

@@ -38,6 +38,7 @@ def write_outline(file: str | Path, instance: str | None, folder: Path) -> str:
         is_file = keyword != "instance" and os.path.isfile(value)
         keywords.append(f"{keyword}={_quote(_relate(value, folder) if is_file else value)}")
     signatures = [signature for signature in spec.actions if not signature.is_switched_off]
+    signatures = [signature for signature in signatures if not signature.is_implicit]
     requests = _list_requests(spec)
     signatures = [signature for signature in signatures if signature not in requests.values()]
     methods = [
@@ -112,7 +113,10 @@ def _write_action(signature: Signature) -> list[str]:
 
 
 def _write_handlers(spec: DrivenModel, signatures: list[Signature]) -> Iterator[list[str]]:
-    names = list(dict.fromkeys(s.name for s in signatures if s.kind == "handler"))
+    handlers = [s for s in signatures if s.kind == "handler"]
+    if notice := next((s for s in handlers if s.is_notice), None):
+        yield [f"@on({_quote(notice.name)})", f"{format_definition(notice)}:", UNWRITTEN]
+    names = list(dict.fromkeys(s.name for s in handlers if not s.is_notice))
     if not names:
         return
     lines = [f"@on({', '.join(map(_quote, names))})", "def deliver(self, to, message):"]

@@ -59,7 +59,7 @@ from spectrace.drivers.graph import (
     Situation,
 )
 from spectrace.drivers.methods import RESULT, DriverMethods
-from spectrace.drivers.models.machine import Label
+from spectrace.drivers.models.machine import CONNECTION, Label
 from spectrace.drivers.network import Mailbox
 from spectrace.drivers.observing import Observer
 from spectrace.drivers.refusals import Outstanding, Refusals
@@ -129,6 +129,8 @@ def make_input(
         for given in methods.list_given(signature) + input.choices:
             if argument := label.values.get(given):
                 arguments[given] = argument.shape.to_plain(argument.value)
+    if signature.kind == "handler" and session.spec.network == "tcp":
+        arguments.setdefault(CONNECTION, label.connection)
     return Input(
         signature.kind,
         name,
@@ -262,9 +264,11 @@ class Run(ABC):
         """Sets the code up, and takes inputs until the chooser has none."""
 
     def play(self, choose: Chooser) -> None:
-        self._play_on_new_driver(choose)
+        try:
+            self._play_on_new_driver(choose)
+        finally:
+            self.session.mailbox.close()
         # The finalizers of the code run now, unless its objects are in cycles.
-        self.session.mailbox.close()
         del self.driver, self.session
         scope = self.runtime.scope
         if self.player.waits_for_background and self.behaviour.error is None:
@@ -287,10 +291,14 @@ class Run(ABC):
             try:
                 self._catch_failure(self._run, choose)
             finally:
+                self._end_steps()
                 if methods.driver.teardown is not Driver.teardown:
                     self._catch_failure(self._tear_down)
                 elif self.waiting:
                     self._abandon_calls()
+
+    def _end_steps(self) -> None:  # noqa: B027
+        """Runs before `teardown`, also after a failure."""
 
     def _set_up(self) -> None:
         driver = self.driver
@@ -462,7 +470,7 @@ class _ComparedRun(Run):
         label = input.label
         assert label is not None
         # A Byzantine process has no code. Its step only adds a message to the spec's network.
-        if label.signature.kind == "byzantine":
+        if label.signature.kind == "byzantine" or self.graph.methods.is_silent(label.signature):
             return
         # The tasks that the step starts belong to its process, so that a crash of that can kill
         # them.

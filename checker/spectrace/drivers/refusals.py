@@ -187,6 +187,10 @@ class Refusals:
         inputs += self._list_refused(node, sent - copies.keys(), accepted, is_gone=True)
         if self.graph.spec.network == "set":  # it delivers a message any number of times
             return inputs
+        if link.held and self.graph.spec.network == "tcp":  # a break cannot lose what has arrived
+            inputs = [
+                input for input in inputs if input.name not in ("disconnect", "crash", "stop")
+            ]
         # What the code may have kept is still in the spec's network, but no longer in the real one.
         held = Counter(message for _, _, message in link.held)
         used_up = {message for message, count in held.items() if count >= copies[message]}

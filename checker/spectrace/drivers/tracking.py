@@ -39,11 +39,13 @@ from typing import Any, TypeVar
 
 from spectrace.core.interface.machine import (
     ConversionError,
+    Key,
     OpenCalls,
     Tracker,
     search_breadth_first,
     show_plain,
 )
+from spectrace.drivers.closing import compare_closes
 from spectrace.drivers.driver import Session
 from spectrace.drivers.errors import Mismatch, WrongStep
 from spectrace.drivers.evidence import Evidence
@@ -127,6 +129,7 @@ class Candidates:
         self._by_state = make_tracker(attrgetter("node", "held", "calls"))
         self._by_output = make_tracker(attrgetter("node", "sent", "held", "calls"))
         self._by_messages = make_tracker(partial(_identify_by_messages, graph.spec.network))
+        self._compared: set[Node] = set()  # in a tcp network, the states before this step
         self._has_held = False  # has the code got a refused input in this behaviour?
 
     def begin(self, starts: Sequence[Node]) -> None:
@@ -243,6 +246,8 @@ class Candidates:
             self._compare_replies(session)
         if session.uses_network:
             self._compare_messages(session.mailbox)
+        if session.uses_network and self.graph.spec.network == "tcp":
+            self._compare_connections(session.mailbox)
         if observation is None:
             return
         if len(self.links) > 1:
@@ -339,11 +344,33 @@ class Candidates:
         self.evidence.messages += len(mailbox.outbox)
         mailbox.accept(kept[0][1])
 
+    def _compare_connections(self, mailbox: Mailbox) -> None:
+        """Keeps the candidates that have closed what the code has, and drops lost messages."""
+        paths = map(self._list_new_steps, self.links)
+        self._keep_fitting([compare_closes(self.graph.spec, x, mailbox.closes) for x in paths])
+        mailbox.closes.clear()
+        self._compared = {link.node for link in self.links}
+        last = self.links[0].label
+        was_refused = bool(last and last.signature.is_notice and last.connection is None)
+        mailbox.forget_lost(self.links[0].node.key, was_refused)
+
+    def _list_new_steps(self, link: Link) -> list[tuple[Key, Label, Key]]:
+        """The steps to a candidate since the last comparison; at least one, if it has any."""
+        steps: list[tuple[Key, Label, Key]] = []
+        while link.previous and link.label and not (steps and link.node in self._compared):
+            source = link if link.node in self._compared else link.previous
+            steps.insert(0, (source.node.key, link.label, link.node.key))
+            link = source
+        return steps
+
     def _select_by_variables(self, observation: Mapping[str, Any]) -> None:
         observer = self.observer
         links = self.links
         results = [observer.compare(observation, link.node.key, self.is_first) for link in links]
-        kept = [link for link, difference in zip(links, results) if difference is None]
+        self._keep_fitting(results)
+
+    def _keep_fitting(self, results: Sequence[Mismatch | None]) -> None:
+        kept = [link for link, difference in zip(self.links, results) if difference is None]
         if not kept:
             raise _combine(list(filter(None, results)))
         self.links = kept
@@ -408,7 +435,7 @@ def is_within_bound(link: Link) -> bool:
 
 def _identify_by_messages(network: str, link: Link) -> Hashable:
     """A key that is equal for two links that the same messages of the code fit."""
-    if network == "fifo":
+    if network in ("fifo", "tcp"):
         return link.node, link.held, link.calls, link.sent
     sent = link.sent if network == "set" else Counter(link.sent).items()
     return link.node, link.held, link.calls, frozenset(sent)

@@ -91,6 +91,13 @@ if TYPE_CHECKING:
         OpenSize,
         has_capacities,
     )
+    from spectrace.core.spec.typed.connections import (
+        FINISHED,
+        LOSS,
+        NOTICED,
+        USED,
+        list_first_messages,
+    )
     from spectrace.core.spec.typed.instance import (
         Instance,
         MessageType,

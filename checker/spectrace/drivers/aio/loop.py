@@ -85,6 +85,7 @@ class VirtualLoop(asyncio.BaseEventLoop):
         self.callbacks: deque[_Callback | _Timer] = deque()  # those that are ready
         self.timers: list[_Timer] = []  # a heap
         self.refusal: DriverError | None = None  # the first one, since the code may catch it
+        self.deliver: Callable[[], bool] = bool  # ends a wait for the network, if it returns true
         self._generators: WeakSet[Any] | None = None
         self._incarnations: dict[Hashable, Incarnation] = {}
         # callbacks of killed processes, which run only to clean up
@@ -132,6 +133,7 @@ class VirtualLoop(asyncio.BaseEventLoop):
         self.callbacks.clear()
         self.timers.clear()
         self.tasks.clear()
+        self.deliver = bool
 
     @property
     def has_ready(self) -> bool:
@@ -295,7 +297,8 @@ class VirtualLoop(asyncio.BaseEventLoop):
     def _refuse_io(self, *args: Any, **options: Any) -> NoReturn:
         self.refuse(
             "the code uses a socket, a pipe or a subprocess through the driver's event loop",
-            "give it a stand-in such as `self.gated(...)`, or use `spectrace drive -- COMMAND`; "
+            "give it a stand-in such as `self.gated(...)`, or for a TCP client "
+            "`self.network.listen(...)`, or use `spectrace drive -- COMMAND`; "
             "with `threads`, name its async functions in `clients`",
         )
 

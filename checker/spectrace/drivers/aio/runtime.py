@@ -105,6 +105,10 @@ class Runtime:
             del self._driver, self._scheduler  # so the code's finalizers run now
 
     @property
+    def loop(self) -> VirtualLoop:
+        return self._loop
+
+    @property
     def now(self) -> float:
         return self._loop.now
 
@@ -218,7 +222,7 @@ class Runtime:
         for _ in range(self._driver.max_turns):
             if task.done():
                 return _result_of(task)
-            if not self._loop.has_ready:
+            if not (self._loop.has_ready or self._loop.deliver()):
                 when = self._loop.next_timer()
                 if when is None:
                     break

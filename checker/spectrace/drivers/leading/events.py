@@ -9,17 +9,21 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Hashable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cache, lru_cache
 from typing import Any, NamedTuple
 
+from spectrace.drivers.aio.transport import MemoryTransport, Segment
 from spectrace.drivers.graph import AbstractInput, Situation
-from spectrace.drivers.models.machine import Label, Signature
+from spectrace.drivers.models.machine import DISCONNECT, Label, Signature
 
 make_signature = cache(Signature)  # they are compared by identity
 DELIVERY = Signature("handler", "delivery")
 REDELIVERY = Signature("handler", "redelivery")
+PORTION = Signature("handler", "portion")  # of the bytes on their way, in place of one write
+BREAK = Signature(DISCONNECT, DISCONNECT)
 TEXTS = {
+    "portion": "{to} receives a portion of the {message}",
     "delivery": "{to} receives {message}",
     "redelivery": "{to} again receives {message}",
     "loss": "the network loses {message} to {to}",
@@ -34,6 +38,40 @@ class Process(NamedTuple):
     def __str__(self) -> str:
         is_numbered = self.kind and type(self.identity) is int
         return f"{self.kind} {self.identity}" if is_numbered else str(self.identity)
+
+
+@dataclass(eq=False, slots=True)
+class End:
+    """One side of a tcp connection."""
+
+    process: Process
+    is_open: bool
+    socket: MemoryTransport | None = None
+    """None on a connection of messages."""
+    connection: Connection = field(init=False)
+    other: End = field(init=False)
+
+
+@dataclass(eq=False, slots=True)
+class Connection:
+    number: int
+    key: Hashable
+    """It stays the same if shrinking leaves out other connections."""
+    ends: tuple[End, End]
+    is_accepted: bool = True
+    has_delivered: bool = False
+    is_broken: bool = False
+    """Is all lost that is sent on it from now on?"""
+
+    def __post_init__(self) -> None:
+        for end, other in (self.ends, self.ends[::-1]):
+            end.connection, end.other = self, other
+
+    def make_break(self) -> Event:
+        one, other = (end.process for end in self.ends)
+        verb = "breaks" if self.is_accepted else "refuses"
+        text = f"the network {verb} connection {self.number} between {one} and {other}"
+        return Event(Label(-1, BREAK, {}), (), text, BREAK, key=(BREAK, self.key))
 
 
 @dataclass(eq=False, slots=True)
@@ -54,6 +92,12 @@ class Envelope:
     """The tag of that step, with the name, the receiver and the number."""
     deadline: float = math.inf
     """The virtual time by which it has to arrive, if the driver has a `max_delay`."""
+    end: End | None = None
+    """In a tcp network, where it arrives."""
+    lanes: tuple[Hashable, ...] = ()
+    """There it cannot overtake an envelope with which it shares one of these."""
+    taken: int = 0
+    """How many of its bytes have arrived in portions."""
 
 
 @dataclass(eq=False, slots=True)
@@ -123,7 +167,8 @@ class Offer(Situation):
         faults = (
             self.find((x.signature, key)) for x in self.message_faults for key in self.pending
         )
-        return *filter(None, events), *self.actions.values(), *filter(None, faults)
+        portions = (self.find((PORTION, key)) for key in self.deliveries)
+        return *filter(None, [*events, *portions]), *self.actions.values(), *filter(None, faults)
 
     @property
     def is_empty(self) -> bool:
@@ -132,8 +177,11 @@ class Offer(Situation):
     def find(self, key: Any) -> Event | None:
         signature, subject = key
         if signature.kind == "handler":
-            messages = self.deliveries if signature is DELIVERY else self.redeliveries
-            return _make_event(signature, messages[subject]) if subject in messages else None
+            message = (self.redeliveries if signature is REDELIVERY else self.deliveries).get(
+                subject
+            )
+            is_possible = message and (signature is not PORTION or message.name is Segment.BYTES)
+            return _make_event(signature, message) if message and is_possible else None
         if message := self.pending.get(subject):
             for fault in reversed(self.message_faults):
                 if fault.signature is signature and fault.target in ("", message.name):
@@ -160,7 +208,13 @@ def _make_event(signature: Signature, message: Envelope, position: int = -1) -> 
     text, label = describe_event(
         signature, message.name, message.number, message.sender, message.receiver
     )
-    event = Event(label, (), f"{text}, sent in step {message.step}", signature)
+    if message.end:
+        text += f" on connection {message.end.connection.number}"
+    if message.end and message.name == DISCONNECT:
+        ended = f"connection {message.end.connection.number} to {message.sender}"
+        text = f"{message.receiver} learns that {ended} is {message.content or 'broken'}"
+    cause = "since" if message.name == DISCONNECT else "sent in"
+    event = Event(label, (), f"{text}, {cause} step {message.step}", signature)
     event.key = signature, message.key
     event.envelope = message
     event.position = position

@@ -83,11 +83,17 @@ class SimulatedNetwork(Mailbox):
         content = snapshot(message)
         for receiver in self._find_receivers(to, name):
             envelope = self._number(Envelope(name, content, fields, origin, receiver, self._step))
-            self.sent.append(envelope)
-            if self.methods.driver.max_delay is not None:
-                envelope.deadline = self._runtime.now + self.methods.driver.max_delay
-            if receiver not in self.stopped:
-                self.pending[envelope.key] = envelope
+            self.note_sent(envelope)
+            self._enqueue(envelope)
+
+    def note_sent(self, envelope: Envelope) -> None:
+        self.sent.append(envelope)
+        if self.methods.driver.max_delay is not None:
+            envelope.deadline = self._runtime.now + self.methods.driver.max_delay
+
+    def _enqueue(self, envelope: Envelope) -> None:
+        if envelope.receiver not in self.stopped:
+            self.pending[envelope.key] = envelope
 
     def _remember(self, to: Any, message: Any, sender: Any) -> None:
         try:
@@ -121,6 +127,11 @@ class SimulatedNetwork(Mailbox):
             pass
         is_word = isinstance(name, str) and name.replace("-", "_").isidentifier()
         return str(name) if is_word else "a message", {}
+
+    def find_sender(self, given: Any = None) -> Process | None:
+        """By default, that is the process whose code is running."""
+        running = INCARNATION.get()
+        return self.find_process(running.process if running and given is None else given)
 
     def find_process(self, address: Any) -> Process | None:
         if address is None:

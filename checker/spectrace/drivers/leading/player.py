@@ -1,7 +1,7 @@
 """Plays one behaviour in which the code leads. These events are offered before each step:
 
 - the driver's actions and the instance's faults, where no guard is false in the observed state;
-- the delivery of the messages that the code has sent;
+- the delivery of the messages or bytes that the code has sent, and the breaks of connections;
 - the passing of time up to the next timer of the event loop;
 - the requests of clients, whose history is checked at the end.
 
@@ -22,6 +22,8 @@ from spectrace.drivers.driver import Input, Reply
 from spectrace.drivers.errors import DriverError, Mismatch, NothingWaits, WrongHistory
 from spectrace.drivers.graph import TURN, AbstractInput, InputGraph, Plan
 from spectrace.drivers.leading.events import (
+    BREAK,
+    PORTION,
     Envelope,
     Event,
     MessageFault,
@@ -32,8 +34,9 @@ from spectrace.drivers.leading.events import (
 from spectrace.drivers.leading.guards import FAULT_TEXTS, Guards
 from spectrace.drivers.leading.monitor import Monitor
 from spectrace.drivers.leading.network import SimulatedNetwork
+from spectrace.drivers.leading.sockets import SocketNetwork
 from spectrace.drivers.methods import TIMERS
-from spectrace.drivers.models.machine import Label, Signature
+from spectrace.drivers.models.machine import DISCONNECT, Label, Signature
 from spectrace.drivers.models.observed import ObservedModel
 from spectrace.drivers.models.requests import has_values
 from spectrace.drivers.player import Behaviour, Chooser, Player, Run, check_observation, make_input
@@ -48,11 +51,12 @@ TIMER = Event(Label(-1, TIME, {}), (), "the next timer fires", TIME, key=(TIME, 
 
 
 class Effects(NamedTuple):
-    """Who has taken a step, and what the code has sent and replied in it."""
+    """Who has taken a step, and what the code has sent, replied and read from a socket in it."""
 
     process: Process | None
     sent: list[Envelope]
     replies: list[str]
+    read: list[bytes]
 
 
 @dataclass(eq=False)
@@ -83,6 +87,8 @@ class SimulationPlayer(Player):
         self.used_handlers: dict[Hashable, str | None] = {}  # by kind of message
         self.undelivered: set[str] = set()
         self.routes: dict[Hashable, list[Process]] = {}
+        self.listeners: set[str] = set()  # the addresses of the sockets in memory
+        self.reached: set[str] = set()  # those to which the code has tried to connect
         self.has_held_time = False
         self.has_exceeded_delay = False
         self.loses_messages = (
@@ -113,6 +119,7 @@ class SimulatedRun(Run):
         self.endings: list[tuple[int, str]] = []  # the numbers of calls, with their statuses
         self._actions: dict[Hashable, Event] | None = None  # until this step needs them
         self._message_faults: list[MessageFault] | None = None  # likewise, after a fault
+        self._crashes = 0  # each takes a bit of the seed for what it does to connections
         self.limits_calls = True
         self.crashed_at: dict[Hashable, int] = {}  # the step of each process's last crash
         self.open_calls: dict[int, tuple[Event, int]] = {}  # by number, each with its step
@@ -120,20 +127,35 @@ class SimulatedRun(Run):
 
     def _make_mailbox(self) -> SimulatedNetwork:
         reads = {name for names in self.monitor.reads for name in names}
-        self.network = SimulatedNetwork(
+        kind = SocketNetwork if self.graph.spec.network == "tcp" else SimulatedNetwork
+        self.network = kind(
             self.methods, self.driver.translate, reads, self.runtime, self.player.routes
         )
+        self.tcp = self.network if isinstance(self.network, SocketNetwork) else None
         self.network.undelivered = self.player.undelivered
         return self.network
 
     def _run(self, choose: Chooser) -> None:
-        self.behaviour.effects.append(Effects(None, self.network.sent, []))
+        self.behaviour.effects.append(Effects(None, self.network.sent, [], []))
+        self._deliver_promptly(True)
         self._set_up()
+        self._deliver_promptly(False)
         self.began = self.runtime.now
         self._observe()
         self.limits_calls = isinstance(choose, Walker)  # a replay may have the calls of a recovery
         self._take_steps(choose)
         self._check_history(self.history)
+
+    def _deliver_promptly(self, is_on: bool) -> None:
+        """Lets an async `setup` or `teardown` use sockets, although it is no part of the walk."""
+        self.runtime.loop.deliver = self.tcp.deliver_next if self.tcp and is_on else bool
+
+    def _end_steps(self) -> None:
+        self.network.begin_step(len(self.inputs) + 1, None)  # no report shows what follows
+        self._deliver_promptly(True)
+        if self.tcp:
+            self.player.listeners.update(x.name for x in self.tcp.listeners.values())
+            self.player.reached |= self.tcp.reached
 
     def _check_history(self, history: OpenCalls) -> None:
         requests = self.methods.requests
@@ -194,6 +216,10 @@ class SimulatedRun(Run):
         events = [*requests, *self.player.guards.list_actions(), *self.armed.values()]
         if self.network.stopped:
             events = [x for x in events if find_process(x) not in self.network.stopped]
+        counter, budget = self.graph.spec.break_budget
+        if self.tcp and self.monitor.known.get(counter, 0) < budget:
+            is_skipped = DISCONNECT in self.driver.skip
+            events += [x.make_break() for x in self.tcp.list_breakable() if not is_skipped]
         has_timer = self.runtime.has_timers and self.runtime.at_rest
         if has_timer and not (self._holds_timers() or self._must_deliver_first()):
             events.append(TIMER)
@@ -274,7 +300,7 @@ class SimulatedRun(Run):
     def _begin_step(self, input: AbstractInput, tag: Hashable, process: Process | None) -> None:
         self.inputs.append(input)
         self.network.begin_step(len(self.inputs), tag)
-        self.behaviour.effects.append(Effects(process, self.network.sent, []))
+        self.behaviour.effects.append(Effects(process, self.network.sent, [], []))
         self.runtime.act_as(process.identity if process else None)
         self.runtime.scope.step = input.name
 
@@ -288,6 +314,8 @@ class SimulatedRun(Run):
         label = event.label
         assert label
         kind = label.signature.kind
+        if self.tcp and self._perform_in_network(self.tcp, event):
+            return None
         if kind in BUDGETED_FAULTS:
             self._message_faults = None
             arguments = {name: x.value for name, x in label.values.items()}
@@ -296,6 +324,10 @@ class SimulatedRun(Run):
             )
         if envelope := event.envelope:
             self.network.apply(envelope, label.signature)
+            if envelope.name == DISCONNECT and not self.methods.takes_notice(
+                envelope.receiver.kind
+            ):
+                return None
             step = self._make_message_input(kind, envelope, event.text)
         else:
             step = make_input(self.methods, self.session, event, label)
@@ -304,18 +336,40 @@ class SimulatedRun(Run):
             self._call(event, step)
             return None
         timers = self.runtime.list_timers() if kind in FAULT_TEXTS else []
+        if self.tcp and kind in FAULT_TEXTS:  # first, since its restart may connect at once
+            spares = bool(self.behaviour.plan.seed >> self._crashes & 1)
+            self._crashes += 1
+            self.tcp.crash(Process(step.process, step.actor), kind == "stop", spares)
         task = self.runtime.step(self.driver.perform, step)
         if kind in FAULT_TEXTS:
             self._end_process(event, timers)
         return task
 
+    def _perform_in_network(self, network: SocketNetwork, event: Event) -> bool:
+        """Takes a step for which the driver has no method, or returns False."""
+        if event.signature is BREAK:
+            counter, known = self.graph.spec.break_budget[0], self.monitor.known
+            self.monitor.known = known | {counter: known[counter] + 1}
+            network.sever(next(x for x in network.connections if (BREAK, x.key) == event.key))
+            return True
+        if not ((envelope := event.envelope) and envelope.end and envelope.end.socket):
+            return False
+
+        def deliver() -> None:
+            seed = self.behaviour.plan.seed if event.signature is PORTION else None
+            if data := network.deliver(envelope, seed):
+                self.behaviour.effects[-1].read.append(data)
+
+        self.runtime.step(deliver)
+        return True
+
     def _make_message_input(self, kind: str, envelope: Envelope, text: str) -> Input:
         process, actor = envelope.receiver
         fields = snapshot(envelope.fields) if envelope.fields and kind == "handler" else {}
         sender = envelope.sender and envelope.sender.identity
-        message = snapshot(envelope.content)
+        message = None if envelope.name == DISCONNECT else snapshot(envelope.content)
         step = Input(kind, envelope.name, process, actor, fields, message, sender, text)
-        key = envelope.name, process, bool(fields)
+        key = envelope.name, process, len(fields)
         if kind == "handler" and key not in self.player.used_handlers:
             self.player.used_handlers[key] = self.methods.bind_message(step)
         return step

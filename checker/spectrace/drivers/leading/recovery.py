@@ -406,7 +406,8 @@ class _RecoveringRun(SimulatedRun):
             is_skipped = step in self.methods.skipped
             if step.kind == "handler" and is_skipped:
                 return f"`{step.name}` is in `skip`"
-            if step.kind != "action" or step.is_switched_off or step.name in self._resting:
+            is_idle = step.is_switched_off or step.is_implicit or step.name in self._resting
+            if step.kind != "action" or is_idle:
                 continue
             if position not in player.guards.positions and step not in taken:
                 is_enabled = any(
@@ -463,7 +464,7 @@ class _RecoveringRun(SimulatedRun):
         begun: list[tuple[str, str]] = []
         states = self.behaviour.states
         steps = zip(self.inputs, self.behaviour.effects[1:], states, states[1:])
-        for event, (process, sent, _), before, state in steps:
+        for event, (process, sent, *_), before, state in steps:
             node = str(process)
             if isinstance(event, Event) and node in self._goals.nodes:
                 if event.name == "crash" and self._goals.protocol.fails:

@@ -18,10 +18,14 @@ from spectrace.core.interface.diagrams import (
 from spectrace.core.interface.machine import TYPE, Property, State, show_plain
 from spectrace.core.interface.reports import STOPS, Text, Unchecked, format_count, text
 from spectrace.core.interface.search import Step, Trace
+from spectrace.drivers.aio.transport import Segment
 from spectrace.drivers.leading.events import Envelope, Event
 from spectrace.drivers.leading.player import SimulatedBehaviour
+from spectrace.drivers.models.machine import DISCONNECT
 from spectrace.drivers.models.observed import ObservedModel
 from spectrace.drivers.result import DriveResult
+
+SHOWN_BYTES = 120
 
 
 @dataclass(repr=False)
@@ -115,7 +119,7 @@ class ObservedTrace:
 
     def _draw_step(self, number: int) -> DrawnStep:
         input = self._inputs[number - 1]
-        process, envelopes, _ = self._behaviour.effects[number]
+        process, envelopes, *_ = self._behaviour.effects[number]
         name, message = input.name, None
         if isinstance(input, Event) and (taken := input.envelope):
             sender = str(taken.sender) if taken.sender else None
@@ -160,6 +164,7 @@ class ObservedTrace:
         steps = []
         for step, effects in zip(self._steps, self._behaviour.effects[1:]):
             lines = [*(Text(f"sends {x}") for x in step.sends), *map(Text, effects.replies)]
+            lines[:0] = [Text(f"reads {show_bytes(data)}") for data in effects.read]
             lines += text.format_changes(step.changes) if step.changes else []
             steps.append((step.label, lines))
         first = [Text(head, text.BOLD), *text.format_values(self._format_first())]
@@ -187,8 +192,20 @@ class ObservedTrace:
         return replace(cells, first=first, steps=mark_failure(self._steps), **fields)
 
 
+def show_bytes(data: bytes) -> str:
+    rest = f"… ({len(data):,} bytes)" if len(data) > SHOWN_BYTES else ""
+    return f"{data[:SHOWN_BYTES]!r}{rest}"
+
+
 def _show(envelope: Envelope) -> str:
+    where = f" on connection {envelope.end.connection.number}" if envelope.end else ""
+    return _show_content(envelope) + where
+
+
+def _show_content(envelope: Envelope) -> str:
     content = envelope.content
+    if isinstance(envelope.name, Segment) or envelope.name == DISCONNECT:
+        return show_bytes(content) if envelope.name is Segment.BYTES else str(envelope.name)
     fields = content if isinstance(content, dict) else getattr(content, "__dict__", None)
     if not fields:
         return show_plain(content)

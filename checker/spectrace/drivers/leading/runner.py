@@ -17,7 +17,7 @@ from spectrace.drivers.accounting import enter_members, enter_requests
 from spectrace.drivers.assertions import has_assertions
 from spectrace.drivers.errors import PropertyViolation, WrongHistory
 from spectrace.drivers.judging import FEW_TRANSITIONS, Judge
-from spectrace.drivers.leading.events import DELIVERY, Event
+from spectrace.drivers.leading.events import BREAK, DELIVERY, Event
 from spectrace.drivers.leading.player import SimulatedBehaviour
 from spectrace.drivers.leading.recovery import HASTY_PATIENCE, PATIENCE, RecoveringPlayer
 from spectrace.drivers.leading.result import ObservedTrace, SimulationResult
@@ -186,11 +186,23 @@ class SimulationRunner(Runner):
         for step in self.graph.spec.actions:
             if step in methods.skipped:
                 yield NotChecked(Unchecked.ACTION, step.name, "in `skip`", remedy, intended=True)
-            elif not (step in covered or step.is_switched_off or step.kind == "handler"):
+            elif step.is_notice and not (step.is_implicit or player.listeners):
+                if not methods.takes_notice(step.process):
+                    reason = "the driver has no method for it"
+                    yield NotChecked(Unchecked.ACTION, "on disconnect", reason, "name it in `@on`")
+            elif step.is_implicit or step.kind == "handler":
+                continue
+            elif not (step in covered or step.is_switched_off):
                 reason = (
                     "never taken" if methods.is_called(step) else "the driver has no method for it"
                 )
                 yield NotChecked(Unchecked.ACTION, step.name, reason, remedy)
+        wants_breaks = player.listeners or self.graph.spec.break_budget[1]
+        if wants_breaks and not (player.counts[BREAK] or BREAK.name in methods.driver.skip):
+            how = "give the instance a `fault disconnect`, and let the code use `self.network`"
+            yield NotChecked(Unchecked.ACTION, BREAK.name, "no connection was broken", how)
+        for name in sorted(player.listeners - player.reached):
+            yield NotChecked(Unchecked.IO, name, "the code never connects to it", "let it do so")
         for name in sorted(s.name for s in methods.unrefused if s.kind == "handler"):
             reason = "it is in `skip`, but the simulated network holds no message back"
             yield NotChecked(Unchecked.CONFIGURATION, f"refused {name}", reason, "do not skip it")

@@ -27,7 +27,9 @@ from typing import Any, NamedTuple
 from spectrace.core.interface.machine import BUDGETED_FAULTS
 from spectrace.drivers.graph import AbstractInput, Plan, Situation
 from spectrace.drivers.leading.events import (
+    BREAK,
     DELIVERY,
+    PORTION,
     REDELIVERY,
     Envelope,
     Event,
@@ -35,6 +37,7 @@ from spectrace.drivers.leading.events import (
     Process,
 )
 from spectrace.drivers.models.machine import Signature
+from spectrace.drivers.network import ORDERED
 from spectrace.drivers.player import Behaviour, Player
 from spectrace.drivers.strategies import MIN_COST, Walker, is_fault
 
@@ -139,7 +142,15 @@ OLD_AFTER_CRASH_CHANCE = 0.3
 STALE_REPLY_CHANCE = 0.6
 REPEAT_CHANCE = 0.3  # that an old message is one that has arrived before
 SAME_PROCESS_WEIGHT = 0.3  # of the actions of the process that has taken the last one
+BREAK_CHANCE = 0.03  # in place of a delivery, besides the chance of a loss
+PORTION_CHANCE = 0.15  # that bytes arrive in other parts than they were written
 RARE_WEIGHT = 0.1  # of crashes that are not aimed, and of actions such as heartbeats
+
+
+def _vary_size(rng: random.Random, offer: Offer, chosen: AbstractInput) -> AbstractInput:
+    envelope = chosen.envelope if isinstance(chosen, Event) else None
+    portion = envelope and envelope.end and offer.find((PORTION, envelope.key))
+    return portion if portion and rng.random() < PORTION_CHANCE else chosen
 
 
 class _RandomWalker(Walker):
@@ -153,7 +164,7 @@ class _RandomWalker(Walker):
         groups = list(_group_by_kind(list(situation.actions.values())).values())
         groups += _group_by_kind([x for events in drawn for x in events if x]).values()
         situation.groups = [list(x) for x in groups]
-        return super().pick(situation)
+        return _vary_size(self.rng, situation, super().pick(situation))
 
     def _draw_events(
         self, offer: Offer, kind: Signature, messages: Mapping[Hashable, Envelope]
@@ -168,7 +179,7 @@ class _Partition:
         self._rng = rng
         self._style = style
         # In a fifo network, one held message would block its link for the rest of the walk.
-        self._release_chance = 1 if system.network == "fifo" else style.release_chance
+        self._release_chance = 1 if system.network in ORDERED else style.release_chance
         kinds = system.identities.items()
         self.processes = dict.fromkeys(Process(kind, x) for kind, names in kinds for x in names)
         self.held: set[Envelope] = set()
@@ -256,7 +267,7 @@ class _PartitionWalker(Walker):
         elif self._last:
             event = self._follow_up(self._last, situation)
         self._last = event or self._choose(situation, ready, size)
-        return self._last
+        return _vary_size(self.rng, situation, self._last)
 
     def _find_ordinary(self, first: Offer) -> None:
         for kind, events in _group_by_kind(list(first.actions.values())).items():
@@ -379,6 +390,10 @@ class _PartitionWalker(Walker):
                 if rng.getrandbits(1):  # one copy of a duplicate comes late
                     self._partition.held.add(message)
                 return event
+        if message.end and rng.random() < self._fault_chances["loss"] + BREAK_CHANCE:
+            event = offer.actions.get((BREAK, message.end.connection.key))
+            if event and self.left <= self._faults_from:
+                return event
         delivery = offer.find_delivery(message)
         assert delivery
         return delivery
@@ -438,6 +453,7 @@ def play_walks(player: Player, rng: random.Random, steps: int, depth: int) -> It
     spec = player.graph.spec
     identities = {x.process: spec.sorts[x.process] for x in spec.actions if x.process}
     faults = {x for x in spec.actions if x.kind in BUDGETED_FAULTS}
+    faults |= {BREAK} if spec.break_budget[1] else set()
     system = Topology(spec.network, identities, faults)
     later_steps = steps - EARLY_STEPS
     while steps > 0:

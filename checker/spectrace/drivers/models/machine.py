@@ -13,7 +13,7 @@ numbers the steps. This module adds what the user's *driver* class needs to take
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, NamedTuple
@@ -33,6 +33,9 @@ from spectrace.drivers.models.shapes import Shape, Value
 
 KeyPath = tuple[Key, Sequence[tuple[int, Key]]]  # the start, then numbers of labels and targets
 Message = Rec  # its values are the fields, then the receiver and the sender if the spec has them
+
+DISCONNECT = "disconnect"  # the kind of a break, and the name of the handler that learns of it
+CONNECTION = "connection"  # the argument with which a handler of a tcp network gets its number
 
 
 class Argument(NamedTuple):
@@ -73,7 +76,7 @@ class Signature:
     """An action, the handlers of one process for one message, or a kind of fault."""
 
     kind: str
-    """"action", "handler", "crash", "stop", "loss", "duplication", "byzantine" or "request"."""
+    """"action", "handler", "request", or a fault, such as "crash" or "disconnect"."""
     name: str
     """The name of the action or the message; for a fault, its kind."""
     process: str | None = None
@@ -84,6 +87,13 @@ class Signature:
     choices: tuple[str, ...] = ()
     is_switched_off: bool = False
     """Do the parameters of the instance rule it out?"""
+    is_implicit: bool = False
+    """Is it a step of a tcp network that the spec does not write, and that needs no method?"""
+
+    @property
+    def is_notice(self) -> bool:
+        """Is it an `on disconnect`? Its peer is the `sender` of its labels."""
+        return self.kind == "handler" and self.name == DISCONNECT
 
 
 @dataclass(eq=False, slots=True)
@@ -107,6 +117,10 @@ class Label:
     is_fair: bool = False
     is_beyond: bool = False
     """Does it lead outside the bound, the state constraint of the instance?"""
+    connection: int | None = None
+    """For a handler of a tcp network, its number; None if a server has refused the connection."""
+    outcome: tuple[Value, ...] = ()
+    """What the network decides in this step, such as how many messages a break loses."""
 
 
 class DrivenModel(ABC):
@@ -119,7 +133,13 @@ class DrivenModel(ABC):
     sorts: Mapping[str, Sequence[Any]]
     """The plain identities of each sort and each kind of process."""
     network: str
-    """One of "set", "bag" and "fifo"."""
+    """One of "set", "bag", "fifo" and "tcp"."""
+    connected: Sequence[set[str]] = ()
+    """In a tcp network, the pairs of kinds of process whose connections can end."""
+    dialling: Collection[tuple[str | None, str | None]] = ()
+    """The pairs of a kind of process and a kind that it dials."""
+    break_budget: tuple[str, int] = ("", 0)
+    """The variable that counts the faults `disconnect`, and how many there may be."""
     source: str = ""
     """The file beside which the settings for `run` are; empty if the language has none."""
     selection: Mapping[str, str]
@@ -145,6 +165,14 @@ class DrivenModel(ABC):
     def has_more_successors(self, key: Key, limit: int) -> bool:
         """Is a state known to have too many successors, without listing them all?"""
         return False
+
+    def count_in_transit(self, key: Key) -> Mapping[Message, int]:
+        """The copies of each message in a tcp network."""
+        return {}
+
+    def read_ends(self, key: Key, label: Label) -> dict[str, tuple[int, set[int]]]:
+        """For each peer of a step's process: the current connection, and those it is done with."""
+        return {}
 
     def list_omissions(self) -> Sequence[NotChecked]:
         """What the files supply, and the instance has left out."""

@@ -30,6 +30,7 @@ from spectrace.core.interface.runtime import replace
 from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import (
     FALSE,
+    LOSS,
     MESSAGE_FAULTS,
     TRUE,
     CompiledInstance,
@@ -205,7 +206,7 @@ class ObservedSpec(ObservedModel):
                 yield NotChecked(Unchecked.CONFIGURATION, name, reason, remedy)
         for name, var in self.instance.vars.items():
             is_budget = var.hidden == "fault" and isinstance(var.type, types.Int) and var.type.hi
-            if is_budget and name not in self._assigned:
+            if is_budget and name not in {*self._assigned, self.spec.break_budget[0]}:
                 reason = "the instance allows them, but the spec has no message for them to hit"
                 remedy = "declare a `message` with a handler"
                 yield NotChecked(Unchecked.CONFIGURATION, name, reason, remedy)
@@ -419,9 +420,14 @@ def _list_uses(e: ir.Expr, is_measured: bool = False) -> Iterator[tuple[str, str
 
 
 def _cut_after_guards(body: Body) -> Body:
-    while body and not any(isinstance(s, ir.Require | ir.Choose) for s in statements(body[-1:])):
+    while body and not any(map(_is_guard, statements(body[-1:]))):
         body = body[:-1]
     return body
+
+
+def _is_guard(s: ir.Stmt) -> bool:
+    """What a tcp network loses is no guard, since some choice is always possible."""
+    return isinstance(s, ir.Require) or (isinstance(s, ir.Choose) and ir.base_name(s.name) != LOSS)
 
 
 def _run(

@@ -27,6 +27,7 @@ from spectrace.core.interface.spec import (
     Transition,
     evaluate,
     ir,
+    list_first_messages,
     obstacle,
     reads,
     run,
@@ -69,6 +70,9 @@ class Receivers:
             # A fifo network is a map of maps of queues, with one queue for each pair of processes.
             if self.instance.network == "fifo":
                 copies.update(q[0] for row in content.values() for q in row.values() if q)
+            elif self.instance.network == "tcp":
+                queues = (queue for row in content.values() for queue in row.values())
+                copies.update(x for queue in queues for x in list_first_messages(queue))
             elif self.instance.network == "bag":
                 copies.update({message: content[message] for message in content})
             else:

@@ -12,7 +12,8 @@ A Byzantine process has no code. In a set network, its step only adds a message,
 not called. In other networks, the message is forged and received in one step. The driver then sees
 an ordinary receipt, whose message is rebuilt from the parameters of that step.
 
-The values of a message are its fields, then its receiver and its sender, if the spec has them.
+The values of a message are its fields, then its receiver and its sender, if the spec has them. In
+a tcp network, the number of its connection comes after the fields.
 
 `self.table` computes the steps of the spec. It knows a state by a `Key`, from which
 `table.readers[name]` reads a variable. It numbers the distinct steps without their states, and
@@ -24,6 +25,7 @@ such as "v#3", back into the user's.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
@@ -35,7 +37,12 @@ from spectrace.core.interface.reports import NotChecked, list_dropped_properties
 from spectrace.core.interface.search import Step, Trace
 from spectrace.core.interface.spec import (
     BEYOND,
+    FAULT_VARIABLES,
+    FINISHED,
+    LOSS,
     MESSAGE_FAULTS,
+    NOTICED,
+    USED,
     Id,
     Instance,
     MessageType,
@@ -53,6 +60,7 @@ from spectrace.core.interface.spec import (
     types,
 )
 from spectrace.drivers.models.machine import (
+    DISCONNECT,
     Argument,
     DrivenModel,
     Label,
@@ -74,24 +82,35 @@ def list_signatures(instance: Instance) -> list[Signature]:
     disabled = find_disabled_actions(instance, {action.name for action in instance.actions})
     for action, (kind, name, process) in zip(instance.actions, names):
         parameters = tuple(ir.base_name(n) for n, _ in action.params if n != "self")
-        if kind == "handler":
-            parameters = tuple(n for n, _ in instance.messages[name].payload.fields)
+        if action.ends or action.is_implicit:
+            parameters = ()
+        elif kind == "handler":
+            parameters = tuple(n for n, _ in _list_fields(instance.messages[name]))
         has_identity = process is not None and instance.model.processes[process].ident is not None
         # A shared signature has the choices of all its actions, and is switched off only if all
         # are.
-        new = Signature(kind, name, process, has_identity, parameters, is_switched_off=True)
+        new = Signature(kind, name, process, has_identity, parameters, (), True, True)
         known = by_name.get((kind, name, process), new)
         chosen = [ir.base_name(s.name) for s in statements(action.body) if isinstance(s, ir.Choose)]
-        choices = tuple(dict.fromkeys([*known.choices, *chosen]))
+        choices = tuple(x for x in dict.fromkeys([*known.choices, *chosen]) if x != LOSS)
         is_off = known.is_switched_off and action.name in disabled
-        by_name[kind, name, process] = replace(known, choices=choices, is_switched_off=is_off)
+        is_implicit = known.is_implicit and (action.is_implicit or kind == DISCONNECT)
+        by_name[kind, name, process] = replace(
+            known, choices=choices, is_switched_off=is_off, is_implicit=is_implicit
+        )
     return [by_name[name] for name in names]
+
+
+def _list_fields(message: MessageType) -> Sequence[tuple[str, types.Type]]:
+    return message.payload.fields[: -1 if message.has_connection else None]
 
 
 def _identify(instance: Instance, action: Transition) -> tuple[str, str, str | None]:
     """The kind, the name and the process of an action's signature."""
     if action.receive:
         return "handler", action.receive.message, action.process
+    if action.kind == "handler":
+        return "handler", DISCONNECT, action.process
     # Such an action is named "byzantine SENDER MESSAGE".
     if action.kind == "byzantine" and instance.network != "set":
         return "handler", action.name.split()[-1], action.process
@@ -111,13 +130,18 @@ class DrivenSpec(DrivenModel):
     def __init__(
         self, bound: Instance, native: bool = True, presenter: SpecPresenter | None = None
     ) -> None:
-        bound.model.require_network(("set", "bag", "fifo"), "a driver")
         presenter = presenter or present_instance(bound)
         self.instance = instance = presenter.instance
         table = make_table(presenter) if native else StepTable(presenter.machine, SpecFaultError)
         super().__init__(presenter, table, list_signatures(instance))
         self._display = presenter.display
         self.network = instance.network
+        self.connected = [set(action.ends) for action in instance.actions if action.ends]
+        kinds = instance.model.processes.items()
+        self.dialling = {(name, x) for name, kind in kinds for x in kind.dials}
+        for name, var in instance.vars.items():
+            if var.hidden == "fault" and name.startswith(FAULT_VARIABLES[DISCONNECT]):
+                self.break_budget = name, types.card(var.type) - 1
         self.source = instance.model.source.name
         is_declared = instance.name in instance.model.instances
         self.selection = {"instance": instance.name} if is_declared else {}
@@ -144,6 +168,23 @@ class DrivenSpec(DrivenModel):
 
     def list_omissions(self) -> Sequence[NotChecked]:
         return list_dropped_properties(self.instance)
+
+    def count_in_transit(self, key: Key) -> Counter[Rec]:
+        networks = (self.table.readers[x](key) for x in {x.channel for x in self.messages.values()})
+        queues = (queue for rows in networks for row in rows.values() for queue in row.values())
+        return Counter(message for queue in queues for message in queue)
+
+    def read_ends(self, key: Key, label: Label) -> dict[str, tuple[int, set[int]]]:
+        readers, kind, ends = self.table.readers, label.signature.process, {}
+        me = label.values["self"].value if "self" in label.values else kind
+        for other in self.instance.model.processes:
+            names = (f"{counter} {kind} {other}" for counter in (USED, NOTICED, FINISHED))
+            rows: list[Any] = [readers[x](key)[me] if x in readers else {} for x in names]
+            used, noticed, finished = rows
+            for peer in used:
+                done = {*range(noticed[peer]), *finished.get(peer, ())}
+                ends[str(self._plain(peer))] = used[peer], done
+        return ends
 
     def find_shape(self, t: types.Type) -> TypedShape:
         if t not in self._shapes:
@@ -174,7 +215,7 @@ class DrivenSpec(DrivenModel):
     def _message_kind(self, message: MessageType) -> MessageKind:
         return MessageKind(
             name=message.name,
-            fields={name: self.find_shape(t) for name, t in message.payload.fields},
+            fields={name: self.find_shape(t) for name, t in _list_fields(message)},
             receiver=self._address_shape(message.to),
             sender=self._address_shape(message.sender),
             receivers=tuple(types.values(message.to)) if message.to else (),
@@ -217,6 +258,8 @@ class DrivenSpec(DrivenModel):
             is_fair=bool(action.fair),
             is_beyond=found.beyond,
         )
+        if self.network == "tcp":
+            self._add_connection(label, action, found)
         if signature.kind == "byzantine":
             label.sent = ()  # no code sends it
         elif action.kind == "byzantine":
@@ -224,6 +267,20 @@ class DrivenSpec(DrivenModel):
         if label.message:
             self._add_message(label, label.message)
         return label
+
+    def _add_connection(self, label: Label, action: Transition, found: StepLabel) -> None:
+        """Moves the parameters and choices that only a tcp network has out of `values`."""
+        own = () if action.kind == "action" and not action.is_implicit else action.params
+        hidden = [(name, x) for name, x in found.choices if name in dict(own) and name != "self"]
+        hidden += [(name, x) for name, x in found.choices if ir.base_name(name) == LOSS]
+        label.outcome = tuple(value for _, value in hidden)
+        names = {ir.base_name(name) for name, _ in hidden}
+        label.values = {name: x for name, x in label.values.items() if name not in names}
+        if label.signature.is_notice:
+            *peer, number = (dict(found.choices)[name] for name, _ in own if name != "self")
+            label.sender = self._plain(peer[0]) if peer else action.ends[1]
+            label.connection = number if number >= 0 else None
+            label.outcome += action.ends
 
     def make_receipt(
         self, action: Transition, signature: Signature, me: Value, message: Rec
@@ -278,6 +335,8 @@ class DrivenSpec(DrivenModel):
         kind = self.messages[message.name]
         if kind.sender:
             label.sender = self._plain(message.values[-1])
+        if self.network == "tcp":
+            label.connection = message.values[len(kind.fields)]
         if label.signature.kind in MESSAGE_FAULTS:
             # The receiver follows the fields.
             label.actor = self._plain(message.values[len(kind.fields)])
@@ -327,7 +386,9 @@ class DrivenSpec(DrivenModel):
         # `found.choices` has the action's parameters first, and then the values of its `choose`s.
         count = len(self.instance.actions[found.action].params)
         chosen = [pair for pair in found.choices[count:] if ir.base_name(pair[0]) in choices]
-        return self._display.label(replace(step, choices=(*found.choices[:count], *chosen)))
+        text = self._display.label(replace(step, choices=(*found.choices[:count], *chosen)))
+        losses = [str(x) for name, x in found.choices if ir.base_name(name) == LOSS]
+        return f"{text} (outcome {', '.join(losses)})" if set(losses) - {"0"} else text
 
     def encode_arguments(self, label: Label) -> dict[str, Any]:
         """Returns a step's parameters, choices and fields, and its `process`, `message` and `from`.

@@ -22,6 +22,7 @@ from spectrace.core.interface.runtime import join_words, perf_counter
 from spectrace.drivers.driver import Driver, Input
 from spectrace.drivers.errors import DriverError, Malfunction, ReturnsResult
 from spectrace.drivers.methods import RESULT
+from spectrace.drivers.models.machine import DISCONNECT
 from spectrace.drivers.process.child import Child, NoAnswer
 from spectrace.drivers.values import to_json
 
@@ -59,10 +60,17 @@ class Greeting(Answer):
 class Sent(msgspec.Struct, forbid_unknown_fields=True):
     """A message that the program has sent."""
 
-    message: dict[str, Any]
+    # absent if the program closes its tcp connection to the receiver instead
+    message: dict[str, Any] | None = None
     # the receiver; absent for a message to every process that handles it
     to: Any = None
     sender: Any = msgspec.field(default=None, name="from")
+    # for that: true, or the number of the connection
+    close: bool | int = False
+
+    def __post_init__(self) -> None:
+        if (self.message is None) == (self.close is False):
+            raise ValueError("an entry of `sent` needs either `message` or `close`")
 
 
 class Did(msgspec.Struct, forbid_unknown_fields=True):
@@ -283,7 +291,9 @@ class ProgramDriver(Driver):
         if self.program.reports_messages:
             network = self.network
             for sent in report.sent or ():
-                if sent.to is None:
+                if sent.message is None:
+                    network.close(sent.to, None if sent.close is True else sent.close, sent.sender)
+                elif sent.to is None:
                     network.broadcast(sent.message, sender=sent.sender)
                 else:
                     network.send(sent.to, sent.message, sender=sent.sender)
@@ -309,7 +319,7 @@ def _request_for(step: Input) -> dict[str, Any]:
         return {"op": step.kind, "process": actor, "args": to_json(step.arguments)}
     operation = {"handler": "deliver", "loss": "lose", "duplication": "duplicate"}[step.kind]
     return {
-        "op": operation,
+        "op": DISCONNECT if step.action == DISCONNECT else operation,
         "to": actor,
         "from": to_json(step.sender),
         "message": to_json(step.message),

@@ -1,0 +1,213 @@
+"""One end of a TCP connection in memory, which behaves like asyncio's transport of a socket.
+
+What it sends goes to a function, and whoever simulates the network calls `receive` on the other
+end. Like a kernel, that only stores the input. The protocol gets it in the next turn of the loop,
+or once reading is resumed.
+
+An end learns no more than a real one would. After the end of the stream it no longer reads, so a
+reset shows only when it writes. And an end that closes with unread input sends a reset.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import errno
+import os
+import socket
+from collections.abc import Callable
+from enum import StrEnum
+from types import SimpleNamespace
+from typing import Any
+
+KERNEL_BYTES = 64 * 1024  # may be on their way before the transport has to buffer any
+HIGH_WATER = 64 * 1024  # asyncio's default
+
+Address = tuple[str, int]
+
+
+class Segment(StrEnum):
+    """What one end sends to the other, as a report names it."""
+
+    DIAL = "a request to connect"
+    ACCEPTANCE = "an acceptance"
+    REFUSAL = "a refusal"
+    BYTES = "bytes"
+    END = "the end of the stream"
+    RESET = "a reset"
+
+
+class MemoryTransport(asyncio.Transport):
+    """send: passes a segment, with its bytes, to the network. on_close: the socket is gone."""
+
+    peer: MemoryTransport
+
+    def __init__(
+        self,
+        loop: asyncio.AbstractEventLoop,
+        own: Address,
+        other: Address,
+        send: Callable[[Segment, bytes], object],
+        on_close: Callable[[], object],
+    ) -> None:
+        super().__init__({"sockname": own, "peername": other, "socket": _imitate(own, other)})
+        self._loop = loop
+        self._send = send
+        self._on_close = on_close
+        self._protocol: Any = None
+        self._inbox = bytearray()
+        self._unread = 0  # of the bytes that it has written
+        self._limits = HIGH_WATER // 4, HIGH_WATER
+        self._is_closing = self._is_lost = self._has_sent_end = False
+        self._has_end = self._has_read_end = self._is_reset = False
+        self._pauses_reading = self._pauses_writing = False
+
+    def start(self, protocol: asyncio.BaseProtocol) -> None:
+        self._protocol = protocol
+        protocol.connection_made(self)
+        self._loop.call_soon(self._read)
+
+    def abandon(self) -> None:
+        """Makes it silent, as the crash of its process or the end of the test does."""
+        self._is_closing = self._is_lost = True
+        self._protocol = None
+
+    def get_protocol(self) -> Any:
+        return self._protocol
+
+    def set_protocol(self, protocol: asyncio.BaseProtocol) -> None:
+        self._protocol = protocol
+
+    # reading
+
+    def receive(self, segment: Segment, data: bytes) -> None:
+        self._inbox += data
+        self._has_end |= segment is Segment.END
+        self._is_reset |= segment is Segment.RESET
+        self._loop.call_soon(self._read)
+
+    def _read(self) -> None:
+        if self._is_reset and self.get_write_buffer_size():  # it is trying to write
+            self._lose(make_error(errno.ECONNRESET))
+        if self._protocol is None or self._has_read_end or not self.is_reading():
+            return
+        if self._inbox:
+            self._pass_bytes()
+            self._loop.call_soon(self._read)
+        elif self._has_end:
+            self._has_read_end = True
+            if not self._protocol.eof_received():
+                self.close()
+        elif self._is_reset:
+            self._lose(make_error(errno.ECONNRESET))
+
+    def _pass_bytes(self) -> None:
+        is_buffered = isinstance(self._protocol, asyncio.BufferedProtocol)
+        buffer = memoryview(self._protocol.get_buffer(-1)).cast("B") if is_buffered else None
+        data = bytes(self._inbox[: None if buffer is None else len(buffer)])
+        del self._inbox[: len(data)]
+        self.peer._unread -= len(data)
+        self._loop.call_soon(self.peer._follow_buffer)
+        if buffer is None:
+            self._protocol.data_received(data)
+            return
+        with buffer:
+            buffer[: len(data)] = data
+        self._protocol.buffer_updated(len(data))
+
+    def is_reading(self) -> bool:
+        return not (self._pauses_reading or self._is_closing)
+
+    def pause_reading(self) -> None:
+        self._pauses_reading = True
+
+    def resume_reading(self) -> None:
+        self._pauses_reading = False
+        self._loop.call_soon(self._read)
+
+    # writing
+
+    def write(self, data: Any) -> None:
+        data = bytes(memoryview(data))
+        if self._has_sent_end and not self._is_closing:
+            raise RuntimeError("Cannot call write() after write_eof()")
+        if self._is_closing or not data:
+            return
+        if self._is_reset:
+            self._lose(make_error(errno.EPIPE if self._has_end else errno.ECONNRESET))
+            return
+        self._unread += len(data)
+        self._send(Segment.BYTES, data)
+        self._follow_buffer()
+
+    def can_write_eof(self) -> bool:
+        return True
+
+    def write_eof(self) -> None:
+        if not (self._has_sent_end or self._is_lost):
+            self._has_sent_end = True
+            self._send(Segment.END, b"")
+
+    def get_write_buffer_size(self) -> int:
+        return 0 if self._is_lost else max(0, self._unread - KERNEL_BYTES)
+
+    def get_write_buffer_limits(self) -> tuple[int, int]:
+        return self._limits
+
+    def set_write_buffer_limits(self, high: int | None = None, low: int | None = None) -> None:
+        if high is None:
+            high = HIGH_WATER if low is None else 4 * low
+        self._limits = high // 4 if low is None else low, high
+        self._follow_buffer()
+
+    def _follow_buffer(self) -> None:
+        """Pauses or resumes the protocol's writing, and ends a close that has waited for room."""
+        size, (low, high) = self.get_write_buffer_size(), self._limits
+        must_pause = size > (low if self._pauses_writing else high)
+        if must_pause != self._pauses_writing and not self._is_lost:
+            self._pauses_writing = must_pause
+            (self._protocol.pause_writing if must_pause else self._protocol.resume_writing)()
+        if self._is_closing and not size:
+            self._lose(None)
+
+    # closing
+
+    def is_closing(self) -> bool:
+        return self._is_closing
+
+    def close(self) -> None:
+        self._is_closing = True
+        if not self.get_write_buffer_size():
+            self._lose(None)
+
+    def abort(self) -> None:
+        self._lose(None)
+
+    def _lose(self, error: OSError | None) -> None:
+        if self._is_lost:
+            return
+        if error is None and (self._inbox or self.get_write_buffer_size()):
+            self._send(Segment.RESET, b"")
+        elif error is None:
+            self.write_eof()
+        self._is_closing = self._is_lost = True
+        self._on_close()
+        if self._protocol is not None:
+            self._loop.call_soon(self._protocol.connection_lost, error)
+
+
+def make_error(number: int) -> OSError:
+    return OSError(number, os.strerror(number))
+
+
+def _imitate(own: Address, other: Address) -> SimpleNamespace:
+    """What libraries use of a transport's socket. Its options have no effect."""
+    return SimpleNamespace(
+        family=socket.AF_INET,
+        type=socket.SOCK_STREAM,
+        proto=socket.IPPROTO_TCP,
+        getsockname=lambda: own,
+        getpeername=lambda: other,
+        setsockopt=lambda *args: None,
+        getsockopt=lambda *args: 0,
+        fileno=lambda: -1,
+    )

@@ -1,0 +1,295 @@
+"""Sockets in memory, with which an unchanged client library runs while the code leads.
+
+The driver listens on a host and port. From then on, the event loop's `create_connection` opens a
+connection of the simulated network (connections.py), and each *segment* is a step of the walk:
+
+    client                        server
+    a request to connect    ─▶    the driver's coroutine starts
+    `connect` returns       ◀─    an acceptance
+    write(b"PING")          ─▶    bytes
+    close()                 ─▶    the end of the stream
+
+A stream has no messages. So a step delivers one write, or a *portion*: any start of all the bytes
+on their way. An end learns of a break by a reset or by the end of the stream, as when a proxy
+closes the connection. A break before the request to connect has arrived is a refusal.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import errno
+import ipaddress
+import random
+import socket
+from collections.abc import Callable
+from contextlib import ExitStack, closing, suppress
+from functools import partial
+from itertools import takewhile
+from typing import Any, NamedTuple
+
+from spectrace.drivers.aio.patches import SharedContext, wrapping
+from spectrace.drivers.aio.transport import Address, MemoryTransport, Segment, make_error
+from spectrace.drivers.leading.connections import TcpNetwork
+from spectrace.drivers.leading.events import Connection, End, Envelope, Process
+
+CLIENT = Process(None, "the client")  # it stands for code that belongs to no process
+FIRST_PORT = 40_000  # of the clients
+REPLACED = ("create_connection", "getaddrinfo", "sock_connect", "start_tls")  # of the loop
+
+_active: list[SocketNetwork] = []  # those that listen, in any thread
+
+
+class Listener(NamedTuple):
+    name: str
+    process: Process
+    serve: Callable[..., Any] | None
+
+
+class SocketNetwork(TcpNetwork):
+    """A tcp network that also has the sockets of one behaviour."""
+
+    def __init__(self, *args: Any) -> None:
+        super().__init__(*args)
+        self.listeners: dict[Address, Listener] = {}
+        self.reached: set[str] = set()
+        """The names of the listeners to which the code has tried to connect."""
+        self._hosts = {"localhost": "127.0.0.1"}
+        self._dialling: dict[End, asyncio.Future[None]] = {}
+        self._connected: dict[socket.socket, MemoryTransport] = {}  # by `sock_connect`
+        self._opened = ExitStack()
+
+    def listen(self, host: str, port: int, serve: Any) -> None:
+        if not self.listeners:
+            self._take_over_loop()
+        if not (isinstance(host, str) and type(port) is int and (serve is None or callable(serve))):
+            hint = 'write `self.network.listen("Server", 6379, self.serve)`'
+            self._loop.refuse("`listen` needs a host, a port and an async function", hint)
+        try:
+            self._hosts[host] = str(ipaddress.ip_address(host))
+        except ValueError:
+            self._hosts.setdefault(host.lower(), f"127.0.1.{len(self._hosts)}")
+        named = self.find_process(host)
+        assert named
+        process = named if named.kind else self.find_sender() or named
+        self.listeners[self._hosts[host.lower()], port] = Listener(f"{host}:{port}", process, serve)
+
+    def _take_over_loop(self) -> None:
+        self._loop = loop = self._runtime.loop
+        for name in REPLACED:
+            setattr(loop, name, getattr(self, name))
+            self._opened.callback(delattr, loop, name)
+        self._opened.enter_context(_PATCHED)
+        _active.append(self)
+        self._opened.callback(_active.remove, self)
+
+    def close(self) -> None:
+        super().close()
+        self._opened.close()
+        for connection in self.connections:
+            for end in connection.ends:
+                if end.socket:
+                    end.socket.abandon()  # or its finalizer would warn
+
+    def find_address(self, host: Any, port: Any) -> Address | None:
+        name = host.decode() if isinstance(host, bytes) else str(host)
+        ip = self._hosts.get(name.lower(), name)
+        return next((x for x in self.listeners if x[0] == ip and str(x[1]) == str(port)), None)
+
+    def _require_address(self, host: Any, port: Any) -> Address:
+        names = " and ".join(listener.name for listener in self.listeners.values())
+        return self.find_address(host, port) or self._loop.refuse(
+            f"the code connects to {host}:{port}, but the driver listens only on {names}",
+            "call `self.network.listen` for it; with `serve=None`, it refuses connections",
+        )
+
+    # ── in place of the methods of the loop ──
+
+    async def getaddrinfo(self, host: Any, port: Any, **options: Any) -> list[Any]:
+        return _describe_address(self._require_address(host, port))
+
+    async def sock_connect(self, sock: socket.socket, address: Any) -> None:
+        self._connected[sock] = await self._dial(self._require_address(*address[:2]))
+
+    async def create_connection(
+        self, protocol_factory: Any, host: Any = None, port: Any = None, **options: Any
+    ) -> tuple[MemoryTransport, Any]:
+        if options.get("ssl"):
+            await self.start_tls()
+        if (sock := options.get("sock")) is None:
+            transport = await self._dial(self._require_address(host, port))
+        else:
+            sock.close()
+            if sock not in self._connected:
+                self.refuse_raw_socket()
+            transport = self._connected.pop(sock)
+        transport.start(protocol := protocol_factory())
+        return transport, protocol
+
+    async def start_tls(self, *args: Any, **options: Any) -> None:
+        self._loop.refuse("sockets in memory have no TLS", "let the client connect without it")
+
+    def refuse_raw_socket(self) -> None:
+        self._loop.refuse(
+            "the code connects a socket outside asyncio, which sockets in memory cannot serve",
+            "use a client that calls `asyncio.open_connection` or `loop.create_connection`",
+        )
+
+    async def _dial(self, address: Address) -> MemoryTransport:
+        listener = self.listeners[address]
+        self.reached.add(listener.name)
+        number = sum(bool(x.ends[0].socket) for x in self.connections)
+        connection = self.open(self.find_sender() or CLIENT, listener.process, number, None)
+        client, server = connection.ends
+        server.is_open = True  # a stopped one still has to refuse
+        own = "127.0.0.1", FIRST_PORT + number
+        transport = client.socket = self._make_transport(client, own, address)
+        server.socket = transport.peer = self._make_transport(server, address, own)
+        transport.peer.peer = transport
+        connection.key = self._send(client, Segment.DIAL).key
+        connection.is_accepted = False
+        self._dialling[client] = self._loop.create_future()
+        try:
+            await self._dialling[client]
+        except BaseException:
+            transport.abort()
+            raise
+        return transport
+
+    def _make_transport(self, end: End, own: Address, other: Address) -> MemoryTransport:
+        send, on_close = partial(self._send, end), partial(self._close, end)
+        return MemoryTransport(self._loop, own, other, send, on_close)
+
+    # ── the network ──
+
+    def _send(self, end: End, segment: Segment, data: bytes = b"") -> Envelope:
+        connection = end.connection
+        is_ordered = segment not in (Segment.RESET, Segment.REFUSAL)
+        envelope = self.transmit(end.other, segment, data, *[end.other] * is_ordered)
+        self.note_sent(envelope)
+        if connection.is_broken:
+            self.pending.pop(envelope.key, None)
+        elif data and not end.other.is_open:
+            self._reset(end)
+        connection.is_broken |= not is_ordered
+        return envelope
+
+    def _close(self, end: End) -> None:
+        """Bytes that come to a closed socket are answered with a reset."""
+        has_bytes = any(x.end is end and x.content for x in self.pending.values())
+        self.shut(end)
+        if has_bytes and not end.connection.is_broken:
+            self._reset(end.other)
+
+    def _reset(self, end: End) -> None:
+        end.connection.is_broken = True
+        self.transmit(end, Segment.RESET, b"")
+
+    def sever(self, connection: Connection) -> None:
+        client, server = connection.ends
+        if not client.socket:
+            super().sever(connection)
+            return
+        connection.is_broken = True
+        if not connection.is_accepted:
+            self.shut(server)
+            self.transmit(client, Segment.REFUSAL, b"")
+            return
+        for end in connection.ends:
+            self.transmit(end, Segment.RESET, b"")
+            self.transmit(end, Segment.END, b"")
+
+    def deliver(self, envelope: Envelope, seed: int | None = None) -> bytes:
+        """Returns the bytes that arrive. seed: decides the size of a portion."""
+        end, segment = envelope.end, Segment(envelope.name)
+        assert end and end.socket
+        if segment is Segment.BYTES:
+            data = self._take_bytes(envelope, seed)
+            end.socket.receive(segment, data)
+            return data
+        del self.pending[envelope.key]
+        if not envelope.lanes:  # a notice. After the end of the stream, a write may yet fail
+            self.shut(end, lambda x: x.name is Segment.RESET)
+        if segment is Segment.DIAL:
+            self._accept(end, end.socket)
+        elif (dial := self._dialling.pop(end, None)) is None:
+            end.socket.receive(segment, b"")
+        elif segment is Segment.ACCEPTANCE and not dial.done():
+            dial.set_result(None)
+        elif not dial.done():
+            is_refused = segment is Segment.REFUSAL
+            dial.set_exception(make_error(errno.ECONNREFUSED if is_refused else errno.ECONNRESET))
+        return b""
+
+    def _take_bytes(self, first: Envelope, seed: int | None) -> bytes:
+        pending = self.pending
+        lane = [x for x in pending.values() if x.lanes == first.lanes]
+        writes = list(takewhile(lambda x: x.name is Segment.BYTES, lane))
+        size = len(first.content) - first.taken
+        if seed is not None:
+            total = sum(len(x.content) - x.taken for x in writes)
+            rng = random.Random(f"{seed} {total}")
+            size = rng.choice([total, rng.randint(1, total)])
+        data = b""
+        for write in writes:
+            part = write.content[write.taken :][: size - len(data)]
+            data += part
+            write.taken += len(part)
+            if write.taken == len(write.content):
+                del pending[write.key]
+        return data
+
+    def deliver_next(self) -> bool:
+        """Delivers the oldest segment, as `setup` and `teardown` need. False if there is none."""
+        for envelope in self.find_deliveries().values():
+            if envelope.end and envelope.end.socket:
+                self._runtime.act_as(envelope.receiver.identity)
+                self.deliver(envelope)
+                self._runtime.act_as(None)
+                return True
+        return False
+
+    def _accept(self, end: End, transport: MemoryTransport) -> None:
+        serve = self.listeners[transport.get_extra_info("sockname")].serve
+        if serve is None or end.process in self.stopped:
+            self._send(end, Segment.REFUSAL)
+            self.shut(end)
+            return
+        end.connection.is_accepted = True
+        self._send(end, Segment.ACCEPTANCE)
+        self._loop.create_task(_serve(serve, transport))
+
+
+async def _serve(serve: Callable[..., Any], transport: MemoryTransport) -> None:
+    reader = asyncio.StreamReader()
+    transport.start(protocol := asyncio.StreamReaderProtocol(reader))
+    writer = asyncio.StreamWriter(transport, protocol, reader, asyncio.get_running_loop())
+    with closing(writer), suppress(ConnectionError, asyncio.IncompleteReadError):
+        await serve(reader, writer)
+
+
+def _describe_address(address: Address) -> list[Any]:
+    return [(socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP, "", address)]
+
+
+def _resolve(original: Any, host: Any, port: Any, *args: Any, **options: Any) -> Any:
+    found = next(filter(None, (x.find_address(host, port) for x in _active)), None)
+    return _describe_address(found) if found else original(host, port, *args, **options)
+
+
+def _connect(original: Any, sock: socket.socket, address: Any) -> Any:
+    for network in _active if isinstance(address, tuple) else ():
+        if network.find_address(*address[:2]):
+            network.refuse_raw_socket()
+    return original(sock, address)
+
+
+def _patch() -> ExitStack:
+    """Keeps a blocking client from reaching a real server at an address of the driver."""
+    stack = ExitStack()
+    stack.enter_context(wrapping(socket, "getaddrinfo", _resolve))
+    for name in ("connect", "connect_ex"):
+        stack.enter_context(wrapping(socket.socket, name, _connect))
+    return stack
+
+
+_PATCHED = SharedContext(_patch)
