@@ -284,3 +284,13 @@ def test_the_simulated_connections_give_the_histories_of_the_spec(chunk, tmp_pat
         assert spectrace.drive(driver, **FAST).verdict == "accept", case
         wrong = type("Diary", (driver,), {"closes": not driver.closes})
         assert "closes other connections" in spectrace.drive(wrong, **FAST).failure.text, case
+
+
+@pytest.mark.slow
+def test_a_counterexample_is_replayed_but_no_tour_is_written(tmp_path):
+    path, driver = draw_diary(0, tmp_path)
+    path.write_text(path.read_text().replace("instance", "invariant Calm: 5 not in read\ninstance"))
+    found = spectrace.check(path, deadlock=False)
+    assert spectrace.drive(driver, replay=found, saved=False).reproduced
+    with pytest.raises(spectrace.UsageError, match="network tcp"):
+        spectrace.drive(path, write_tour=tmp_path / "tour")

@@ -134,6 +134,8 @@ def drive(
             raise UsageError("--write-tour takes only a spec, and runs no code", hint)
         with limit_loading(time_limit):
             spec = open_driven(driver, instance, sizes, _list_faults(faults), config=config)
+        if spec.network == "tcp":
+            raise UsageError("--write-tour does not support `network tcp`", "drive a program")
         written = write_files(spec, Path(write_tour), options, started)
         unused = {"steps": steps, "seed": seed} if tour else {}
         written.add_not_checked(*_list_idle_options(unused, "write_tour"))
