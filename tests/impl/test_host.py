@@ -271,11 +271,12 @@ def test_merged_records_are_in_causal_order(tmp_path: Path) -> None:
     }
     files = [tmp_path / name for name in lines]
     for file in files:
+        rows = [{"at": 0.5, "event": "run"}, *lines[file.name]]
         file.write_text(
-            "".join(json.dumps(x) + "\n" for x in lines[file.name]) + '{"at": 9, "cut off'
+            "".join(json.dumps(x) + "\n" for x in rows) + '{"at": 9, "cut off'
         )
     merged = [json.loads(x) for x in merge_records(files)]
-    assert [(x["n"], x["at"]) for x in merged] == [(1, 1.0), (2, 5.0), (3, 2.0)]
+    assert [(x["n"], x["at"]) for x in merged] == [(1, 0.5), (2, 1.0), (3, 5.0), (4, 2.0)]
 
 
 def test_a_receiver_waits_for_a_sender_whose_clock_is_ahead() -> None:

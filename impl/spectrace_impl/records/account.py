@@ -46,7 +46,7 @@ def list_unchecked_properties(
 
     follower: what has evaluated the properties along the run; None if nothing has.
     reason, remedy: the texts for a safety property that is left out for no more specific reason.
-    gaps: those of other runs, for which the verdict speaks too.
+    gaps: reasons that the follower does not know, such as those of other runs.
     """
     # `unhidden` is the whole spec, if the instance hides some of its ghost variables.
     model = instance.unhidden or instance.model
@@ -61,6 +61,8 @@ def list_unchecked_properties(
         for name in filter(places.__contains__, names):
             account.supply(NotChecked(Unchecked.PROPERTY, name, why, how, places[name]))
 
+    for name, why in (gaps or {}).items() if follower else ():
+        supply([name], why, remedy)
     if follower and len(follower.started) < follower.processes:
         supply(safety, "not every process has started", "run all, and give all their records")
     elif follower:

@@ -7,7 +7,8 @@ That line describes the run:
     clients, service              for the key-value store: the action that takes commands, and the
                                   variables that hold them (clients.py)
     settings                      the requests that NAME.run.toml declares instead (requests.py)
-    part                          true if the record begins in the middle of the run
+    part                          true if the record lacks steps on which later ones depend
+    lines, gaps, missing          what tells that lines are missing (pieces.py)
 
 If the settings file NAME.run.toml lies beside the spec, it takes precedence over what the line says
 about the store and the requests.
@@ -44,7 +45,6 @@ from spectrace_impl.records.clients import Clients, Entries
 from spectrace_impl.records.requests import RecordedRequests
 from spectrace_impl.records.values import JsonDecoder, NotAValue
 from spectrace_impl.records.versions import (
-    PowerOfTwo,
     check_format,
     model_as_recorded,
     sizes_from_json,
@@ -96,7 +96,7 @@ def instance_of(model: Model, header: LogLine) -> Instance:
 def choose_instance(model: Model, header: LogLine, chosen: Chosen) -> LogLine:
     """The first line as it would be for the instance and sizes that the user has named.
 
-    The nodes and the sizes of the settings stay those of the run. Raises UsageError, BindError.
+    The nodes stay, and so does what -D or the settings have changed. Raises UsageError, BindError.
     """
     name, given = chosen
     if not (name or given):
@@ -107,12 +107,7 @@ def choose_instance(model: Model, header: LogLine, chosen: Chosen) -> LogLine:
     counts = {
         x for process in model.processes.values() if (x := size_name_of(process.ident, model))
     }
-    settings = list_set_sizes(model)
-    kept = {}
-    for size, value in run.sizes.items():
-        is_of_cluster = size in settings or isinstance(value, PowerOfTwo)
-        if size in counts or ((is_of_cluster or not chosen[0]) and _is_overridden(run, size)):
-            kept[size] = value
+    kept = {x: n for x, n in run.sizes.items() if x in counts or _is_overridden(run, x)}
     instance = bind_local(model, name, kept | validate_sizes(model, given))
     for size in (x for x in sorted(counts) if instance.sizes[x] != run.sizes[x]):
         raise UsageError(f"-D {size}: the record has the nodes of {size} = {run.sizes[size]}")

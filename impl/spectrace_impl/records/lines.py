@@ -1,13 +1,18 @@
-"""Reads the lines of a record, the NDJSON log of `spectrace run`, and skips truncated ones.
+"""Reads the lines of a record, the NDJSON log of `spectrace run`, and counts them for its writers.
 
-A node that is killed while writing leaves half a line, and after its restart it may continue on
-the same line. All other lines must be JSON objects.
+A node that is killed while writing leaves a *torn* line, and after its restart it may continue on
+the same line. So only the last line, or one before a restart, may be torn. Any other is damage.
+
+A file that has lost whole lines at its end would look like a shorter run. So its first line has
+room for the number of lines, which is filled in when the file is closed.
 """
 
 from __future__ import annotations
 
+import re
+import sys
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, BinaryIO
 
 import msgspec
 
@@ -17,6 +22,8 @@ from spectrace.logs.files.encodings import DAMAGED
 from spectrace.logs.files.lines import Log, LogLine
 
 RECORDER_START = b'{"n":1,"at":'  # the beginning of a recorder's first line
+NO_COUNT = b"null".ljust(36)  # the value of `lines` while a file is written
+COUNT = re.compile(rb'(?<=,"lines":)(?:null|(\d+)(?:,"continued":true)?) +(?=}\n)')
 
 
 class RecordInMemory(Log):
@@ -45,12 +52,14 @@ def last_object(raw: bytes) -> dict[str, Any] | None:
     return None
 
 
-def read_record(log: Log) -> Iterator[LogLine]:
-    """The lines of a record, without truncated ones. Raises UsageError."""
+def read_record(log: Log, torn: list[int] | None = None) -> Iterator[LogLine]:
+    """The lines of a record. Adds the numbers of torn ones to `torn`. Raises UsageError."""
     if isinstance(log, RecordInMemory):
         yield from log
         return
+    torn = [] if torn is None else torn
     decode = msgspec.json.Decoder().decode
+    suspect = 0  # the number of the previous line, if that is unreadable
     try:
         with log.open() as file:
             for number, raw in enumerate(file, 1):
@@ -59,10 +68,51 @@ def read_record(log: Log) -> Iterator[LogLine]:
                 except RecursionError:
                     raise UsageError(f"{log.name}:{number}: {TOO_DEEP}") from None
                 except (msgspec.DecodeError, UnicodeDecodeError):
+                    if raw.isspace():
+                        continue
                     data = last_object(raw)
-                if isinstance(data, dict):
+                    torn.append(number)
+                if suspect and not (isinstance(data, dict) and data.get("event") == "run"):
+                    raise describe_damage(f"{log.name}:{suspect}")
+                suspect = 0 if isinstance(data, dict) else number
+                if not suspect:
                     yield LogLine(log.name, number, data)
-                elif not raw.isspace() and not raw.startswith(b'{"'):
+                elif not raw.startswith((b"{", b"\0")):
                     raise UsageError(f"{log.name}:{number}: this is not a line of a record")
     except DAMAGED as why:
         raise UsageError(f"{log.name}: {describe_error(why)}") from None
+
+
+def describe_damage(place: str, what: str = "this line cannot be read") -> UsageError:
+    hint = "use a whole copy; a node whose record is removed begins a new one"
+    return UsageError(f"{place}: the record is damaged: {what}", hint)
+
+
+def write_count(
+    file: BinaryIO, header: bytes, lines: int | None, is_continued: bool = False
+) -> None:
+    """Fills in the number of lines, if the first one has room for it."""
+    if room := COUNT.search(header):
+        text = b"null" if lines is None else b"%d" % lines + b',"continued":true' * is_continued
+        file.seek(room.start())
+        file.write(text.ljust(len(room[0])))
+
+
+class CountingWriter:
+    """Writes a record to a new file. Call `close` after its last line."""
+
+    def __init__(self, file: BinaryIO) -> None:
+        self._file = file
+        self._header = b""
+        self._lines = 0
+        self._can_count = file is not getattr(sys.stdout, "buffer", None) and file.seekable()
+
+    def write(self, text: bytes) -> None:
+        if self._can_count and not self._lines:
+            text = text.replace(b"}\n", b',"lines":%s}\n' % NO_COUNT, 1)
+            self._header = text[: text.find(b"\n") + 1]
+        self._lines += text.count(b"\n")
+        self._file.write(text)
+
+    def close(self) -> None:
+        write_count(self._file, self._header, self._lines)

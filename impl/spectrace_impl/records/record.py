@@ -8,7 +8,7 @@ the verdict, the coverage of the spec, and a list of what an acceptance does not
 A record uses the spec's own names, so it needs no binding (a file that maps log lines to steps).
 
 The first line is the *header*, which describes the run (header.py). Its `part` is true if the
-record begins in the middle of the run. Clients may be served in two ways: by the key-value *store*
+record lacks earlier steps (pieces.py). Clients may be served in two ways: by the key-value *store*
 on top of a consensus spec (`replay.clients`), or by the spec's *own requests*, which its settings
 file declares (`replay.own_requests`, else None). `replay.follower` takes the steps in the spec.
 """
@@ -20,7 +20,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
+from spectrace.core.interface.reports import NotChecked, Unchecked, format_count, mark_intended
 from spectrace.core.interface.runtime import Budget
 from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import Instance, Model, SpecCoverage
@@ -29,17 +29,18 @@ from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import FieldCompiler
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log, LogLine
-from spectrace.logs.files.records import first_line
 from spectrace.logs.validation.audit import LogAudit
+from spectrace.logs.validation.validate import OpenGoal
 from spectrace_impl.records.account import list_unchecked_properties
 from spectrace_impl.records.audit import RecordAudit
 from spectrace_impl.records.checks import LineRejected
 from spectrace_impl.records.follower import Follower
 from spectrace_impl.records.header import Chosen, choose_instance, has_other_requests
-from spectrace_impl.records.lines import read_record
 from spectrace_impl.records.merge import merge_lines
+from spectrace_impl.records.pieces import MISSING, Pieces
 from spectrace_impl.records.replay import Replay
 from spectrace_impl.records.requests import PARTIAL
+from spectrace_impl.records.unfinished import OpenGoals
 from spectrace_impl.records.versions import is_released_text, is_shipped
 from spectrace_impl.requests.history import omit
 
@@ -53,7 +54,9 @@ class RecordResult:
     instance: Instance
     verdict: str = "accept"  # or "reject"
     lines: int = 0
+    unread: int = 0  # further lines, which are torn or belong to a piece that was left out
     steps: int = 0
+    unchecked_steps: int = 0  # those after which no property was evaluated
     starts: int = 0  # of nodes; they count in `steps`, but are no steps of the spec
     place: str = ""  # the location of the rejected line
     line: dict[str, Any] = field(default_factory=dict)  # its content
@@ -66,10 +69,11 @@ class RecordResult:
     unknown: list[str] = field(default_factory=list)
     # what an acceptance does not cover: the three lists above, and `_list_omissions`
     not_checked: list[NotChecked] = field(default_factory=list)
+    unfinished: list[OpenGoal] = field(default_factory=list)
     coverage: SpecCoverage | None = None
     served: bool = False  # the record says how clients are served, so their answers were checked
     has_store: bool = False  # they are served by the key-value store
-    is_partial: bool = False  # the record does not begin with the run
+    is_partial: bool = False  # the record does not begin with the run, or has a gap
     answered: dict[str, bool] = field(default_factory=dict)  # request name → did one get a reply?
     trace: Trace | None = None  # the last steps before a rejection
     audit: LogAudit | None = None
@@ -87,14 +91,15 @@ def order_lines(logs: Sequence[Iterable[LogLine]]) -> Ordering:
 
 def read_in_order(logs: Sequence[Log]) -> tuple[LogLine, Iterator[LogEvent]]:
     """The header and the ordered events of a record, or of the records of all nodes of a run."""
-    header = first_line(logs[0])
-    assert header is not None
-    lines: Sequence[Iterable[LogLine]] = [read_record(log) for log in logs]
-    if any(line and line.data.get("part") for line in map(first_line, logs)):
-        header = replace(header, data={**header.data, "part": True})
-    if len(logs) > 1 or header.data.get("part"):  # in the order in which `run` merges them
+    pieces = Pieces(logs)
+    return pieces.header, _list_events(pieces)
+
+
+def _list_events(pieces: Pieces) -> Iterator[LogEvent]:
+    lines = pieces.read()
+    if len(lines) > 1 or pieces.header.data.get("part"):  # in the order in which `run` merges them
         lines = [merge_lines(lines)]
-    return header, order_lines(lines).events(lines)
+    return order_lines(lines).events(lines)
 
 
 def validate_record(
@@ -112,17 +117,19 @@ def validate_record(
     budget: that of the audit; None for no audit.
     Raises UsageError, BindError, AuditError.
     """
-    header, events = read_in_order(logs)
-    header = choose_instance(model, header, chosen)
+    pieces = Pieces(logs)
+    header = choose_instance(model, pieces.header, chosen)
     replay = Replay(model, header)
-    result = RecordResult(replay.instance)
+    goals = OpenGoals(replay)
+    result = RecordResult(replay.instance, unread=pieces.unread)
     last = header
     audit = budget and RecordAudit(replay.follower, budget, logs)
     try:
-        for event in watch(events):
+        for event in watch(_list_events(pieces)):
             last = event.lines[0]
             result.lines += 1
             replay.line(event)
+            goals.follow()
             observe(replay, last)
             if audit:
                 audit.observe(replay.follower)
@@ -152,7 +159,8 @@ def validate_record(
         result.place = last.place
         result.line = last.data
     result.steps = replay.follower.taken
-    result.starts = len(replay.follower.started)
+    result.starts = sum(bool(node.clock) for node in replay.nodes.values())
+    result.unchecked_steps = replay.unchecked_steps
     written = tuple(x for x in replay.follower.instance.actions if not x.is_implicit)
     result.coverage = SpecCoverage(replace(replay.follower.instance, actions=written))
     for action in written:
@@ -170,8 +178,18 @@ def validate_record(
     if not result.rejected:
         # PARTIAL is the reason and the remedy for a record that does not begin with the run.
         why_not = UNSEEN_LOSSES if connections and not result.is_partial else PARTIAL
-        result.not_checked = list_unchecked_properties(replay.instance, replay.follower, *why_not)
-        omissions = _list_omissions(model, replay, result)
+        gaps = {}
+        if replay.unchecked_steps and not pieces.absent:
+            count = format_count(replay.unchecked_steps, "step")
+            reason = f"it was not evaluated in {count}, at which the state of a node is unknown"
+            gaps = {x.name: reason for x in replay.instance.properties}
+        result.not_checked = list_unchecked_properties(
+            replay.instance, replay.follower, *why_not, gaps
+        )
+        omissions = [*_list_omissions(model, replay, result), *pieces.list_omissions()]
+        if result.is_partial and not pieces.missing:
+            omissions.append(NotChecked(Unchecked.EVENT, MISSING, *PARTIAL))
+        result.unfinished = list(goals.list_unfinished())
         result.not_checked += mark_intended(omissions, replay.instance.intended)
         result.answered = replay.own_requests.history.answered if replay.own_requests else {}
     return result
@@ -188,7 +206,7 @@ def _list_omissions(model: Model, replay: Replay, result: RecordResult) -> Itera
     # `has_history` says that the replies are to be checked for linearizability, which needs the
     # records of all nodes.
     has_history = requests.interface.object if requests else result.has_store
-    absent = [name for name in replay.nodes if name not in replay.follower.started]
+    absent = [name for name, node in replay.nodes.items() if not node.clock]
     if has_history and absent:
         yield omit(f"there is no record of {', '.join(absent)}", "give the records of all nodes")
     elif requests:

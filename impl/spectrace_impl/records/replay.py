@@ -161,6 +161,9 @@ class Replay(LineChecks):
         # (file, node) → the time of its last line. In a simulation, the node is None.
         self.times: dict[tuple[str, Any], float] = {}
         self.counts: Counter[str] = Counter()
+        # node → its own clock at each step after which lines are missing (pieces.py)
+        self.gaps: dict[str, list[int]] = data.get("gaps", {})
+        self.unchecked_steps = 0  # taken while the state of some node was unknown
 
     def copy(self) -> Replay:
         other = copy(self)
@@ -263,7 +266,15 @@ class Replay(LineChecks):
                 self._client(data, event)
             case _ if event not in ENVIRONMENT_EVENTS:
                 raise LineRejected("behaviour", f"unknown event `{event}`")
+        if self.gaps and "clock" in data:
+            self._enter_gap(self._find_node(node))
         self.counts["no answer" if event == "return" and "status" in data else event] += 1
+
+    def _enter_gap(self, node: RecordedNode) -> None:
+        """If lines of a node are missing from here on, it counts as absent until it restarts."""
+        if self.earlier and node.clock.get(node.name) in self.gaps.get(node.name, ()):
+            self.follower.started.discard(node.name)
+            self.earlier.begins.pop(node.name, None)
 
     def _take_fault(self, event: str, message_id: str, message: SentMessage) -> None:
         """Applies a loss or duplication in a bag or fifo network, which the instance must allow."""
@@ -287,7 +298,8 @@ class Replay(LineChecks):
     def _resume(self, data: dict[str, Any], node: RecordedNode) -> None:
         """Handles a `resume` line, and takes the node's variables as it gives them."""
         follower = self.follower
-        if self.earlier is None or node.name in follower.started:
+        is_next_piece = node.name in follower.started and data["n"] == 2
+        if not is_next_piece and (self.earlier is None or node.name in follower.started):
             raise LineRejected(
                 "behaviour",
                 f"{node.name} cannot resume here, as its earlier steps belong to this record",
@@ -309,6 +321,13 @@ class Replay(LineChecks):
             raise LineRejected("order", "the vector clock should have a number for each node")
         if missing := [v for v in own if self.instance.vars[v].durable and v not in logged]:
             raise LineRejected("state", f"`{missing[0]}` is missing")
+        if is_next_piece:
+            if clock != node.clock or not all(same(own[v], x) for v, x in logged.items()):
+                raise LineRejected(
+                    "state", f"the previous file ends in another state of {node.name}"
+                )
+            return
+        assert self.earlier
         if not self.earlier.begin(node.name, (start, number)):
             raise LineRejected(
                 "message", f"a message that {node.name} sends later was received before"
@@ -419,7 +438,7 @@ class Replay(LineChecks):
 
     def _check_lifecycle(self, node: RecordedNode, kind: str) -> None:
         """Checks that a node starts once, takes steps while it is up, and restarts when down."""
-        has_started = node.name in self.follower.started
+        has_started = node.name in self.follower.started or bool(node.clock)  # or is in a gap
         if kind == "start" and has_started:
             raise LineRejected("behaviour", f"{node.name} has already started")
         if kind != "start" and not has_started:
@@ -479,11 +498,12 @@ class Replay(LineChecks):
         if self.own_requests:
             self._follow_requests(self.own_requests, data, node, step, received, own)
         node.running = True
-        if kind == "start":
+        if node.name not in follower.started:  # it starts, or is back after a gap
             self._check_finding(follower.check_start(node.name, before))
         elif self.earlier and len(follower.started) < len(self.nodes):
-            # The other nodes have not begun, so the global state is not known yet.
+            # Another node has not begun, or is in a gap, so the global state is not known.
             follower.taken += 1
+            self.unchecked_steps += 1
         else:
             self._check_finding(follower.check(before, step))
 

@@ -31,8 +31,8 @@ from spectrace_impl.requests.values import to_text
 
 # The reason and the remedy that are reported for what such a record leaves unchecked.
 PARTIAL = (
-    "the record does not begin with the run",
-    "keep more of it with --record-size, unless a node was replaced",
+    "the record lacks a part of the run",
+    "validate a whole one",
 )
 
 

@@ -14,6 +14,7 @@ from spectrace.core.interface.loading import locating_errors
 from spectrace.core.interface.reports import (
     DeclaredIn,
     NotChecked,
+    Unchecked,
     format_count,
     format_seconds,
     mark_intended,
@@ -21,7 +22,7 @@ from spectrace.core.interface.reports import (
 from spectrace.core.interface.runtime import Budget, perf_counter
 from spectrace.core.interface.spec import Model, SpecCoverage
 from spectrace.logs.api.text import Report, all_of, section
-from spectrace.logs.api.validation_results import Validated
+from spectrace.logs.api.validation_results import Validated, describe_goal
 from spectrace.logs.files.lines import Log, json_text
 from spectrace.logs.spec.instance import describe_instance
 from spectrace.logs.validation.sizes import UsedInstance
@@ -135,6 +136,7 @@ class RecordAnswer(Validated):
                 "spec": self._require_coverage().data(),
             },
             "unchecked": recorded.unchecked,
+            "unfinished": [goal._asdict() for goal in recorded.unfinished],
             "sampled": recorded.sampled,
             "clients": {
                 "requests": recorded.counts["invoke"],
@@ -155,7 +157,11 @@ class RecordAnswer(Validated):
     def report(self, verbose: bool = False) -> Report:
         recorded = self.found
         claim = f"{all_of(recorded.lines, 'line')} explained"
-        details = []
+        if recorded.unread:
+            claim = (
+                f"{recorded.lines:,} of {recorded.lines + recorded.unread:,} lines are explained"
+            )
+        details = [describe_goal(goal, verbose) for goal in recorded.unfinished]
         body = []
         if rejection := recorded.rejected:
             claim = "the spec does not allow this line"
@@ -175,7 +181,9 @@ class RecordAnswer(Validated):
         omitted = {x.subject for x in self.not_checked}
         safety = [x.name for x in recorded.instance.properties if x.kind != "reachable"]
         if self.verdict == "accept" and (held := [x for x in safety if x not in omitted]):
-            details.append(f"properties that held in this run: {', '.join(held)}")
+            is_whole = all(x.kind is not Unchecked.EVENT for x in self.not_checked)
+            scope = "this run" if is_whole else "the recorded steps"
+            details.append(f"properties that held in {scope}: {', '.join(held)}")
         details.append(self._describe_instance(verbose))
         details += [self.audit.describe()] if self.audit else []
         spec = recorded.instance.model.name

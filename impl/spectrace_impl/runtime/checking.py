@@ -8,7 +8,6 @@ properties as not checked.
 
 from __future__ import annotations
 
-import tempfile
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
@@ -21,13 +20,13 @@ from spectrace.core.interface.reports import NotChecked, TraceNamer, Unchecked, 
 from spectrace.core.interface.runtime import end_on_signal
 from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import Instance
-from spectrace.logs.files.lines import Log
+from spectrace.logs.validation.validate import OpenGoal
 from spectrace_impl.records.account import list_unchecked_properties
 from spectrace_impl.records.faults import BREAKS
 from spectrace_impl.records.record import RecordResult, validate_record
 from spectrace_impl.requests.history import LINEARIZABLE
 from spectrace_impl.runtime.plan import ClusterPlan
-from spectrace_impl.runtime.records.merge import merge_records
+from spectrace_impl.runtime.records.merge import list_logs
 
 T = TypeVar("T")
 
@@ -48,6 +47,7 @@ class RunCheck:
     not_checked: list[NotChecked] = field(default_factory=list)
     taken: frozenset[str] | None = None  # the actions, if all steps are known
     answered: dict[str, bool] = field(default_factory=dict)  # request name → did one get a reply?
+    unfinished: list[OpenGoal] = field(default_factory=list)
 
 
 def skip_check(plan: ClusterPlan, reason: str, remedy: str) -> RunCheck:
@@ -71,15 +71,12 @@ def check_records(
     instance = plan.nodes.instance
     end = None if seconds is None else time.monotonic() + seconds
     reason = "the check of the records was interrupted"
-    with end_on_signal(), tempfile.TemporaryDirectory(prefix="spectrace-") as folder:
+    with end_on_signal():
         try:
             if sum(file.stat().st_size for file in files) > ANNOUNCED_BYTES:
                 tell("checking the records; Ctrl-C skips that")
-            merged = Path(folder, "record.ndjson")
-            with merged.open("wb") as out:
-                out.writelines(_until(end, merge_records(list(files))))
             model = instance.unhidden or instance.model
-            return _judge(validate_record(model, [Log(str(merged))], partial(_until, end)), plan)
+            return _judge(validate_record(model, list_logs(files), partial(_until, end)), plan)
         except TimeoutError:
             reason = f"after Ctrl-C, the check of the records may take only {seconds:g} s"
         except (OSError, UsageError) as why:
@@ -101,13 +98,13 @@ def _judge(result: RecordResult, plan: ClusterPlan) -> RunCheck:
     client is "violated".
     """
     rejected = result.rejected
-    steps = result.steps - len(plan.addresses)
+    steps = result.steps - result.starts - result.unchecked_steps
     if rejected is None:
         taken = None if result.is_partial else frozenset(result.actions)
         if taken is not None and result.counts["disconnect"]:
             taken |= {BREAKS}
         check = RunCheck(result.instance, steps=steps, not_checked=result.not_checked)
-        return replace(check, taken=taken, answered=result.answered)
+        return replace(check, taken=taken, answered=result.answered, unfinished=result.unfinished)
     name = rejected.property or (LINEARIZABLE if rejected.about == "client" else None)
     verdict = "spec_fault" if rejected.is_fault else "violated" if name else "diverged"
     message = "; ".join(rejected.reasons).replace(" is violated after this step", " is violated")
@@ -115,6 +112,7 @@ def _judge(result: RecordResult, plan: ClusterPlan) -> RunCheck:
         message = f"{LINEARIZABLE} is violated: {message}"
     elif verdict == "diverged":
         message = f"{result.line.get('node')} diverges from the spec: {message}"
+    steps += result.unchecked_steps  # the report numbers all
     trace = TraceNamer(result.instance).trace(result.trace)
     name = name if verdict == "violated" else None
     return RunCheck(result.instance, verdict, name, message, trace, steps)

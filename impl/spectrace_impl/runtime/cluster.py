@@ -45,6 +45,8 @@ from spectrace.core.interface.runtime import (
     python_command,
 )
 from spectrace.core.interface.spec import NetworkKind
+from spectrace.logs.api.validation_results import describe_goal
+from spectrace_impl.records.lines import CountingWriter
 from spectrace_impl.runtime.account import list_missing_faults, list_untried_actions
 from spectrace_impl.runtime.checking import VALIDATE, RunCheck, check_records, skip_check
 from spectrace_impl.runtime.folder import (
@@ -361,6 +363,7 @@ class ClusterSummary:
             lines.append(self.message + location)
         elif self.check.steps:
             lines.append(f"no violation in {self.check.steps:,} recorded steps (not a proof)")
+        lines += [describe_goal(goal, verbose=False) for goal in self.check.unfinished]
         steps = format_last_steps(self.check.instance, self.check.trace, self.check.steps)
         return lines + to_lines([*steps])
 
@@ -369,7 +372,8 @@ class ClusterSummary:
             name: value for name, value in vars(self).items() if name not in ("check", "killed")
         }
         trace = JsonEncoder(self.check.instance).trace(self.check.trace)
-        return plain | {"property": self.check.property, "trace": trace}
+        unfinished = [goal._asdict() for goal in self.check.unfinished]
+        return plain | {"property": self.check.property, "trace": trace, "unfinished": unfinished}
 
 
 def run_cluster(
@@ -429,7 +433,9 @@ def run_cluster(
                 if options.record.name.endswith(".itf.json") and not options.only:
                     file.write(convert_to_itf(plan.nodes.instance, lines, "a real run"))
                 else:
-                    file.writelines(lines)
+                    with contextlib.closing(CountingWriter(file)) as writer:
+                        for line in lines:
+                            writer.write(line)
         check = _check_run(cluster, options, patience)
     # If the records tell which actions were taken, list those that were not, and the faults of the
     # instance that did not happen. This run injects none, hence the empty arguments.

@@ -20,8 +20,8 @@ from collections.abc import Callable, Collection, Iterator
 from typing import Protocol
 
 from spectrace.core.interface.spec import Display, assigned_variables, ir
+from spectrace_impl.records.liveness import LASTING, STABLE, LivenessGoal, Obligations, Row
 from spectrace_impl.runtime.goals import CLUSTER, Goal
-from spectrace_impl.runtime.liveness import LASTING, STABLE, LivenessGoal, Obligations, Row
 
 ROUNDS = (0.5, 1, 2)  # their lengths; a stall needs at least 1, the patience for the other goals
 WATCHED_STEPS = 4_000  # for each unit of length; one slow timer among fast ones would take millions

@@ -12,9 +12,9 @@ from functools import cached_property
 
 from spectrace.core.interface.spec import Instance, State, Value, ir, statements, used_sizes
 from spectrace_impl.records.clients import DecidedEntries, Entries
+from spectrace_impl.records.liveness import Obligations
 from spectrace_impl.runtime import goals
 from spectrace_impl.runtime.judging import LivenessJudge
-from spectrace_impl.runtime.liveness import Obligations
 from spectrace_impl.runtime.run_file import RunFile
 from spectrace_impl.settings import read_run_file
 

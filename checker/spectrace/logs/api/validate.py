@@ -224,6 +224,10 @@ def _validate(options: ValidateOptions) -> Validated:
             return hooks.report_record(
                 model, traces, logs, options.budget, options.explains, chosen
             )
+        if not itf and (record := next(filter(is_record, logs), None)):
+            other = next(log for log in logs if not is_record(log))
+            text = f"{other.name}:1: this does not begin a record, as {record.name} does"
+            raise UsageError(text, "is the file damaged?")
         if itf:
             model = options.spec.require_model("a trace of states")
             if len(logs) > 1:

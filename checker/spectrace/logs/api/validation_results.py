@@ -347,7 +347,7 @@ class LogReport(Validated):
             scope.append(f"properties checked: {join_properties(held, verbose)}")
         if result.has_end and result.verdict == "accept":
             scope.append("`at_end` holds")
-        scope += [_describe_goal(goal, verbose) for goal in self.unfinished]
+        scope += [describe_goal(goal, verbose) for goal in self.unfinished]
         if result.stopped and not verbose:
             scope = [truncate(line, COLUMNS - 2) for line in scope]
         states = format_count(result.explanations, "possible end state")
@@ -373,7 +373,7 @@ class LogReport(Validated):
         return list(dict.fromkeys([*scope, *details]))
 
 
-def _describe_goal(goal: OpenGoal, verbose: bool) -> str:
+def describe_goal(goal: OpenGoal, verbose: bool) -> str:
     text = f"unfinished at the end: {goal.name} is {'false' if goal.name == 'terminal' else 'open'}"
     shown = goal.ids if verbose or len(goal.ids) <= MAX_IDS else [*goal.ids[:MAX_IDS], "…"]
     return f"{text} for {format_count(len(goal.ids), 'id')}: {', '.join(shown)}" if shown else text

@@ -69,8 +69,8 @@ class Recording:
         """
         assert self.recorder
         self.recorder.n = 0 if self.journal else self.recorder.n
-        piece = {"piece": self.journal.piece} if self.journal else {}
-        self.recorder.begin(time.time(), FORMAT, **piece, part=True if state is not None else None)
+        piece = self.journal.describe() if self.journal else {}
+        self.recorder.begin(time.time(), FORMAT, part=True if state is not None else None, **piece)
         if state is not None:
             core = self.core
             ends = {peer: (used, core.noticed[peer]) for peer, used in core.used.items()}

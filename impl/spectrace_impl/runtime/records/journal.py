@@ -11,19 +11,24 @@ half of the limit replaces the older one. Pieces are numbered in their first lin
 number means that steps are missing between them. Each piece begins with the state of the node, so
 it may grow to a multiple of a large state: else little but that state would be written.
 
-Invariant: from its first line on, a piece has every step of its node, except repeated ones that
-change nothing (../node/recording.py).
+The file is never synced, and a step that persists nothing has no transaction. So a power cut may
+cost the last lines. The node then says in its next header that there is a `gap`.
+
+Invariant: apart from such gaps, a piece has every step of its node from its first line on, except
+repeated ones that change nothing (../node/recording.py).
 """
 
 from __future__ import annotations
 
 import os
+import time
+from contextlib import suppress
 from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
 import msgspec
 
-from spectrace_impl.records.lines import last_object
+from spectrace_impl.records.lines import COUNT, NO_COUNT, last_object, write_count
 
 RECORD_BYTES = 100 << 20  # default limit of a node's record, both pieces together
 MAX_CHUNK_BYTES = 16 << 20
@@ -50,6 +55,8 @@ class Journal:
         self.piece = 0
         self.size = 0
         self.state_size = 0  # bytes of the node's state, as far as they are known
+        self.lines = 0
+        self.has_gap = False  # the piece may have lost lines before `open`
         self.file = -1
 
     def open(self, last: JournalChunk | None) -> bool:
@@ -73,7 +80,10 @@ class Journal:
 
     def _complete(self, last: JournalChunk) -> bool:
         """Appends what the file lacks of `last`, and returns whether the piece can be continued."""
+        has_rebooted = self.path.stat().st_mtime < time.time() - time.monotonic()
         with self.path.open("r+b") as file:
+            count = COUNT.search(header := file.readline())
+            write_count(file, header, None)
             size = file.seek(0, os.SEEK_END)
             if last.piece == self.piece:
                 file.seek(min(last.offset, size))
@@ -85,20 +95,29 @@ class Journal:
                 return False
             self.size = _cut_partial_line(file)
             file.seek(0)
-            return len(file.readline()) < self.size  # the second line has the state of the node
+            self.lines = sum(1 for _ in file)
+        if count:  # a kill loses no line, unless the machine went down too
+            self.has_gap = int(count[1]) > self.lines if count[1] else has_rebooted
+        return self.lines > 1  # the second line has the state of the node
 
     def begin_piece(self) -> None:
         """Moves the current piece to NAME.ndjson.old, and opens an empty one."""
-        self.close()
+        self.close(is_continued=True)
         if self.path.exists() and self.path.stat().st_size:
             os.replace(self.path, older_path(self.path))
         self.file = os.open(self.path, os.O_WRONLY | os.O_APPEND | os.O_CREAT | os.O_TRUNC, 0o666)
         self.piece += 1
-        self.size = 0
+        self.size = self.lines = 0
+        self.has_gap = False
 
     @property
     def full(self) -> bool:
         return self.size > max(self.limit // 2, MIN_STATES * self.state_size)
+
+    def describe(self) -> dict[str, object]:
+        """The last keys of the next header."""
+        count = None if self.size else msgspec.Raw(NO_COUNT)
+        return {"piece": self.piece, "gap": self.has_gap or None, "lines": count}
 
     def make_chunk(self, text: bytes) -> JournalChunk:
         """Returns the next lines with their place in the file, to store in the transaction.
@@ -116,10 +135,13 @@ class Journal:
         while rest:
             rest = rest[os.write(self.file, rest) :]
         self.size += len(text)
+        self.lines += text.count(b"\n")
 
-    def close(self) -> None:
+    def close(self, is_continued: bool = False) -> None:
         if self.file >= 0:
             os.close(self.file)
+            with suppress(OSError), self.path.open("r+b") as file:  # it then counts as still open
+                write_count(file, file.readline(), self.lines, is_continued)
         self.file = -1
 
 

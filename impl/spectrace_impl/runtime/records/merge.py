@@ -1,59 +1,53 @@
 """Merges the records (NDJSON logs) of the nodes of a real cluster into one, after `spectrace run`.
 
 The result has one header line, and its lines are numbered anew. spectrace_impl/records/merge.py
-decides their order. A node's record may be rotated into two files, its *pieces* (journal.py). The
-header has `part` if the record of any node begins in the middle of the run.
+decides their order. The header says what the records of the nodes have lacked.
 """
 
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import chain
 from pathlib import Path
 
 import msgspec
 
-from spectrace.core.interface.files import exists
 from spectrace.logs.files.lines import Log, LogLine
-from spectrace_impl.records.lines import read_record
 from spectrace_impl.records.merge import merge_lines
-from spectrace_impl.runtime.records.journal import list_pieces
+from spectrace_impl.records.pieces import Pieces
+from spectrace_impl.runtime.records.journal import older_path
+
+OF_PIECE = ("piece", "lines", "continued")  # keys of a header that are about its file
+
+
+def list_logs(files: Iterable[Path]) -> list[Log]:
+    """All pieces of these records."""
+    paths = (path for file in files for path in (older_path(file), file))
+    return [Log(str(path)) for path in paths if path.exists() and path.stat().st_size]
 
 
 def merge_records(files: list[Path], fault: str | None = None) -> Iterator[bytes]:
     """Merges records: first the header line, then all events in a causal order.
 
-    fault: the spec fault with which the run has ended.
+    fault: the spec fault with which the run has ended. Raises UsageError.
     """
-    existing = [f for f in files if exists(f)]
-    headers = [next((x.data for x in _read_lines(f)), {}) for f in existing]
-    n = 0
-    if header := next((h for h in headers if h.get("event") == "run"), None):
-        kept = {k: v for k, v in header.items() if k not in ("piece", "part")}
-        if any(h.get("part") for h in headers):
-            kept["part"] = True
-        n += 1
-        yield msgspec.json.encode({**kept, "n": n}) + b"\n"
-    for line in merge_lines([_read_events(f) for f in existing]):
-        n += 1
-        yield msgspec.json.encode({**line.data, "n": n}) + b"\n"
-    if fault and n:
-        failure = {"n": n + 1, "at": time.time(), "event": "failure", "reason": fault}
-        yield msgspec.json.encode(failure) + b"\n"
+    if not (logs := list_logs(files)):
+        return
+    pieces = Pieces(logs, is_whole=False)
+    header = {key: x for key, x in pieces.header.data.items() if key not in OF_PIECE}
+    if pieces.missing:
+        header["missing"] = pieces.missing
+    events = (line.data for line in merge_lines(list(map(_list_events, pieces.read()))))
+    failure = [{"at": time.time(), "event": "failure", "reason": fault}] if fault else []
+    for n, data in enumerate(chain([header], events, failure), 1):
+        yield msgspec.json.encode({"n": n} | data | {"n": n}) + b"\n"
 
 
-def _read_lines(path: Path) -> Iterator[LogLine]:
-    return chain.from_iterable(read_record(Log(str(p))) for p in list_pieces(path))
-
-
-def _read_events(path: Path) -> Iterator[LogLine]:
-    """The events of all pieces.
-
-    The second piece repeats the state of the node; that line is left out.
-    """
+def _list_events(lines: Iterable[LogLine]) -> Iterator[LogLine]:
+    """The second piece of a node repeats its state; that line is left out, like the headers."""
     begun = False
-    for line in _read_lines(path):
+    for line in lines:
         event = line.data.get("event")
         if event != "run" and not (event == "resume" and begun):
             begun = True

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import nullcontext
+from contextlib import closing, nullcontext
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
@@ -21,6 +21,8 @@ from spectrace.core.interface.reports import NotChecked
 from spectrace.core.interface.spec import Value
 from spectrace_impl.local_instance import size_name_of
 from spectrace_impl.records.faults import Budgets, read_budgets
+from spectrace_impl.records.lines import CountingWriter
+from spectrace_impl.records.liveness import Obligations
 from spectrace_impl.runtime.account import (
     find_spared,
     list_biased_draws,
@@ -31,7 +33,6 @@ from spectrace_impl.runtime.account import (
     list_unused_links,
     list_unused_timing,
 )
-from spectrace_impl.runtime.liveness import Obligations
 from spectrace_impl.runtime.network_file import with_network
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.records.record import Recorder
@@ -183,7 +184,10 @@ def play(setup: Setup, itf: dict[str, Any] | None) -> Played:
     explorer = None if itf else _make_explorer(setup)
     try:
         with open_replacement(path) if path else nullcontext() as file:
-            return _play(setup, itf, explorer, file.write if file else None)
+            if not file or setup.options.records_itf:
+                return _play(setup, itf, explorer, file.write if file else None)
+            with closing(CountingWriter(file)) as writer:
+                return _play(setup, itf, explorer, writer.write)
     except BrokenPipeError:
         raise
     except OSError as why:

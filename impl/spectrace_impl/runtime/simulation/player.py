@@ -13,8 +13,8 @@ from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import Instance, SpecReport, Value
 from spectrace_impl.records.account import USE_CHECK
 from spectrace_impl.records.follower import PropertyFinding
+from spectrace_impl.records.liveness import Obligations
 from spectrace_impl.requests.history import LINEARIZABLE
-from spectrace_impl.runtime.liveness import Obligations
 from spectrace_impl.runtime.plan import ClusterPlan, plan_for
 from spectrace_impl.runtime.protocol import Protocol
 from spectrace_impl.runtime.records.record import Recorder

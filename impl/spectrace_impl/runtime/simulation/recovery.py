@@ -12,6 +12,7 @@ from contextlib import suppress
 
 from spectrace.core.interface.spec import EvaluationError, Instance, ir
 from spectrace_impl.records.connections import ForbiddenStep
+from spectrace_impl.records.liveness import STABLE
 from spectrace_impl.requests.interface import Request, Status
 from spectrace_impl.runtime.account import describe_extra_crashes
 from spectrace_impl.runtime.core import SpecFault
@@ -25,7 +26,6 @@ from spectrace_impl.runtime.goals import (
     waits_for_clients,
 )
 from spectrace_impl.runtime.judging import LivenessJudge
-from spectrace_impl.runtime.liveness import STABLE
 from spectrace_impl.runtime.protocol import NEVER, Protocol
 from spectrace_impl.runtime.simulation.callers import Caller
 from spectrace_impl.runtime.simulation.guards import find_guard

@@ -30,8 +30,8 @@ from spectrace_impl.records.connections import Connections
 from spectrace_impl.records.faults import change_channel
 from spectrace_impl.records.follower import Follower, MessageLog, NotEnabled, PropertyFinding
 from spectrace_impl.records.incremental import Change
+from spectrace_impl.records.liveness import Obligations
 from spectrace_impl.runtime.core import Ready
-from spectrace_impl.runtime.liveness import Obligations
 from spectrace_impl.runtime.plan import ClusterPlan, Envelope
 from spectrace_impl.runtime.simulation.metrics import Metrics
 

@@ -1,4 +1,4 @@
-"""Follows the liveness properties of a spec along a run, for its recovery to judge (judging.py).
+"""Follows the liveness properties of a spec along a run, for a recovery or a record to report.
 
 A finite run cannot refute `forall c: Client. asked[c] leads_to served[c]`. But it leaves
 *obligations*: the clients that have asked, and have not been served since. A state in which Q is

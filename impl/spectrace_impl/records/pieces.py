@@ -1,0 +1,194 @@
+"""Puts the files of a record together, and finds out what they lack, before any line is checked.
+
+A real node writes NAME.ndjson, and rotates it to NAME.ndjson.old. These are its *pieces*. A record
+of a simulation, or a merged one, is a single piece. Three signs show that steps are missing:
+
+    the first line     has `part`, or `lines` is not the number of lines, or `continued` is true
+    a later header     has `gap`: the node has found that a power cut may have cost it lines
+    another node       receives `Sender.1.8`, while the lines of that start end with `Sender.1.7`
+
+If no later line depends on the missing ones, the rest is a whole run that ends early. Otherwise
+there is a *gap*: nothing is known about the node from its last recorded step until its restart.
+The header then gets `part`, and in `gaps` the node's own clock at that step.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import islice
+
+import msgspec
+
+from spectrace.core.interface.diagrams import as_dict
+from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
+from spectrace.logs.files.lines import Log, LogLine
+from spectrace.logs.files.records import is_header
+from spectrace_impl.records.lines import describe_damage, read_record
+from spectrace_impl.records.merge import list_sent, number_of
+
+# The subjects of the entries in `not_checked`, with their remedies.
+EARLIER, MISSING = "earlier lines", "missing lines"
+REMEDIES = {
+    EARLIER: "keep more of it with --record-size, and give `validate` any `.old` files too",
+    MISSING: "give the whole records of all nodes, after they have stopped",
+}
+Start = tuple[str, int]  # a node, and how often it has started
+
+
+class Piece:
+    """What one reading of a file has found. Raises UsageError if it is damaged."""
+
+    def __init__(self, log: Log) -> None:
+        self.log = log
+        self.torn: list[int] = []  # the numbers of the lines that were skipped
+        self.count = 0
+        self.nodes: set[str] = set()
+        self.clocks: dict[Start, int] = {}  # the node's own entry, at its last step
+        self.sent: dict[Start, int] = {}  # the number of its last message
+        self.received: dict[Start, tuple[int, LogLine]] = {}  # likewise, by the sender
+        self.cuts: list[tuple[int, LogLine]] = []  # the clock and the line before each `gap`
+        lines = read_record(log, self.torn)
+        first = next((line for line in lines if not is_header(line)), None)
+        if first is None:
+            raise describe_damage(f"{log.name}:1")
+        self.header = self.last = first
+        self.number: int = first.data["piece"] if type(first.data.get("piece")) is int else 0
+        self._note(first)
+        for line in lines:
+            if self.number and line.data.get("n") not in (1, self._next):
+                raise describe_damage(line.place, "lines are missing before this one")
+            self._note(line)
+        stated = first.data.get("lines", 0)
+        self.is_open = type(stated) is not int
+        self.lacking = 0 if self.is_open else max(0, stated - self.count)
+        if self.lacking and self.torn and self.torn[0] <= self.last.number:
+            raise describe_damage(f"{log.name}:{self.torn[0]}")
+
+    def _note(self, line: LogLine) -> None:
+        data = line.data
+        self.count += 1
+        if data.get("gap") and self.clocks:
+            self.cuts.append((max(self.clocks.values()), self.last))
+        self.last = line
+        self._next = data["n"] + 1 if type(data.get("n")) is int else 1
+        node = data.get("node")
+        if type(node) is str and type(clock := as_dict(data.get("clock")).get(node)) is int:
+            self.nodes.add(node)
+            self.clocks[node, clock >> 32] = clock
+            for start, number in list_sent(data):
+                self.sent[node, start] = number
+        sender, (start, number) = number_of(as_dict(data.get("received")).get("id"))
+        if number > self.received.get((sender, start), (0,))[0]:
+            self.received[sender, start] = number, line
+
+    def continues(self, older: Piece) -> bool:
+        is_next = 0 < older.number == self.number - 1
+        return is_next and not (older.lacking or older.torn)
+
+    def describe_end(self) -> str | None:
+        """Why lines may be missing at the end, if this is the last piece of its node."""
+        if self.lacking:
+            return f"{format_count(self.lacking, 'line')} should follow {self.last.place}"
+        if self.is_open:
+            return f"the node was killed, or still runs, after {self.last.place}"
+        if self.header.data.get("continued"):
+            return f"another file should follow {self.last.place}"
+        return None
+
+
+class Pieces:
+    """The files of one run. Raises UsageError.
+
+    is_whole: they are meant to have all nodes, and not only those of one machine.
+    """
+
+    def __init__(self, logs: Sequence[Log], is_whole: bool = True) -> None:
+        self.missing: list[tuple[str, str]] = []  # subjects and reasons
+        self.unread = 0  # lines
+        self.chains = self._join([Piece(log) for log in logs])
+        self.header = self.chains[0][0].header
+        self._gaps: dict[str, list[int]] = {}
+        for chain in self.chains:
+            self._note_losses(chain)
+        recorded = {node for chain in self.chains for piece in chain for node in piece.nodes}
+        nodes = as_dict(self.header.data.get("nodes")) if is_whole else {}
+        self.absent = [node for node in nodes if node not in recorded]
+        if self.absent:
+            self.missing.append((MISSING, f"there is no record of {', '.join(self.absent)}"))
+        if self.header.data.get("at") != 0:  # a simulation has one file, which can only end early
+            self._find_lost_sends()
+        if self._gaps or any(chain[0].header.data.get("part") for chain in self.chains):
+            data = self.header.data | {"part": True, "gaps": self._gaps}
+            self.header = replace(self.header, data=data)
+
+    def _join(self, pieces: list[Piece]) -> list[list[Piece]]:
+        """Returns the contiguous pieces of each node, from its newest one backwards."""
+        by_node: dict[object, list[Piece]] = {}
+        for piece in pieces:
+            is_of_node = len(piece.nodes) == 1 and piece.header.data.get("at") != 0
+            by_node.setdefault(min(piece.nodes) if is_of_node else piece, []).append(piece)
+        for chain in by_node.values():
+            chain.sort(key=lambda piece: piece.number)
+            while not all(map(Piece.continues, chain[1:], chain)):
+                older = chain.pop(0)
+                self.unread += older.count + len(older.torn)
+                reason = (
+                    f"{older.log.name} is left out, as {chain[0].log.name} does not continue it"
+                )
+                self.missing.append((MISSING, reason))
+        return list(by_node.values())
+
+    def _note_losses(self, chain: list[Piece]) -> None:
+        first = chain[0].header
+        try:  # a merged record says what its sources have lacked
+            self.missing += msgspec.convert(first.data.get("missing", []), list[tuple[str, str]])
+            self._gaps |= msgspec.convert(first.data.get("gaps", {}), dict[str, list[int]])
+        except msgspec.ValidationError:
+            raise describe_damage(first.place) from None
+        if first.data.get("part") and "missing" not in first.data:
+            whose = f" of {min(chain[0].nodes)}" if len(chain[0].nodes) == 1 else ""
+            self.missing.append((EARLIER, f"the record{whose} does not begin with the run"))
+        for piece in chain:
+            self.unread += len(piece.torn)
+            self.missing += [(MISSING, f"{piece.log.name}:{n} is cut off") for n in piece.torn]
+            for clock, line in piece.cuts:
+                self._gaps.setdefault(min(piece.nodes), []).append(clock)
+                self.missing.append((MISSING, f"steps may have been lost after {line.place}"))
+        if reason := chain[-1].describe_end():
+            self.missing.append((MISSING, reason))
+
+    def _find_lost_sends(self) -> None:
+        """Notes a gap for each message that a node may have sent in lines that it has lost."""
+        pieces = [piece for chain in self.chains for piece in chain]
+        sent = {start: number for piece in pieces for start, number in piece.sent.items()}
+        clocks = {start: clock for piece in pieces for start, clock in piece.clocks.items()}
+        last_piece = {node: piece for piece in pieces for node in piece.nodes}
+        for (node, start), (number, line) in (x for p in pieces for x in p.received.items()):
+            piece = last_piece.get(node)
+            if node in self.absent:
+                self._gaps.setdefault(node, [])
+            if not piece or number <= sent.get((node, start), 0):
+                continue
+            # Only the last start of a closed file is certain to have all its lines.
+            is_certain = "lines" in piece.header.data and (node, start) == max(piece.clocks)
+            earlier = [x for (name, boot), x in clocks.items() if name == node and boot <= start]
+            may_lack = piece.describe_end() or (piece.number and not is_certain)
+            if earlier and may_lack and max(earlier) not in self._gaps.setdefault(node, []):
+                self._gaps[node].append(max(earlier))
+                reason = f"{line.place} receives a message that the record of {node} lacks"
+                self.missing.append((MISSING, reason))
+
+    def read(self) -> list[Iterator[LogLine]]:
+        """The lines of each node, without those that it has written since the first reading."""
+        return [
+            (line for piece in chain for line in islice(read_record(piece.log), piece.count))
+            for chain in self.chains
+        ]
+
+    def list_omissions(self) -> Iterator[NotChecked]:
+        reasons: dict[str, list[str]] = {}
+        for subject, reason in dict.fromkeys(self.missing):
+            reasons.setdefault(subject if subject in REMEDIES else MISSING, []).append(reason)
+        for subject, texts in reasons.items():
+            yield NotChecked(Unchecked.EVENT, subject, ", and ".join(texts), REMEDIES[subject])

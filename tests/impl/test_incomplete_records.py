@@ -1,0 +1,145 @@
+"""A damaged record of a violation never passes `--strict`, and that of a correct run is no violation.
+
+One run serves for both, since `validate -D` says which level is forbidden.
+"""
+
+import random
+import shutil
+
+import pytest
+from tiers import chunks
+
+import spectrace
+from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
+from spectrace_impl.runtime.plan import make_plan
+
+TOP = 24
+PUMP = """protocol pump
+param top: int = {top}
+param forbidden: int = -1
+network {network}
+message Level(n: 0..top)
+
+single process Pump
+    var level: 0..top = 0
+    action Raise
+        require level < top
+        level += 1
+        if level <= top - 6
+            send Level(level)
+
+single process Meter
+    durable seen: 0..top = 0
+    on Level(n)
+        seen := max(seen, n)
+
+invariant Allowed: level != forbidden
+invariant Behind: seen <= level
+liveness Noticed: level == top leads_to seen == top
+terminal: level < top
+instance one: top = {top}
+"""
+ROTATIONS = {"whole": 100 << 20, "two pieces": 10_000, "rotated": 5_000}
+
+
+def write_spec(folder, network="set"):
+    spec = folder / "pump.spec"
+    spec.write_text(PUMP.format(top=TOP, network=network))
+    spec.with_suffix(".run.toml").write_text('[timers]\nRaise = "1ms"\n')
+    return spec
+
+
+def run_nodes(spec, data, **keywords):
+    """Runs the cluster until the pump is at the top."""
+    plan = make_plan(spectrace.load(spec), None, None)
+    for seconds in (0.3, 2, 20):
+        options = ClusterOptions(spec=str(spec), data=data, seconds=seconds, check=True, **keywords)
+        summary = run_cluster(plan, options)
+        if summary.steps["Pump"] > TOP and summary.steps["Meter"] > 1:
+            return summary
+        shutil.rmtree(data)
+    pytest.fail("the nodes take no steps")
+
+
+def clip(rng, data):
+    lines = data.splitlines(keepends=True)
+    start = rng.randrange(len(lines))
+    end = rng.choice([start + 1, len(lines)])
+    lines[start:end] = [x[: rng.randrange(len(x) - 1)] + b"\n" for x in lines[start:end]]
+    return b"".join(lines)
+
+
+def zero(rng, data):
+    start = rng.randrange(len(data))
+    end = min(start + rng.randint(1, 900), len(data))
+    return data[:start] + bytes(end - start) + data[end:]
+
+
+def truncate(rng, data):
+    return data[: rng.randrange(len(data))]
+
+
+def drop_tail(rng, data):
+    lines = data.splitlines(keepends=True)
+    return b"".join(lines[: rng.randrange(len(lines))])
+
+
+def damage(rng, files, folder):
+    """Returns damaged copies, in any order."""
+    folder.mkdir()
+    copies = [shutil.copy(file, folder / file.name) for file in files]
+    rng.shuffle(copies)
+    for _ in range(rng.randint(1, 2)):
+        how = rng.choice([clip, zero, truncate, drop_tail, drop_tail, None])
+        file = rng.choice(copies)
+        if how and file.read_bytes().strip():
+            file.write_bytes(how(rng, file.read_bytes()) or b"\n")
+        elif len(copies) > 1:
+            copies.remove(file)
+    return copies
+
+
+def find_exit(spec, files, forbidden):
+    try:
+        return spectrace.validate(spec, files, sizes={"forbidden": forbidden}, strict=True).exit
+    except spectrace.UsageError:
+        return 1
+
+
+def assert_damage_is_noticed(spec, files, rng, folder):
+    assert find_exit(spec, files, -1) in (0, 20)
+    for number in range(25):
+        damaged = damage(rng, files, folder / str(number))
+        assert find_exit(spec, damaged, -1) in (0, 1, 20), number
+        assert find_exit(spec, damaged, rng.choice([2, TOP // 2, TOP])) != 0, number
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(6))
+def test_damaged_records_of_a_simulation(chunk, tmp_path):
+    rng = random.Random(chunk)
+    spec = write_spec(tmp_path, rng.choice(["set", "bag", "fifo", "tcp"]))
+    record = tmp_path / "run.ndjson"
+    spectrace.run(spec, explore=0, duration=1, seed=chunk, record=record)
+    assert find_exit(spec, [record], TOP) == 14
+    assert_damage_is_noticed(spec, [record], rng, tmp_path)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(4))
+@pytest.mark.parametrize("rotation", ROTATIONS)
+def test_damaged_records_of_real_nodes(rotation, chunk, tmp_path):
+    networks = ["set", "fifo", "tcp", "bag"]
+    spec = write_spec(tmp_path, networks[(chunk + list(ROTATIONS).index(rotation)) % 4])
+    record = tmp_path / "merged.ndjson"
+    summary = run_nodes(
+        spec, tmp_path / "data", max_record_bytes=ROTATIONS[rotation], record=record
+    )
+    assert summary.exit == 0
+    files = sorted(tmp_path.glob("data/*.ndjson*"))
+    assert (len(files) == 2) == (rotation == "whole")
+    rng = random.Random(chunk)
+    for name, given in {"nodes": files, "merged": [record]}.items():
+        assert find_exit(spec, given, 2) == (20 if rotation == "rotated" else 14)
+        (tmp_path / name).mkdir()
+        assert_damage_is_noticed(spec, given, rng, tmp_path / name)
