@@ -16,7 +16,7 @@ from refinement_specs import (
 from shipped import load as shipped
 from tiers import long
 
-from spectrace import Verdict, explore
+from spectrace import Verdict, check, explore
 from spectrace.core.base.source import Source
 from spectrace.core.report.named_values import strip_names
 from spectrace.core.spec.instantiate.bind import bind
@@ -166,3 +166,42 @@ def test_every_wrong_mapping_of_two_phase_commit_is_found() -> None:
         assert (find_violation(instance, instance.refinements[0]) is None) == (mapping is right), (
             mapping
         )
+
+
+CLIMB = "protocol climb\nvar height: int = 0\nfair action Up\n    height += 1\n"
+LADDER = """protocol ladder
+var rung: int = 0
+{fair}action Step
+    require rung < 3
+    rung += 1
+refines climb
+    height = {height}
+terminal: true
+instance short:
+    bound rung <= 2
+"""
+
+
+@pytest.mark.parametrize("engine", ["python", pytest.param("compiled", marks=pytest.mark.slow)])
+def test_a_refinement_says_what_it_has_left_out(engine: str, tmp_path: Path) -> None:
+    def list_omitted(fair: str, height: str, more: str = "") -> set[str]:
+        (tmp_path / "climb.spec").write_text(CLIMB)
+        (tmp_path / "ladder.spec").write_text(LADDER.format(fair=fair, height=height) + more)
+        result = check(tmp_path / "ladder.spec", engine=engine)
+        assert result.verdict is Verdict.HOLDS
+        return {entry.subject for entry in result.not_checked if not entry.intended}
+
+    assert list_omitted("", "rung") == {"fairness of climb"}
+    assert list_omitted("", "rung // 9") == {"fairness of climb", "climb"}
+    assert list_omitted("", "rung", "instance live:\n    fair Step\n") == set()
+
+
+def test_an_imported_variable_can_be_mapped(tmp_path: Path) -> None:
+    abstract = "protocol line\nimport queue as q\n    Item = Bit\n    room = 1\n"
+    abstract += "type Bit = 0..1\naction Join\n    q.put(1)\n"
+    (tmp_path / "line.spec").write_text(abstract)
+    for item, verdict in (1, Verdict.HOLDS), (0, Verdict.VIOLATED):
+        text = "protocol seat\nvar taken: bool = false\naction Sit\n    taken := true\n"
+        text += f"refines line\n    q.items = [{item}] if taken else []\n"
+        (tmp_path / "seat.spec").write_text(text)
+        assert check(tmp_path / "seat.spec", engine="python").verdict is verdict

@@ -80,8 +80,9 @@ def describe_constant(name: str, place: str | None) -> NotChecked:
     )
 
 
-def describe_idle_refinement(name: str) -> NotChecked:
-    reason = "holds vacuously: no step changes the abstract state"
+def describe_idle_refinement(name: str, result: Result) -> NotChecked:
+    step = f"step {describe_scope(result)}".rstrip()
+    reason = f"holds vacuously: no {step} changes the abstract state"
     warning = f"refinement {name} {reason}"
     return NotChecked(Unchecked.PROPERTY, name, reason, "correct its mapping", warning=warning)
 

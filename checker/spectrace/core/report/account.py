@@ -20,7 +20,7 @@ from spectrace.core.engines.results import Result
 from spectrace.core.report import text
 
 if TYPE_CHECKING:
-    from spectrace.core.spec.typed.instance import Instance, Transition
+    from spectrace.core.spec.typed.instance import BoundRefinement, Instance, Transition
     from spectrace.core.spec.typed.model import Model
 
 ASKED_ELSEWHERE = "checked only in other instances (-i)"
@@ -61,6 +61,8 @@ def list_spec_omissions(instance: Instance, result: Result, walked: bool) -> Ite
     """
     properties = list_omitted_properties(instance, result if walked else None)
     yield from (x for x in properties if walked or result.cut or x.reason != MAY_SKIP)
+    for refinement in (x for x in instance.refinements if x.drops_fairness and not walked):
+        yield _describe_dropped_fairness(instance, refinement)
     if walked or result.stopped_by is None:
         untaken = list(list_untaken(instance, result, walked))
         yield from untaken
@@ -107,6 +109,21 @@ def list_omitted_properties(instance: Instance, walks: Result | None = None) -> 
         checked.update(walks.witnesses)
     account.use(Unchecked.PROPERTY, *checked, *elsewhere)
     return account.list_unused()
+
+
+def _describe_dropped_fairness(instance: Instance, refinement: BoundRefinement) -> NotChecked:
+    """It is as intended if another instance has fair actions, and checks the refinement."""
+    model, name = instance.model, refinement.name
+    others = (x for x in model.instances.values() if x.name != instance.name)
+    has_fair_actions = any(x.fair for x in model.actions)
+    is_covered = any(
+        model.checks(name, x) and (any(f for *_, f in x.fair) if x.fair else has_fair_actions)
+        for x in others
+    )
+    reason = "no action of this instance is fair, so it may stop where the abstract spec goes on"
+    remedy = "make the actions `fair` that must happen"
+    place = model.source.locate(refinement.span)
+    return NotChecked(Unchecked.PROPERTY, f"fairness of {name}", reason, remedy, place, is_covered)
 
 
 def list_dropped_properties(instance: Instance) -> list[NotChecked]:

@@ -89,8 +89,8 @@ def _check_all(exploration: Exploration, result: Result) -> Result:
             continue  # after a limit, the mapping may be undefined in a state that was not stored
         if trace is not None and comes_first(trace, result):
             return report_refinement_violation(exploration.instance, result, refinement, trace)
-        if not checker.steps and result.exhaustive:
-            result.omit(describe_idle_refinement(refinement.name))
+        if not checker.steps and result.verdict is Verdict.HOLDS:
+            result.omit(describe_idle_refinement(refinement.name, result))
     return result
 
 

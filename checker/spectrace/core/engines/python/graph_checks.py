@@ -41,7 +41,7 @@ from spectrace.core.engines.refinement import (
     run_refinement_check,
 )
 from spectrace.core.engines.replay import replay_trace
-from spectrace.core.engines.results import Limits, Result, Trace
+from spectrace.core.engines.results import Limits, Result, Trace, Verdict
 from spectrace.core.engines.vacuity import describe_idle_refinement
 from spectrace.core.spec.semantics import formulas, liveness
 from spectrace.core.spec.semantics.lasso import (
@@ -95,8 +95,8 @@ def check_refinement(instance: Instance, result: Result, limits: Limits | None =
                 states = find_violation(instance, refinement, graph)
                 if states and comes_first(trace := replay_trace(instance, states), result):
                     return report_refinement_violation(instance, result, refinement, trace)
-                if result.exhaustive and only_stutters(instance, refinement, graph):
-                    result.omit(describe_idle_refinement(refinement.name))
+                if result.verdict is Verdict.HOLDS and only_stutters(instance, refinement, graph):
+                    result.omit(describe_idle_refinement(refinement.name, result))
         return result
 
     return run_refinement_check(instance.refinements, result, check)

@@ -238,7 +238,8 @@ class InstanceBuilder:
         for r in self.model.refinements:
             if self._is_checked(r.name):
                 abstract = self._abstract(r)
-                if not fair:
+                drops_fairness = not fair and any(a.fair for a in abstract.actions)
+                if drops_fairness:
                     abstract = replace(
                         abstract, actions=tuple(replace(a, fair=()) for a in abstract.actions)
                     )
@@ -249,7 +250,7 @@ class InstanceBuilder:
                     value = self.binder.expr(e, {})
                     target = f"`{name}` of {r.name}"
                     mapping[name] = fit(value, abstract.vars[name].type, target, e.span)
-                yield BoundRefinement(r.name, abstract, mapping, span=r.span)
+                yield BoundRefinement(r.name, abstract, mapping, drops_fairness, span=r.span)
 
     def _abstract(self, r: RefinementDecl) -> Instance:
         """The abstract spec, bound with the sorts and parameters that the refinement gives it."""

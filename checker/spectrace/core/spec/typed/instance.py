@@ -209,6 +209,8 @@ class BoundRefinement(ir.Node):
     abstract: Instance
     mapping: dict[str, ir.Expr]
     """For each abstract variable, an expression of the same type over the concrete state."""
+    drops_fairness: bool = False
+    """Has the abstract spec fair actions, which are not fair here because no concrete one is?"""
 
 
 @dataclass(frozen=True)
@@ -246,6 +248,8 @@ class Instance:
     """If the instance hides ghosts, the model that still has them (hiding.py)."""
     draws: Callable[[Transition, dict[str, Value]], Iterable[dict[str, Value]]] | None = None
     """For the replay of a walk: the values to try for the huge choices of an action in a state."""
+    max_tries: int | None = None
+    """For walks that count their work: the drawn choices of an action to try in a state."""
     guarantees: tuple[ir.Expr, ...] = ()
     """Invariants of the hidden variables, which hold by construction."""
 

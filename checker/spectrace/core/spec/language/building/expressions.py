@@ -190,7 +190,7 @@ class ExpressionRules(Children):
         )
 
     def keyword(self, c: list[Any]) -> s.Expr:
-        """`name = value`. After `choosing` in a scenario, the name may have dots: `queue.x`."""
+        """`name = value`. After `choosing` or `refines`, the name may have dots: `queue.x`."""
         name = self.ident(c[0]) if len(c) == 3 else s.Ident(span_of(c[-3]), "".join(c[:-2]))
         return s.Keyword(span_over(c), name, c[-1])
 
