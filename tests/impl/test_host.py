@@ -272,9 +272,7 @@ def test_merged_records_are_in_causal_order(tmp_path: Path) -> None:
     files = [tmp_path / name for name in lines]
     for file in files:
         rows = [{"at": 0.5, "event": "run"}, *lines[file.name]]
-        file.write_text(
-            "".join(json.dumps(x) + "\n" for x in rows) + '{"at": 9, "cut off'
-        )
+        file.write_text("".join(json.dumps(x) + "\n" for x in rows) + '{"at": 9, "cut off')
     merged = [json.loads(x) for x in merge_records(files)]
     assert [(x["n"], x["at"]) for x in merged] == [(1, 0.5), (2, 1.0), (3, 5.0), (4, 2.0)]
 

@@ -1,8 +1,9 @@
-"""A damaged record of a violation never passes `--strict`, and that of a correct run is no violation.
+"""A damaged record of a violation never passes `--strict`, and a correct one is never rejected.
 
 One run serves for both, since `validate -D` says which level is forbidden.
 """
 
+import os
 import random
 import shutil
 
@@ -10,6 +11,7 @@ import pytest
 from tiers import chunks
 
 import spectrace
+from spectrace_impl.records.lines import COUNT, NO_COUNT
 from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 from spectrace_impl.runtime.plan import make_plan
 
@@ -143,3 +145,59 @@ def test_damaged_records_of_real_nodes(rotation, chunk, tmp_path):
         assert find_exit(spec, given, 2) == (20 if rotation == "rotated" else 14)
         (tmp_path / name).mkdir()
         assert_damage_is_noticed(spec, given, rng, tmp_path / name)
+
+
+def list_reasons(result):
+    return {entry.subject: entry.reason for entry in result.not_checked}
+
+
+@pytest.fixture(scope="module")
+def simulated(tmp_path_factory):
+    spec = write_spec(folder := tmp_path_factory.mktemp("pump"))
+    spectrace.run(spec, explore=0, duration=1, sizes={"top": 9}, record=folder / "run.ndjson")
+    return spec, (folder / "run.ndjson").read_bytes().splitlines(keepends=True)
+
+
+def test_damage_is_named_with_its_line(simulated, tmp_path):
+    spec, lines = simulated
+    file = tmp_path / "run.ndjson"
+    file.write_bytes(b"".join([*lines[:5], lines[5][:30] + b"\n", *lines[6:]]))
+    with pytest.raises(spectrace.UsageError, match=r"run.ndjson:6: the record is damaged"):
+        spectrace.validate(spec, file)
+    file.write_bytes(b"".join([*lines[:5], lines[5][:30]]))
+    result = spectrace.validate(spec, file)
+    assert "ACCEPT: 5 of 6 lines are explained" in str(result)
+    assert "held in the recorded steps" in str(result)
+    assert f"{file}:6 is cut off" in list_reasons(result)["missing lines"]
+    assert f"{len(lines) - 5} lines should follow {file}:5" in list_reasons(result)["missing lines"]
+
+
+def test_an_acceptance_keeps_the_sizes_and_says_what_is_unfinished(simulated, tmp_path):
+    spec, lines = simulated
+    file = tmp_path / "run.ndjson"
+    file.write_bytes(b"".join(lines))
+    result = spectrace.validate(spec, file, instance="one")
+    assert "top = 9" in str(result) and "missing lines" not in list_reasons(result)
+    assert result.data()["unfinished"] == [{"name": x, "ids": []} for x in ("terminal", "Noticed")]
+    file.write_bytes(b"".join(lines[:6]))
+    assert spectrace.validate(spec, file).data()["unfinished"] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("loss", ["after a stop", "with the machine"])
+def test_a_tail_that_a_power_cut_has_lost_is_a_gap(loss, tmp_path):
+    spec, data = write_spec(tmp_path), tmp_path / "data"
+    spec.write_text(spec.read_text().replace("seen <= level", "seen < top"))  # a restart resets it
+    first = run_nodes(spec, data)
+    assert "unfinished at the end: Noticed is open" in first.lines()
+    file = data / "Pump.ndjson"
+    header, *lines = file.read_bytes().splitlines(keepends=True)
+    kept = lines[:4]
+    if loss == "with the machine":  # the file was never closed, and no other node shows the loss
+        header, kept = COUNT.sub(NO_COUNT, header), lines[:-2]
+    file.write_bytes(header + b"".join(kept))
+    os.utime(file, (0, 0))
+    options = ClusterOptions(spec=str(spec), data=data, seconds=0.3, check=True)
+    summary = run_cluster(make_plan(spectrace.load(spec), None, None), options)
+    assert summary.exit == 0
+    assert f"lost after {file}:{len(kept) + 1}" in list_reasons(summary.check)["missing lines"]

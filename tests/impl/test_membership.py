@@ -8,9 +8,11 @@ import shutil
 import subprocess
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
+import spectrace
 from spectrace.cli import run
 from spectrace.core.base.errors import UsageError
 from spectrace_impl.runtime import handshake
@@ -232,3 +234,24 @@ def test_a_cluster_on_one_machine_has_no_other_members(folder: Path) -> None:
     assert ask(folder, folder) == ask(late, late) == "served"
     for running, asking in ((folder, early), (folder, late), (late, folder)):
         assert "does not belong" in ask(running, asking)
+
+
+def test_a_node_that_has_gone_is_not_blamed_on_tls(tmp_path: Path, monkeypatch: Any) -> None:
+    (tmp_path / "pair.spec").write_text(SPEC)
+    spectrace.prepare_cluster(tmp_path / "pair.spec", data=tmp_path / "data")
+    session = Session(tmp_path / "data")
+    errors = [ConnectionResetError, ConnectionRefusedError]
+    monkeypatch.setattr("spectrace_impl.runtime.store.client.connect", Mock(side_effect=errors))
+    for has_obstacle in (True, False):
+        with pytest.raises(OSError):
+            session.connect("A")
+        assert bool(session.obstacle) == has_obstacle
+
+
+def test_a_value_that_no_record_could_hold_is_refused(tmp_path: Path) -> None:
+    (tmp_path / "pair.spec").write_text(SPEC)
+    spectrace.prepare_cluster(tmp_path / "pair.spec", data=tmp_path / "data")
+    session = Session(tmp_path / "data")
+    for value in (2**64, "\udc00", json.loads("[" * 499 + "]" * 499)):
+        with pytest.raises(UsageError, match="cannot take this value"):
+            session.ask("put", "key", value)

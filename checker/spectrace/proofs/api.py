@@ -65,7 +65,7 @@ from spectrace.core.interface.search import (
     capacities_of,
     explore_with_widening,
 )
-from spectrace.core.interface.spec import Instance, Model, SpecReport, types
+from spectrace.core.interface.spec import Instance, Model, NetworkKind, SpecReport, types
 from spectrace.proofs.confirmation import require_cvc5
 from spectrace.proofs.lemmas.status import Status
 from spectrace.proofs.loading import load_for_proof, refuse_changed_forgery
@@ -546,6 +546,8 @@ def reporting_refusals(instance: Instance) -> Iterator[None]:
     except NotEncodable as error:
         location = f" ({instance.model.place(error.node)})" if error.node is not None else ""
         hint = "without --unbounded the instance is proved"
+        if instance.network is NetworkKind.TCP:  # its encoding is too large for most instances
+            hint = "`spectrace check` searches the instance"
         if error.hint:
             hint = f"{error.hint}; {hint}"
         message = f"this cannot be proved for any size: {error.text}{location}"

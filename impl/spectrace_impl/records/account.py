@@ -8,7 +8,7 @@ for a property counts, so the specific ones come first.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import replace
 
 from spectrace.core.interface.machine import NEEDS_CHECK
@@ -33,6 +33,24 @@ def describe_gaps(follower: Follower) -> dict[str, str]:
             name, f"from step {step:,} on, checked in only some states, as it is costly"
         )
     return gaps
+
+
+def list_reached(follower: Follower) -> list[str]:
+    """The `reachable` properties that were true before the run left its instance, if it did."""
+    left = follower.departure.step if follower.departure else None
+    starts = len(follower.started)
+    return [x for x, taken in follower.witnesses.items() if left is None or taken - starts < left]
+
+
+def list_unreached(
+    instance: Instance, reached: Container[str], seen: Container[str]
+) -> Iterator[NotChecked]:
+    """The `reachable` properties without a witness. seen: those with one outside the instance."""
+    for prop in instance.properties:
+        if prop.kind == "reachable" and prop.name not in reached:
+            reason = "reached only outside the instance" if prop.name in seen else "not reached"
+            place = instance.model.place(prop)
+            yield NotChecked(Unchecked.PROPERTY, prop.name, reason, USE_CHECK, place)
 
 
 def list_unchecked_properties(

@@ -42,7 +42,10 @@ class Stream:
         """Removes and returns the next line."""
         assert self.head
         line = self.head
-        self.last = max([self.last, *list_sent(line.data)])
+        sent = line.data.get("sent") if line.data.get("event") != "resume" else ()
+        for m in sent if isinstance(sent, list) else ():
+            if isinstance(m, dict):
+                self.last = max(self.last, number_of(m.get("id"))[1])
         if line.data.get("event") == "restart":  # its earlier starts send no more
             clock = as_dict(line.data.get("clock")).get(str(self.node))
             self.last = max(self.last, (clock >> 32, 0)) if type(clock) is int else self.last
@@ -91,14 +94,6 @@ def _time(stream: Stream) -> float:
         return float("-inf")
     at = stream.head.data.get("at") if stream.head else None
     return at if isinstance(at, int | float) else 0.0
-
-
-def list_sent(data: dict[str, Any]) -> list[tuple[int, ...]]:
-    """The start and number of each message of a line; for `resume`, of the last one before it."""
-    sent = data.get("sent")
-    if data.get("event") == "resume":
-        return [_pair(sent)]
-    return [number_of(as_dict(x).get("id"))[1] for x in sent] if isinstance(sent, list) else []
 
 
 def _pair(x: Any) -> tuple[int, ...]:

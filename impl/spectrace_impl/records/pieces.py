@@ -5,7 +5,7 @@ of a simulation, or a merged one, is a single piece. Three signs show that steps
 
     the first line     has `part`, or `lines` is not the number of lines, or `continued` is true
     a later header     has `gap`: the node has found that a power cut may have cost it lines
-    another node       receives `Sender.1.8`, while the lines of that start end with `Sender.1.7`
+    a vector clock     of another node has heard of a later step than the node's record has
 
 If no later line depends on the missing ones, the rest is a whole run that ends early. Otherwise
 there is a *gap*: nothing is known about the node from its last recorded step until its restart.
@@ -25,7 +25,6 @@ from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
 from spectrace.logs.files.lines import Log, LogLine
 from spectrace.logs.files.records import is_header
 from spectrace_impl.records.lines import describe_damage, read_record
-from spectrace_impl.records.merge import list_sent, number_of
 
 # The subjects of the entries in `not_checked`, with their remedies.
 EARLIER, MISSING = "earlier lines", "missing lines"
@@ -33,7 +32,7 @@ REMEDIES = {
     EARLIER: "keep more of it with --record-size, and give `validate` any `.old` files too",
     MISSING: "give the whole records of all nodes, after they have stopped",
 }
-Start = tuple[str, int]  # a node, and how often it has started
+Start = tuple[str, int]  # a node, and how often it has started: the upper bits of its clock
 
 
 class Piece:
@@ -45,8 +44,7 @@ class Piece:
         self.count = 0
         self.nodes: set[str] = set()
         self.clocks: dict[Start, int] = {}  # the node's own entry, at its last step
-        self.sent: dict[Start, int] = {}  # the number of its last message
-        self.received: dict[Start, tuple[int, LogLine]] = {}  # likewise, by the sender
+        self.heard: dict[Start, tuple[int, LogLine]] = {}  # its largest entry in any clock
         self.cuts: list[tuple[int, LogLine]] = []  # the clock and the line before each `gap`
         lines = read_record(log, self.torn)
         first = next((line for line in lines if not is_header(line)), None)
@@ -72,15 +70,13 @@ class Piece:
             self.cuts.append((max(self.clocks.values()), self.last))
         self.last = line
         self._next = data["n"] + 1 if type(data.get("n")) is int else 1
-        node = data.get("node")
-        if type(node) is str and type(clock := as_dict(data.get("clock")).get(node)) is int:
-            self.nodes.add(node)
-            self.clocks[node, clock >> 32] = clock
-            for start, number in list_sent(data):
-                self.sent[node, start] = number
-        sender, (start, number) = number_of(as_dict(data.get("received")).get("id"))
-        if number > self.received.get((sender, start), (0,))[0]:
-            self.received[sender, start] = number, line
+        for node, clock in as_dict(data.get("clock")).items():
+            start = node, clock >> 32 if type(clock) is int else -1
+            if start[1] >= 0 and node == data.get("node"):
+                self.nodes.add(node)
+                self.clocks[start] = clock
+            elif start[1] >= 0 and clock > self.heard.get(start, (0,))[0]:
+                self.heard[start] = clock, line
 
     def continues(self, older: Piece) -> bool:
         is_next = 0 < older.number == self.number - 1
@@ -116,9 +112,10 @@ class Pieces:
         self.absent = [node for node in nodes if node not in recorded]
         if self.absent:
             self.missing.append((MISSING, f"there is no record of {', '.join(self.absent)}"))
+        is_partial = any(chain[0].header.data.get("part") for chain in self.chains)
         if self.header.data.get("at") != 0:  # a simulation has one file, which can only end early
-            self._find_lost_sends()
-        if self._gaps or any(chain[0].header.data.get("part") for chain in self.chains):
+            self._find_lost_steps(is_partial)
+        if self._gaps or is_partial:
             data = self.header.data | {"part": True, "gaps": self._gaps}
             self.header = replace(self.header, data=data)
 
@@ -158,26 +155,29 @@ class Pieces:
         if reason := chain[-1].describe_end():
             self.missing.append((MISSING, reason))
 
-    def _find_lost_sends(self) -> None:
-        """Notes a gap for each message that a node may have sent in lines that it has lost."""
+    def _find_lost_steps(self, is_partial: bool) -> None:
+        """Notes a gap wherever another node may depend on lines that a node has lost."""
         pieces = [piece for chain in self.chains for piece in chain]
-        sent = {start: number for piece in pieces for start, number in piece.sent.items()}
         clocks = {start: clock for piece in pieces for start, clock in piece.clocks.items()}
         last_piece = {node: piece for piece in pieces for node in piece.nodes}
-        for (node, start), (number, line) in (x for p in pieces for x in p.received.items()):
-            piece = last_piece.get(node)
+        for (node, start), (heard, line) in (x for piece in pieces for x in piece.heard.items()):
             if node in self.absent:
                 self._gaps.setdefault(node, [])
-            if not piece or number <= sent.get((node, start), 0):
+            earlier = [x for (name, boot), x in clocks.items() if name == node and boot <= start]
+            if not earlier or heard <= max(earlier) or max(earlier) in self._gaps.get(node, ()):
                 continue
             # Only the last start of a closed file is certain to have all its lines.
+            piece = last_piece[node]
             is_certain = "lines" in piece.header.data and (node, start) == max(piece.clocks)
-            earlier = [x for (name, boot), x in clocks.items() if name == node and boot <= start]
-            may_lack = piece.describe_end() or (piece.number and not is_certain)
-            if earlier and may_lack and max(earlier) not in self._gaps.setdefault(node, []):
-                self._gaps[node].append(max(earlier))
-                reason = f"{line.place} receives a message that the record of {node} lacks"
+            if piece.describe_end() or (piece.number and not is_certain):
+                self._gaps.setdefault(node, []).append(max(earlier))
+                reason = f"{line.place} depends on a step that the record of {node} lacks"
                 self.missing.append((MISSING, reason))
+        # A node that resumes after a restart does not tell which steps its state depends on.
+        for node, piece in last_piece.items() if is_partial and len(self.chains) > 1 else ():
+            if piece.describe_end():
+                last = max(clock for (name, _), clock in clocks.items() if name == node)
+                self._gaps.setdefault(node, []).append(last)
 
     def read(self) -> list[Iterator[LogLine]]:
         """The lines of each node, without those that it has written since the first reading."""

@@ -32,7 +32,7 @@ from spectrace_impl.requests.values import to_text
 # The reason and the remedy that are reported for what such a record leaves unchecked.
 PARTIAL = (
     "the record lacks a part of the run",
-    "validate a whole one",
+    "validate a whole record",
 )
 
 

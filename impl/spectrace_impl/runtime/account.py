@@ -32,6 +32,7 @@ def list_untried_actions(
     answered: Mapping[str, bool],
     seconds: float,
     others: Sequence[NotChecked],
+    is_simulated: bool = False,
 ) -> list[NotChecked]:
     """Returns entries for untried actions, unanswered requests, and settings without effect.
 
@@ -39,8 +40,9 @@ def list_untried_actions(
     answered: whether each kind of request that was made has had a reply.
     seconds: the length of the run.
     others: the entries that the result has already.
+    is_simulated: also list those that were never enabled. A real run has too few faults for that.
     """
-    entries = list(_list_untried(plan, taken, seconds))
+    entries = list(_list_untried(plan, taken, seconds, is_simulated))
     # The actions of requests are left out if they are reported otherwise: by the name of their
     # request below, or by an entry for linearizability.
     if answered or any(x.subject == LINEARIZABLE for x in others):
@@ -213,12 +215,10 @@ def list_biased_draws(
             yield NotChecked(Unchecked.ACTION, name, reason, remedy, intended=True)
 
 
-def _list_untried(plan: ClusterPlan, taken: Container[str], seconds: float) -> Iterator[NotChecked]:
-    """Yields the spontaneous actions that were never taken, where the run may be to blame.
-
-    An action that was tried on its timer with all its arguments, and was never enabled, is not
-    listed.
-    """
+def _list_untried(
+    plan: ClusterPlan, taken: Container[str], seconds: float, is_simulated: bool
+) -> Iterator[NotChecked]:
+    """Yields the spontaneous actions that were never taken."""
     protocol = plan.protocol
     for process in plan.nodes.processes.values():
         for name, action in process.spontaneous.items():
@@ -245,6 +245,9 @@ def _list_untried(plan: ClusterPlan, taken: Container[str], seconds: float) -> I
                 names = ", ".join(f"`{parameter}`" for parameter in action.sampled)
                 reason = f"not enabled for any value that was drawn for {names}"
                 remedy = "compute the value in the action, or let it range over fewer values"
+            elif is_simulated and not find_disabled_actions(plan.nodes.instance, [name]):
+                reason = "never enabled"
+                remedy = "correct its guard, or add the faults or sizes that enable it"
             else:
                 continue
             place = plan.nodes.instance.model.place(action.action)

@@ -362,7 +362,9 @@ class ClusterSummary:
             location = f" ({self.place})" if self.place else ""
             lines.append(self.message + location)
         elif self.check.steps:
-            lines.append(f"no violation in {self.check.steps:,} recorded steps (not a proof)")
+            lines.append(
+                f"no violation in {format_count(self.check.steps, 'recorded step')} (not a proof)"
+            )
         lines += [describe_goal(goal, verbose=False) for goal in self.check.unfinished]
         steps = format_last_steps(self.check.instance, self.check.trace, self.check.steps)
         return lines + to_lines([*steps])

@@ -224,7 +224,11 @@ class Simulation(CommandResult):
         return [str(f) for f in files]
 
     def _format_itf(self, trace: Trace) -> str:
-        data = self.report.itf(trace, f"a random walk, seed {self.seed}")
+        result = self.result
+        description = f"a random walk, seed {self.seed}"
+        if trace is result.trace:
+            description += f": {result.verdict.value} {result.property or result.message}".rstrip()
+        data = self.report.itf(trace, description)
         return msgspec.json.format(msgspec.json.encode(data), indent=1).decode() + "\n"
 
 

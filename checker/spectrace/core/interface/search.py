@@ -51,6 +51,7 @@ if TYPE_CHECKING:
     from spectrace.core.sizing.widening import (
         capacities_of,
         explore_with_widening,
+        start_in,
         widen,
         with_unlimited_capacities,
     )

@@ -297,6 +297,8 @@ class SearchReport(CommandResult, ABC):
                 seconds = 0 if result.resumed else result.seconds.get("explore", 0)
                 rate = sum(result.levels) / seconds if seconds else 0.0
                 estimate = forecast(result.levels, result.bytes_per_state, rate)
+            if estimate and estimate.left is not None and result.growing:
+                estimate = None  # such a search may never end, however slowly its levels grow
             if estimate and result.stopped_by not in (
                 StopCause.VIEW,
                 StopCause.EFFECTS,

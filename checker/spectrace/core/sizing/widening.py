@@ -61,7 +61,7 @@ from spectrace.core.spec.typed.capacities import (
     record_needs,
 )
 from spectrace.core.spec.typed.connections import NUMBERS
-from spectrace.core.spec.typed.ir import ErrorKind
+from spectrace.core.spec.typed.ir import Const, ErrorKind
 from spectrace.core.spec.typed.relocation import move_capacities
 from spectrace.core.system.clocks import perf_counter
 
@@ -275,6 +275,22 @@ def with_finite_capacities(instance: Instance, state: State | None = None) -> In
     for name, v in (state or {}).items():
         record_needs(v, instance.vars[name].type, needed)
     return rebind(instance, enlarge_capacities({}, needed))
+
+
+def start_in(instance: Instance, state: State) -> Instance:
+    """Makes a state the only initial one, with capacities that hold it."""
+    needed: dict[str, int] = {}
+    for name in state.keys() & instance.vars.keys():
+        record_needs(state[name], instance.vars[name].type, needed)
+    capacities = {**instance.model.capacities, **capacities_of(instance)}
+    if lacking := {x: n for x, n in needed.items() if abs(n) > abs(capacities.get(x, 0))}:
+        instance = rebind(instance, enlarge_capacities(capacities, lacking))
+    variables = {
+        name: replace(var, init=Const(var.type, state[name]), choice=False, keyed=False)
+        for name, var in instance.vars.items()
+        if name in state
+    }
+    return replace(instance, vars=instance.vars | variables)
 
 
 def rebind(instance: Instance, capacities: Capacities) -> Instance:

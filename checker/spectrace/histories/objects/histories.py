@@ -36,6 +36,7 @@ from collections import Counter, defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import chain, compress, repeat
+from numbers import Number
 from operator import attrgetter, not_
 from typing import Any
 
@@ -158,6 +159,7 @@ def _read(
     # record has only fields that spectrace has written itself, so none of them is listed.
     if _is_record(history):
         history.read_fields |= history.fields
+        columns = Columns(_drop_retries(history, lines))
     elif {"i", "at"} <= history.fields:  # `spectrace extract` says where each line comes from
         history.read_fields |= {"i", "at", "ts"}
     # Find the layout, and turn the lines into operations with times.
@@ -225,6 +227,25 @@ def _normalize_lines(lines: list[LogLine]) -> list[NotChecked]:
 def _is_record(history: History) -> bool:
     """Is the history a record that `spectrace run` has written?"""
     return {"event", "spec", "sizes", "nodes"} <= history.fields
+
+
+def _drop_retries(history: History, lines: list[LogLine]) -> list[LogLine]:
+    """Keeps the first call and answer of a request that a client has sent to several nodes.
+
+    The store executes it once, and each of these nodes may give the same answer.
+    """
+    seen = set()
+    repeated = set()
+    requests = [x for x in lines if "client" in x.data and isinstance(x.data.get("at"), Number)]
+    for line in sorted(requests, key=lambda x: x.data["at"]) if history.several else requests:
+        key = repr(
+            [line.data.get(x) for x in ("event", "client", "number", "op", "args", "result")]
+        )
+        if key in seen:
+            repeated.add(id(line))
+        seen.add(key)
+    history.ignored += len(repeated)
+    return [line for line in lines if id(line) not in repeated]
 
 
 def _read_declarations(header: LogLine) -> list[str]:

@@ -76,7 +76,7 @@ class NodeServer:
         while self.listener is None:
             try:
                 self.listener = await asyncio.start_server(
-                    self._serve, host, port, ssl=tls, ssl_handshake_timeout=limit
+                    self._accept, host, port, ssl=tls, ssl_handshake_timeout=limit
                 )
             except OSError as why:
                 if why.errno != errno.EADDRINUSE or time.monotonic() > end:
@@ -91,13 +91,17 @@ class NodeServer:
             task.cancel()
         await asyncio.gather(*self.connections, return_exceptions=True)
 
-    async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    def _accept(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        """Makes the task itself: asyncio prints a traceback if its own is cancelled unstarted."""
         if self.listener and not self.listener.is_serving():
             writer.close()  # accepted just before `close`; its peer must find the node's successor
             return
-        task = asyncio.current_task()
-        assert task is not None
+        task = asyncio.create_task(self._serve(reader, writer))
         self.connections.add(task)
+        task.add_done_callback(self.connections.discard)
+        task.add_done_callback(lambda _: writer.close())  # the peer must not wait for an answer
+
+    async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         peer = None
         try:
             async with asyncio.timeout(INTRODUCTION_TIMEOUT):
@@ -123,9 +127,6 @@ class NodeServer:
             pass
         except Exception as why:
             self.abort(why)
-        finally:  # always close, so that the peer does not wait for an answer
-            writer.close()
-            self.connections.discard(task)
 
     async def _serve_client(
         self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter

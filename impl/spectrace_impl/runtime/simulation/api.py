@@ -6,6 +6,7 @@ It plans the cluster, and leaves the rest to phases.py, which is slow to import.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -94,6 +95,7 @@ def run(
     """
     from spectrace.core.interface.diagrams import read_itf
     from spectrace_impl.runtime.simulation import phases
+    from spectrace_impl.runtime.simulation.beyond import look_beyond
     from spectrace_impl.runtime.timers import with_timers
 
     options = phases.RunOptions(
@@ -124,7 +126,17 @@ def run(
 
         itf = read_itf(spec_files.load_bytes(Path(replay)), str(replay))
         instance, sizes = choose_sizes(model, itf, instance, sizes or {})
-    plan = with_timers(plan_cluster(model, instance, nodes, sizes or {}, clients), timers or {})
-    check_used(detector, [plan.protocol])
-    setup = phases.prepare(plan, options, rates, sizes or {})
-    return phases.report(setup, phases.play(setup, itf))
+
+    def simulate(raised: Mapping[str, int]) -> Run:
+        named = {**(sizes or {}), **raised}
+        plan = with_timers(plan_cluster(model, instance, nodes, named, clients), timers or {})
+        check_used(detector, [plan.protocol])
+        setup = phases.prepare(
+            plan, replace(options, record=None) if raised else options, rates, named
+        )
+        return phases.report(setup, phases.play(setup, itf))
+
+    result = simulate({})
+    if check and result.outcome.exploration.runs and result.verdict == "nothing_found":
+        return look_beyond(result, simulate, not_checked)
+    return result

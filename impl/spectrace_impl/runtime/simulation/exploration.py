@@ -41,7 +41,7 @@ from spectrace.core.interface.spec import (
     ir,
     types,
 )
-from spectrace_impl.records.account import USE_CHECK, describe_gaps
+from spectrace_impl.records.account import USE_CHECK, describe_gaps, list_reached
 from spectrace_impl.records.faults import read_budgets
 from spectrace_impl.runtime.account import list_uncrashable
 from spectrace_impl.runtime.goals import DEADLOCK
@@ -204,6 +204,7 @@ class Explorer:
     ) -> Simulator | None:
         """weights: those of the time-outs that could not happen; if that goes on, they get 0."""
         summary = self.summary
+        is_own = may_hang  # it has no more faults than the instance
         may_hang &= not self.hangs.is_final
         entries = [NotChecked(Unchecked.PROPERTY, x.name, "", "") for x in instance.temporal]
         for entry in mark_intended(entries, self._declared):
@@ -235,6 +236,10 @@ class Explorer:
         summary.steps += swarm.hunt.tally.steps
         if result.stopped_by and not failed:
             raise TimeLimitExceeded
+        if swarm.skips_choices:
+            self._omit("the walks try only some choices of an action that has thousands", True)
+        if is_own:
+            summary.reached.update(result.witnesses)
         taken = {name for name, n in result.fired.items() if n and name not in switched_off}
         summary.counts.update(x for x in taken if not self._plan.protocol.needs_client(x))
         spans = {action.span for action in instance.actions if action.name in taken}
@@ -326,6 +331,7 @@ class Explorer:
         summary.counts += run.outcome.counts
         summary.injected |= run.outcome.injected
         if shadow := run.shadow:
+            summary.reached.update(list_reached(shadow))
             summary.gaps |= {x: f"in a short run, {y}" for x, y in describe_gaps(shadow).items()}
             if shadow.left_bound_at is not None or shadow.may_be_cut(run.outcome.error):
                 return None

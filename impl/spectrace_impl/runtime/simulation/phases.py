@@ -17,9 +17,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from spectrace.core.interface.errors import UsageError, arguments
 from spectrace.core.interface.files import open_replacement
-from spectrace.core.interface.reports import NotChecked
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.spec import Value
 from spectrace_impl.local_instance import size_name_of
+from spectrace_impl.records.account import USE_CHECK, list_reached, list_unreached
 from spectrace_impl.records.faults import Budgets, read_budgets
 from spectrace_impl.records.lines import CountingWriter
 from spectrace_impl.records.liveness import Obligations
@@ -252,6 +253,9 @@ def report(setup: Setup, played: Played) -> Run:
     if played.explorer:
         outcome.exploration = played.explorer.summary
     outcome.omissions += _list_unused_settings(setup, cluster)
+    if options.check and shadow and options.replay is None:
+        outcome.exploration.reached.update(list_reached(shadow))
+        outcome.omissions += _list_unreached(plan, outcome)
     departure = find_departure(played.reported, setup.sizes)  # before the recovery takes steps
     progress = check_progress(cluster) if played.is_timed and not outcome.has_failed else None
     outcome.omissions += list_idle(_list_idle_flags(setup, played))
@@ -268,6 +272,16 @@ def report(setup: Setup, played: Played) -> Run:
     path = str(options.record) if options.record else None
     result = result_of(shown, outcome, checker, options.bug, path, intended, progress, departure)
     return replace(result, replayed=None if options.replay is None else str(options.replay))
+
+
+def _list_unreached(plan: ClusterPlan, outcome: RunOutcome) -> Iterator[NotChecked]:
+    """What the spec claims to be possible, and nothing has shown."""
+    local = plan.nodes.instance
+    yield from list_unreached(local, outcome.exploration.reached, outcome.witnesses)
+    for scenario in local.model.scenarios:
+        if local.name in scenario.instances or not scenario.instances:
+            reason, place = "no run evaluates a scenario", local.model.place(scenario)
+            yield NotChecked(Unchecked.PROPERTY, scenario.name, reason, USE_CHECK, place)
 
 
 def _list_unused_settings(setup: Setup, cluster: Simulator) -> list[NotChecked]:

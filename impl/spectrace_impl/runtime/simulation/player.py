@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass, replace
 from io import BytesIO
 from typing import Any, TypeVar
 
 from spectrace.core.interface.diagrams import as_dict
-from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.errors import BindError, UnsupportedError, UsageError
 from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
-from spectrace.core.interface.search import Trace
+from spectrace.core.interface.search import Obstacle, Trace
 from spectrace.core.interface.spec import Instance, SpecReport, Value
 from spectrace_impl.records.account import USE_CHECK
+from spectrace_impl.records.faults import read_budgets
 from spectrace_impl.records.follower import PropertyFinding
 from spectrace_impl.records.liveness import Obligations
 from spectrace_impl.requests.history import LINEARIZABLE
@@ -27,6 +29,7 @@ from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import Simulator
 from spectrace_impl.runtime.simulation.traces import add_failing_step, judge_end, read_trace
 
+FAILURE = re.compile(r": ((?:violated|deadlock|spec_fault)\b.*)")  # in the description of a trace
 S = TypeVar("S", bound=Simulator)
 
 
@@ -103,11 +106,42 @@ class Player:
         except UsageError as why:
             raise UsageError(f"--replay {name}: {why.text}", why.hint) from None
         trace = trace if obstacle else add_failing_step(instance, trace)
+        claim = str(as_dict(itf.get("#meta")).get("description"))
+        cluster = self._play_trace(instance, trace, claim, obstacle)
+        outcome, failure = cluster.outcome, FAILURE.search(claim)
+        if (
+            not (self.check and failure)
+            or obstacle
+            or outcome.has_failed
+            or outcome.exploration.hang
+        ):
+            return cluster
+        from spectrace_impl.runtime.simulation.continuation import continue_to_failure  # slow
+
+        # Faults that were added to read the file have no real budgets.
+        has_faults = read_budgets(instance) == read_budgets(local)
+        try:
+            longer = continue_to_failure(instance, trace, self.seed, failure[1], has_faults)
+        except (BindError, UnsupportedError) as why:
+            reason = f"nothing after the trace was tried: {why.text}"
+            outcome.omissions.append(
+                NotChecked(Unchecked.CONFIGURATION, "--replay", reason, USE_CHECK)
+            )
+            return cluster
+        if longer:
+            further = self._play_trace(instance, longer, claim, None)
+            if further.outcome.has_failed or further.outcome.exploration.hang:
+                further.outcome.exploration.traced_steps = len(trace)
+                return further
+        return cluster
+
+    def _play_trace(
+        self, instance: Instance, trace: Trace, claim: str, obstacle: Obstacle | None
+    ) -> Replay:
         cluster = self.add_clients(instance, trace, self.replay(instance, trace))
         if not cluster.outcome.has_failed:
             cluster.outcome.exploration.obstacle = obstacle
             if self.check and not obstacle:
-                claim = str(as_dict(itf.get("#meta")).get("description"))
                 self._judge_end(instance, trace, claim, cluster.outcome)
         return cluster
 

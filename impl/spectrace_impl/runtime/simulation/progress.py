@@ -153,14 +153,15 @@ def _check_clients(recovery: Recovery, outcome: RunOutcome) -> Progress:
 
 
 def _find_hidden_stop(recovery: Recovery, outcome: RunOutcome) -> float | None:
-    """When a bound has stopped a run that only its restarts have kept busy since.
+    """When a bound has stopped a run that only restarts and reconnects have kept busy since.
 
     A restarted node may ask to join a group, although a bound allows no further one. Such a cluster
-    comes to rest once the crashes end.
+    comes to rest once the faults end.
     """
     cluster = recovery.cluster
     early = {name: at for name, at in cluster.changed_by.items() if at < outcome.seconds / 2}
-    if cluster.clients or cluster.callers or not (early and outcome.counts["crash"]):
+    has_faults = outcome.counts["crash"] or outcome.counts[BREAKS]
+    if cluster.clients or cluster.callers or not (early and has_faults):
         return None
     if not recovery.wait_for_rest():
         return None

@@ -107,6 +107,10 @@ class Run(CommandResult):
     is_followed: bool = field(default=False, repr=False)
     # The file of `replay`.
     replayed: str | None = None
+    # The larger values that were tried for the bounds which have stopped the run.
+    raised: dict[str, int] = field(default_factory=dict)
+    # The run at those sizes, if it has failed. The instance does not allow that failure.
+    beyond: Run | None = None
 
     is_prose = True
 
@@ -164,19 +168,28 @@ class Run(CommandResult):
                 + since
             )
         if hang := self._get_hang():
-            lines += [Text(), *hang.behaviour(), *hang.why()]
+            lines += self._format_failure()
+        if beyond := self.beyond:
+            verdict = beyond._format_verdict(beyond.count_steps())
+            lines += [Text(), Text.assemble(f"with {self.format_raised()}, ", *verdict.parts)]
+            lines += [*(f"  {caveat}" for caveat in beyond.caveats), *beyond._format_failure()]
         if self.verdict == "nothing_found":
-            lines += [Text()] if hang else []
+            lines += [Text()] if hang or beyond else []
             lines += [f"  {line}" for line in self.format_not_checked(verbose)]
         if self.recorded:
             lines.append(f"  {'these steps are ' * bool(hang)}recorded in {self.recorded}")
-        if hang:
-            return to_lines([*lines, *self._format_footer()])
-        lines += format_last_steps(instance, self.trace, taken)
-        if self.reason:
-            lines += [Text(), *map(_shorten, report.format_reason(self.reason))]
-        lines += self._format_footer()
-        return to_lines(lines)
+        return to_lines([*lines, *([] if hang else self._format_failure()), *self._format_footer()])
+
+    def _format_failure(self) -> list[str | Text]:
+        """The steps of a failure or hang, and its reason."""
+        if hang := self._get_hang():
+            return [Text(), *hang.behaviour(), *hang.why()]
+        steps = format_last_steps(self.plan.nodes.instance, self.trace, self.count_steps())
+        reason = [Text(), *map(_shorten, report.format_reason(self.reason))] if self.reason else []
+        return [*steps, *reason]
+
+    def format_raised(self) -> str:
+        return " ".join(f"-D {name}={value}" for name, value in self.raised.items())
 
     def _format_properties(self, verbose: bool) -> Iterator[str]:
         """None to which the checker has a counterexample counts as simply checked."""
@@ -202,7 +215,11 @@ class Run(CommandResult):
         if self.outcome.lost_write:
             yield f"  if the run goes on, {self.outcome.lost_write}"
         if self.replayed:
-            yield f"  replayed from {self.replayed}"
+            steps = explored.traced_steps
+            further = (
+                "" if steps is None else f", and continued after its {format_count(steps, 'step')}"
+            )
+            yield f"  replayed from {self.replayed}{further}"
         elif explored.has_failed or self._get_hang():
             is_short = explored.has_failed and explored.short_runs
             how = "in a short run" if is_short else "by the checker, and replayed on the nodes"
@@ -211,6 +228,7 @@ class Run(CommandResult):
             walks = f"{format_count(explored.walks, 'walk')} of the checker"
             parts = [f"{walks} ({explored.replayed:,} replayed)"] if explored.walks else []
             parts += [format_count(explored.short_runs, "short run")] if explored.short_runs else []
+            parts += [f"again with {self.format_raised()}"] if self.raised else []
             yield f"  also explored: {', '.join(parts) or 'nothing'}"
             for name, reason in () if self._is_stalled() else explored.dismissed.items():
                 yield f"  the checker has a counterexample ({name}), but {reason}"
@@ -354,6 +372,8 @@ class Run(CommandResult):
                 "short_runs": outcome.exploration.short_runs,
                 "dismissed": outcome.exploration.dismissed,
             },
+            "raised": self.raised,
+            "beyond": self.beyond and self.beyond.data(),
             "within_instance": self._is_allowed(),
             "departure": self.departure and self.departure._asdict(),
             "lost_write": outcome.lost_write,
@@ -477,7 +497,7 @@ def result_of(
             for x in omissions
         ]
     untried = list_untried_actions(
-        plan, outcome.all_counts, outcome.answered, outcome.seconds, omissions
+        plan, outcome.all_counts, outcome.answered, outcome.seconds, omissions, is_simulated=True
     )
     omissions += mark_intended(untried, intended, DeclaredIn.FLAG)
     is_stalled = bool(progress.stalls) and any(

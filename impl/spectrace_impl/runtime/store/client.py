@@ -36,6 +36,7 @@ from typing import Any
 import msgspec
 
 from spectrace.core.interface.errors import NoReplyError, UsageError
+from spectrace.core.interface.files import TOO_DEEP, limit_json
 from spectrace_impl.runtime.folder import read_config
 from spectrace_impl.runtime.handshake import StrangerError, connect, receive_exactly
 from spectrace_impl.runtime.membership import is_copy, read_credentials
@@ -77,7 +78,7 @@ class Session:
         self.nodes: Iterator[str] = cycle(self.endpoints)
         # the nodes that accept commands and those that execute them; empty if they are the same
         self.roles = [cycle(names) for names in cluster.roles or ()]
-        self.obstacle: UsageError | None = None  # why a connection failed, if more is known
+        self._obstacles: dict[str, UsageError] = {}  # why the last connection to a node failed
         # the node that is being asked; it is kept for the next command if it answers
         self.executor: socket.socket | None = None
         # the node that accepted the last command, if another one executes it
@@ -91,11 +92,17 @@ class Session:
         self.unknown = 0  # times that it was sent without a reply
         self.leader_asked = float("-inf")  # when a node last said that it accepted it
 
+    @property
+    def obstacle(self) -> UsageError | None:
+        """Why a node cannot be reached, if more is known than that."""
+        return next(reversed(self._obstacles.values()), None)
+
     def ask(self, op: str, *args: Any) -> Any:
         """Executes a command and returns its answer.
 
         Raises UsageError if it was not executed, NoReplyError if that is unknown.
         """
+        _check_arguments(args)
         self.number += 1
         if self.session is None:
             self._begin()
@@ -262,6 +269,7 @@ class Session:
         credentials are read each time, as a cluster that is starting may still replace them.
         """
         host, port = endpoint = self.endpoints[name]
+        self._obstacles.pop(name, None)
         try:
             if is_copy(self.folder):
                 raise UsageError(
@@ -273,14 +281,14 @@ class Session:
         except TimeoutError:
             self.connected = True  # a busy node, or a slow network: the cluster may well run
         except UsageError as why:
-            self.obstacle = why
+            self._obstacles[name] = why
         except StrangerError as why:
-            self.obstacle = UsageError(
+            self._obstacles[name] = UsageError(
                 f"the cluster of {self.folder} does not run: "
                 f"something listens at {host}:{port}, but {why}"
             )
         except (EOFError, ConnectionResetError, ssl.SSLEOFError):
-            self.obstacle = UsageError(
+            self._obstacles[name] = UsageError(
                 f"{name} at {host}:{port} closes the connection, as if only one end used TLS",
                 f"{self.folder} needs `ca.pem` or `cert.pem` exactly if the nodes have such files",
             )
@@ -302,6 +310,17 @@ class Session:
             self.accepted += 1
             self.leader_asked = time.monotonic()
         return done, result
+
+
+def _check_arguments(args: tuple[Any, ...]) -> None:
+    """Raises UsageError for a value that could not be sent, or not be read back from a record."""
+    try:
+        msgspec.msgpack.encode(args)
+        limit_json(msgspec.json.encode({"args": args}))
+    except (OverflowError, TypeError, ValueError, RecursionError) as why:
+        hint = "use JSON values, with integers of 64 bits and valid Unicode"
+        reason = TOO_DEEP if isinstance(why, RecursionError) else why
+        raise UsageError(f"the store cannot take this value: {reason}", hint) from None
 
 
 def read_reply(node: socket.socket, awaited: int) -> tuple[Any, Any]:

@@ -35,7 +35,7 @@ from spectrace.core.checking.options import SearchOptions, shorten_limits
 from spectrace.core.checking.paging import repeat_with_paging
 from spectrace.core.checking.saving import SPEC_HASH, hash_text, join_settings, open_folders
 from spectrace.core.checking.spec.conclusion import SpecConclusion
-from spectrace.core.engines.results import Limits, Result, Verdict
+from spectrace.core.engines.results import Limits, Progress, Result, Verdict
 from spectrace.core.engines.vacuity import UNFINISHED
 from spectrace.core.report.text import format_faults
 from spectrace.core.sizing import widening
@@ -428,8 +428,11 @@ class NativeSearch:
         exploration.is_trial = is_trial
         if is_trial:
             exploration.states_to_finish = widening.extend_trial(instance, options.limits)
+        progress = options.progress
+        if progress and self._earlier:
+            progress = _delay_forecast(progress)
         self._earlier = None
-        result = exploration.run(limits, options.threads, options.progress, checkpoints, spill)
+        result = exploration.run(limits, options.threads, progress, checkpoints, spill)
         self.checkpoints = self.checkpoints or exploration.disk_folder
         self.has_searched = True
         return exploration, result
@@ -584,3 +587,14 @@ class NativeSearch:
         if widening.has_overflowed(result) and not options.reduce and not self.cluster:
             self._earlier = exploration.finished_levels()
         return result
+
+
+def _delay_forecast(report: Callable[[Progress], None]) -> Callable[[Progress], None]:
+    """Hides the levels after an overflow, until a capacity that still grew would overflow again."""
+    depths: list[int] = []
+
+    def watch(progress: Progress) -> None:
+        depths[:] = depths or [progress.depth]
+        report(progress if progress.depth > 1.5 * depths[0] else replace(progress, levels=()))
+
+    return watch

@@ -33,6 +33,7 @@ from spectrace.core.base.exits import StopCause
 from spectrace.core.base.stops import STOPS, name_stop
 from spectrace.core.checking.spec.initial_states import sample_initial
 from spectrace.core.checking.walk_options import NO_START, WalkOptions
+from spectrace.core.engines.native.codegen.drawing import find_drawn_choices
 from spectrace.core.engines.native.kernels.walks import swarm_fields as f
 from spectrace.core.engines.native.random_walks import NativeWalker, WalkingExploration
 from spectrace.core.engines.native.swarm.bits import BitSpace
@@ -66,6 +67,7 @@ TAILS = 4  # for each of those
 COUNTED_DEPTH = 1000
 MIN_DEPTH = 60  # if there is little work to spend
 MAX_WORDS = 1000  # of a state; the cost of a step in a larger one is hard to estimate
+MAX_TRIES = 4096  # choices of an action in one state; all of them might take seconds
 COMPILING_WORK = 25_000  # for each action
 
 
@@ -289,9 +291,9 @@ class CountedSwarm(InstanceSwarm):
         adapt: Callable[[Instance], Instance] = lambda x: x,
     ) -> None:
         options = WalkOptions(seed, depth=COUNTED_DEPTH, deadlock=deadlock)
-        super().__init__(adapt(instance), options, Pace(end=end))
+        self._change = adapt
+        super().__init__(self._adapt(instance), options, Pace(end=end))
         self.work = work
-        self._adapt = adapt
 
     def run(self, on_draft: Callable[[Result], None] | None = None) -> Result:
         """Like that of any swarm, but raises KeyboardInterrupt."""
@@ -300,6 +302,16 @@ class CountedSwarm(InstanceSwarm):
         if result.stopped_by == StopCause.INTERRUPT:
             raise KeyboardInterrupt
         return result
+
+    def _adapt(self, instance: Instance) -> Instance:
+        return replace(self._change(instance), max_tries=MAX_TRIES)
+
+    @property
+    def skips_choices(self) -> bool:
+        """Has an action more choices than a walk tries?"""
+        assert self.space
+        drawn = (find_drawn_choices(x.body) for x in self.space.program.actions)
+        return any(prod(card(x.type) for x in choices) > MAX_TRIES for choices in drawn)
 
     def set_weights(self, weights: dict[str, float]) -> None:
         """Further walks take these actions less often, or with the weight 0 never."""

@@ -117,7 +117,10 @@ def describe_dead(
     false_guards = _find_false_guards(instance, names, sweep)
     places = {each.name: instance.model.source.locate(each.span) for each in instance.actions}
     truth = "not true in any state there" if scope else "never true"
+    notices = {each.name for each in instance.actions if each.kind == "handler" and each.ends}
     for name in names:
+        if name in notices and name not in false_guards:
+            continue  # the report names the fault that it waits for
         reason = f"cannot happen {scope}" if scope else "never happens"
         if guard := false_guards.get(name):
             line = f" (line {line_name(guard.line)})" if guard.line else ""

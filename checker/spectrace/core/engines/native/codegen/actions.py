@@ -88,6 +88,7 @@ class ActionOptions:
     is_initial: bool = False  # the statements build the initial states
     has_memo: bool = False  # the function has the parameter `%memo`
     walking: bool = False  # for random walks: successors that equal their source are dropped
+    max_tries: int | None = None  # of its drawn choices
     forges: bool = False  # it is a step of a Byzantine process
 
 
@@ -121,6 +122,10 @@ class ActionEmitter:
         if self._drawn and not options.is_initial and find_huge_choices(body):
             self._ranks = gen.fn.alloca(len(self._drawn) + 1)
             gen.fn.zero(self._ranks, len(self._drawn) + 1)
+        self._tries = None  # the number of those that may still be tried
+        if self._drawn and options.max_tries:
+            self._tries = gen.fn.alloca()
+            gen.fn.store(options.max_tries, self._tries)
         self._writable = False  # `gen.row` is the copy in the output buffer, which may be changed
         self._written_by_others: dict[str, set[str]] = {}  # see `_get_other_writes`
         # A long loop leaves the function in this way if the search is halted, or at `must_stop`.
@@ -248,7 +253,7 @@ class ActionEmitter:
         if s in self._drawn:
             position = self._drawn.index(s)
             report = DrawReport(self._ranks, self._drawn, position) if self._ranks else None
-            draw_each(gen, s.domain, env, visit, self._count, report)
+            draw_each(gen, s.domain, env, visit, self._count, report, self._tries)
         else:
             # The size of the loop's body decides whether the loop is unrolled (costs.py).
             cost = 2 + self._estimate_rest(rest)

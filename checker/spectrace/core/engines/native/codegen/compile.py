@@ -214,6 +214,7 @@ class ProgramCompiler:
             redundant_filters=self.redundant_filters,
             has_memo=has_memo,
             walking=self.walking,
+            max_tries=self.program.instance.max_tries,
             forges=self.program.actions[i].name.startswith("byzantine "),
         )
         self._add_statements(f"act{i}", body, options)

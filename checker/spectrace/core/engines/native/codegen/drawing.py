@@ -87,8 +87,12 @@ def draw_each(
     body: LoopBody,
     count: str,
     report: DrawReport | None,
+    tries: str | None,
 ) -> None:
-    """Emits the loop of a drawn choice. `count` points to the number of successors so far."""
+    """Emits the loop of a drawn choice. `count` points to the number of successors so far.
+
+    tries: points to the number of values that a walk may still try, if that is limited.
+    """
     fn = gen.fn
     t = element_type(domain.type)
     period = 1 << (types.card(t) - 1).bit_length()
@@ -107,6 +111,12 @@ def draw_each(
                 fn.increment("%event", CUT)
                 fn.jump(done)
         fn.continue_if(fn.icmp("ult", rank, types.card(t)), more)
+        if tries:
+            with fn.only_if(fn.is_nonzero(seed)):
+                with fn.only_if(fn.is_zero(fn.load(tries))):
+                    fn.increment("%event", CUT)
+                    fn.jump(done)
+                fn.store(fn.sub(fn.load(tries), 1), tries)
         element = from_rank(gen, rank, t)
         if isinstance(domain, ir.SetOf):
             gen.continue_if(domain.where, more, {**env, domain.name: element})

@@ -1,0 +1,187 @@
+"""No simulation passes `--strict` on a small random spec that `check` fails for any reason."""
+
+import random
+
+import pytest
+from tiers import chunks
+
+import spectrace
+
+DESK = """protocol desk
+sort Guest
+param visits: int = {visits}
+network {network}
+message Ask(n: 1..visits)
+message Grant(n: 1..visits)
+
+single process Desk
+    durable granted: int = 0
+    var recovered: bool = false
+    fair on Ask(n) from g
+        if {grants}
+            granted := min(granted + 1, {granted})
+            send Grant(n) to g
+    on restart
+        recovered := true
+
+process Guest
+    durable asked: 0..visits = 0
+    durable served: 0..visits = 0
+    durable left: bool = false
+    fair action Call
+        require asked == served and asked < visits
+        asked += 1
+        send Ask(asked)
+    fair on Grant(n)
+        served := max(served, n)
+    fair action Leave
+        require {leaves} and not left
+        left := true
+
+invariant Fair: forall g: Guest. {invariant}
+step Rises: {step}
+reachable Goal: {goal}
+{liveness}
+terminal: {terminal}
+{scenario}
+instance small: Guest = {guests}
+"""
+CORRECT = {
+    "grants": "true",
+    "granted": "4",
+    "leaves": "served == visits",
+    "invariant": "served[g] <= asked[g]",
+    "step": "granted' >= granted",
+    "goal": "exists g: Guest. left[g]",
+    "liveness": "",
+    "terminal": "true",
+    "scenario": "",
+}
+ENDS = "liveness Ends: forall g: Guest. asked[g] > 0 leads_to left[g]"
+SLIPS = {  # each is a flaw for some sizes
+    "guard": {"leaves": "served > visits"},
+    "goal after a crash": {"goal": "recovered"},
+    "goal beyond the bound": {"goal": "exists g: Guest. served[g] > 2"},
+    "invariant": {"invariant": "served[g] < visits or not left[g]"},
+    "step": {"step": "granted' <= 1 or granted' == granted"},
+    "deadlock": {"grants": "granted < 1", "terminal": "forall g: Guest. left[g]", "goal": "true"},
+    "liveness": {"grants": "n < visits", "liveness": ENDS, "goal": "true"},
+    "range": {"granted": "4 // (1 - granted)"},
+    "scenario": {"scenario": "scenario Early\n    ...\n    expect granted > 4"},
+    "impossible": {"scenario": "impossible scenario Once\n    ...\n    expect granted > 0"},
+}
+
+
+def write_spec(rng, slip, path):
+    fields = {
+        "visits": rng.randint(1, 2),
+        "guests": rng.randint(1, 2),
+        "network": rng.choice(["set", "bag", "fifo", "tcp"]),
+        "liveness": rng.choice(["", ENDS]),
+    }
+    text = DESK.format(**CORRECT | fields | slip)
+    if fields["network"] == "tcp":
+        text = text.replace(
+            "    on restart", "    on disconnect(Guest)\n        pass\n    on restart"
+        )
+    path.write_text(text)
+    return fields["network"]
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("chunk", chunks(8))
+@pytest.mark.parametrize("name", SLIPS)
+def test_what_check_fails_passes_no_simulation(name, chunk, tmp_path):
+    rng = random.Random(f"{name} {chunk}")
+    spec = tmp_path / "desk.spec"
+    for _ in range(20):
+        network = write_spec(rng, SLIPS[name], spec)
+        if spectrace.check(spec, engine="python").exit:
+            break
+    else:
+        pytest.fail("no size makes this slip a flaw")
+    assert spectrace.simulate(spec, seed=chunk, strict=True).exit
+    others = ["loss", "partition", "disconnect" if network == "tcp" else "delay"]
+    for faults in ([], ["crash", rng.choice(others)]):
+        result = spectrace.run(spec, seed=chunk, faults=faults, strict=True)
+        assert result.exit, (faults, str(result))
+
+
+@pytest.mark.slow(drafts=True)
+def test_the_spec_without_a_slip_passes(tmp_path):
+    spec = tmp_path / "desk.spec"
+    spec.write_text(DESK.format(**CORRECT, visits=2, guests=2, network="bag"))
+    assert not spectrace.check(spec, engine="python").exit
+    assert not spectrace.simulate(spec, seed=0, strict=True).exit
+    for faults in ([], ["crash", "loss"]):
+        result = spectrace.run(spec, faults=faults, strict=True)
+        assert not result.exit, str(result)
+
+
+def write_desk(folder, **changes):
+    fields = CORRECT | {"visits": 2, "guests": 1, "network": "bag"} | changes
+    (folder / "desk.spec").write_text(DESK.format(**fields))
+    return folder / "desk.spec"
+
+
+@pytest.mark.slow(drafts=True)
+def test_what_never_happened_is_listed_unless_it_is_switched_off(tmp_path):
+    result = spectrace.run(write_desk(tmp_path, leaves="served > visits"))
+    reasons = {x.subject: x.reason for x in result.not_checked if not x.intended}
+    assert reasons == {"Goal": "not reached", "Leave": "never enabled"}
+    result = spectrace.run(write_desk(tmp_path, leaves="visits > 5", goal="true"), strict=True)
+    assert result.exit == 0, str(result)
+
+
+@pytest.mark.slow(drafts=True)
+def test_a_flaw_beyond_a_bound_fails_only_strict(tmp_path):
+    spec = write_desk(tmp_path, invariant="served[g] < 3")
+    assert spectrace.run(spec).exit == 0
+    result = spectrace.run(spec, strict=True)
+    assert (result.exit, result.verdict, result.raised) == (20, "nothing_found", {"visits": 5})
+    assert "with -D visits=5, Fair is violated" in str(result)
+    repeated = spectrace.run(spec, sizes=result.raised)
+    assert repeated.exit == 12 and repeated.data()["trace"] == result.data()["beyond"]["trace"]
+    assert spectrace.run(spec, strict=True, not_checked=["states beyond visits"]).exit == 0
+
+
+@pytest.mark.slow(drafts=True)
+def test_reconnects_do_not_hide_that_a_run_is_idle(tmp_path):
+    spec = write_desk(tmp_path, network="tcp")
+    greeting = "    var greeted: bool = false\n    action Greet\n        require not greeted\n"
+    greeting += "        greeted := true\n        send Ask(1)\n"
+    greeting += "    on disconnect(Desk)\n        greeted := false\n"
+    spec.write_text(spec.read_text().replace("    fair action Call", greeting + "    action Call"))
+    result = spectrace.run(spec, faults=["disconnect"], duration=20, explore=0)
+    assert result.progress.bounds == {"visits": 2}
+    assert "--duration" in [entry.subject for entry in result.not_checked]
+
+
+LATE = {  # the flaw, a fix that only postpones it, and the exit code
+    "deadlock": ({"grants": "n < 1"}, {"grants": "n < 2"}, 11),
+    "invariant": ({"invariant": "served[g] < 1"}, {"invariant": "not left[g]"}, 12),
+}
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("network", ["bag", "fifo"])
+@pytest.mark.parametrize("kind", LATE)
+def test_a_replay_goes_on_after_its_trace(kind, network, tmp_path):
+    flaw, wrong_fix, code = LATE[kind]
+    common = {"terminal": "forall g: Guest. left[g]", "network": network}
+    trace = tmp_path / "trace.itf.json"
+    spectrace.simulate(write_desk(tmp_path, **common, **flaw), seed=0).save(trace)
+    result = spectrace.run(write_desk(tmp_path, **common, **wrong_fix), replay=trace)
+    assert result.exit == code and "and continued after its" in str(result), str(result)
+    assert spectrace.run(write_desk(tmp_path, **common), replay=trace, strict=True).exit == 0
+
+
+@pytest.mark.slow(drafts=True)
+def test_the_walks_try_only_some_of_a_million_choices(tmp_path):
+    spec = write_desk(tmp_path)
+    guess = "    action Guess(n: 1..1000000)\n        left := left or n * n == asked + 6\n"
+    spec.write_text(
+        spec.read_text().replace("    fair action Call", guess + "    fair action Call")
+    )
+    reasons = [entry.reason for entry in spectrace.run(spec, duration=1).not_checked]
+    assert any("only some choices" in reason for reason in reasons)
