@@ -1,6 +1,7 @@
 """Small random protocols over `network tcp`, in which the number of a connection matters.
 
-Every message is paid for from a durable budget, or answers one that is. So the states end.
+Every message is paid for from a durable budget, or answers one that is. So the states end. A
+`close` is paid for too. A third of the seeds have peers that never close.
 """
 
 import random
@@ -24,6 +25,23 @@ class TcpProtocol:
         self.is_symmetric = self.chance(0.7)
         self.has_gossip = self.chance(0.25)
         self.has_handlers = False
+        self.other = random.Random(f"roles {seed}")
+        self.is_managed = seed % 3 > 0
+        self.client = self.other.choice(["P", "P", "P", "Server", None]) if seed % 3 else None
+
+    def manage(self, probability: float, *options: list[str]) -> list[str]:
+        """Perhaps one of these uses of `close` or `connection(…)`."""
+        is_drawn = self.is_managed and self.other.random() < probability
+        return self.other.choice(options) if is_drawn else []
+
+    def closes(self, probability: float, peer: str, *more: str) -> list[str]:
+        statements = [f"close {peer}", f"close {peer} on last", *more]
+        options = [self.pay_for(x) for x in statements]
+        options += [
+            [f"if connection({peer}) > 1", "    left := 0"],
+            [f"require connection({peer}) != 1"],
+        ]
+        return self.manage(probability, *options)
 
     def chance(self, probability: float) -> bool:
         return self.random.random() < probability
@@ -61,11 +79,14 @@ class TcpProtocol:
         return self.step(head, *self.effects(), *self.maybe(0.5, *self.pay_for(send)))
 
     def worker(self) -> list[str]:
-        lines = self.variables(self.pick([1, 2, 2, 3]) if self.size == 1 else 1)
+        lines = ["dials Server"] * (self.client == "P")
+        lines += self.variables(self.pick([1, 2, 2, 3]) if self.size == 1 else 1)
         first = self.pick(["send Request(left > 0)", "send Request(true)"])
         second = self.maybe(0.5 if self.size == 1 else 0.1, "send Bye")
+        second += self.manage(0.25, ["close Server"], ["close Server", "send Bye"])
         lines += self.step("action Ask", "require left > 0", "left -= 1", first, *second)
         again = self.maybe(0.3, *self.pay_for("send Request(flag)"))
+        again = self.closes(0.4, "Server", "close", "close connection") or again
         lines += self.step("on Reply", *self.effects(), *again)
         lines += self.on_disconnect("on disconnect(Server)", "send Request(flag)")
         if self.has_gossip:
@@ -77,13 +98,21 @@ class TcpProtocol:
         return lines + self.maybe(0.3, "on restart", *indent(self.pay_for("send Request(true)")))
 
     def server(self) -> list[str]:
-        lines = self.variables(1)
+        lines = ["dials P"] * (self.client == "Server") + self.variables(1)
         everyone = ["for q in P", "    send Reply to q"]
         reply = self.pick(
             [["send Reply to p"], ["if more", "    send Reply to p"], self.pay_for(*everyone)]
         )
+        ends = [["send Reply to p", "close"], ["close P(p)", "send Reply to p"]]
+        ends += [
+            ["send Reply to p", "send Reply to p", "close p"],
+            ["send Reply to p", "for q in P", "    close q"],
+        ]
+        reply = self.manage(0.3, *(self.pay_for(*x) for x in ends)) or reply
         lines += self.step("on Request(more) from p", *self.effects(), *reply)
         lines += self.step("on Bye", *self.effects())
+        if evicts := self.closes(0.3, "p"):
+            lines += self.step("action Evict(p: P)", *evicts)
         lines += self.on_disconnect("on disconnect(P) from p", "send Reply to p")
         push = self.step("action Push(p: P)", "require left > 0", "left -= 1", "send Reply to p")
         return lines + self.maybe(0.3, *push)
@@ -92,7 +121,9 @@ class TcpProtocol:
         network = ["sent Reply to p", "in_flight == 0", "enabled Reply(p)", "enabled Bye"]
         network += ["not sent Request(true) from p", "len(sent Request) < 2", "not sent Bye"]
         local = ["P.flag[p]", "Server.flag", "P.left[p] == 0", "Server.last == P.last[p]"]
-        return f"({self.pick(network + local)})"
+        current = ["connection(p, Server) == connection(Server, p)"], ["connection(p, Server) < 2"]
+        (text,) = self.manage(0.25, *current) or [self.pick(network + local)]
+        return f"({text})"
 
     def claims(self) -> list[str]:
         formula = self.pick(FORMULAS).format(self.condition(), self.condition())
@@ -115,12 +146,15 @@ class TcpProtocol:
         if self.chance(0.3):  # only after another fault can a crash or stop spare a connection
             drawn = [self.pick(faults[2:6]), self.pick(faults[4:6] + faults[4:])]
             drawn += self.maybe(0.3, self.pick(faults[2:6]))
+        server = "Server" if self.client == "P" else "P"
+        drawn[-1:] = self.manage(0.4, [f"crash({server})"], [f"stop({server})"]) or drawn[-1:]
         items = [f"P = {self.size}"] * self.is_symmetric
         items += [f"fault {fault} <= {drawn.count(fault)}" for fault in dict.fromkeys(drawn)]
         if self.has_handlers:
             items += self.maybe(0.15, f"{self.pick(['fair', 'unfair'])} on disconnect")
         items += self.maybe(0.1, f"{self.pick(['strongly fair', 'unfair'])} Server")
         bounds = ["in_flight <= 2", "in_flight' <= max(in_flight, 1) + 1", "Server.last < 2"]
+        bounds[-1:] = self.manage(0.5, ["forall p: P. connection(p, Server) <= 1"]) or bounds[-1:]
         bounds += ["(sent Bye)' or not sent Bye or in_flight < 3"]
         return items + self.maybe(0.2, f"bound {self.pick(bounds)}")
 
