@@ -221,3 +221,18 @@ def test_a_retry_of_redis_py_counts_twice():
     assert result.verdict == "reject" and "as count = 4, calls = 3" in str(result)
     result = spectrace.validate(REDIS / "counter.spec", REDIS / "not_retried.ndjson", strict=True)
     assert result.exit == 0, result
+
+
+def test_a_server_may_learn_of_the_newer_break_first(tmp_path):
+    text = SPEC + "    on disconnect(Client)\n        pass\n"
+    rules = 'faults = ["disconnect <= 2"]' + RULES + "[[event]]\nwhen = \"ev == 'closed'\"\n"
+    rules += 'do = "Server.on disconnect(Client)(connection = n)"\n'
+    (tmp_path / "b.toml").write_text(rules)
+    lines = [RESET, send(1), got(1), {"ev": "closed", "n": 1}, {"ev": "closed", "n": 0}]
+    (tmp_path / "log.ndjson").write_text("".join(json.dumps(x) + "\n" for x in lines))
+    peers = spectrace.validate(text, tmp_path / "log.ndjson", tmp_path / "b.toml")
+    assert peers.verdict == "reject" and "`dials`" in str(peers)
+    text = text.replace("process Client\n", "process Client\n    dials Server\n")
+    assert (
+        spectrace.validate(text, tmp_path / "log.ndjson", tmp_path / "b.toml").verdict == "accept"
+    )

@@ -61,6 +61,11 @@ class Protocol(TcpProtocol):
         other = self.pick(["crash(P)", "crash(Server)", "stop(P)", "stop(Server)"])
         crashes = ["fault crash(P) <= 2", "fault crash(Server) <= 1"]
         others = self.pick([[], [], [f"fault {other} <= 1"], [f"fault {other} <= 1"], crashes])
+        server = "Server" if self.client == "P" else "P"
+        others = (
+            self.manage(0.5, [f"fault crash({server}) <= 1"], [f"fault stop({server}) <= 1"])
+            or others
+        )
         return [f"fault disconnect <= {self.breaks}", *others]
 
     def text(self):
@@ -105,6 +110,8 @@ class Case:
         return steps
 
     def describe(self, spec, event, after, sent):
+        if event.kind == "listen":
+            return None
         process = event.actor.process.name
         line = {"node": f"{process}{event.actor.identity}", "who": event.actor.identity}
         if event.kind == "disconnect":
@@ -215,7 +222,7 @@ class Case:
         text += ["[names]", 'me = "P = who"']
         text += ["[after]", 'in_flight = "count"'] * self.counts
         for do in sorted({line["do"] for line in lines}):
-            is_server = "Server" in do.partition("(")[0] or do == "Push"
+            is_server = "Server" in do.partition("(")[0] or do in ("Push", "Evict")
             args = {} if is_server else {"self": "who"}
             if do.startswith("Server.on disconnect"):
                 args = {"p": "peer"}

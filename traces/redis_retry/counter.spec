@@ -15,6 +15,8 @@ single process Redis
         send Value(count)
 
 single process Client
+    dials Redis
+
     var calls: int = 0
     var phase: Phase = idle
 

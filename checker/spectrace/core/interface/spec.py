@@ -95,6 +95,7 @@ if TYPE_CHECKING:
         FINISHED,
         LOSS,
         NOTICED,
+        REFUSED,
         USED,
         list_first_messages,
     )

@@ -295,6 +295,8 @@ class LogReport(Validated):
             if not d.property and handlers:
                 omitted = " or ".join(notices) or "deliveries"
                 body += ["", f"hint: if the log omits {omitted}, add [[silent]] to the binding"]
+            if not d.property and (hint := self.result.rules.suggest_cure()):
+                body += ["", f"hint: {hint}"]
         spec = self.result.validation.name
         details = self._list_details(verbose)
         files = ", ".join(self.traces)

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from spectrace.core.models.machine import Action
 from spectrace.core.spec.semantics.interpreter import State
 from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.connections import BROKEN, LOSS, NOTICED, get_connection
+from spectrace.core.spec.typed.connections import BROKEN, DOWN, LOSS, get_connection
 from spectrace.core.spec.typed.model import CONNECTION, NetworkKind
 from spectrace.core.spec.typed.traversal import statements
 from spectrace.core.spec.typed.uses import walk_with_definitions
@@ -77,13 +77,38 @@ class ConnectedMachine(CompiledMachine):
                 domains.append(list(types.values(t)))
         return product(*domains)
 
-    def make_arguments(
+    def list_numbers(self, action: Action, ends: tuple[Value, ...], state: State) -> list[int]:
+        """The connections that a break or its handler can be about, perhaps after a break."""
+        kinds, model = action.origin.ends, self.instance.model
+        working = read_working(state, kinds, ends)
+        if action.kind == "disconnect":
+            ways = (kinds, ends), (kinds[::-1], ends[::-1])
+            queues = (self._read_queue(state, *way) for way in ways if way[0] in model.closing)
+            return sorted({working, *(get_connection(x) for queue in queues for x in queue)})
+        oldest, finished = self.instance.read_finished(state, kinds, *ends)
+        if model.dials(kinds[1], kinds[0]):
+            return [n for n in range(oldest, working + 1) if n not in finished]
+        return [oldest]
+
+    def _read_queue(self, state: State, kinds: Kinds, ends: tuple[Value, ...]) -> tuple[Rec, ...]:
+        var = self.list_networks().get(kinds)
+        return state[var][ends[0]][ends[1]] if var else ()
+
+    def find_refusable(
         self, action: Action, ends: tuple[Value, ...], state: State
+    ) -> Stream | None:
+        """The messages that a refusal would drop; None if the handler cannot run for one now."""
+        kinds = action.origin.ends
+        down = state.get(" ".join((DOWN, *kinds[::-1])))
+        var = self.list_networks().get(kinds) if down and down[ends[1]][ends[0]] else None
+        stream = Stream(var, ends[0], ends[1], read_working(state, kinds, ends)) if var else None
+        return stream if stream and action.kind == "handler" and stream.read(state) else None
+
+    def make_arguments(
+        self, action: Action, ends: tuple[Value, ...], number: int
     ) -> dict[str, Value]:
-        """The arguments of a break or its handler. A state allows only one connection."""
-        counter = BROKEN if action.kind == "disconnect" else NOTICED
+        """The arguments of a break or its handler."""
         named = zip(self._name_ends(action), ends, strict=True)
-        number = read_counter(state, counter, action.origin.ends, ends)
         return {name: x for name, x in named if name} | {NUMBER: number}
 
     def _name_ends(self, action: Action) -> list[str]:
@@ -118,9 +143,6 @@ class ConnectedMachine(CompiledMachine):
         return any(isinstance(x, ir.Sent | ir.InFlight | ir.Enabled) for x in nodes)
 
 
-def read_counter(state: State, counter: str, kinds: Kinds, ends: tuple[Value, ...]) -> int:
-    return int(state[" ".join((counter, *kinds))][ends[0]][ends[1]])
-
-
-def has_noticed_all(state: State, kinds: Kinds, ends: tuple[Value, ...]) -> bool:
-    return read_counter(state, NOTICED, kinds, ends) == read_counter(state, BROKEN, kinds, ends)
+def read_working(state: State, kinds: Kinds, ends: tuple[Value, ...]) -> int:
+    """The number of the connection that is not broken."""
+    return int(state[" ".join((BROKEN, *kinds))][ends[0]][ends[1]])

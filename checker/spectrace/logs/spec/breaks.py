@@ -12,6 +12,7 @@ search may take between two lines, remain for these cases:
 - A crash or a logged break counts the earlier breaks, so these are tried before its line.
 - Where the spec has no `on disconnect`, a process learns of a break without a line. That is tried
   everywhere if it decides which connection the process sends over, and otherwise with the breaks.
+  For a server it decides nothing. That it listens again matters only before its client closes.
 - If anything asks which messages are in flight, the moment matters, and all are tried everywhere.
 
 A message that is never received does no harm, unless its receiver has to learn of the break, which
@@ -24,8 +25,8 @@ from collections.abc import Callable, Hashable, Iterable, Iterator
 from dataclasses import dataclass
 
 from spectrace.core.interface.machine import Action, Step
-from spectrace.core.interface.spec import Env, State, Value
-from spectrace.logs.compiled.connections import NUMBER, ConnectedMachine, Stream, has_noticed_all
+from spectrace.core.interface.spec import LOSS, REFUSED, Env, Value
+from spectrace.logs.compiled.connections import NUMBER, ConnectedMachine, Stream, read_working
 from spectrace.logs.spec.footprints import variables_in
 from spectrace.logs.spec.instance import UNLIMITED
 from spectrace.logs.spec.rules import SpecRules
@@ -64,7 +65,9 @@ class Breaks:
         expressions = [x.expr for x in checked if x.kind != "reachable"]
         expressions += [x.origin for x in Footprints(rules, set()).list_expressions()]
         read = variables_in(instance, expressions)
-        if any(x.hidden and name in read for name, x in instance.vars.items()):
+        if any(
+            x.hidden not in ("", "connection") and name in read for name, x in instance.vars.items()
+        ):
             return True
         plans = [plan for kind in rules.kinds for plan in kind.plans]
         plans += [rule.plan for rule in rules.silent_rules]
@@ -76,8 +79,11 @@ class Breaks:
         rules = self.rules
         called = {call.action for call in rules.calls()}
         missing = [a for a in self.machine.actions if a.origin.is_implicit and a not in called]
+        model = rules.instance.model
+        listening = [a for a in missing if a.origin.listening[::-1] in model.closing]
+        missing = [a for a in missing if a.origin.ends and not model.dials(*a.origin.ends[::-1])]
         initiators = set(self.machine.list_initiators())
-        anywhere = [a for a in missing if a.origin.ends in initiators]
+        anywhere = [a for a in missing if a.origin.ends in initiators or model.manages_connections]
         rest = [a for a in missing if a not in anywhere]
         rest += self._breaks if self._is_inferred else []
         hidden = [rule.plan for rule in rules.silent_rules]
@@ -87,8 +93,8 @@ class Breaks:
         counting = [kind.rule.when for kind in rules.kinds if _has_break(calls_in(kind.plans))]
         rest = rest if counting and self._breaks else []
         self._require_budget([*anywhere, *rest])
-        if anywhere:
-            rules.add_silent_rule(anywhere, run=UNLIMITED)
+        if anywhere or listening:
+            rules.add_silent_rule(anywhere + listening, run=UNLIMITED)
         if rest:
             rule = rules.add_silent_rule(rest, run=UNLIMITED)
             rule.is_counted = False
@@ -107,14 +113,14 @@ class Breaks:
             raise self.rules.binding.error(f"`disconnect` needs a budget: {why}", "faults", hint)
 
     def list_breaks(
-        self, handler: Action, ends: tuple[Value, ...], state: State
+        self, handler: Action, ends: tuple[Value, ...], number: int
     ) -> Iterator[tuple[ActionCall, dict[str, Value]]]:
         """Yields the calls, with their arguments, that may break a connection for its handler."""
         kinds = handler.origin.ends
         for action in self._breaks if self._is_inferred and self.are_postponed else ():
             if action.origin.ends in (kinds, kinds[::-1]):
                 ordered = ends if action.origin.ends == kinds else ends[::-1]
-                arguments = self.machine.make_arguments(action, ordered, state)
+                arguments = self.machine.make_arguments(action, ordered, number)
                 yield ActionCall(action, {}, ()), arguments
 
     def find_incoming(self, handler: Action, ends: tuple[Value, ...], number: int) -> Stream | None:
@@ -127,6 +133,8 @@ class Breaks:
         free = self._undrained - {drained and drained.var}
         best: dict[Hashable, Step] = {}
         for step in steps:
+            if any(x is True and name.startswith(LOSS) for name, x in step.arguments):
+                continue  # a server need not miss a connection, since it can ignore it
             if step.state is None or not self.are_postponed:
                 yield step
                 continue
@@ -155,29 +163,47 @@ class BreakRunner:
             yield from self.take(self.config, start, call, steps, TriedCall(args))
             return
         for ends in machine.list_ends(call.action, args):
-            given = machine.make_arguments(call.action, ends, start.state)
-            if args.get(NUMBER, number := given[NUMBER]) != number:
-                self._refuse(call, f"connection {number} is next, not {args[NUMBER]}")
-            elif call.action.kind == "handler":
-                for run in self._prepare(start, call, ends, number):
-                    steps = machine.steps(run.state, call.action, args | given)
-                    yield from self.take(self.config, run, call, steps, TriedCall(args | given))
-            elif runs := self._break(start, call, args | given):
-                yield from runs
-            else:
-                self._refuse(call, f"no process uses connection {number} yet, or {NO_BUDGET}")
+            numbers = machine.list_numbers(call.action, ends, start.state)
+            wanted = [n for n in numbers if args.get(NUMBER, n) == n]
+            may_be_refused = bool(wanted) or args.get(NUMBER) == REFUSED
+            if may_be_refused and machine.find_refusable(call.action, ends, start.state):
+                wanted.append(REFUSED)
+            if not wanted:
+                why = f"connection {' or '.join(map(str, numbers))} is next, not {args[NUMBER]}"
+                self._refuse(call, "no dial can be refused" if args[NUMBER] == REFUSED else why)
+            for number in wanted:
+                given = args | machine.make_arguments(call.action, ends, number)
+                yield from self._run_on(start, call, ends, given)
+
+    def _run_on(
+        self, start: EventProgress, call: ActionCall, ends: tuple[Value, ...], args: Env
+    ) -> Iterator[EventProgress]:
+        """Runs a break or its handler for one connection."""
+        number = args[NUMBER]
+        if call.action.kind == "handler":
+            for run in [start] if number == REFUSED else self._prepare(start, call, ends, number):
+                steps = self.breaks.machine.steps(run.state, call.action, args)
+                yield from self.take(self.config, run, call, steps, TriedCall(args))
+        elif runs := self._break(start, call, args):
+            yield from runs
+        else:
+            self._refuse(call, f"no process uses connection {number} yet, or {NO_BUDGET}")
 
     def _prepare(
         self, start: EventProgress, call: ActionCall, ends: tuple[Value, ...], number: int
     ) -> list[EventProgress]:
         """The runs after which a process can learn of the break of a connection."""
-        runs = [start]
+        kinds = call.action.origin.ends
         incoming = self.breaks.find_incoming(call.action, ends, number)
-        if has_noticed_all(start.state, call.action.origin.ends, ends):
-            breaks = self.breaks.list_breaks(call.action, ends, start.state)
-            runs = [run for x in breaks for run in self._break(start, *x, incoming)]
-            if not runs:
-                self._refuse(call, f"connection {number} is not broken, and {NO_BUDGET}")
+        is_working = number == read_working(start.state, kinds, ends)
+        is_closer = kinds[::-1] in self.breaks.machine.instance.model.closing
+        may_be_cut = is_closer and incoming and incoming.read(start.state)
+        runs = [] if is_working else [start]
+        if is_working or may_be_cut:
+            breaks = self.breaks.list_breaks(call.action, ends, number)
+            runs += [run for x in breaks for run in self._break(start, *x, incoming)]
+        if not runs:
+            self._refuse(call, f"connection {number} is not broken, and {NO_BUDGET}")
         ready = [run for run in runs if not (incoming and incoming.read(run.state))]
         if runs and not ready:
             self._refuse(call, f"a message on connection {number} has to be received first")

@@ -166,6 +166,15 @@ class SpecRules(BindingRules):
             text = "[unlogged] does not support the ids of messages in `network tcp`"
             raise self.binding.error(text, "[unlogged]", "leave out `id` in [send] and [receive]")
 
+    def suggest_cure(self) -> str | None:
+        peers = self.instance.model.list_peers()
+        noticing = {tuple(sorted(x.action.origin.ends)) for x in self.calls()}
+        pair = next((" and ".join(pair) for pair in peers if pair in noticing), None)
+        return pair and (
+            f"as peers, {pair} learn of breaks in order and are never refused; "
+            "if one is the client, give it a line `dials` that names the other"
+        )
+
     def note_taken(self, call: ActionCall, arguments: Iterable[str], e: LogEvent) -> None:
         has_break = call.action.origin.ends or call.action.kind in ("crash", "stop")
         inferred = (

@@ -10,8 +10,8 @@ connection, a *stream*:
     a break leaves one message         (8,)
 
 Receipts take from the front and breaks from the back, so the number of receipts and the length of
-the spec's queue tell which ids are left. A crash may empty a stream that is then used again, which
-counts as taking from the front. A message without an id has MISSING.
+the spec's queue tell which ids are left. A crash or refusal may empty a stream that is then used
+again, which counts as taking from the front. A message without an id has MISSING.
 """
 
 from __future__ import annotations
@@ -21,9 +21,10 @@ from collections.abc import Iterator
 from itertools import combinations, product
 from typing import Any
 
+from spectrace.core.interface.machine import Step
 from spectrace.core.interface.runtime import replace
-from spectrace.core.interface.spec import Rec, State
-from spectrace.logs.compiled.connections import ConnectedMachine, Stream
+from spectrace.core.interface.spec import REFUSED, Rec, State, Value, ir
+from spectrace.logs.compiled.connections import NUMBER, ConnectedMachine, Stream
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.spec.delivery import Delivery, MissingMessage, UnmatchedSends
 from spectrace.logs.spec.in_flight import MessagesInFlight
@@ -103,7 +104,18 @@ class StreamDelivery(Delivery):
                 for stream, queue in self.machine.group_messages(before).items():
                     if len(stream.read(step.require_state())) <= sent[stream]:
                         taken[stream] += len(queue)
+            elif (
+                step.action.origin.ends and (arguments := _name_arguments(step))[NUMBER] == REFUSED
+            ):
+                (ends,) = self.machine.list_ends(step.action, arguments)
+                if refused := self.machine.find_refusable(step.action, ends, before):
+                    taken[refused] += len(refused.read(before))
         return {stream: ids[taken[stream] :] for stream, ids in _read_ids(messages).items()}
+
+
+def _name_arguments(step: Step) -> dict[str, Value]:
+    """Its parameters, and the choices that have other names."""
+    return {ir.base_name(name): value for name, value in reversed(step.arguments)}
 
 
 def _place_ids(sent: list[Rec], listed: dict[Rec, list[Any]]) -> Iterator[dict[int, Any]]:

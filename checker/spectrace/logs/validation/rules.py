@@ -574,6 +574,10 @@ class BindingRules:
             known.append(self.arguments(decoded, call, len(known)))
         return known[i]
 
+    def suggest_cure(self) -> str | None:
+        """A change of the spec that could explain a rejected log."""
+        return None
+
     def note_taken(self, call: ActionCall, arguments: Iterable[str], e: LogEvent) -> None:
         """Records which arguments a step was given, so that the open ones can be reported."""
         self.given.setdefault((call, *arguments), e)

@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING
 from spectrace.core.base.styled_text import Text
 from spectrace.core.report.explanations.reasons import snippet
 from spectrace.core.report.text.styles import BOLD
-from spectrace.core.spec.typed.model import NetworkKind
 
 if TYPE_CHECKING:
     from spectrace.core.spec.typed.instance import Instance
@@ -101,11 +100,8 @@ def format_conditions(instance: Instance) -> str:
 
 def describe_peers(instance: Instance) -> list[str]:
     """The line for two kinds of process that could be a client and its server, if there are any."""
-    model = instance.model
-    pairs = model.connected if instance.network == NetworkKind.TCP else []
-    peers = [(p, q) for p, q in pairs if p < q and not (model.dials(p, q) or model.dials(q, p))]
-    names = "; ".join(map(" and ".join, peers))
-    return [f"either end may dial ({names}); a client says `dials` instead"] if peers else []
+    names = "; ".join(map(" and ".join, instance.model.list_peers()))
+    return [f"either end may dial ({names}); a client says `dials` instead"] if names else []
 
 
 def _survives_crashes(instance: Instance) -> bool:

@@ -20,7 +20,7 @@ from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.base.not_checked import DeclaredIn
 from spectrace.core.spec.typed import ir, ranks, types
 from spectrace.core.spec.typed.build import elem, fit
-from spectrace.core.spec.typed.connections import LISTEN, USED
+from spectrace.core.spec.typed.connections import FINISHED, LISTEN, NOTICED, USED
 from spectrace.core.spec.typed.model import (
     CONNECTION,
     ORIGIN,
@@ -299,6 +299,14 @@ class Instance:
     def name_used_connections(self, process: str, peer: str) -> str:
         """The hidden variable with the connection over which each process sends to each peer."""
         return f"{USED} {process} {peer}"
+
+    def read_finished(
+        self, state: dict[str, Value], kinds: tuple[str, ...], me: Value, other: Value
+    ) -> tuple[int, frozenset[int]]:
+        """The oldest connection that a process is not done with, and the newer ones that it is."""
+        noticed, finished = (state.get(" ".join((x, *kinds))) for x in (NOTICED, FINISHED))
+        assert noticed
+        return noticed[me][other], finished[me][other] if finished else frozenset()
 
     def without(self, name: str) -> Instance:
         """A copy of the instance without the property, refinement or scenario of this name."""

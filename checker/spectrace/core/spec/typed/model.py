@@ -516,7 +516,12 @@ class Model:
         pairs |= self.closing
         return sorted(pairs | {(peer, process) for process, peer in pairs})
 
-    @property
+    def list_peers(self) -> list[tuple[str, str]]:
+        """The pairs of different kinds that are connected, and of which neither is the client."""
+        pairs = self.connected if self.network.kind == NetworkKind.TCP else []
+        return [(p, q) for p, q in pairs if p < q and not (self.dials(p, q) or self.dials(q, p))]
+
+    @cached_property
     def manages_connections(self) -> bool:
         """Does it say `dials`, `close` or `connection(…)`?"""
         has_clients = any(p.dials for p in self.processes.values())
