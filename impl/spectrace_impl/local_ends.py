@@ -1,19 +1,19 @@
 """What the steps of a node keep of its connections, if the spec says `dials`, `close` or asks.
 
-For each kind of peer, a process gets hidden variables. `used P Q` has the current numbers, so a
-step numbers its own messages. `closed P Q` tells the runtime what the last step with a `close` has
-closed. The runtime sets `used P Q` before a restart, and knows which connections have ended.
+For each kind of peer, a process gets hidden, durable variables. `used P Q` has the current numbers,
+so a step numbers its own messages. `closed P Q` tells the runtime what the last step with a `close`
+has closed. The runtime sets `used P Q` before a restart, and knows which connections have ended.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Iterator
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.instantiate.ends import End, Ends
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.connections import USED
-from spectrace.core.spec.typed.instance import Var, hidden_var
+from spectrace.core.spec.typed.instance import Instance, Var, hidden_var
 from spectrace.core.spec.typed.operators.table import apply
 from spectrace.core.spec.typed.traversal import Block, statements
 from spectrace.core.spec.typed.values import Map, Value
@@ -62,3 +62,28 @@ class LocalEnds(Ends):
         if (end.process, end.peer) not in self.model.closing:
             return send
         return ir.IfStmt(apply("in_set", connection, self.read(CLOSED, end)), (), (send,))
+
+
+def list_closed(
+    written: Iterable[str], read_row: Callable[[str], Value]
+) -> Iterator[tuple[str, Value, int]]:
+    """Yields the peer's kind and identity, and the number, for each connection that a step closes.
+
+    written: the variables that it may write. read_row: returns the process's own part of one.
+    """
+    for name in sorted(x for x in written if x.startswith(f"{CLOSED} ")):
+        for identity, numbers in read_row(name).items():
+            yield from ((name.split()[-1], identity, number) for number in sorted(numbers))
+
+
+def list_current(
+    instance: Instance, process: str, find_number: Callable[[str, Value], int]
+) -> Iterator[tuple[str, Map]]:
+    """Yields the variables for a process's current connections, each with its own part.
+
+    find_number: returns the number for a peer's kind and identity.
+    """
+    for peer in instance.model.processes:
+        if var := instance.vars.get(instance.name_used_connections(process, peer)):
+            assert isinstance(var.type, types.MapOf) and isinstance(var.type.val, types.MapOf)
+            yield var.name, Map((x, find_number(peer, x)) for x in types.values(var.type.val.key))

@@ -12,6 +12,7 @@ from functools import partial
 
 import pytest
 from connected_runs import (
+    POOL,
     RETRY,
     STREAM,
     WITNESS,
@@ -62,11 +63,22 @@ class Proxy:
         self.endpoint = endpoint
         self.cut = cut
         self.resets = 0
+        self.address = "127.0.0.1", 0
+        self.server = None
 
     async def stand_between(self, dialler, name, stack):
-        server = await asyncio.start_server(self._serve, "127.0.0.1", 0)
-        stack.callback(server.close)
-        dialler._config.endpoints[name] = server.sockets[0].getsockname()
+        await self.listen()
+        stack.callback(self.refuse)
+        dialler._config.endpoints[name] = self.address
+
+    async def listen(self):
+        self.server = self.server or await asyncio.start_server(self._serve, *self.address)
+        self.address = self.server.sockets[0].getsockname()
+
+    def refuse(self):
+        if self.server:
+            self.server.close()
+        self.server = None
 
     async def _serve(self, reader, writer):
         writers = [writer]
@@ -213,10 +225,15 @@ def test_nodes_connect_again_over_tls(tmp_path):
 
 
 class Nodes:
-    """Embedded nodes that a test restarts. Each dials through a proxy, which it can block."""
+    """Embedded nodes that a test restarts. Each dials through a proxy, which it can block.
 
-    def __init__(self, data, stack):
+    dialling: the pairs of a client and its server. Their proxy refuses while the server is down.
+    """
+
+    def __init__(self, data, stack, dialling=()):
         self.data, self.stack = data, stack
+        self.dialling = dialling
+        self.proxies = {}
         self.up = {}
         self.blocked = set()  # of pairs, with the dialler first
         stack.push_async_callback(self._stop_all)
@@ -226,16 +243,26 @@ class Nodes:
             await self.stop(name)
             node = Node(self.data, name)
             for peer, endpoint in list(node._config.endpoints.items()):
-                if name < peer:
-                    proxy = Proxy(endpoint, partial(self._cut, (name, peer)))
-                    await proxy.stand_between(node, peer, self.stack)
+                pair = name, peer
+                if pair in self.dialling or (name < peer and pair[::-1] not in self.dialling):
+                    self.proxies[pair] = Proxy(endpoint, partial(self._cut, pair))
+                    await self.proxies[pair].stand_between(node, peer, self.stack)
             self.up[name] = await node.__aenter__()
+            await self._follow_servers()
+
+    async def _follow_servers(self):
+        for pair in self.proxies.keys() & self.dialling:
+            if pair[1] in self.up:
+                await self.proxies[pair].listen()
+            else:
+                self.proxies[pair].refuse()
 
     def _cut(self, pair, data):
         return 0 if pair in self.blocked else None
 
     async def stop(self, name):
         if node := self.up.pop(name, None):
+            await self._follow_servers()
             await node.__aexit__(None, None, None)
 
     async def _stop_all(self):
@@ -331,7 +358,8 @@ def check_random_faults(folder, seed):
 
     async def main():
         async with AsyncExitStack() as stack:
-            nodes = Nodes(data, stack)
+            pairs = [(x, "Server")[:: 1 if protocol.client == "P" else -1] for x in ("P1", "P2")]
+            nodes = Nodes(data, stack, pairs if protocol.client else ())
             await nodes.start("Server", "P2", "P1")
             for fault in faults:
                 await asyncio.sleep(rng.choice([0, 0.02, 0.1, 0.2]))
@@ -339,7 +367,8 @@ def check_random_faults(folder, seed):
                 if fault == "restart":
                     await nodes.start(rng.choice(pair))
                     continue
-                nodes.blocked ^= {pair} if fault == "block" else set()
+                # A client would take each dial that is blocked for another break.
+                nodes.blocked ^= {pair} if fault == "block" and not protocol.client else set()
                 if writer := nodes.find_socket(*rng.sample(pair, 2)):
                     writer.transport.abort()
             nodes.blocked.clear()
@@ -360,6 +389,47 @@ def test_three_nodes_keep_the_rules(tmp_path, seeds):
     for seed in seeds:
         (tmp_path / str(seed)).mkdir()
         check_random_faults(tmp_path / str(seed), seed)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seeds", split_seeds(4, 8, in_ci=3), ids=str)
+def test_closes_and_refusals_keep_the_rules(tmp_path, seeds):
+    for seed in seeds:
+        (tmp_path / str(seed)).mkdir()
+        check_pool(tmp_path / str(seed), random.Random(seed), has_client=seed % 3 < 2)
+
+
+def check_pool(folder, rng, has_client):
+    """The client gives up and the server evicts, across a reset and a time without the server."""
+    text = POOL if has_client else POOL.replace("dials Server", "").replace("invariant Behind", "#")
+    timers = f'[timers]\nAsk = "60ms"\nGiveUp = "{rng.randrange(70, 200)}ms"\nEvict = "90ms"'
+    spec, data = prepare(folder, text, "closes", timers, calls=1000, evictions=3)
+
+    async def main():
+        async with AsyncExitStack() as stack:
+            nodes = Nodes(data, stack, [("Client", "Server")] * has_client)
+
+            def has_counted(name, step, n):
+                return lambda: nodes.up[name]._host.counts[step] >= n
+
+            await nodes.start("Server", "Client")
+            await nodes.wait_for(has_counted("Server", "Evict", 1))
+            await nodes.wait_for(lambda: nodes.find_socket("Client", "Server"))
+            nodes.find_socket("Client", "Server").transport.abort()
+            await nodes.wait_for(has_counted("Server", "on Get", rng.randrange(2, 5)))
+            await nodes.stop("Server")
+            if has_client:
+                await nodes.wait_for(
+                    lambda: '"connection":-1' in (data / "Client.ndjson").read_text()
+                )
+            await nodes.wait_for(has_counted("Client", "GiveUp", 1))
+            await nodes.start("Server")
+            await nodes.wait_for(has_counted("Server", "on Get", 2))
+
+    run(main())
+    result = spectrace.validate(spec, list_records(data))
+    assert result.verdict == "accept", str(result)
+    assert_oracle_follows(spec, list_records(data), unseen_breaks=2)
 
 
 @pytest.mark.slow

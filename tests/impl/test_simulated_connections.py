@@ -4,8 +4,17 @@ import json
 from statistics import fmean
 
 import pytest
-from connected_runs import RETRY, STREAM, WITNESS, assert_checker_follows, read_lines, write_spec
+from connected_runs import (
+    POOL,
+    RETRY,
+    STREAM,
+    WITNESS,
+    assert_checker_follows,
+    read_lines,
+    write_spec,
+)
 from fuzz.tcp_protocols import TcpProtocol
+from tiers import split_seeds
 
 import spectrace
 from spectrace_impl.compare.families import measure_protocol
@@ -98,6 +107,52 @@ def test_nodes_follow_the_walks_of_random_protocols(tmp_path):
 @pytest.mark.parametrize("explore", [0, 20])
 def test_many_random_protocols(tmp_path, explore):
     check_random_runs(tmp_path, range(9, 200), explore)
+
+
+def check_pool(folder, seed):
+    """Returns the kinds of line in its record."""
+    text = (
+        POOL
+        if seed % 4
+        else POOL.replace("    dials Server\n", "").replace("invariant Behind", "#")
+    )
+    (folder / "pool.run.toml").write_text('[timers]\nAsk = "20ms"\nGiveUp = "90ms"\nEvict = "70ms"')
+    keywords = {"sizes": {"calls": 12, "evictions": 3}, "seed": seed, "duration": 1}
+    faults = "disconnect=0.5,crash=0.4,delay=0.02"
+    run, spec, record = simulate(folder, text, "closes", faults=faults, **keywords)
+    assert run.verdict == "nothing_found", str(run)
+    assert spectrace.validate(spec, record).verdict == "accept"
+    assert_checker_follows(spec, [record])
+    labels = [step.label for step in draw_record(record).steps]
+    return {word for word in ("is down", "listens", "is broken") if word in " ".join(labels)}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seeds", split_seeds(4, 30, in_ci=8), ids=str)
+def test_closes_and_refusals_in_timed_runs_are_behaviours_of_the_checker(tmp_path, seeds):
+    assert len(set().union(*(check_pool(tmp_path, seed) for seed in seeds))) == 3
+
+
+@pytest.mark.slow
+def test_the_exploration_finds_a_connection_that_is_not_closed(tmp_path):
+    assert simulate(tmp_path, POOL, "reuses", explore=None)[0].property == "Own"
+    run, _, _ = simulate(tmp_path, POOL, "closes", explore=None)
+    assert run.exit == 0 and run.outcome.exploration.replayed
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("explore", "faults"), [(None, None), (0, "disconnect=0.02")])
+def test_a_handler_that_is_not_fair_may_never_run(tmp_path, explore, faults):
+    keywords = {
+        "explore": explore,
+        "faults": faults,
+        "sizes": {"calls": 2 if faults is None else 50},
+    }
+    unfair = RETRY.replace("fair on disconnect", "on disconnect")
+    run, _, _ = simulate(tmp_path, unfair, **keywords)
+    assert run.progress.stalls if faults else run.exit == 13
+    run, _, _ = simulate(tmp_path, RETRY, **keywords)
+    assert run.exit == 0 and not run.progress.stalls
 
 
 @pytest.mark.parametrize(("end", "breaks"), [("0.9s", 0), ("2s", 1)])

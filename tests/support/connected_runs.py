@@ -146,6 +146,60 @@ instance reset: fault disconnect <= 1, fault crash(Bob) <= 1
 instance restart: fault crash(Alice) <= 1, fault crash(Bob) <= 1
 """
 
+# A client gives a call up, and must not take its late answer for that of the next.
+POOL = """protocol pool
+param calls: int = 2
+param closes: bool = true
+param evictions: int = 1
+network tcp
+message Get(n: 0..calls)
+message Got(n: 0..calls)
+
+single process Server
+    durable evicted: 0..evictions = 0
+    var served: int? = none
+    fair on Get(n)
+        served := connection
+        send Got(n)
+    action Evict
+        require served != none and evicted < evictions
+        evicted += 1
+        close Client on the(served)
+        served := none
+
+single process Client
+    dials Server
+    durable asked: 0..calls = 0
+    var waits: bool = false
+    var sent_on: int = 0
+    durable wrong: bool = false
+    fair action Ask
+        require not waits and asked < calls
+        asked += 1
+        waits := true
+        sent_on := connection(Server)
+        send Get(asked)
+    action GiveUp
+        require waits
+        waits := false
+        if closes
+            close Server
+    fair on Got(n)
+        wrong := wrong or n != asked
+        waits := false
+    fair on disconnect(Server)
+        if connection == sent_on
+            waits := false
+
+invariant Own: not wrong
+invariant Behind: connection(Server, Client) <= connection(Client, Server)
+liveness Ends: waits leads_to not waits
+terminal: true
+
+instance closes: fault disconnect <= 1, fault crash(Server) <= 1
+instance reuses: closes = false
+"""
+
 
 def write_spec(folder: Path, text: str) -> Path:
     path = folder / f"{text.split()[1]}.spec"
@@ -193,6 +247,10 @@ def assert_checker_follows(spec: Path, records: list[Path], unseen_breaks: int =
 
     states = list(initial_states(instance))
     for number, recorded in enumerate(behaviour.steps):
+        listening = states
+        while listening:
+            listening = list_successors(listening, lambda step: step.action.startswith("listen "))
+            states = [*states, *listening]
         broken = states
         while unseen_breaks and broken and _may_show_break(behaviour.lines[number].data):
             broken = list_successors(broken, lambda step: step.kind == "disconnect")
@@ -234,8 +292,8 @@ def _follow_with_oracle(
         todo, following = list(states), set()
         for state in todo:
             for event, outcome in transitions.list_steps(spec, state):
-                if unseen_breaks and event.kind == "disconnect":
-                    if _may_show_break(line.data):
+                if event.kind == "listen" or (unseen_breaks and event.kind == "disconnect"):
+                    if event.kind == "listen" or _may_show_break(line.data):
                         todo += {outcome.state} - states
                         states.add(outcome.state)
                 elif outcome.state and _is_line(spec, event, outcome.state, line.data):
@@ -264,7 +322,7 @@ def _is_line(spec, event, after, line: dict) -> bool:
         peer, number = event.arguments
         fits = (line.get("peer"), line.get("params", {}).get("connection")) == (
             _name_node(peer),
-            number,
+            -1 if number is None else number,
         )
     elif event.kind == "receive":
         sent = event.envelope
@@ -276,7 +334,7 @@ def _is_line(spec, event, after, line: dict) -> bool:
         fits = line["event"] == event.kind.replace("crash", "restart")
         for peer in (x for kind in spec.processes.values() for x in list_actors(kind)):
             number = line.get("connections", {}).get(_name_node(peer))
-            fits &= number in (None, connections.get_end(after, event.actor, peer).current)
+            fits &= number in (None, connections.get_end(after, event.actor, peer).unnoticed)
     changed = {name: x for name, x in line.get("state", {}).items() if isinstance(x, int)}
     own = (x for x in spec.variables if x.scope.process is event.actor.process)
     return fits and all(after[x, event.actor] == changed[x.name] for x in own if x.name in changed)

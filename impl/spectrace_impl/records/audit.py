@@ -29,9 +29,10 @@ class RecordReference(SpecReference):
     def allows(self, before: State, step: Step, after: State, given: Mapping[str, Value]) -> bool:
         # These faults are no actions of the instance that nodes run.
         is_fault = step.action.kind in (*MESSAGE_FAULTS, "disconnect", "stop")
-        if (
-            self.machine.instance.network == NetworkKind.TCP
-        ):  # the follower has numbered the messages
+        instance = self.machine.instance
+        if instance.model.manages_connections:  # a restart has its numbers from the follower
+            is_fault |= step.action.kind == "crash"
+        elif instance.network == NetworkKind.TCP:  # the follower has numbered the messages
             step = replace(step, sent=tuple(renumber(message, 0) for message in step.sent))
         return is_fault or super().allows(before, step, after, given)
 

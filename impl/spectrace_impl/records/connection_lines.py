@@ -2,13 +2,14 @@
 
     {"event": "disconnect", "node": "Client1", "peer": "Server", "connection": 0, "lost": [ID, …]}
     {"event": "crash", "node": "Server", "lost": [ID, …]}
+    {"event": "listen", "node": "Server", "peer": "Client1"}
 
 Only a simulation has these (connections.py).
 """
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Annotated, Any
 
 import msgspec
 
@@ -20,7 +21,9 @@ SIMULATED_EVENTS = {
     "crash": {"node", "lost"},
     "stop": {"node", "connections"},
     "lost": {"node", "id"},
+    "listen": {"node", "peer"},
 }
+Counters = Annotated[list[int], msgspec.Meta(min_length=2)]  # the arguments of `resume`
 REAL_EVENTS = {"resume": {"node", "state", "clock", "sent", "connections"}}
 
 
@@ -58,8 +61,10 @@ def check_line(
             raise LineRejected("behaviour", f"{node.name} is not running")
         node.running = False
         connections.crash(node.name, lost)
+    elif event == "listen":
+        connections.listen(node.name, peer)
     elif event == "resume":
-        for name, counters in read_field(data, "connections", dict[str, tuple[int, int]]).items():
+        for name, counters in read_field(data, "connections", dict[str, Counters]).items():
             connections.resume(node.name, name, *counters)
     elif connections.sent_in_vain.pop(str(data["id"]), None) != node.name:
         reason = f"{data['id']} was not sent to {node.name} on a broken connection"

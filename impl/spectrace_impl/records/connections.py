@@ -1,13 +1,14 @@
 """Holds the steps of a cluster to the rules of `network tcp` (docs/reference/semantics.md).
 
-The instance that nodes run has no counters for connections, and sends every message with the number
-0. `Connections` keeps them beside it, for the `Follower`. It gives each message its number, and
-raises ForbiddenStep at anything that the rules exclude.
+The instance that nodes run does not know what has become of connections, and may send every message
+with the number 0. `Connections` keeps that beside it, for the `Follower`. It gives each message its
+number, and raises ForbiddenStep at anything that the rules exclude.
 
 A simulation tells each break and what it loses, so it is followed *exactly*. No real node knows
 either. There, a break is inferred from the first `on disconnect`, and the messages that its
 receiver has not handled by then are the lost ones. A restart tells the numbers of its new
-connections (../runtime/node/connections.py).
+connections (../runtime/node/connections.py). A refusal is taken as true, since a node that was
+killed writes no line.
 """
 
 from __future__ import annotations
@@ -17,7 +18,9 @@ from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from copy import copy
 from typing import Any
 
-from spectrace.core.interface.spec import Instance, Rec, Transition, Value
+from spectrace.core.interface.spec import REFUSED, Instance, Rec, State, Transition, Value
+from spectrace_impl.local_ends import list_current
+from spectrace_impl.records.ends import Finished
 
 Channel = tuple[str, str, int]  # one direction of a connection: sender, receiver and number
 Arguments = tuple[tuple[str, Value], ...]
@@ -40,6 +43,7 @@ class Connections:
         self, instance: Instance, nodes: Mapping[str, tuple[str, Value]], is_exact: bool
     ) -> None:
         self.is_exact = is_exact
+        self._instance = instance
         self._model = instance.model
         self._nodes = nodes
         # A step names a single process by None, and a message by its kind.
@@ -48,7 +52,9 @@ class Connections:
         self._breaks = {x.ends: x for x in instance.actions if x.kind == "disconnect"}
         self._broken = Counter[frozenset[str]]()  # and so the number of the one that works
         self._used = Counter[tuple[str, str]]()  # by node and peer
-        self._noticed = Counter[tuple[str, str]]()
+        self._finished: dict[tuple[str, str], Finished] = {}
+        self._down: set[tuple[str, str]] = set()  # the servers that may refuse a client
+        self._flushed: set[Channel] = set()  # what the last step has closed after its messages
         self._opened = Counter[frozenset[str]]()  # the newest over which anything was received
         self._crashed: str | None = None  # whose restart or stop must come next
         self._lost: set[str] = set()  # by that crash
@@ -67,7 +73,24 @@ class Connections:
         return other
 
     def position(self) -> Any:
-        return self._broken, self._used, self._noticed, self._opened, self._stopped, self._under_way
+        ends = self._used, self._finished, self._opened, self._down
+        return self._broken, *ends, self._stopped, self._under_way
+
+    def _dials(self, client: str, server: str) -> bool:
+        return self._model.dials(self._nodes[client][0], self._nodes[server][0])
+
+    def _closes(self, node: str, peer: str) -> bool:
+        return (self._nodes[node][0], self._nodes[peer][0]) in self._model.closing
+
+    def _get_finished(self, node: str, peer: str) -> Finished:
+        return self._finished.get((node, peer), Finished())
+
+    def with_current(self, state: State, process: str, identity: Value) -> State:
+        """The state in which a node's variables have the numbers of its restart or stop."""
+        node = self._names[process, identity]
+        rows = list_current(self._instance, process, lambda *x: self._used[node, self._names[x]])
+        party = process if identity is None else identity
+        return state | {name: state[name].set(party, row) for name, row in rows}
 
     def list_peers(self, node: str) -> list[str]:
         return [peer for peer in self._nodes if self._find_break(node, peer)]
@@ -115,20 +138,32 @@ class Connections:
         params: Sequence[Value],
         received: Rec | None,
         sent: Iterable[Rec],
+        closed: Iterable[tuple[str, Value, int]] = (),
     ) -> list[Rec]:
-        """Returns the messages of a step with their numbers. Call `add` for each."""
+        """Returns the messages of a step with their numbers. Call `add` for each.
+
+        closed: as `list_closed` yields them.
+        """
         self._end_crash(None)
         node = self._names[str(action.process), identity]
         origin, replying = None, 0
         if received:
             origin, _, replying = self._find_channel(received)
-            if replying < self._noticed[node, origin]:
+            if self._get_finished(node, origin).has(replying):
                 raise ForbiddenStep(f"connection {replying} from {origin} has ended before")
             self._move(node, origin, replying)
             pair = frozenset((node, origin))
             self._opened[pair] = max(self._opened[pair], replying)
-        elif peer := self.find_peer(action, params):
+            self.listen(node, origin)
+        elif (peer := self.find_peer(action, params)) and params[-1] == REFUSED:
+            self._refuse(node, peer)
+        elif peer:
             self._notice(node, peer, params[-1])
+        self._flushed = set()
+        for process, party, number in closed:
+            self._close(node, self._names[process, party], number)
+        if self._model.manages_connections:
+            return list(sent)
         numbered = []
         for message in sent:
             _, target, _ = self._find_channel(message)
@@ -140,8 +175,13 @@ class Connections:
         self._used[node, peer] = max(self._used[node, peer], number)
 
     def _notice(self, node: str, peer: str, number: int) -> None:
-        if number != (oldest := self._noticed[node, peer]):
-            raise ForbiddenStep(f"{node} has to learn of connection {oldest} to {peer} next")
+        finished = self._get_finished(node, peer)
+        if number != finished.oldest and not self._dials(peer, node):
+            raise ForbiddenStep(
+                f"{node} has to learn of connection {finished.oldest} to {peer} next"
+            )
+        if finished.has(number):
+            raise ForbiddenStep(f"connection {number} from {peer} has ended before")
         pair = frozenset((node, peer))
         if number >= self._broken[pair]:
             if self.is_exact or node == peer:
@@ -149,9 +189,37 @@ class Connections:
             self._infer_breaks(pair, number + 1)
         if self.is_exact and (queue := self._under_way.get((peer, node, number))):
             raise ForbiddenStep(f"{next(iter(queue))} from {peer} comes first")
+        self._finish(node, peer, number)
+
+    def _finish(self, node: str, peer: str, number: int) -> None:
         self._lose_all((peer, node, number))
-        self._noticed[node, peer] = number + 1
-        self._move(node, peer, number + 1)
+        self._finished[node, peer] = self._get_finished(node, peer).add(number)
+        if not self._dials(peer, node):
+            self._move(node, peer, number + 1)
+
+    def _refuse(self, client: str, server: str) -> None:
+        number = self._used[client, server]
+        is_working = number == self._broken[frozenset((client, server))]
+        has_sent = self._lose_all((client, server, number))
+        is_possible = has_sent and is_working and (server, client) in self._down
+        if not (is_possible if self.is_exact else number > 0):
+            raise ForbiddenStep(f"{server} cannot refuse connection {number} from {client} now")
+
+    def _close(self, node: str, peer: str, number: int) -> None:
+        if self._get_finished(node, peer).has(number):
+            return
+        pair = frozenset((node, peer))
+        if number == self._broken[pair] and self.is_exact:
+            if (peer, node) in self._down:
+                self._finish(peer, node, number)
+            elif peer not in self._stopped:
+                self._flushed.add((node, peer, number))
+        self._broken[pair] = max(self._broken[pair], number + 1)
+        self._finish(node, peer, number)
+
+    def listen(self, server: str, client: str) -> None:
+        if server not in self._stopped:
+            self._down.discard((server, client))
 
     def _infer_breaks(self, pair: frozenset[str], working: int) -> None:
         count = max(0, working - self._broken[pair])
@@ -162,11 +230,12 @@ class Connections:
     def accepts(self, message: Rec) -> bool:
         """Is a message that is sent now not lost at once?"""
         source, target, number = self._find_channel(message)
-        if self.is_exact:
-            return (
-                number == self._broken[frozenset((source, target))] and target not in self._stopped
-            )
-        return number >= self._noticed[target, source]
+        if not self.is_exact:
+            return not self._get_finished(target, source).has(number)
+        if target in self._stopped and not self._dials(source, target):
+            return False
+        is_working = number == self._broken[frozenset((source, target))]
+        return is_working or (source, target, number) in self._flushed
 
     def add(self, message_id: str, message: Rec) -> None:
         if self.accepts(message):
@@ -183,11 +252,15 @@ class Connections:
         self._end_crash(None)
         pair = frozenset((one, other))
         action = self._find_break(one, other)
-        is_used = number in (self._used[one, other], self._used[other, one])
-        if not action or one == other or number != self._broken[pair] or not is_used:
+        ways = [(one, other), (other, one)]
+        is_used = any(number == self._used[x] and not self._dials(*x[::-1]) for x in ways)
+        if is_closed := bool(lost) and number < self._broken[pair]:
+            ways = [way for way in ways if self._closes(*way)]
+        is_open = number == self._broken[pair] and is_used
+        if not (action and ways and (is_open or is_closed)) or one == other:
             raise ForbiddenStep(f"{one} and {other} have no connection {number} that could break")
-        self._lose_suffixes([(one, other, number), (other, one, number)], lost)
-        self._broken[pair] += 1
+        self._lose_suffixes([(*way, number) for way in ways], lost)
+        self._broken[pair] += is_open
         ends = sorted((self._nodes[one], self._nodes[other]), key=lambda node: node[0])
         values = [*(identity for _, identity in ends if identity is not None), number]
         return action, tuple(zip((name for name, _ in action.params), values, strict=True))
@@ -207,7 +280,8 @@ class Connections:
         """numbers: those with which it would restart."""
         self.restart(node := self._names[process, identity], numbers)
         for channel in self._list_inbound(node):
-            self._lose_all(channel)
+            if not self._dials(channel[0], node):  # a client's messages wait for the refusal
+                self._lose_all(channel)
         self._stopped.add(node)
 
     def restart(self, node: str, numbers: Mapping[str, int], is_partial: bool = False) -> None:
@@ -230,10 +304,16 @@ class Connections:
         breaking = []
         certain: set[str] = set()
         for peer, number in numbers.items():
-            if number > (working := self._broken[frozenset((node, peer))]):
+            pair = frozenset((node, peer))
+            if number > (working := self._broken[pair]):
                 breaking.append((node, peer, working))
+            if self._closes(node, peer):
+                breaking += [x for x in self._under_way if x[:2] == (node, peer) and x[2] < working]
             certain.update(self._lose_all((node, peer, number)))
-            self.resume(node, peer, number, number)
+            if self._dials(peer, node):
+                self._down.add((node, peer))
+            self.resume(node, peer, number - self._dials(peer, node), number)
+            self._broken[pair] = max(working, number)
             for channel in self._list_inbound(node):
                 if channel[0] == peer and channel[2] < max(working, number):
                     certain.update(self._lose_all(channel))
@@ -241,9 +321,10 @@ class Connections:
             raise ForbiddenStep(f"{min(survivors)} cannot survive the crash of {node}")
         self._lose_suffixes(breaking, self._lost - certain)
 
-    def resume(self, node: str, peer: str, used: int, noticed: int) -> None:
-        """Sets the counters of an end."""
-        self._used[node, peer], self._noticed[node, peer] = used, noticed
+    def resume(self, node: str, peer: str, used: int, oldest: int, *newer: int) -> None:
+        """Sets the counters of an end. The last arguments are those of `Finished`."""
+        self._used[node, peer] = used
+        self._finished[node, peer] = Finished(oldest, frozenset(newer))
         pair = frozenset((node, peer))
         self._broken[pair] = max(self._broken[pair], used)
 

@@ -29,7 +29,7 @@ from spectrace.core.interface.diagrams import (
     as_list,
     mark_failure,
 )
-from spectrace.core.interface.spec import StateChange
+from spectrace.core.interface.spec import REFUSED, StateChange
 from spectrace.logs.files.lines import Log
 from spectrace.logs.files.records import is_record
 from spectrace_impl.records.record import read_in_order
@@ -100,6 +100,9 @@ class RecordDiagramBuilder:
                 label = f"the network breaks connection {line.get('connection')}"
                 drawn = TraceEvent(None, event, event, lost=lost, ends=ends)
                 return DrawnStep(f"{label} between {ends[0]} and {ends[1]}", drawn)
+            case "listen":
+                label = f"{node} listens for {line.get('peer')} again"
+                return DrawnStep(label, TraceEvent(node, "action", event))
             case "lost":
                 return self._read_network_fault(line, node, "loss", "loses")
             case "duplicated":
@@ -136,6 +139,7 @@ class RecordDiagramBuilder:
         if peer := line.get("peer"):
             number = as_dict(line.get("params")).get("connection")
             label = f"{node} learns that connection {number} to {peer} is broken"
+            label = f"{node} learns that {peer} is down" if number == REFUSED else label
             action, arguments = "disconnect", f"({peer})"
         taken = None
         cause = line.get("cause")

@@ -63,6 +63,7 @@ from spectrace.logs.compiled.properties import PropertyChecker
 from spectrace.logs.compiled.shared import new_root
 from spectrace.logs.compiled.start import start_states
 from spectrace.logs.compiled.valuations import Valuations
+from spectrace_impl.local_ends import list_closed
 from spectrace_impl.local_instance import IN_FLIGHT, bind_bounds
 from spectrace_impl.records.conditions import Condition, Evaluator
 from spectrace_impl.records.connections import Arguments, Connections
@@ -374,8 +375,11 @@ class Follower:
                     return unwrap_choice(y)
             raise Disabled(site)
 
+        start = self.state
+        if self.connections and action.kind == "restart":
+            start = self.connections.with_current(start, str(action.process), identity)
         try:
-            result = step.run(self.state, given, fields, sender, pick)
+            result = step.run(start, given, fields, sender, pick)
         except Disabled as stop:
             result = stop.site
         # A compiled action that is not enabled returns the number of the statement that stops it.
@@ -384,7 +388,9 @@ class Follower:
         state, sent, branches = result
         kept = sent
         if connections := self.connections:
-            sent = connections.follow(action, identity, params, received, sent)
+            party = action.process if identity is None else identity
+            closed = list_closed(step.writes, lambda name: state[name][party])
+            sent = connections.follow(action, identity, params, received, sent, closed)
             kept = filter(connections.accepts, sent)
             while connections.unspent and not self.departure:
                 connections.unspent -= 1
@@ -450,6 +456,7 @@ class Follower:
         assert self.connections
         self.connections.stop(process, identity, numbers)
         before = self.state
+        self.state = self.connections.with_current(before, process, identity)
         self._begin_changes()
         action = Transition(f"stop {process}", (), (), process, kind="stop")
         arguments = () if identity is None else (("self", identity),)
@@ -579,7 +586,9 @@ class Follower:
         written = {message.name for message in self.changed_messages}
         if written:  # these variables mirror the network in the state
             written.update(self.networks.values(), [IN_FLIGHT])
-        written.update(x for x in (step.writes if step else ()) if self.state[x] is not before[x])
+        # A crash or stop also changes the numbers of connections.
+        writes = self.state if self.connections else step.writes if step else ()
+        written.update(x for x in writes if self.state[x] is not before[x])
         return self._check(before, written)
 
     def _check_initial(self, state: State) -> PropertyFinding | None:

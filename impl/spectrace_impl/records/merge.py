@@ -15,6 +15,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from spectrace.core.interface.diagrams import as_dict
+from spectrace.core.interface.spec import REFUSED
 from spectrace.logs.files.lines import LogLine
 
 
@@ -85,7 +86,7 @@ def _is_cause(stream: Stream, notice: dict[str, Any]) -> bool:
         return False
     match stream.head.data, notice:
         case {"connections": dict(new)}, {"node": str(node), "params": {"connection": int(old)}}:
-            return new.get(node) in range(old + 2)
+            return old == REFUSED or new.get(node) in range(old + 2)
     return stream.head.data.get("event") == "run"  # a restart follows
 
 

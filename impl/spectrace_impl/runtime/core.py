@@ -30,7 +30,7 @@ of node. A timer with `per` runs separately for each value of those parameters, 
 from __future__ import annotations
 
 import random
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from functools import lru_cache, partial
 from itertools import chain, islice
@@ -38,6 +38,7 @@ from typing import Any
 
 from spectrace.core.interface.runtime import Same, dataclass, replace
 from spectrace.core.interface.spec import (
+    REFUSED,
     Bag,
     EvaluationError,
     Id,
@@ -53,6 +54,8 @@ from spectrace.core.interface.spec import (
     types,
 )
 from spectrace.logs.compiled.start import no_initial_state
+from spectrace_impl.local_ends import list_closed, list_current
+from spectrace_impl.records.ends import Finished
 from spectrace_impl.requests.pending import name_values
 from spectrace_impl.runtime.argument_timers import Arguments, ArgumentTimers
 from spectrace_impl.runtime.compiled import (
@@ -98,6 +101,7 @@ class Ready:
     request: the session and number of the client request that the step accepts.
     peer: for `on disconnect`, the node at the other end. The last parameter is the connection.
     connections: for a restart in a tcp network, the numbers of the new ones, by peer.
+    closed: the peer and the number of each connection that it closes after its messages.
     """
 
     node: str
@@ -113,6 +117,11 @@ class Ready:
     request: tuple[str, int] | None = None
     peer: str | None = None
     connections: Mapping[str, int] | None = None
+    closed: tuple[tuple[str, int], ...] = ()
+
+    @property
+    def is_refusal(self) -> bool:
+        return self.peer is not None and self.params[-1] == REFUSED
 
     @property
     def name(self) -> str:
@@ -136,9 +145,9 @@ class Core:
         self.clock: dict[str, int] = {}
         self.inbox: list[Envelope] = []
         self.is_tcp = plan.network == NetworkKind.TCP
-        # By peer: the connection over which it sends, and the first whose break it has not handled.
+        # By peer: the connection over which it sends, and those that it is done with.
         self.used = Counter[str]()
-        self.noticed = Counter[str]()
+        self.finished = defaultdict[str, Finished](Finished)
         # The messages that will never be handled. A driver that has the inbox on disk sets this to
         # a list, to learn of them.
         self.dropped: list[Envelope] | None = None
@@ -189,7 +198,8 @@ class Core:
         """
         self.boots = boots
         self.clock = dict(clock or {})
-        self.used, self.noticed = Counter(connections), Counter(connections)
+        if stored is not None and connections:
+            stored = stored | self._begin_connections(connections)
         action = self.process.start if stored is None else self.process.restart
         ready = self._run(action, stored, (), None)
         if ready is None and stored is None:
@@ -208,6 +218,17 @@ class Core:
                 EvaluationError(action.action, "it cannot start: a `require` is false"),
             )
         return replace(ready, connections=connections) if connections else ready
+
+    def _begin_connections(self, numbers: Mapping[str, int]) -> State:
+        """Returns the variables for them. A server stays on the last one that has ended."""
+        plan, me = self.plan, self.address
+        for peer, number in numbers.items():
+            self.finished[peer] = Finished(number)
+            self.used[peer] = number - plan.dials(peer, me.name)
+        rows = list_current(
+            plan.nodes.instance, me.process, lambda *peer: self.used[plan.name_party(*peer)]
+        )
+        return {name: Map({me.party: row}) if me.identity is None else row for name, row in rows}
 
     def crash(self) -> None:
         """Forgets the variables and the inbox. Call `boot` next."""
@@ -233,6 +254,10 @@ class Core:
         while at < len(self.inbox):
             e = self.inbox[at]
             channel = (e.source, e.connection) if self.is_tcp else e.source
+            if self.is_tcp and self.finished[e.source].has(e.connection):  # it has closed that
+                del self.inbox[at]
+                self.refused_count = min(self.refused_count, at)
+                continue
             if at >= self.refused_count and channel not in blocked:
                 ready = self._handle(e)
                 if ready is not None:
@@ -258,7 +283,7 @@ class Core:
 
     def may_unblock(self, step: Ready) -> bool:
         """After this step, might a handler accept a message that it refused before?"""
-        return not self.guard_variables.isdisjoint(step.changed)
+        return bool(step.closed) or not self.guard_variables.isdisjoint(step.changed)
 
     def _drop_old(self) -> None:
         """Drops long-refused messages, by the limits ALWAYS_KEPT, KEPT_CHANGES and MAX_KEPT."""
@@ -411,7 +436,8 @@ class Core:
         ]
 
     def _handle(self, e: Envelope) -> Ready | None:
-        if not e.id and e.connection != self.noticed[e.source]:  # the oldest break comes first
+        is_ahead = not e.id and e.connection != self.finished[e.source].oldest
+        if is_ahead and not self.plan.dials(e.source, e.target):  # only a server takes any order
             return None
         params, received = ((), e) if e.id else (e.fields, None)
         handlers = self.process.handlers.get(e.message, ())
@@ -498,6 +524,7 @@ class Core:
             self.idle = 0
         persist = {v: x for v, x in changed.items() if v in self.process.durable}
         peer = self._move(action, params, e) if self.is_tcp else None
+        closed = tuple(self._close(action)) if self.is_tcp else ()
         return Ready(
             me,
             action,
@@ -510,6 +537,7 @@ class Core:
             tuple(self._make_envelopes(outcome, e)),
             clock,
             peer=peer,
+            closed=closed,
         )
 
     def _move(
@@ -522,15 +550,32 @@ class Core:
             return None
         *identity, broken = params
         peer = self.plan.by_identity[action.action.ends[1], next(iter(identity), None)].name
-        self.noticed[peer] = broken + 1
-        self.used[peer] = max(self.used[peer], broken + 1)
+        if broken != REFUSED:
+            self._finish(peer, broken)
         return peer
+
+    def _close(self, action: LocalAction) -> Iterator[tuple[str, int]]:
+        """Finishes the connections that the last step has closed, and yields them."""
+        me = self.address
+
+        def read_row(name: str) -> Value:
+            return self.state[name][me.party] if me.identity is None else self.state[name]
+
+        for process, party, number in list_closed(action.writes, read_row):
+            if not self.finished[peer := self.plan.name_party(process, party)].has(number):
+                self._finish(peer, number)
+                yield peer, number
+
+    def _finish(self, peer: str, number: int) -> None:
+        self.finished[peer] = self.finished[peer].add(number)
+        if not self.plan.dials(peer, self.address.name):
+            self.used[peer] = max(self.used[peer], number + 1)
 
     def _make_envelopes(self, outcome: LocalStep, e: Envelope | None) -> Iterator[Envelope]:
         for s in outcome.sent:
             for to in self.plan.receivers(s.message, s.to):
                 fields = s.fields
-                if self.is_tcp:
+                if self.is_tcp and not self.plan.nodes.instance.model.manages_connections:
                     connection = e.connection if e and e.source == to.name else self.used[to.name]
                     fields = (*fields[:-1], connection)
                 self.sent += 1

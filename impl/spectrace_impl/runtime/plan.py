@@ -17,8 +17,9 @@ from functools import lru_cache
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.runtime import Same, dataclass
+from spectrace.core.interface.runtime import Same, dataclass, replace
 from spectrace.core.interface.spec import (
+    REFUSED,
     Id,
     Instance,
     Model,
@@ -60,7 +61,7 @@ class Envelope:
     """A message in transit.
 
     `id` is unique in a run; `clock` is the sender's vector clock at the time of sending. A *notice*
-    has no id. It tells its target that a connection to its source is broken.
+    has no id. It tells its target that a connection to its source is broken, or that it is refused.
     """
 
     id: str
@@ -70,11 +71,12 @@ class Envelope:
     fields: tuple[Value, ...]
     sender: Value
     clock: dict[str, int] = field(compare=False)
+    refused: int | None = None  # in a refusal, the number that was dialled
 
     @property
     def connection(self) -> int:
         """Its number, in a tcp network."""
-        number: int = self.fields[-1]
+        number: int = self.fields[-1] if self.refused is None else self.refused
         return number
 
 
@@ -126,6 +128,18 @@ class ClusterPlan:
         fields = (number,) if other.identity is None else (other.identity, number)
         return Envelope("", peer, node, name_notice(other.process), fields, other.party, {})
 
+    def make_refusal(self, client: str, server: str, number: int) -> Envelope:
+        return replace(self.make_notice(client, server, REFUSED), refused=number)
+
+    def dials(self, client: str, server: str) -> bool:
+        kinds = self.addresses[client].process, self.addresses[server].process
+        return self.nodes.instance.model.dials(*kinds)
+
+    def name_party(self, process: str, party: Value) -> str:
+        """The node of this kind for which a value stands in messages."""
+        is_single = self.nodes.instance.model.processes[process].ident is None
+        return self.by_identity[process, None if is_single else party].name
+
     def find_channel(self, e: Envelope) -> tuple[Any, ...]:
         """What the messages have in common that a fifo or tcp network keeps in order."""
         return (
@@ -159,7 +173,7 @@ class ClusterPlan:
         """
         p = self.nodes.processes[process]
         declared = self.nodes.instance.model.vars
-        for v in sorted(p.spontaneous[action].writes & p.vars.keys()):
+        for v in sorted(p.spontaneous[action].writes & p.vars.keys() & declared.keys()):
             t = p.vars[v]
             written = declared[v].cell
             if isinstance(t, types.Int) and isinstance(written, types.Int) and state[v] == t.hi:

@@ -1,9 +1,9 @@
 """The connections of `network tcp` in a real cluster: one socket for each, in both directions.
 
-Of two nodes, the one with the smaller name *dials*. Each end has a `number`, that of the connection
-that works as far as it knows. It grows when a socket ends. A new socket begins by agreeing on the
-larger one. The end that was behind runs `on disconnect` for those in between, and what it has
-queued for them is lost. Nothing is ever sent twice.
+A client dials its server, and of two peers the one with the smaller name does. Each end has a
+`number`, that of the connection that works as far as it knows. It grows when a socket ends. A new
+socket begins by agreeing on the larger one. The end that was behind runs `on disconnect` for those
+in between, and what it has queued for them is lost. Nothing is ever sent twice.
 
 In the spec, a connection can break only once an end has moved to it. So no socket counts before:
 
@@ -13,12 +13,16 @@ In the spec, a connection can break only once an end has moved to it. So no sock
 
 The disk has the highest number that has had a socket or a notice, and a restart takes the next.
 So a crash spares a connection that has had neither, and what the peer has queued for it arrives.
+
+A `close` is a last frame, after which the other end hangs up. Closing the socket at once could
+reset it, and lose messages. A client's failed dial counts only if a message waits for it.
 """
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Any
 
 import msgspec
@@ -39,6 +43,7 @@ from spectrace_impl.runtime.wire import (
 )
 
 NOTICE_DELAY = 0.05  # seconds; so the nodes of a cluster that stops do not see each other go
+GOODBYE = -5  # in place of a message's sequence number
 OFFER = msgspec.msgpack.Decoder(tuple[int, int])
 ANSWER = msgspec.msgpack.Decoder(tuple[int, bool])
 
@@ -70,14 +75,20 @@ class ConnectionLink(PeerLink):
         self.receive = receive
         self.deliver = deliver
         self.number = 0
-        self.waiting: list[Envelope] = []  # for that connection
+        self.waiting: list[Envelope] = []  # for that connection, or after a `close` for later ones
+        self.is_client = codec.plan.dials(self.me, target)
+        self.is_server = codec.plan.dials(target, self.me)
+        self._closing: set[int] = set()  # the connections that are to end after their messages
+        self._is_refused = False  # until the node has handled that
         self._one_socket = asyncio.Lock()
 
     # messages
 
     def queue(self, e: Envelope) -> None:
-        if e.connection == self.number:
+        if e.connection >= self.number:
             self.waiting.append(e)
+        if self.is_client and not self.writer:
+            self.target_is_up.set()  # dial now
         if len(self.waiting) > MAX_UNSENT:  # as in TCP, a peer that takes nothing is given up
             if self.writer:
                 self.writer.transport.abort()
@@ -85,25 +96,53 @@ class ConnectionLink(PeerLink):
                 self._break_until(self.number + 1)
 
     def due(self) -> list[bytes]:
-        frames = [encode_message(0, self.codec.encode(e)) for e in self.waiting]
+        own = (e for e in self.waiting if e.connection == self.number)
+        frames = [encode_message(0, self.codec.encode(e)) for e in own]
+        self.waiting = [e for e in self.waiting if e.connection > self.number]
+        return frames + [encode_message(GOODBYE, b"")] * (self.number in self._closing)
+
+    def hang_up(self, number: int) -> None:
+        """Closes a connection after the messages that are queued for it."""
+        if number >= self.number:
+            self._closing.add(number)
+            self.changed.set()
+        if self._is_refused:
+            self._break_until(number + 1)
+
+    def forget_refused(self) -> None:
+        self._is_refused = False
         self.waiting.clear()
-        return frames
 
     async def _listen(self, reader: asyncio.StreamReader) -> None:
         writer = self.writer
         assert writer
-        while True:
-            self.receive(self.target, writer, *await read_message(reader))
+        while (frame := await read_message(reader))[0] != GOODBYE:
+            self.receive(self.target, writer, *frame)
 
     # sockets
 
     async def run(self, credentials: Credentials, tell: Callable[[dict[str, Any]], None]) -> None:
-        if self.me < self.target:
+        if self.is_client or (self.me < self.target and not self.is_server):
             await super().run(credentials, tell)
+
+    def on_failure(self, why: Exception) -> None:
+        """Tells a client that its dial has failed. Connection 0 waits for the server's start."""
+        is_wanted = self.number in self._closing or any(
+            e.connection == self.number for e in self.waiting
+        )
+        if not (self.is_client and is_wanted and self.number) or self._is_refused:
+            return
+        if isinstance(why, ConnectionRefusedError) and self.number not in self._closing:
+            self._is_refused = True
+            self._announce(self.codec.plan.make_refusal(self.me, self.target, self.number))
+        else:
+            self._break_until(self.number + 1)
 
     async def _send(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Uses a socket that this node has dialled, until it ends."""
         try:
+            if self._is_refused:
+                return
             self._commit()  # a crash must not undo the move that it tells of
             writer.write(encode_frame([self.number, self._used]))
             async with asyncio.timeout(CONNECT_TIMEOUT):
@@ -124,14 +163,24 @@ class ConnectionLink(PeerLink):
         if self.writer:  # only the peer has seen that the last one is broken
             self.writer.transport.abort()
         async with self._one_socket:
-            self._break_until(offer)
-            if is_used := self.number in (used, self._used):
+            self._catch_up(offer)
+            if is_used := self.number <= max(used, self._used):
                 self._open()
             writer.write(encode_frame([self.number, is_used]))
             async with asyncio.timeout(CONNECT_TIMEOUT):
                 if not is_used or await read_frame(reader, MAX_SHORT_FRAME, NUMBER) != self.number:
                     return
             await self._exchange(reader, writer)
+
+    def _catch_up(self, offer: int) -> None:
+        """A server gets no notice of a connection that it has never seen, except the first."""
+        if self.is_server:
+            self._break_until(min(offer, 1))
+            finished = self.commits.recording.core.finished
+            for unseen in range(self.number, offer):
+                finished[self.target] = finished[self.target].add(unseen)
+            self.number = max(self.number, offer)
+        self._break_until(offer)
 
     @property
     def _used(self) -> int:
@@ -150,7 +199,8 @@ class ConnectionLink(PeerLink):
     async def _exchange(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         number = self.number
         try:
-            await super()._send(reader, writer)
+            with suppress(OSError, asyncio.IncompleteReadError):  # it is no failure of the next
+                await super()._send(reader, writer)
         finally:
             self._break_until(number + 1)
 
@@ -159,7 +209,11 @@ class ConnectionLink(PeerLink):
 
     def _break_until(self, number: int) -> None:
         for broken in range(self.number, number):
-            notice = self.codec.plan.make_notice(self.me, self.target, broken)
-            asyncio.get_running_loop().call_later(NOTICE_DELAY, self.deliver, notice)
-            self.waiting.clear()
+            self._announce(self.codec.plan.make_notice(self.me, self.target, broken))
+            self._closing.discard(broken)
+            self._is_refused = False
+        self.waiting = [e for e in self.waiting if e.connection >= number]
         self.number = max(self.number, number)
+
+    def _announce(self, notice: Envelope) -> None:
+        asyncio.get_running_loop().call_later(NOTICE_DELAY, self.deliver, notice)

@@ -301,6 +301,8 @@ class Host:
             self.disk.mark_started()
         if ready.peer:
             store_number(self.disk, ready.peer, ready.params[-1])
+        for peer, number in ready.closed:
+            store_number(self.disk, peer, number)
         if self._stores_messages:
             self._store_messages(ready)
         if recorded:
@@ -326,6 +328,8 @@ class Host:
 
     def _on_commit(self, ready: Ready) -> None:
         """Called once a step is on disk: sends its messages and answers clients."""
+        if ready.peer and ready.is_refusal:
+            self._get_connection(ready.peer).forget_refused()
         for e in ready.send:
             if e.target != self.address.name:
                 link = self.links[e.target]
@@ -335,10 +339,17 @@ class Host:
                 link.changed.set()
             elif not self._stores_messages:
                 self._soon(self._on_arrival, e)
+        for peer, number in ready.closed:
+            self._get_connection(peer).hang_up(number)
         self.observe(ready)
         self.clients.advance(ready.state)
         if self.clients.own:
             self._guard(self.clients.own.follow, ready)
+
+    def _get_connection(self, peer: str) -> ConnectionLink:
+        link = self.links[peer]
+        assert isinstance(link, ConnectionLink)
+        return link
 
     # messages that arrive
 

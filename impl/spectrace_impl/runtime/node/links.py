@@ -79,6 +79,7 @@ class PeerLink:
                     host, port = self.endpoint
                     tell({"odd": f"sends nothing to {self.target} at {host}:{port}: {why}"})
                 pause = min(2 * pause, MAX_PAUSE)
+                self.on_failure(why)
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(pause * random.uniform(0.5, 1.0)):
                     await self.target_is_up.wait()
@@ -125,6 +126,9 @@ class PeerLink:
 
     def on_open(self) -> None:
         """Called when a new connection has been opened."""
+
+    def on_failure(self, why: Exception) -> None:
+        """Called when a connection could not be opened, or has broken."""
 
     def due(self) -> list[bytes]:
         """The frames to send now."""

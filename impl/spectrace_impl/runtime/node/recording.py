@@ -73,7 +73,8 @@ class Recording:
         self.recorder.begin(time.time(), FORMAT, part=True if state is not None else None, **piece)
         if state is not None:
             core = self.core
-            ends = {peer: (used, core.noticed[peer]) for peer, used in core.used.items()}
+            finished = core.finished.items()
+            ends = {peer: (core.used[peer], x.oldest, *sorted(x.newer)) for peer, x in finished}
             more = {"connections": ends} if core.is_tcp else {}
             self.recorder.resume(time.time(), core.address.name, state, clock, sent, **more)
 

@@ -103,7 +103,7 @@ def with_fair_timers(protocol: Protocol, instance: Instance) -> Instance:
     """Nodes handle their messages and keep their stated timers, as if these steps were fair."""
     timed = list_stated(protocol, instance)
     actions = (
-        replace(x, fair=(*x.fair, Fairness())) if x.kind == "handler" or x.name in timed else x
+        replace(x, fair=(*x.fair, Fairness())) if x.receive or x.name in timed else x
         for x in instance.actions
     )
     return replace(instance, actions=tuple(actions))

@@ -18,13 +18,16 @@ from typing import Any
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.search import Step, Trace
 from spectrace.core.interface.spec import (
+    REFUSED,
     Display,
     EvaluationError,
     Instance,
     Rec,
     State,
+    Transition,
     Value,
 )
+from spectrace_impl.records.ends import Finished
 from spectrace_impl.records.faults import EVENT_OF_FAULT
 from spectrace_impl.records.versions import EXTENDED_FORMAT
 from spectrace_impl.runtime.compiled import LocalAction, LocalStep
@@ -50,16 +53,20 @@ READ_SECONDS = 2.0  # for which clients read after the trace
 class LedNetwork(SimulatedNetwork):
     cluster: Replay
 
+    @property
+    def is_led(self) -> bool:  # type: ignore[override]
+        return self.cluster.is_led
+
     def draw_default_delay(self) -> float:
         return 0.0 if self.cluster.is_led else super().draw_default_delay()
 
-    def draw_lost(self, source: str, target: str, loses_all: bool = False) -> list[Envelope]:
-        if self.cluster.is_led and self.connections:
-            return self.cluster.find_lost(self.connections.list_unreceived(source, target))
-        return super().draw_lost(source, target, loses_all)
+    def draw_lost(self, unreceived: list[Envelope], loses_all: bool = False) -> list[Envelope]:
+        if self.is_led:
+            return self.cluster.find_lost(unreceived)
+        return super().draw_lost(unreceived, loses_all)
 
     def find_traced_connection(self, node: str, peer: str) -> int | None:
-        return self.cluster.read_connection(node, peer) if self.cluster.is_led else None
+        return self.cluster.read_finished(node, peer).oldest if self.is_led else None
 
     def send_notice(self, notice: Envelope) -> None:
         if not self.cluster.is_led:
@@ -98,6 +105,8 @@ class Replay(Simulator):
                     self._strike(self._step)
                 elif self._step.kind == "disconnect":
                     self._disconnect(self._step)
+                elif self.network.connections and self._find_transition(self._step).listening:
+                    self.network.connections.listen(*self._read_break(self._step)[:2])
                 else:
                     self._perform(self._step)
                 if connections := self.network.connections:
@@ -147,7 +156,7 @@ class Replay(Simulator):
     def _read_own(self, address: Address) -> State:
         """The variables that a node should have after the current step."""
         state, variables = self._step.state, self._instance.vars
-        names = self.plan.process(address).vars
+        names = [x for x in self.plan.process(address).vars if x in self._instance.model.vars]
         return {x: state[x][address.identity] if variables[x].keyed else state[x] for x in names}
 
     def _compare(self, address: Address, state: State) -> None:
@@ -188,7 +197,9 @@ class Replay(Simulator):
             outcomes = run(own if state is None else step.chosen if is_named else None)
             steps = (x for x in islice(outcomes, MAX_OUTCOMES) if isinstance(x, LocalStep))
             first = next(steps, None)
-            return first and next((x for x in chain([first], steps) if x.state == own), first)
+            return first and next(
+                (x for x in chain([first], steps) if own.items() <= x.state.items()), first
+            )
         except EvaluationError as fault:
             raise SpecFault(address.name, action.action.name, fault) from None
 
@@ -243,33 +254,45 @@ class Replay(Simulator):
 
     # connections
 
-    def _read_break(self, step: Step) -> tuple[str, str, int]:
-        """The two nodes and the connection of a `disconnect`, or of its handler."""
+    def _find_transition(self, step: Step) -> Transition:
         action = Display(self._instance).transition(step)
         assert action
+        return action
+
+    def _read_break(self, step: Step) -> tuple[str, str, int]:
+        """The two nodes and the connection of a `disconnect`, of its handler, or of listening."""
+        action = self._find_transition(step)
         values = (value for _, value in step.binders)
         processes = self._instance.model.processes
         one, other = (
             self.plan.by_identity[kind, next(values) if processes[kind].ident else None].name
-            for kind in action.ends
+            for kind in action.ends or action.listening
         )
-        return one, other, next(values)
+        return one, other, next(values, 0)
 
     def _disconnect(self, step: Step) -> None:
         assert self.network.connections
-        one, other, _ = self._read_break(step)
-        self.network.connections.disconnect(one, other)
+        one, other, number = self._read_break(step)
+        self.network.connections.reset(one, other, number)
+        for ends in (one, other), (other, one):  # a server may miss the connection
+            self.network.connections.forget_notices(*ends, self.read_finished(*ends).has)
 
     def _tell(self, step: Step) -> None:
-        assert self.network.connections
-        self.network.connections.deliver(self.plan.make_notice(*self._read_break(step)))
+        connections = self.network.connections
+        assert connections
+        node, peer, number = self._read_break(step)
+        if number == REFUSED:
+            connections.deliver(connections.refuse(node, peer))
+        else:
+            connections.deliver(self.plan.make_notice(node, peer, number))
 
-    def read_connection(self, node: str, peer: str) -> int:
-        """The connection that a node uses after the current step of the trace."""
-        ends = self.plan.addresses[node], self.plan.addresses[peer]
-        me, other = (x.party for x in ends)
-        name = self._instance.name_used_connections(*(x.process for x in ends))
-        return int(self._step.state[name][me][other])
+    def read_finished(self, node: str, peer: str) -> Finished:
+        """The connections that a node is done with after the current step of the trace."""
+        me, other = self.plan.addresses[node], self.plan.addresses[peer]
+        kinds = me.process, other.process
+        return Finished(
+            *self._instance.read_finished(self._step.state, kinds, me.party, other.party)
+        )
 
     def find_lost(self, unreceived: list[Envelope]) -> list[Envelope]:
         """The last of one connection's messages, as many as the current step of the trace loses."""
@@ -332,8 +355,9 @@ class Replay(Simulator):
         self.is_led = False
         for _, envelope in self._held if resends else ():
             self.send(envelope)
-        for notice in self._list_notices():
-            self.network.send_notice(notice)
+        if connections := self.network.connections:  # the others stay half open
+            for notice in filter(connections.is_fair, connections.notices):
+                self.network.send_notice(notice)
         for node in self.nodes.values():
             if node.core:
                 node.core.guide = None

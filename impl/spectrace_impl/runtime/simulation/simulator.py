@@ -429,6 +429,8 @@ class Simulator:
         their clients. `stop` calls it for a step that survives a crash. `node.core` is then None,
         and `send` says whether its messages survive too.
         """
+        if self.network.connections:
+            self.network.connections.prepare(ready)
         node.disk = {**(node.disk or {}), **ready.persist}
         node.clock = ready.clock
         self.outcome.steps += 1

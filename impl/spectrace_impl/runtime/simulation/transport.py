@@ -31,6 +31,7 @@ class SimulatedNetwork:
     arrive: hands a message to its node.
     """
 
+    is_led = False  # does a trace decide what happens?
     head = 0  # the index of the message that a fifo channel delivers next
 
     def __init__(self, cluster: Cluster, arrive: Callable[[Envelope], None]) -> None:
@@ -108,7 +109,8 @@ class SimulatedNetwork:
                 cluster.after(self.delay(envelope), self.arrive, envelope)
 
     def arrive(self, envelope: Envelope) -> None:
-        if not (self.connections and envelope.id in self.connections.lost):
+        connections = self.connections
+        if not (connections and (envelope.id in connections.lost or connections.refuses(envelope))):
             self._arrive(envelope)
 
     def is_local(self, envelope: Envelope) -> bool:
@@ -214,15 +216,15 @@ class SimulatedNetwork:
 
     # what a broken connection leaves to chance
 
-    def draw_lost(self, source: str, target: str, loses_all: bool = False) -> list[Envelope]:
-        """Any number of the last messages that have not arrived on the connection that works."""
+    def draw_lost(self, unreceived: list[Envelope], loses_all: bool = False) -> list[Envelope]:
+        """Any number of the last messages of one connection that have not arrived."""
         assert self.connections
-        unreceived = self.connections.list_unreceived(source, target)
         channel = self.channels.get(self.plan.find_channel(unreceived[0]), ()) if unreceived else ()
-        return list(channel)[0 if loses_all else self.rng.randint(0, len(channel)) :]
+        left = [e for e in channel if e.id not in self.connections.lost]
+        return left[0 if loses_all else self.rng.randint(0, len(left)) :]
 
     def find_traced_connection(self, node: str, peer: str) -> int | None:
-        """The one on which a node restarts, if a trace says so. Otherwise a crash breaks all."""
+        """The one on which a node restarts, if a trace says so."""
         return None
 
     def send_notice(self, notice: Envelope) -> None:
