@@ -12,6 +12,7 @@ from tiers import for_seeds
 
 import spectrace
 from spectrace.core.interface.runtime import perf_counter
+from spectrace.proofs import shares
 from spectrace.proofs.any_size import prepare
 from spectrace.proofs.induction import list_unanswered
 from spectrace.proofs.lemmas import find, proving, rounds, states
@@ -181,7 +182,7 @@ def test_in_a_search_resources_end_a_query_and_seconds_do_not(monkeypatch):
 
 @pytest.mark.parametrize(("terms", "is_encoded"), [(1, False), (10**6, True)])
 def test_in_a_search_a_small_instance_is_limited_by_work(tmp_path, monkeypatch, terms, is_encoded):
-    monkeypatch.setattr(small, "ENCODING_SECONDS", 0)
+    monkeypatch.setattr(shares, "SMALL_ENCODING", shares.Share(seconds=0))
     monkeypatch.setattr(small, "ENCODING_TERMS", terms)
     solve = Mock(wraps=timeouts.run_solver)
     monkeypatch.setattr(timeouts, "run_solver", solve)

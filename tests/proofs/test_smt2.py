@@ -15,7 +15,7 @@ from sized_specs import write_sized
 from spectrace.core.authoring.export import export
 from spectrace.core.base.deadline import TimeLimitExceeded
 from spectrace.core.base.errors import AuditError, UnsupportedError, UsageError
-from spectrace.proofs import confirmation, smt2
+from spectrace.proofs import confirmation, shares, smt2
 from spectrace.proofs.api import prove
 from spectrace.proofs.export_api import export_smt2
 
@@ -72,7 +72,7 @@ def test_an_export_does_without_a_small_instance_that_takes_too_long(monkeypatch
             abs(0)
 
     monkeypatch.setattr("spectrace.proofs.smt.unbounded.small.Induction", encode_endlessly)
-    monkeypatch.setattr("spectrace.proofs.smt.unbounded.induction.SMALL_SHARE", 0.002)
+    monkeypatch.setattr(shares, "EXPORT_ENCODING", shares.Share(0.002))
     monkeypatch.setattr("spectrace.proofs.smt.unbounded.small.Small.refutes", lambda *_: False)
     files = export_smt2("two_phase_commit", unbounded=True)
     assert {status(text) for text in files.values()} == {"unsat"}

@@ -16,8 +16,6 @@ from spectrace.core.interface.errors import BindError
 from spectrace.core.interface.runtime import (
     TimeLimitExceeded,
     enforce_deadline,
-    perf_counter,
-    seconds_left,
 )
 from spectrace.core.interface.spec import (
     Instance,
@@ -28,12 +26,11 @@ from spectrace.core.interface.spec import (
     ir,
     types,
 )
+from spectrace.proofs import shares
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.reachability import search_counterexample
 from spectrace.proofs.smt.always import keeps_order
 
-SECONDS = 15.0
-SHARE = 1 / 3  # of the remaining time
 MAX_STATES = 1_000_000
 MORE_FAULTS = ir.Const(types.INT, 2)
 OF_ORDER = (
@@ -51,7 +48,7 @@ OF_BUDGETS = (
 
 def find_artefact(instance: Instance, settings: Settings) -> str:
     """Returns in words what the encoding allows that breaks the spec, or "" if it finds nothing."""
-    end = perf_counter() + min(SECONDS, SHARE * seconds_left(settings.end))
+    end = shares.ARTEFACT.end_before(settings.end)
     settings = replace(
         settings, end=end, max_states=min(settings.max_states, MAX_STATES), deadlock=False
     )

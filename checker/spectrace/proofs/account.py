@@ -67,6 +67,10 @@ def list_unproved(instance: Instance, proved: Collection[str], deadlock: bool) -
 def list_omissions(proof: Proof, audit: ProofAudit | None) -> Iterator[NotChecked]:
     """Yields the gaps of a proof by induction, other than the properties of `list_unproved`."""
     instance = proof.instance
+    only = proof.settings.only
+    for name in (*proof.plan.lemmas, *proof.plan.invariants, *proof.plan.steps) if only else ():
+        if name not in only:
+            yield NotChecked(Unchecked.PROPERTY, name, "left out by --only", "omit --only")
     for name in proof.impossible:
         warning = f"action {name} {IMPOSSIBLE}"
         yield NotChecked(Unchecked.ACTION, name, IMPOSSIBLE, "correct its guard", warning=warning)

@@ -8,6 +8,8 @@ So unproved queries are asked about finite instances (refutation.py), where the 
 interpreter can replay a counterexample to induction (CTI). These are small instances, and the
 *configured size*, that of the user's instance. The latter is asked as soon as a query is undecided:
 one false query can keep the solver busy for a minute, and a missing lemma often causes dozens.
+After an edit, all this is first done for the queries that have changed (history.py), so a round
+that fails seldom asks the others.
 
 The stages are those of `Attempt` in induction.py: `encode` builds the queries, `solve` asks them,
 `explain` looks for a counterexample, and `settle` corrects the answers by what was confirmed.
@@ -23,13 +25,14 @@ no finite instance confirms a model of the solver, the answer is "unknown".
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
-from functools import partial
 from itertools import islice
 from pathlib import Path
 
 from spectrace.core.interface.runtime import Meter, cap_timeout, perf_counter, suspend_limits
+from spectrace.core.interface.search import Verdict
 from spectrace.core.interface.spec import (
     Instance,
     InstanceDecl,
@@ -39,11 +42,12 @@ from spectrace.core.interface.spec import (
     ir,
     lower,
 )
+from spectrace.proofs import shares
 from spectrace.proofs.abstraction import OF_BOUND, find_artefact
 from spectrace.proofs.induction import (
     Attempt,
     ask_all,
-    ask_within,
+    ask_in_turns,
     list_implications,
     list_unanswered,
     run_stage,
@@ -53,7 +57,7 @@ from spectrace.proofs.induction import (
 from spectrace.proofs.loading import load_without_lemmas
 from spectrace.proofs.proof import Proof, Settings, find_switches
 from spectrace.proofs.reachability import examine_counterexample, search_counterexample
-from spectrace.proofs.refutation import QUERY_SECONDS, SECONDS, CtiSearch
+from spectrace.proofs.refutation import QUERY_SECONDS, SETBACKS, CtiSearch
 from spectrace.proofs.sampling import sample_traces
 from spectrace.proofs.sizes import name_sizes, open_sizes, small_instances
 from spectrace.proofs.smt.plan import (
@@ -65,20 +69,16 @@ from spectrace.proofs.smt.plan import (
     Query,
     name_actions,
 )
-from spectrace.proofs.smt.solve import answer_all
 from spectrace.proofs.smt.terms import TooLarge
 from spectrace.proofs.smt.unbounded.concrete import Concrete
 from spectrace.proofs.smt.unbounded.encoding import ANY_ORDER, initial_value_name
+from spectrace.proofs.smt.unbounded.history import History
 from spectrace.proofs.smt.unbounded.induction import Unbounded, encode
 from spectrace.proofs.smt.unbounded.small import Small
 from spectrace.proofs.smt.unbounded.theories.defaults import assume_default_thresholds, assume_sizes
+from spectrace.proofs.walks import find_violation, may_walk
 
 TIMEOUT = 10.0  # seconds for one attempt at a query
-# An undecided query may yet be proved. So during `solve`, a search at the configured size gets only
-# these seconds, or this share of the time since the last such search if that is more.
-QUICK_SECONDS = 2.0
-QUICK_SHARE = 0.15
-SOLVER_SHARE = 0.6  # of a time limit; then the solver pauses for a look at the configured size
 ATTEMPTS = 12  # a query may take this many time-outs, for all its cases and encodings
 BRIEF_LIMIT = 120.0  # seconds after which a worker is killed in the round of short tries
 STATES_WITH_LOGS = 10_000
@@ -87,7 +87,7 @@ START_INSTANCES = 40  # how many small instances are searched for an error in an
 
 
 class _Refuted(Exception):
-    """A finite instance refutes a query, so no further effort can complete the proof."""
+    """A finite instance refutes a query or a claim, so no further effort can complete the proof."""
 
 
 class UnboundedAttempt(Attempt):
@@ -99,16 +99,19 @@ class UnboundedAttempt(Attempt):
     """
 
     # The search for lemmas changes these two.
-    small_seconds = SECONDS  # for the search in small instances
+    small_share = shares.SMALL  # for the search in small instances
     refutes_early = True  # ask the configured size during `solve`; false if only success matters
+    walks = False  # for a violation, if queries stay open; a search for lemmas has its own walks
 
     def encode(self) -> None:
         self.proof, self.encoded = prepare(self.instance, self.settings)
         self.search = CtiSearch(self.proof, self.encoded.steps)
         self.last_search = perf_counter()
-        if self.settings.uses_cache:
-            model = self.instance.model
-            self.encoded.strategies.load(f"{Path(model.source.name).absolute()} {model.name}")
+        model = self.instance.model
+        spec = f"{Path(model.source.name).absolute()} {model.name}" * self.settings.uses_cache
+        self.history = History(model, self.encoded.steps, spec)
+        if spec:
+            self.encoded.strategies.load(spec)
 
     def try_query(self, query: Query) -> Answered:
         self.encoded.end = self.settings.end
@@ -121,8 +124,8 @@ class UnboundedAttempt(Attempt):
         """Asks the queries that have no answer yet. It runs again when a stopped proof is resumed.
 
         Errors in initial values come first, then whether there is an initial state at all. Every
-        query then gets a short try. The open ones get longer tries, unless a finite instance
-        refutes one of them.
+        query then gets a short try, the changed ones first. The open ones get longer tries, unless
+        a finite instance refutes one of them.
         """
         self.encoded.end = self.proof.settings.end
         if self.encoded.small is not None:
@@ -136,7 +139,9 @@ class UnboundedAttempt(Attempt):
             self.proof.vacuous = NO_START
             return
         try:
-            self._refute_in_small(self.ask_briefly())
+            self.ask_optional()
+            self._refute_early(self.ask_briefly(self.history.has_changed))
+            self._refute_early(self.ask_briefly(lambda x: not self.history.has_changed(x)))
             ask_all(self.proof, self.encoded.ask, self.on_answer, ATTEMPTS, self._refute)
         except _Refuted:
             ask_all(self.proof, self._ask_after_failure, self.on_answer)
@@ -145,6 +150,10 @@ class UnboundedAttempt(Attempt):
                 for answer in self.proof.answered:
                     self.encoded.remember(answer)
                 self.encoded.strategies.save()
+                is_complete = self.proof.verdict is Verdict.HOLDS
+                self.history.save(
+                    self.proof.status("proved"), self.proof.tried_queries, is_complete
+                )
                 # The second encoding knows the bounds of ranges, and so proves less.
                 needs_second = any(self.encoded.needs_second(x.query) for x in self.proof.answered)
                 if self.proof.scope and needs_second:
@@ -153,27 +162,25 @@ class UnboundedAttempt(Attempt):
     def _ask_quickly(self, query: Query, _timeout: float | None) -> Answered:
         return self.encoded.ask_quickly(query)
 
-    def ask_briefly(self) -> list[Query]:
-        """Gives each query a short try, and records the proved ones. Returns the others."""
+    def ask_briefly(self, selects: Callable[[Query], bool] = lambda _: True) -> list[Query]:
+        """Gives the selected queries a short try, and records the proved ones. Returns the rest."""
         proof = self.proof
-        settings = proof.settings
-        for query in list_implications(proof):
-            if (answer := self.encoded.ask_quickly(query)).status == "proved":
-                proof.answered.append(answer)
-        self._find_enabled_actions()
-        queries = [query for query in list_unanswered(proof) if query.kind != POSSIBLE]
+        queries = [x for x in list_unanswered(proof) if x.kind != POSSIBLE and selects(x)]
         todo = [query for query in queries if query not in proof.tried_queries]
-        ask = partial(ask_within, self._ask_quickly, None, settings.end)
-        for answer in answer_all(
-            todo, ask, settings.jobs, BRIEF_LIMIT, settings.end, settings.memory
-        ):
-            self.encoded.remember(answer)
-            if answer.seconds:
-                proof.tried_queries.add(answer.query)
+        remember = self.encoded.remember
+        for answer in ask_in_turns(proof, todo, self._ask_quickly, None, BRIEF_LIMIT, remember):
+            remember(answer)
             if answer.status == "proved":
                 proof.answered.append(answer)
                 queries.remove(answer.query)
         return [query for query in queries if query.kind != START]
+
+    def ask_optional(self) -> None:
+        """Gives a short try to the queries that a proof can do without, but that save others."""
+        for query in list_implications(self.proof):
+            if (answer := self.encoded.ask_quickly(query)).status == "proved":
+                self.proof.answered.append(answer)
+        self._find_enabled_actions()
 
     def _find_enabled_actions(self) -> None:
         """Answers POSSIBLE for the actions of some random walks: the solver is slow at models."""
@@ -187,37 +194,61 @@ class UnboundedAttempt(Attempt):
             enabled = [query for query in queries if proof.actions[query.action or 0] in taken]
             proof.answered += [Answered(query, "refuted", 0.0) for query in enabled]
 
-    def _refute_in_small(self, queries: list[Query]) -> None:
-        """Raises _Refuted if one of the smallest instances refutes one of these queries."""
-        if queries and self.refutes_early and not self.encoded.is_large:
+    def _refute_early(self, queries: list[Query]) -> None:
+        """Raises _Refuted if a finite instance refutes one of these queries at a glance.
+
+        A finite instance is slow for a spec that `is_large` (it has integers and hints). That, and
+        all but the smallest instances, are tried only if the proof is likely to fail.
+        """
+        if not (queries and self.refutes_early):
+            return
+        if self.history.is_in_progress or not self.encoded.is_large:
             self.search.ask_smallest(queries)
             if self.proof.confirmed:
                 raise _Refuted
+        if self.history.is_in_progress:
+            self._look_further(queries)
         # Those instances keep the bound, so they would leave the solver with a false claim.
-        if queries and self.refutes_early and self.instance.bound is not None:
+        if self.instance.bound is not None:
             artefact = find_artefact(self.proof.instance, self.proof.settings)
             if artefact.endswith(OF_BOUND):
                 self.proof.artefact = artefact
                 raise _Refuted
 
     def _refute(self, answer: Answered) -> None:
-        """Raises _Refuted if the configured size refutes a query that the solver left undecided.
+        """Raises _Refuted if a finite instance refutes a query that the solver left undecided.
 
         It also asks the first query for which the solver has found a model.
         """
         self.encoded.remember(answer)
-        query = answer.query
-        # A finite instance is too slow for a spec that `is_large` (it has integers and hints).
-        if self.encoded.is_large or not self.refutes_early or query.kind in (START, POSSIBLE):
-            return
-        seconds = max(QUICK_SECONDS, QUICK_SHARE * (perf_counter() - self.last_search))
-        # The block ends quietly after `seconds`, or after half of the remaining time.
-        with self.search.within(seconds, 1 / 2):
+        if self.refutes_early and answer.query.kind not in (START, POSSIBLE):
             refuted = [x.query for x in self.proof.status("refuted") if x.query.kind != START]
-            self.search.ask(self.search.configured, [*refuted[:1], query])
+            self._look_further([*refuted[:1], answer.query])
+
+    def _look_further(self, queries: list[Query]) -> None:
+        """Tries the configured size, walks and larger sizes, each briefly. Raises _Refuted."""
+        proof, search = self.proof, self.search
+        earned = shares.LOOK_SINCE_LAST * (perf_counter() - self.last_search)
+        share = shares.EARLY_LOOK._replace(seconds=max(shares.EARLY_LOOK.seconds, earned))
+        is_worthwhile = self.history.is_in_progress or not self.encoded.is_large
+        if is_worthwhile:
+            with suppress(*SETBACKS), search.limit(share):
+                search.ask(search.configured, queries)
+        # A proof that may well succeed pays for the larger sizes only once.
+        is_worthwhile &= self.history.is_in_progress or not proof.is_walked
+        self._walk()
+        if self.walks and is_worthwhile and not (proof.confirmed or proof.counterexample):
+            search.ask_larger(queries, shares.EARLY_LOOK)
         self.last_search = perf_counter()
-        if self.proof.confirmed:
+        if proof.confirmed or proof.counterexample:
             raise _Refuted
+
+    def _walk(self) -> None:
+        """Looks once for a violation of the given instance, unless a CTI leads to a shorter one."""
+        proof = self.proof
+        if self.walks and may_walk(proof.settings) and not (proof.is_walked or proof.confirmed):
+            proof.counterexample = find_violation(self.instance, proof.settings)
+            proof.is_walked = True
 
     def _ask_after_failure(self, query: Query, _timeout: float | None) -> Answered:
         """Completes the report without the solver, which has had a short try at each query."""
@@ -226,11 +257,13 @@ class UnboundedAttempt(Attempt):
     def secure_counterexample(self, end: float) -> None:
         """After a limit has stopped `ask`, looks for a counterexample before the solver resumes."""
         proof = self.proof
-        if not proof.stopped:
+        if not proof.stopped or proof.counterexample:
             return
         proof.settings = replace(proof.settings, end=end)
-        run_stage(proof, "explain", self._ask_cheapest)
-        proof.stopped = not proof.confirmed  # `finish` resumes a stopped proof
+        run_stage(proof, "explain", self._walk)
+        if not proof.counterexample:
+            run_stage(proof, "explain", self._ask_cheapest)
+        proof.stopped = not (proof.confirmed or proof.counterexample)  # `finish` resumes it
 
     def _ask_cheapest(self) -> None:
         """Looks for a CTI in the small instance that is encoded, then at the configured size."""
@@ -238,32 +271,34 @@ class UnboundedAttempt(Attempt):
         # take long to compute, so it is used only if it is there already.
         guide = vars(self.encoded.small).get("induction")
         if guide and self.proof.status("refuted") and not self.proof.confirmed:
-            with self.search.within(SECONDS, 1 / 4):
+            with suppress(*SETBACKS), self.search.limit(shares.SMALL_GUIDE):
                 self.search.ask(guide, self.search.list_open())
         if not self.proof.confirmed:
-            self.search.ask_configured(1 / 2)
+            self.search.ask_configured()
 
     def explain(self) -> None:
         """Looks for a CTI of an unproved query, and then for a real counterexample.
 
-        The search for a CTI tries small instances briefly, then the configured size, and then, if
-        there is still no CTI and more time could help, small instances again. The fractions are the
-        shares of the remaining time that each search may take.
+        The search for a CTI tries small instances briefly, the configured size and larger ones, and
+        then, if there is still no CTI and more time could help, small instances again.
         """
         proof = self.proof
-        if not self.search.list_open() or proof.artefact.endswith(OF_BOUND):
+        is_violated = proof.counterexample and not proof.cti
+        if is_violated or not self.search.list_open() or proof.artefact.endswith(OF_BOUND):
             return
         if not self.search.has_small_cti:
-            is_finished = self.search.ask_small(QUERY_SECONDS, 1 / 5)
+            is_finished = self.search.ask_small(shares.SMALL_BRIEFLY)
             if not proof.is_inductive_as_configured:
                 self._ask_cheapest()
+            if not proof.cti:
+                self.search.ask_larger(self.search.list_open(), shares.LARGER)
+            if not proof.cti and self.encoded.small:
+                self.search.find_needed(self.encoded.small)
             if not (proof.cti or is_finished):
-                self.search.ask_small(self.small_seconds, 2 / 3)
+                self.search.ask_small(self.small_share)
         settings = proof.settings
-        # Half of the remaining time is kept for sampling reachable states, from which the report
-        # tells which values of the CTI are suspect.
         if proof.cti and settings.end:
-            settings = replace(settings, end=(perf_counter() + settings.end) / 2)
+            settings = replace(settings, end=shares.REACHABILITY.end_before(settings.end))
         if proof.cti:
             examine_counterexample(proof, settings)
         if proof.counterexample is None:
@@ -297,7 +332,8 @@ def prove_any(instance: Instance, settings: Settings) -> Proof:
     With a time limit, the solver pauses after a share of it, so that a CTI can still be found.
     """
     attempt = UnboundedAttempt(instance, settings)
-    if settings.end is not None and attempt.ask(SOLVER_SHARE):
+    attempt.walks = True
+    if settings.end is not None and attempt.ask(shares.SOLVER):
         attempt.secure_counterexample(settings.end)
     return attempt.finish(settings.end)
 

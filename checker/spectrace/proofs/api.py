@@ -18,7 +18,7 @@ Modules that create Z3 terms are imported inside functions, where the lock on Z3
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, suppress
 from dataclasses import replace
 from functools import cache, partial
 from math import inf
@@ -65,7 +65,7 @@ from spectrace.core.interface.search import (
     capacities_of,
     explore_with_widening,
 )
-from spectrace.core.interface.spec import Instance, Model, NetworkKind, SpecReport, types
+from spectrace.core.interface.spec import Instance, Model, NetworkKind, SpecReport, lower, types
 from spectrace.proofs.confirmation import require_cvc5
 from spectrace.proofs.lemmas.status import Status
 from spectrace.proofs.loading import load_for_proof, refuse_changed_forgery
@@ -74,6 +74,7 @@ from spectrace.proofs.options import (
     DEFAULT_K,
     ProveArguments,
     ignored_option_warnings,
+    validate_claims,
     validate_options,
 )
 from spectrace.proofs.result import Bounded, Inductive
@@ -129,6 +130,7 @@ def prove(
     invariants: str | Sequence[str] = (),
     strict: bool = False,
     cvc5: bool = False,
+    only: str | Sequence[str] = (),
     **tla: Unpack[TlaKeywords],
 ) -> Inductive | Bounded | EprReport | TlaProof:
     """Proves an instance with an SMT solver, without exploring its states.
@@ -171,13 +173,14 @@ def prove(
         k=DEFAULT_K if k is None else k,
         max_states=arguments.MAX_COUNT if max_states is None else max_states,
         finds_dead_actions=not module,
+        only=(only,) if isinstance(only, str) else tuple(only),
     )
     options = validate_options(options, is_tla=bool(module))
     if cvc5:
         require_cvc5()
     prover = partial(prove_and_audit, budget=budget, faults=faults)
     result: Inductive | Bounded | EprReport | TlaProof
-    with interrupting_solvers(), using_z3(options.end):
+    with interrupting_solvers(), using_z3(options.end), _restart_names():
         if module:
             from spectrace.proofs.tla.api import open_request, prove_module
 
@@ -228,6 +231,12 @@ def prove_and_audit(
     return result
 
 
+def _restart_names() -> AbstractContextManager[None]:
+    from spectrace.proofs.smt.unbounded.terms.formula import restarting_names
+
+    return restarting_names()
+
+
 @contextmanager
 def _limit_memory(max_memory: int | None) -> Iterator[None]:
     """Lets the memory limit interrupt both Python code and the solver."""
@@ -253,6 +262,7 @@ def settings_of(options: ProveArguments) -> Settings:
         is_translated=not options.finds_dead_actions,
         uses_cache=True,
         narrow=_narrow_capacities,
+        only=options.only,
     )
 
 
@@ -272,6 +282,7 @@ def instance_of(options: ProveArguments) -> Instance:
 
     with encoding_in_time(settings_of(options)):
         instance = _bind_instance(options)
+        validate_claims(options.only, instance)
         if not (options.unbounded and can_edit_logs(instance)):
             return instance
         from spectrace.proofs.whole_logs import choose_logs
@@ -312,7 +323,7 @@ def _run_and_refute(
 ) -> Inductive | Bounded | EprReport:
     from spectrace.proofs.violation import confirm_violation
 
-    result = _run_method(options, instance, progress)
+    result = _refute_lemmas(options, instance) or _run_method(options, instance, progress)
     if isinstance(result, Inductive):
         result.proof.withdraw_overflow()
     if isinstance(result, Inductive) and result.proof.verdict is not Verdict.HOLDS:
@@ -324,6 +335,24 @@ def _run_and_refute(
         confirm_violation(result.proof)
         blame_parameter(result.proof, settings_of(options))
     return result
+
+
+def _refute_lemmas(options: ProveArguments, instance: Instance) -> Inductive | None:
+    """Returns the result of a proof that a false lemma makes needless, before it is encoded."""
+    from spectrace.proofs.proof import Proof
+    from spectrace.proofs.smt.plan import make_plan
+    from spectrace.proofs.walks import find_false_lemma
+
+    settings = settings_of(options)
+    if options.method == "bmc" or options.show or options.find_lemmas or settings.is_translated:
+        return None
+    if not (violation := find_false_lemma(instance, settings)):
+        return None
+    plan = make_plan(lower(instance), settings.deadlock)
+    proof = Proof(instance, settings, plan, [], [], counterexample=violation)
+    proof.scope = () if options.unbounded else None
+    proof.seconds = dict.fromkeys(("encode", "solve", "explain"), 0.0)
+    return Inductive(options, proof)
 
 
 def _run_method(

@@ -20,6 +20,7 @@ from spectrace.core.interface.errors import UnsupportedError
 from spectrace.core.interface.reports import InterruptedFiles
 from spectrace.core.interface.runtime import TimeLimitExceeded, perf_counter, seconds_left
 from spectrace.core.interface.spec import Instance, ir
+from spectrace.proofs import shares
 from spectrace.proofs.any_size import ATTEMPTS, prepare
 from spectrace.proofs.confirmation import Confirmation, confirm_files
 from spectrace.proofs.induction import ask_all, encoding_in_time, run_stage
@@ -73,10 +74,10 @@ def confirm_proof(result: Inductive, proof: Proof, wording: Wording) -> None:
     """Adds the answers of cvc5 to a finished proof. Raises AuditError."""
     try:
         options = result.options
-        if options.time_limit:  # half of the remaining time is for cvc5
-            options = replace(
-                options, time_limit=options.time_limit - seconds_left(options.end) / 2
-            )
+        if options.time_limit:
+            seconds_left(options.end)
+            kept = shares.OTHER_SOLVER.allow(options.end)
+            options = replace(options, time_limit=options.time_limit - kept)
         files = build_proof_files(proof, options, CONFIRM_SECONDS, wording)
         # After Ctrl-C the files are still returned, in a dict of this class.
         if isinstance(files, InterruptedFiles):

@@ -20,6 +20,7 @@ from collections.abc import Callable, Container, Iterator
 from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, field, replace
 from functools import partial
+from math import inf
 
 from spectrace.core.interface.errors import StopCause, UnsupportedError
 from spectrace.core.interface.runtime import (
@@ -35,6 +36,7 @@ from spectrace.core.interface.runtime import (
 )
 from spectrace.core.interface.search import Result, Verdict, explore_with_widening, widen
 from spectrace.core.interface.spec import InitialOverflowError, Instance, SpecReport, lower
+from spectrace.proofs import shares
 from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.reachability import describe_counterexample, examine_counterexample
 from spectrace.proofs.smt import plan as p
@@ -44,13 +46,14 @@ from spectrace.proofs.smt.induction import Induction
 from spectrace.proofs.smt.initial import check_initial_values
 from spectrace.proofs.smt.plan import Answered, Query
 from spectrace.proofs.smt.solve import answer_all
-from spectrace.proofs.smt.timeouts import MAX_FACTOR
+from spectrace.proofs.smt.timeouts import MAX_FACTOR, is_counting_work
 
 Ask = Callable[[Query, float | None], Answered]  # answers a query within a time-out
 
-CTI_SECONDS = 10.0  # default time for minimising a counterexample to induction
 FIRST_TIMEOUT = 2.0  # time-out of the first round: most queries need less
-START_SHARE = 0.1  # the largest part of the time limit for asking whether there is an initial state
+MIN_TURN = 3.0  # seconds; a shorter turn would end most queries in their first attempts
+CLOCK_ERROR = 0.05  # seconds by which the solver may end a turn early
+LOST_TURN = 2  # time-outs for a query, once another has kept the proof from succeeding
 
 
 class EncodingTimeout(UnsupportedError):
@@ -72,7 +75,7 @@ class Attempt:
     # `proof` may exist before this is true, but then it has no queries.
     is_encoded: bool = field(default=False, init=False)
 
-    def ask(self, share: float = 1.0) -> bool:
+    def ask(self, share: shares.Share | None = None) -> bool:
         """Answers the queries, within this share of the time that is left after encoding them.
 
         Returns False if there was no time to encode them. Raises TooLarge.
@@ -85,7 +88,7 @@ class Attempt:
                 self.proof.cut_short()
             return False
         if (end := self.settings.end) is not None:
-            end -= (1 - share) * (end - perf_counter())
+            end = share.end_before(end) if share else end
             self.proof.settings = replace(self.proof.settings, end=end)
         run_stage(self.proof, "solve", self.solve)
         return True
@@ -186,13 +189,9 @@ def prove(instance: Instance, settings: Settings) -> Proof:
 
 
 def start_timeout(settings: Settings) -> float:
-    """The time-out for asking whether there is an initial state.
-
-    It is short, as a proof does not need the answer.
-    """
-    return min(
-        FIRST_TIMEOUT, settings.timeout or FIRST_TIMEOUT, seconds_left(settings.end) * START_SHARE
-    )
+    """The time-out for asking whether there is an initial state. Raises TimeLimitExceeded."""
+    seconds = shares.START.allow(settings.end)
+    return min(seconds, settings.timeout or seconds, seconds_left(settings.end))
 
 
 def widen_for_initial_values(instance: Instance, timeout: float | None) -> Instance:
@@ -286,7 +285,6 @@ def ask_all(
     settings = proof.settings
     plan = proof.plan
     for seconds in _round_timeouts(settings.timeout):
-        ask_now = partial(ask_within, ask, seconds, settings.end)
         for query in list_implications(proof):
             answer = ask(query, cap_timeout(settings.end, seconds))
             if answer.status != "unknown" or seconds == settings.timeout:
@@ -295,13 +293,7 @@ def ask_all(
         # A query that takes longer than this in all has its worker killed.
         limit = None if seconds is None else seconds * attempts * MAX_FACTOR
         undecided = []
-        for answer in answer_all(
-            todo, ask_now, settings.jobs, limit, settings.end, settings.memory
-        ):
-            if answer.seconds:
-                proof.tried_queries.add(answer.query)
-            if answer.status == "unknown":
-                on_undecided(answer)
+        for answer in ask_in_turns(proof, todo, ask, seconds, limit, on_undecided):
             # Before the last round, an undecided query gets another try.
             if answer.status == "unknown" and seconds != settings.timeout:
                 undecided.append(answer)
@@ -321,10 +313,69 @@ def ask_all(
         seconds_left(settings.end)
 
 
+def ask_in_turns(
+    proof: Proof,
+    queries: list[Query],
+    ask: Ask,
+    seconds: float | None,
+    limit: float | None,
+    on_undecided: Callable[[Answered], None],
+) -> Iterator[Answered]:
+    """Yields an answer to each query, and lets none use up the time of the others.
+
+    Each gets a *turn*: an equal part of the time limit. Those that need more share what is left
+    afterwards. Once the caller has recorded an undecided query, the proof cannot succeed, and so
+    each of the others gets a single short turn.
+
+    seconds: the time-out for `ask`. limit: the seconds after which a worker is killed.
+    """
+    settings = proof.settings
+    pending = list(queries)
+    while pending:
+        is_lost = bool(proof.status("unknown"))
+        turn = _choose_turn(settings.end, len(pending), seconds if is_lost else None)
+        take_turn = partial(_take_turn, proof, ask, seconds, turn)
+        for answer in answer_all(
+            list(pending), take_turn, settings.jobs, limit, settings.end, settings.memory
+        ):
+            if answer.seconds:
+                proof.tried_queries.add(answer.query)
+            is_open = answer.status == "unknown"
+            if is_open:
+                on_undecided(answer)
+            if is_lost or not is_open or answer.seconds < turn:
+                pending.remove(answer.query)
+                yield answer
+            if is_open and not is_lost and proof.status("unknown"):
+                break
+
+
+def _choose_turn(end: float | None, queries: int, lost_timeout: float | None) -> float:
+    """Returns the seconds of a turn; inf if it lasts until the deadline."""
+    if is_counting_work():
+        return inf
+    left = end - perf_counter() if end else inf
+    turn = min(max(MIN_TURN, left / queries), max(MIN_TURN, LOST_TURN * (lost_timeout or inf)))
+    return turn if turn < left else inf
+
+
+def _take_turn(
+    proof: Proof, ask: Ask, seconds: float | None, turn: float, query: Query
+) -> Answered:
+    if turn == inf:
+        return ask_within(ask, seconds, proof.settings.end, query)
+    started = perf_counter()
+    end = min(started + turn, proof.settings.end or inf)
+    with proof.encoding.ending_at(end) if proof.encoding else nullcontext():
+        answer = ask_within(ask, seconds, end, query)
+    is_cut = answer.status == "unknown" and perf_counter() > started + turn - CLOCK_ERROR
+    return replace(answer, seconds=max(turn, answer.seconds)) if is_cut else answer
+
+
 def list_unanswered(proof: Proof) -> list[Query]:
     """Returns the queries that have no answer yet, other than the IMPLIED ones."""
     answered = {answer.query for answer in proof.answered}
-    queries = [query for query in proof.plan.rest(proof.implied) if query not in answered]
+    queries = [query for query in proof.list_requested() if query not in answered]
     # A POSSIBLE query asks whether an action can be enabled at all. The proof does not need it.
     return [q for q in queries if q.kind != p.POSSIBLE or proof.settings.finds_dead_actions]
 
@@ -386,7 +437,9 @@ def _find_counterexample(proof: Proof, induction: Induction) -> None:
     refuted = proof.status("refuted")
     if not refuted:
         return
-    timeout = min(settings.timeout or CTI_SECONDS, seconds_left(settings.end) / 2)
+    seconds_left(settings.end)
+    share = shares.MINIMAL_STATE
+    timeout = share._replace(seconds=settings.timeout or share.seconds).allow(settings.end)
     if cti := find_cti(induction, refuted[0].query, timeout):
         describe_counterexample(proof, proof.instance, cti)
         examine_counterexample(proof)

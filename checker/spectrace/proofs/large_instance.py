@@ -11,27 +11,24 @@ from contextlib import suppress
 from dataclasses import replace
 
 from spectrace.core.interface.errors import StopCause
-from spectrace.core.interface.runtime import perf_counter, suspend_limits
+from spectrace.core.interface.runtime import suspend_limits
 from spectrace.core.interface.search import Verdict
 from spectrace.core.interface.spec import Instance
+from spectrace.proofs import shares
 from spectrace.proofs.any_size import UnboundedAttempt
-from spectrace.proofs.lemmas.find import FIRST_PROOF_SHARE, Finder
-from spectrace.proofs.lemmas.proving import SECONDS
+from spectrace.proofs.lemmas.find import Finder
 from spectrace.proofs.lemmas.result import INTERRUPTED, FoundLemmas
 from spectrace.proofs.lemmas.sizes import SizeChooser
 from spectrace.proofs.lemmas.status import Status
 from spectrace.proofs.options import DEFAULT_DEPTH
 from spectrace.proofs.proof import Proof, Reachability, Settings
+from spectrace.proofs.refutation import SETBACKS
 from spectrace.proofs.smt.cti import Cti
 from spectrace.proofs.smt.unbounded.fixed.cti import find_large_cti
 from spectrace.proofs.smt.unbounded.fixed.unrolling import Unrolling, check_fixed, report_fixed
 from spectrace.proofs.smt.unbounded.small import translate_query
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 from spectrace.proofs.trial_sizes import with_wide_numbers
-
-LEMMA_SHARE = 0.7  # of the remaining time; the rest is for explaining a failure
-CTI_SECONDS = 30.0
-SEARCH_SECONDS = 10.0  # for a real counterexample
 
 
 class FixedSizeAttempt(UnboundedAttempt):
@@ -43,7 +40,7 @@ class FixedSizeAttempt(UnboundedAttempt):
         if not self.search.list_open():
             return
         instance = with_wide_numbers(self.instance)
-        with suppress(NotEncodable), self.search.within(SEARCH_SECONDS, 1 / 2):
+        with suppress(NotEncodable, *SETBACKS), self.search.limit(shares.LARGE_VIOLATION):
             result = check_fixed(instance, DEFAULT_DEPTH, self.search.end)
             if result.stopped_by == StopCause.INTERRUPT:
                 raise KeyboardInterrupt
@@ -51,7 +48,7 @@ class FixedSizeAttempt(UnboundedAttempt):
                 with suspend_limits():
                     self.proof.counterexample = report_fixed(instance, result)
                 return
-        with suppress(NotEncodable), self.search.within(CTI_SECONDS, 1):
+        with suppress(NotEncodable, *SETBACKS), self.search.limit(shares.LARGE_STATE):
             self._find_cti(instance)
 
     def _find_cti(self, instance: Instance) -> None:
@@ -78,12 +75,12 @@ def prove_large(
     """
     settings = replace(settings, fixes_sizes=True)
     attempt = FixedSizeAttempt(instance, settings)
-    if not (finds_lemmas and attempt.ask(FIRST_PROOF_SHARE)) or attempt.proof.vacuous:
+    if not (finds_lemmas and attempt.ask(shares.FIRST_PROOF)) or attempt.proof.vacuous:
         return attempt.finish(settings.end), None
     if attempt.proof.verdict is Verdict.HOLDS or attempt.proof.interrupted:
         search = FoundLemmas(failure=INTERRUPTED * attempt.proof.interrupted)
     else:
-        seconds = (settings.end - perf_counter()) * LEMMA_SHARE if settings.end else SECONDS
+        seconds = (shares.LARGE_SEARCH if settings.end else shares.WITH_SEARCH).allow(settings.end)
         narrow = SizeChooser(instance).narrow(instance)
         search = Finder(narrow, settings, True, seconds, status=status).run()
     if search.proof:

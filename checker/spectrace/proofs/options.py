@@ -7,9 +7,9 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from spectrace.core.interface.commands import Size
-from spectrace.core.interface.errors import UsageError, arguments
+from spectrace.core.interface.errors import UsageError, arguments, suggest_name
 from spectrace.core.interface.runtime import perf_counter
-from spectrace.core.interface.spec import Model
+from spectrace.core.interface.spec import Instance, Model
 
 MAX_INDUCTION_STEPS = 10_000  # the k of k-induction
 DEFAULT_DEPTH = 20
@@ -60,6 +60,8 @@ class ProveArguments:
     """Whether to ask if each action can be enabled. Translated actions often cannot."""
     cvc5: bool = False
     """Whether cvc5 is asked to confirm a finished proof."""
+    only: tuple[str, ...] = ()
+    """If not empty, the only claims whose queries are asked."""
 
     @property
     def end(self) -> float | None:
@@ -101,6 +103,10 @@ def validate_options(options: ProveArguments, is_tla: bool = False) -> ProveArgu
         raise UsageError("--write is for a proof by induction: omit --method")
     if options.write and not is_tla and (options.show or not options.find_lemmas):
         raise UsageError("--write adds found lemmas to the spec: use it with --find-lemmas")
+    is_other = options.method == "bmc" or options.find_lemmas or options.show or options.cvc5
+    if options.only and (is_other or is_tla):
+        text = "--only asks for a part of an induction with written lemmas, in a .spec"
+        raise UsageError(text, "omit it, or --method bmc, --find-lemmas, --show and --cvc5")
     if options.show and not options.unbounded:
         raise UsageError("--show epr needs a proof for any size: add --unbounded")
     return replace(
@@ -108,6 +114,17 @@ def validate_options(options: ProveArguments, is_tla: bool = False) -> ProveArgu
         timeout=arguments.validate_seconds(timeout=options.timeout),
         time_limit=arguments.validate_seconds(time_limit=options.time_limit),
     )
+
+
+def validate_claims(names: tuple[str, ...], instance: Instance) -> None:
+    """Raises UsageError unless each name of --only is that of a claim."""
+    claims = [x.name for x in instance.properties if x.kind != "reachable"]
+    for name in names:
+        if name not in claims:
+            text = f"--only: there is no lemma, invariant or step property `{name}`"
+            raise UsageError(
+                text, suggest_name(name, claims) or f"the claims are: {', '.join(claims)}"
+            )
 
 
 def ignored_option_warnings(method: str, depth: int | None, k: int | None) -> tuple[str, ...]:

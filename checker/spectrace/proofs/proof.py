@@ -54,6 +54,8 @@ class Settings:
     """Whether a proof for any size starts with the strategies of earlier runs."""
     narrow: Callable[[Instance], Instance] | None = None
     """Gives an instance small capacities, with which a counterexample is found sooner."""
+    only: tuple[str, ...] = ()
+    """If not empty, only the queries about these properties are asked."""
 
 
 @dataclass(frozen=True)
@@ -135,6 +137,10 @@ class Proof:
     """A parameter that is too low in `counterexample`, and its least value that seems safe."""
     is_lemma_file_new: bool = False
     """Whether a search has added the lemma file of `instance`, and has not written it."""
+    needed: dict[Query, tuple[str, ...]] = field(default_factory=dict)
+    """For an undecided query, the lemmas and invariants that finite instances need to prove it."""
+    is_walked: bool = False
+    """Whether random walks have searched the given instance for a violation."""
 
     # The names that these attributes had in earlier releases.
     found = property(attrgetter("counterexample"))
@@ -149,6 +155,20 @@ class Proof:
     def status(self, status: str) -> list[Answered]:
         """The obligations with this status."""
         return [answer for answer in self.obligations if answer.status == status]
+
+    def list_requested(self) -> list[Query]:
+        """Returns the queries to ask, other than the IMPLIED ones."""
+        only = self.settings.only
+        return [x for x in self.plan.rest(self.implied) if not only or x.target in only]
+
+    @property
+    def is_part_proved(self) -> bool:
+        """Was only a part of the proof requested, and are all its queries proved?"""
+        proved = {answer.query for answer in self.status("proved")}
+        is_sound = not (self.counterexample or self.vacuous) and len(proved) == len(
+            self.obligations
+        )
+        return bool(self.settings.only) and is_sound and proved.issuperset(self.list_requested())
 
     def is_untried(self, answer: Answered) -> bool:
         """Has a limit ended the proof before the solver got to this query?"""
@@ -187,7 +207,7 @@ class Proof:
         self.stopped = True
         answered = {a.query for a in self.answered}
         self.answered += [
-            Answered(q, "unknown", 0.0) for q in self.plan.rest(self.implied) if q not in answered
+            Answered(q, "unknown", 0.0) for q in self.list_requested() if q not in answered
         ]
         # The base case of k-induction is checked after the queries, so it may not have been.
         if self.settings.k > 1 and self.verdict is Verdict.HOLDS:
@@ -234,7 +254,7 @@ class Proof:
             return self.counterexample.result.verdict
         if self.status("refuted"):
             return Verdict.NOT_INDUCTIVE
-        if self.status("unknown") or self.vacuous or self.assumed:
+        if self.status("unknown") or self.vacuous or self.assumed or self.settings.only:
             return Verdict.UNKNOWN
         needed = {query for query in self.plan.rest(self.implied) if query.kind != p.POSSIBLE}
         is_complete = needed <= {answer.query for answer in self.answered}

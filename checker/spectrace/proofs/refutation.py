@@ -6,7 +6,8 @@ undecided, and the user without a hint. In one instance, the same queries are pr
 
 The smallest instances have the CTIs that are easiest to read. But with six parameters there are
 thousands of them, and an action may be disabled in most. So the *configured size*, that of the
-user's instance, at which they have seen the spec work, is asked too.
+user's instance, at which they have seen the spec work, is asked too. And a claim about three
+retries says nothing while only two are allowed, so *larger* instances follow (sizes.py).
 
 Invariant: nothing here proves a query, and a CTI is stored in the proof as soon as it is found, so
 that no later time limit can lose it.
@@ -15,7 +16,7 @@ that no later time limit can lose it.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
 from math import prod
@@ -28,25 +29,25 @@ from spectrace.core.interface.runtime import (
     seconds_left,
 )
 from spectrace.core.interface.search import capacities_of
-from spectrace.core.interface.spec import Instance, TypeMismatch, bind, types
+from spectrace.core.interface.spec import Instance, TypeMismatch, bind, ir, types
+from spectrace.proofs import shares
 from spectrace.proofs.abstraction import drop_bound
 from spectrace.proofs.proof import Proof, Reachability
 from spectrace.proofs.reachability import describe_counterexample, precompile
-from spectrace.proofs.sizes import Sizes, open_sizes
+from spectrace.proofs.sizes import Sizes, list_larger_instances, open_sizes
 from spectrace.proofs.smt.cti import Cti, find_cti
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
 from spectrace.proofs.smt.plan import START, Query
 from spectrace.proofs.smt.terms import TooLarge
 from spectrace.proofs.smt.unbounded.paths import SymbolicStep
-from spectrace.proofs.smt.unbounded.small import encode_small, translate_query
+from spectrace.proofs.smt.unbounded.small import Small, encode_small, translate_query
 from spectrace.proofs.smt.unbounded.theories.defaults import tied_parameters
 from spectrace.proofs.trial_sizes import with_trial_capacities
 
-SECONDS = 30.0  # for the search at the configured size, and for that at small sizes
 QUERY_SECONDS = 5.0  # for one query, and for the rest of a search after its first CTI
-BRIEF_SECONDS = 4.0  # for the search after the short tries
 SMALLEST = ((1, 1), (2, 1), (1, 2), (2, 2))  # the size of each sort, and the greatest parameter
 MAX_SORT_SIZE = 4  # in a small instance
+SETBACKS = (TimeLimitExceeded, TooLarge, BindError)  # end only one search
 
 
 @dataclass
@@ -71,12 +72,10 @@ class CtiSearch:
         answers = (*self.proof.status("refuted"), *self.proof.status("unknown"))
         return [answer.query for answer in answers if answer.query.kind != START]
 
-    @contextmanager
-    def within(self, seconds: float, share: float) -> Iterator[None]:
-        """Ends a block quietly after some seconds, or after a share of the remaining time."""
-        self.end = perf_counter() + min(seconds, share * seconds_left(self.proof.settings.end))
-        with suppress(TimeLimitExceeded, TooLarge, BindError), enforce_deadline(self.end):
-            yield
+    def limit(self, share: shares.Share) -> AbstractContextManager[None]:
+        """Raises TimeLimitExceeded in a block, or before it, at the end of a share of the time."""
+        self.end = share.end_before(self.proof.settings.end)
+        return enforce_deadline(self.end)
 
     @cached_property
     def configured(self) -> Induction:
@@ -87,10 +86,10 @@ class CtiSearch:
         narrow = self.proof.settings.narrow
         return _encode(narrow(given) if narrow and capacities_of(given) else given)
 
-    def ask_configured(self, share: float) -> None:
+    def ask_configured(self) -> None:
         """Finds a CTI at the configured size, or notes in the proof that there is none."""
         proof = self.proof
-        with self.within(SECONDS, share):
+        with suppress(*SETBACKS), self.limit(shares.CONFIGURED):
             proof.is_inductive_as_configured = self.ask(self.configured, self.list_open())
             if proof.is_inductive_as_configured and capacities_of(proof.instance):
                 # A step may need larger values, such as a full buffer.
@@ -98,10 +97,41 @@ class CtiSearch:
                 measured, is_finite = with_trial_capacities(proof.instance)
                 self.ask(_encode(measured if is_finite else proof.instance), self.list_open())
 
+    def ask_larger(self, queries: list[Query], share: shares.Share) -> None:
+        """Looks for a CTI with larger sizes than the configured ones."""
+        proof = self.proof
+        with suppress(*SETBACKS), self.limit(share):
+            for larger in list_larger_instances(proof.instance, self._list_read(queries)):
+                asked = [x for x in queries if not self._is_proved_at(x, larger)]
+                with suppress(TooLarge):
+                    if asked and not proof.cti:
+                        self.ask(self._encode_narrow(larger), asked)
+
+    def _list_read(self, queries: list[Query]) -> list[ir.Node]:
+        """Returns the claims and the actions of some queries."""
+        targets = {query.target for query in queries}
+        claims = [x.expr for x in self.proof.instance.model.properties if x.name in targets]
+        steps = (self.steps[x.action] for x in queries if x.action is not None)
+        return [*claims, *(step.action for step in steps if step.action)]
+
+    def _is_proved_at(self, query: Query, instance: Instance) -> bool:
+        return any(x.sizes == instance.sizes for x in self.proof.inductive_at.get(query, ()))
+
+    def find_needed(self, small: Small) -> None:
+        """Notes which lemmas the open queries need, at the configured size or else a small one."""
+        proof = self.proof
+        with suppress(*SETBACKS), self.limit(shares.NEEDED_LEMMAS):
+            # Both encodings are cached properties.
+            induction = vars(self).get("configured") or small.induction
+            for query in filter(proof.tried_queries.__contains__, self.list_open()):
+                needed = small.find_needed(query, induction, self.end) if induction else None
+                if needed is not None:
+                    proof.needed[query] = needed
+
     def ask_outside_bound(self) -> None:
         """Looks for a CTI that the instance's bound excludes, as the proof does not assume that."""
         given = self.proof.instance
-        with self.within(SECONDS, 1 / 2):
+        with suppress(*SETBACKS), self.limit(shares.CONFIGURED):
             unbounded = bind(drop_bound(given), given.name, given.sizes)
             self.ask(self._encode_narrow(unbounded), self.list_open())
         if self.proof.cti:
@@ -111,7 +141,7 @@ class CtiSearch:
     def ask_smallest(self, queries: list[Query]) -> None:
         """Looks briefly for a CTI with at most two of everything, where most have one."""
         proof = self.proof
-        with self.within(BRIEF_SECONDS, 1 / 4):
+        with suppress(*SETBACKS), self.limit(shares.SMALLEST):
             for small in _list_smallest_instances(proof.instance):
                 self.ask(self._encode_narrow(small), queries)
                 if proof.cti:
@@ -130,7 +160,7 @@ class CtiSearch:
                     smaller = bind(model, proof.instance.name, sizes | {sort: 1})
                     self.ask(self._encode_narrow(smaller), [query])
 
-    def ask_small(self, seconds: float, share: float) -> bool:
+    def ask_small(self, share: shares.Share) -> bool:
         """Finds a CTI in the smallest instance that has one, and refutes further queries.
 
         Returns whether more time would not help."""
@@ -138,7 +168,7 @@ class CtiSearch:
         queries = self.list_open()
         earlier = proof.cti
         is_proved = True
-        with self.within(seconds, share):
+        with suppress(*SETBACKS), self.limit(share):
             for small in _list_small_instances(proof.instance):
                 try:
                     is_proved &= self.ask(
@@ -158,7 +188,7 @@ class CtiSearch:
         return False
 
     def ask(self, induction: Induction, queries: list[Query], needs_cti: bool = True) -> bool:
-        """Returns whether an instance proves all these queries. Call it inside `within`.
+        """Returns whether an instance proves all these queries. Call it inside `limit`.
 
         The refuted ones are added to `proof.confirmed`.
 
@@ -178,8 +208,8 @@ class CtiSearch:
             if status != "refuted":
                 continue
             if needs_cti:
-                # Minimising uses all of its time, and the replay needs some too.
-                cti = find_cti(induction, finite, min(QUERY_SECONDS, seconds_left(self.end) / 2))
+                seconds = min(QUERY_SECONDS, shares.MINIMAL_STATE.allow(self.end))
+                cti = find_cti(induction, finite, seconds)
                 if cti is None or not self.accepts(instance, cti):
                     continue
                 describe_counterexample(proof, instance, cti)

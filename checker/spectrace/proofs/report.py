@@ -25,7 +25,7 @@ The *bound* is the instance's state constraint.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from textwrap import shorten
+from textwrap import shorten, wrap
 from typing import Any
 
 from spectrace.core.interface.diagrams import JsonEncoder
@@ -55,7 +55,7 @@ from spectrace.proofs.proof import Proof, Reachability
 from spectrace.proofs.sizes import format_sizes
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Answered, Query
-from spectrace.proofs.undecided import ADVICE, find_obstacle, list_inductive_sizes
+from spectrace.proofs.undecided import ADVICE, find_obstacle, list_inductive_sizes, suggest_hint
 
 COPIES_HINT = (
     "hint: a message is in the network more than once; a lemma can exclude that with "
@@ -100,6 +100,7 @@ def format_report(
     else:
         for answer in _list_undecided(proof)[: None if verbose else MAX_UNDECIDED]:
             lines += paragraph([Text(line) for line in _explain_undecided(proof, answer)])
+        lines += paragraph([Text(line) for line in _list_hints(proof)])
     lines += lemma_report or []
     if hang:
         lines += paragraph(hang.behaviour()) + hang.why()
@@ -142,6 +143,9 @@ def format_claim(proof: Proof) -> str:
         return "no initial state is within the bound, so nothing is proved"
     if proof.vacuous:
         return f"{proof.vacuous}, so nothing is proved"
+    if proof.is_part_proved:
+        names = ", ".join(proof.settings.only)
+        return f"proved {names}, but only if the other claims hold; omit --only to prove all"
     if proof.artefact.endswith(OF_BOUND):
         claim = proof.artefact.removesuffix(f" fails {OF_BOUND}")
         return f"{claim} depends on the bound, which a proof for any size does not assume"
@@ -207,7 +211,7 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
     if proof.scope is None:
         if conditions := text.format_conditions(proof.instance):
             yield conditions
-        if proof.is_general and proof.verdict is Verdict.UNKNOWN:
+        if proof.is_general and proof.verdict is Verdict.UNKNOWN and not proof.is_part_proved:
             yield "this instance is too large to show a state; --unbounded tries smaller ones"
     else:
         if proof.switches:
@@ -219,16 +223,20 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
             is_of_bound = proof.artefact.endswith(OF_BOUND)
             yield ("" if is_of_bound else "this failure is due to the encoding: ") + proof.artefact
         elif proof.verdict is Verdict.UNKNOWN and not (proof.vacuous or proof.interrupted):
-            yield "the undecided queries may be an artefact of the encoding"
-            yield from list_undecided_facts(proof)
-            yield from (
-                f"a proof knows little of {x}" for x in describe_recursion(proof.instance.model)
-            )
-            if largest := proof.largest_proved:
-                sizes = _format_sizes("at sizes up to ", proof, largest)
-                yield f"no counterexample {sizes or 'with small numbers and collections'}"
-            elif not proof.inductive_at:
-                yield "no small instance was checked"
+            yield from _list_evidence(proof)
+
+
+def _list_evidence(proof: Proof) -> Iterator[str]:
+    """Yields what finite instances say of a proof for any size that is left undecided."""
+    if proof.is_part_proved:
+        return
+    yield from list_undecided_facts(proof)
+    yield from (f"a proof knows little of {x}" for x in describe_recursion(proof.instance.model))
+    if largest := proof.largest_proved:
+        sizes = _format_sizes("at sizes up to ", proof, largest)
+        yield f"no counterexample {sizes or 'with small numbers and collections'}"
+    elif not proof.inductive_at:
+        yield "no small instance was checked"
 
 
 def list_undecided_facts(proof: Proof, has_limits: bool = False) -> Iterator[str]:
@@ -239,7 +247,7 @@ def list_undecided_facts(proof: Proof, has_limits: bool = False) -> Iterator[str
     """
     if proof.stopped and not proof.interrupted:
         yield "stopped by the time or memory limit"
-    if proof.is_inductive_as_configured:
+    if proof.is_inductive_as_configured and not proof.settings.only:
         subject = "invariants and lemmas" if proof.plan.lemmas else "invariants"
         has_limits = has_limits or bool(capacities_of(proof.instance) or proof.instance.bound)
         limits = ", for small numbers and collections" if has_limits else ""
@@ -320,11 +328,20 @@ def _format_table(proof: Proof, verbose: bool) -> Iterator[Text]:
         for goal, answers in rows.items()
         if verbose or any(answer.status != "proved" for answer in answers)
     }
+    untried = [goal for goal in labels if not any(_has_failed(proof, x) for x in rows[goal])]
+    if not verbose and len(untried) > MAX_UNDECIDED:
+        labels = {goal: label for goal, label in labels.items() if goal not in untried}
     width = max(map(len, labels.values()), default=0)
     for goal, label in labels.items():
         seconds = format_seconds(sum(answer.seconds for answer in rows[goal]))
         start = f"  {label:<{width}}  {seconds:>8}  " if verbose else f"  {label:<{width}}  "
         yield Text(start) + _summarise(proof, rows[goal])
+    if not verbose and len(untried) > MAX_UNDECIDED:
+        yield Text(f"  {len(untried)} claims have queries that were not tried (see -v)")
+
+
+def _has_failed(proof: Proof, answer: Answered) -> bool:
+    return answer.status != "proved" and not proof.is_untried(answer)
 
 
 def _summarise(proof: Proof, answers: list[Answered]) -> Text:
@@ -382,6 +399,16 @@ def _explain_undecided(proof: Proof, answer: Answered) -> Iterator[str]:
         yield f"  likely cause: the {obstacle.kind} at {obstacle.place}"
         yield f"    {shorten(obstacle.text, text.COLUMNS - 4, placeholder=' …')}"
         yield f"  hint: {ADVICE[obstacle.kind]}"
+
+
+def _list_hints(proof: Proof) -> Iterator[str]:
+    """Yields the hints for all undecided queries, ready to be pasted."""
+    suggested = (suggest_hint(proof, answer.query) for answer in _list_undecided(proof))
+    if hints := dict.fromkeys(filter(None, suggested)):
+        yield "a finite instance needs only these lemmas; paste the hints beside them, so that the"
+        yield "solver tries them alone (`# A follows from B, C` if they imply A in one state):"
+    for hint in hints:
+        yield from wrap(hint, text.COLUMNS, subsequent_indent="#     ", break_long_words=False)
 
 
 # The counterexample to induction
@@ -487,6 +514,7 @@ def to_json(proof: Proof, total: float, omitted: Sequence[NotChecked] = ()) -> d
         "assumed": proof.assumed,
         "scope": [*_list_scope(proof, verbose=True), *format_groups(omitted)],
         "interrupted": proof.interrupted,
+        "proved_only": list(proof.settings.only) if proof.is_part_proved else [],
         "lemmas": list(proof.plan.lemmas),
         "lemma_file": _lemma_file(proof),
         "implied": sorted(proof.implied),
@@ -529,6 +557,7 @@ def _undecided_to_json(proof: Proof, answer: Answered) -> dict[str, Any]:
         "action": name_step(proof, answer),
         "inductive_at": list_inductive_sizes(proof, answer.query),
         "construct": obstacle and {**obstacle._asdict(), "hint": ADVICE[obstacle.kind]},
+        "hint": suggest_hint(proof, answer.query),
     }
 
 

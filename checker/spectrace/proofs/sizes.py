@@ -15,6 +15,7 @@ for what only shows at larger sizes, such as just above a number in an action.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import suppress
 from itertools import islice
 
 from spectrace.core.interface.errors import BindError
@@ -34,6 +35,7 @@ from spectrace.core.interface.spec import (
     used_sizes,
     walk_with_definitions,
 )
+from spectrace.proofs.smt.unbounded.theories.defaults import tied_parameters
 
 Sizes = dict[str, Value]
 Ranks = tuple[int, ...]  # for each size, an index into its candidates
@@ -42,6 +44,8 @@ SORT_SIZES = (1, 2, 3, 4)
 NUMBERS = (0, 1, 2, 3, -1)
 MAX_SORT_SIZE = 16  # of those that a number in the spec suggests
 MAX_NUMBER = 10_000  # likewise for a parameter
+MAX_LARGER = 128  # the same two for the solver, which has a bit for each value
+MAX_LARGER_SORT = 7
 GROWTH = (1, 2, 3, 5, 100)  # what `vary_sizes` adds
 LEVELS = 3  # how many instances come first in which all sizes grow together
 MAX_TRIES = 200  # combinations of sizes in one search for a valid one
@@ -94,6 +98,33 @@ def vary_sizes(given: Instance) -> Iterator[Instance]:
     for row in map(dict, dict.fromkeys(tuple(row.items()) for row in rows if row)):
         if all(n <= (MAX_SORT_SIZE if x in model.sorts else MAX_NUMBER) for x, n in row.items()):
             yield from _bind_if_valid(model, given, row)
+
+
+def list_larger_instances(given: Instance, nodes: list[ir.Node]) -> Iterator[Instance]:
+    """Yields instances beyond the given one, in which to look for a counterexample to induction.
+
+    The parameters are raised together, since one often limits what another allows. They go to a
+    number in `nodes` or just above it. An assumption may forbid that, so each also goes alone.
+    """
+    model = given.model
+    tied = tied_parameters(model)
+    sizes = {name: n for name, n in open_sizes(given).items() if name not in tied}
+    params = {name: n for name, n in sizes.items() if name in model.params}
+    named = {abs(x.value) for x in walk_with_definitions(model, *nodes) if _is_number(x)}  # type: ignore[attr-defined]
+    values = sorted({n + step for n in (*named, max(NUMBERS)) for step in (0, 1)})
+    levels = [n for n in values if max(NUMBERS) < n <= MAX_LARGER]
+    rows = [{name: n + 1 for name, n in params.items()}]
+    rows += [{name: max(n, level) for name, n in params.items()} for level in levels]
+    rows += [{name: 2 * n for name, n in params.items()}, {x: n + 1 for x, n in sizes.items()}]
+    rows += [rows[0] | {name: level} for level in levels for name in params]
+    rows += [dict.fromkeys(model.sorts, n) for n in levels if n <= MAX_LARGER_SORT]
+    free = {name: value for name, value in given.sizes.items() if name not in tied}
+    tried = [free]
+    for larger in (free | row for row in rows):
+        if larger not in tried:
+            tried.append(larger)
+            with suppress(BindError, TypeMismatch, types.Infinite):
+                yield bind(model, given.name, larger)
 
 
 def open_sizes(instance: Instance) -> Sizes:

@@ -1,8 +1,9 @@
 """Says what to do about the queries that a proof for any size leaves undecided.
 
 The solver gives no reason. But it decides nearly all queries without the constructs in `ADVICE`, so
-the first of these in the claim, in the step or else in a hypothesis is named as the likely cause.
-Finite instances tell whether the claim is probably true (refutation.py).
+the first of these in the claim or in the step is named as the likely cause. Finite instances tell
+whether the claim is probably true, and which lemmas it needs (refutation.py). Only those lemmas can
+be blamed too, and they are suggested as a hint for the solver.
 """
 
 from __future__ import annotations
@@ -20,6 +21,7 @@ from spectrace.proofs.proof import Proof
 from spectrace.proofs.sizes import Sizes, open_sizes
 from spectrace.proofs.smt.plan import Query
 from spectrace.proofs.smt.unbounded.rewrites import rewrite_subset
+from spectrace.proofs.smt.unbounded.solving.hints import FAULTS, Hints
 
 # The hardest come first.
 ADVICE = {
@@ -51,9 +53,8 @@ def find_obstacle(proof: Proof, query: Query) -> Obstacle | None:
     own: list[ir.Node] = [x.expr for x in model.properties if x.name == query.target]
     if query.action is not None:
         own += model.actions[query.action : query.action + 1]  # faults come after the actions
-    hypotheses: list[ir.Node] = [
-        x.expr for x in model.properties if x.kind in ("lemma", "invariant")
-    ]
+    needed = proof.needed.get(query, ())
+    hypotheses: list[ir.Node] = [x.expr for x in model.properties if x.name in needed]
     recursive = find_recursive_definitions(model.defs)
     ranked: list[tuple[tuple[int, ...], Obstacle]] = []
     for is_assumed, roots in enumerate((own, hypotheses)):
@@ -91,6 +92,16 @@ def _classify(node: ir.Node) -> str | None:
         case ir.Quant():
             return "`exists`" if node.kind == "exists" else "quantifier"
     return None
+
+
+def suggest_hint(proof: Proof, query: Query) -> str | None:
+    """Returns a comment that names the lemmas which a query needs, unless the spec has it."""
+    names = [name for name in proof.needed.get(query, ()) if name != query.target]
+    hints = Hints(proof.instance.model)
+    target, verb = (query.target, "uses") if query.target else (FAULTS, "use")
+    if not names or {*names, target} in ({*x, target} for x in hints.by_target.get(target, ())):
+        return None
+    return f"# {target} {verb} {', '.join(sorted(names, key=hints.names.index))}"
 
 
 def list_inductive_sizes(proof: Proof, query: Query) -> list[Sizes]:

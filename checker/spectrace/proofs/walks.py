@@ -15,7 +15,7 @@ from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intende
 from spectrace.core.interface.runtime import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
-    perf_counter,
+    enforce_deadline,
     seconds_left,
 )
 from spectrace.core.interface.search import (
@@ -27,23 +27,56 @@ from spectrace.core.interface.search import (
     find_errors,
 )
 from spectrace.core.interface.spec import (
+    DomainTooLarge,
     Instance,
     SpecReport,
     State,
     successors,
 )
+from spectrace.proofs import shares
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS
+from spectrace.proofs.smt.terms import TooLarge
+from spectrace.proofs.trial_sizes import with_wide_numbers
 
 WORK = 1_500_000  # about microseconds
 HANG_WORK = 600_000
-MAX_SECONDS = 30.0  # a huge instance may take longer to compile
-SHARE = 1 / 4  # of the proof's remaining time
+MIN_MEMORY = 200 << 20  # bytes; compiling takes about a quarter of that
+MANY_QUERIES = 80  # with fewer, the solver soon comes to a false lemma
+SAMPLES = 2
+SETBACKS = (TimeLimitExceeded, MemoryLimitExceeded, BindError, TooLarge, DomainTooLarge)
 
 
 def find_violation(instance: Instance, settings: Settings) -> SpecReport | None:
     """Returns a violation, an evaluation error or a deadlock. Raises KeyboardInterrupt."""
     return _walk(replace(instance, temporal=(), refinements=()), settings, WORK)
+
+
+def may_walk(settings: Settings) -> bool:
+    """Is there memory for walks in the middle of a proof? The compiler never frees its own."""
+    return settings.memory is None or settings.memory >= MIN_MEMORY
+
+
+def find_false_lemma(instance: Instance, settings: Settings) -> SpecReport | None:
+    """Samples states before a large proof with lemmas, whose queries take long even to encode.
+
+    The samples compile nothing, so they cost a true proof little. Raises KeyboardInterrupt.
+    """
+    from spectrace.proofs.lemmas.samples import Violated, Walker
+
+    claims = [x.kind for x in instance.properties if x.kind != "reachable"]
+    if "lemma" not in claims or len(claims) * len(instance.actions) < MANY_QUERIES:
+        return None
+    try:
+        with suppress(*SETBACKS), enforce_deadline(shares.FIRST_SAMPLES.end_before(settings.end)):
+            walker = Walker(with_wide_numbers(instance), 0, repeats_faults=False)
+            for _ in range(SAMPLES):
+                walker.sample()
+    except Violated as violated:
+        # The swarm shortens its trace.
+        short = find_violation(instance, settings) if may_walk(settings) else None
+        return short or explain_walk(violated.instance, violated.states)
+    return None
 
 
 def find_hang(instance: Instance, settings: Settings) -> SpecReport | None:
@@ -65,7 +98,8 @@ def _walk(instance: Instance, settings: Settings, work: int) -> SpecReport | Non
     from spectrace.core.interface.search import CountedSwarm
 
     with suppress(BindError, UnsupportedError, TimeLimitExceeded, MemoryLimitExceeded):
-        end = perf_counter() + min(MAX_SECONDS, SHARE * seconds_left(settings.end))
+        end = shares.WALKS.end_before(settings.end)
+        seconds_left(end)
         swarm = CountedSwarm(instance, 0, work, settings.deadlock, end)
         result = swarm.run()
         if result.trace is not None:

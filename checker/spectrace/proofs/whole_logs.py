@@ -13,6 +13,7 @@ from typing import TypeVar
 from spectrace.core.interface.errors import UnsupportedError
 from spectrace.core.interface.search import Verdict, may_need_whole_logs
 from spectrace.core.interface.spec import Instance, bind
+from spectrace.proofs import shares
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.induction import FIRST_TIMEOUT, EncodingTimeout, list_unanswered
 from spectrace.proofs.proof import Settings
@@ -36,7 +37,7 @@ def choose_logs(instance: Instance, settings: Settings) -> Instance:
         return instance
     whole = UnboundedAttempt(_with_whole_logs(instance), settings)
     try:
-        if not whole.ask(1 / 2):
+        if not whole.ask(shares.WHOLE_LOGS):
             return instance
     except NotEncodable:  # a claim needs the order of the channel
         return instance

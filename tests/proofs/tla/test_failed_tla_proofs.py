@@ -10,7 +10,7 @@ from tiers import chunks
 
 from spectrace.core.base.deadline import TimeLimitExceeded
 from spectrace.core.base.errors import UnsupportedError
-from spectrace.proofs import any_size, refutation
+from spectrace.proofs import any_size, refutation, shares
 from spectrace.proofs.lemmas.find import OUT_OF_TIME, Finder
 from spectrace.proofs.smt.plan import PRESERVED, Answered
 from spectrace.proofs.smt.unbounded.induction import Unbounded
@@ -59,7 +59,7 @@ def test_a_false_query_gets_no_second_round(prove, monkeypatch):
         return Answered(query, "unknown", 0.0)
 
     monkeypatch.setattr(Unbounded, "ask", leave_steps_undecided)
-    monkeypatch.setattr(any_size, "QUICK_SECONDS", 600)
+    monkeypatch.setattr(shares, "EARLY_LOOK", shares.Share(seconds=600))
     assert (prove(ALARM, LATE).verdict, len(timeouts)) == ("not_inductive", 1)
 
 
@@ -73,7 +73,7 @@ def test_a_state_is_shown_though_all_else_runs_out_of_time(prove, monkeypatch, f
 
 
 def test_a_paused_proof_is_resumed(prove, monkeypatch):
-    monkeypatch.setattr(any_size, "SOLVER_SHARE", 0.0)
+    monkeypatch.setattr(shares, "SOLVER", shares.Share(0.0))
     assert prove(ALARM, LATE, invariants="primed => armed", time_limit=600).verdict == "holds"
 
 
@@ -196,9 +196,9 @@ def test_the_configured_quorums_give_a_state_though_majorities_do_not(prove):
 
 
 def test_inductive_as_configured_survives_a_search_that_uses_up_the_time(prove, monkeypatch):
-    def ask_once(search, share):
+    def ask_once(search):
         monkeypatch.setattr(refutation.CtiSearch, "ask_configured", lambda *_: None)
-        ask_configured(search, share)
+        ask_configured(search)
 
     ask_configured = refutation.CtiSearch.ask_configured
     monkeypatch.setattr(refutation.CtiSearch, "ask_configured", ask_once)

@@ -14,6 +14,7 @@ import spectrace
 from spectrace.core.base.errors import UnsupportedError, UsageError
 from spectrace.core.interface.runtime import TimeLimitExceeded
 from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.proofs import shares
 from spectrace.proofs.options import ProveArguments
 from spectrace.proofs.tla import api
 from spectrace.proofs.tla.api import open_request, translate
@@ -204,7 +205,7 @@ def test_nothing_is_written_unless_the_text_repeats_the_proof(prove, monkeypatch
 def test_lemmas_are_written_if_the_second_proof_is_stopped(prove, monkeypatch, stage, stop, code):
     def stop_second_proof(*_):
         if stage == "encode":
-            patch.setattr(api, "SEARCH_SECONDS", -1.0)
+            patch.setattr(shares, "WITH_SEARCH", shares.Share(seconds=-1.0))
         else:
             patch.setattr(api.UnboundedAttempt, "solve", Mock(side_effect=stop))
             patch.setattr(api.UnboundedAttempt, "explain", Mock(side_effect=stop))

@@ -33,6 +33,11 @@ FLAGS = [
     ),
     reword("max_states", "States to explore to see if a counterexample to induction is reachable."),
     Flag("--unbounded", "Prove for all sort sizes and bounds, not for one instance."),
+    Flag(
+        "--only LEMMA",
+        "Prove only this lemma or invariant, assuming the others; exits with 20 if that succeeds.",
+        kind=list[str],
+    ),
     Flag("--find-lemmas", "Search for the lemmas that the proof needs."),
     Flag(
         "--write",

@@ -32,12 +32,13 @@ from spectrace.core.interface.runtime import (
 )
 from spectrace.core.interface.search import Verdict
 from spectrace.core.interface.spec import Instance
+from spectrace.proofs import shares
 from spectrace.proofs.abstraction import OF_ORDER
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.induction import Attempt, list_unanswered
 from spectrace.proofs.lemmas.gaps import GENERAL_GAP, ORDER_GAP, describe_gaps
 from spectrace.proofs.lemmas.obstacles import show_as_met, show_smallest
-from spectrace.proofs.lemmas.proving import SECONDS, ask_until_unproved, make_attempt
+from spectrace.proofs.lemmas.proving import ask_until_unproved, make_attempt
 from spectrace.proofs.lemmas.result import (
     ARTEFACT,
     BUG,
@@ -57,17 +58,10 @@ from spectrace.proofs.lemmas.suspects import add_suspects
 from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Query
-from spectrace.proofs.walks import find_violation
+from spectrace.proofs.walks import find_violation, may_walk
 
 SETBACKS = (TimeLimitExceeded, MemoryLimitExceeded, *UNSUPPORTED)  # end only one part of the report
-# The proof without new lemmas stops at its first failure, so it seldom uses this share of the time.
-FIRST_PROOF_SHARE = 0.4
-EXPLAIN_SECONDS = 15.0  # kept for a failure, since the spec then has to be encoded twice more
-EXPLAIN_SHARE = 0.1  # of the time, if that is more: a long limit suggests a large spec
-MAX_EXPLAIN_SHARE = 1 / 3  # so that most of a short limit is still for the search
-CTI_SHARE = 0.35  # of that, for a counterexample; proving the lemmas may take several rounds
 MAX_TRIED = 60  # queries that are tried before the walks; the proof asks them again
-MIN_MEMORY_FOR_WALKS = 200 << 20  # bytes; compiling them takes about a quarter of that
 MAX_ANNOUNCED = 2  # the most gaps (`FoundLemmas.gaps`) that are announced before the search
 INTERRUPTED_SECONDS = 10.0  # after Ctrl-C, to sort out the lemmas, and again to prove them
 
@@ -81,18 +75,17 @@ def prove_with_search(
     initial state. If the lemmas are not enough, the proof is a failed one: that with the lemmas
     found so far, or else the first attempt, without any.
     """
-    now = perf_counter()
-    end = settings.end or now + SECONDS
+    end = settings.end or shares.WITH_SEARCH.end_before(None)
     if unbounded:  # capacities only limit its counterexamples, and small ones are found sooner
         instance = SizeChooser(instance).narrow(instance)
     # The spec may need no new lemma.
     first = make_attempt(
-        instance, replace(settings, end=now + (end - now) * FIRST_PROOF_SHARE), unbounded
+        instance, replace(settings, end=shares.FIRST_PROOF.end_before(end)), unbounded
     )
     is_easy = unbounded and _is_proved_at_once(first)  # walks may take far longer to compile
-    # The compiler never frees its memory, and the samples of the search find most violations too.
-    may_walk = not is_easy and (settings.memory or inf) >= MIN_MEMORY_FOR_WALKS
-    if may_walk and (violation := find_violation(instance, replace(settings, end=end))):
+    # Without the walks, the samples of the search find most violations too.
+    walks = not is_easy and may_walk(settings)
+    if walks and (violation := find_violation(instance, replace(settings, end=end))):
         first.encode_once()
         first.proof.counterexample = violation
         return first.proof, FoundLemmas(failure=VIOLATED, violation=violation)
@@ -106,7 +99,7 @@ def prove_with_search(
 
     # Search, but keep some time for explaining a failure.
     remaining = end - perf_counter()
-    reserved = max(min(EXPLAIN_SECONDS, remaining * MAX_EXPLAIN_SHARE), remaining * EXPLAIN_SHARE)
+    reserved = max(shares.AFTER_SEARCH.allow(end), shares.AFTER_LONG_SEARCH.allow(end))
     finder = Finder(instance, settings, unbounded, remaining - reserved, status=status)
     if gaps := describe_gaps(instance.model, ())[:MAX_ANNOUNCED]:
         status.announce(f"searching for lemmas, which cannot express {'; '.join(gaps)}")
@@ -246,9 +239,9 @@ class Finder(LemmaSearch):
         Returns None if the time runs out.
         """
         try:
-            attempt = self._keep_proved(end - (end - perf_counter()) * CTI_SHARE)
+            attempt = self._keep_proved(shares.PARTIAL_LEMMAS.end_before(end))
             attempt.settings = replace(attempt.settings, end=end)
-            if not attempt.ask(1 / 2):  # a false query would use up the time for its CTI
+            if not attempt.ask(shares.FAILED_PROOF):
                 return None
         except SETBACKS:
             return None
@@ -261,7 +254,7 @@ class Finder(LemmaSearch):
         if attempt.proof.status("refuted"):
             attempt.proof.stopped = False  # the rest of the time is for the counterexample
         if self.result.failure == SWAMPED and isinstance(attempt, UnboundedAttempt):
-            attempt.small_seconds = end - perf_counter()  # a large spec takes long to encode
+            attempt.small_share = shares.SMALL._replace(seconds=inf)  # it is slow to encode
         proof = attempt.finish(end)
         if proof.counterexample and proof.counterexample.result.property in self.result.names:
             # That is no fault of the lemma, which holds only as long as the invariants do.

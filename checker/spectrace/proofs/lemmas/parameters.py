@@ -16,11 +16,11 @@ from spectrace.core.interface.runtime import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
     enforce_deadline,
-    perf_counter,
     seconds_left,
 )
 from spectrace.core.interface.search import Verdict
 from spectrace.core.interface.spec import DomainTooLarge, Instance, TypeMismatch, bind, types
+from spectrace.proofs import shares
 from spectrace.proofs.lemmas.samples import Violated, Walker
 from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.reachability import search_counterexample
@@ -30,9 +30,6 @@ from spectrace.proofs.smt.unbounded.theories.defaults import assume_default_thre
 from spectrace.proofs.trial_sizes import with_wide_numbers
 from spectrace.proofs.walks import find_violation
 
-# Counted work usually ends these searches long before. They cannot make a proof succeed.
-SAMPLE_SECONDS = 3.0
-HINT_SECONDS = 10.0
 MAX_STATES = 20_000  # of each search for a hint
 MAX_LIMIT = 2  # a parameter that has to be larger probably depends on another
 STOPS = (TimeLimitExceeded, MemoryLimitExceeded)
@@ -61,7 +58,7 @@ def fails_in_sample(instance: Instance) -> bool:
     try:
         with (
             suppress(*STOPS, BindError, TooLarge, DomainTooLarge),
-            enforce_deadline(perf_counter() + SAMPLE_SECONDS),
+            enforce_deadline(shares.LOWERED_SAMPLE.end_before(None)),
         ):
             Walker(with_wide_numbers(instance), 0, repeats_faults=False).sample()
     except Violated:
@@ -70,7 +67,8 @@ def fails_in_sample(instance: Instance) -> bool:
 
 
 def _list_walked(proof: Proof, given: Instance) -> Iterator[Instance]:
-    yield given
+    if not proof.is_walked:
+        yield given
     if proof.scope is not None and not proof.stopped:
         # A lemma is the likelier cause of a counterexample to induction, and the user is waiting.
         is_thorough = proof.verdict is Verdict.UNKNOWN
@@ -83,7 +81,7 @@ def refute(proof: Proof, instance: Instance, settings: Settings) -> None:
         proof.scope is None and proof.reachability and proof.reachability.reachable is False
     )
     is_open = proof.verdict in (Verdict.NOT_INDUCTIVE, Verdict.UNKNOWN)
-    if is_open and not (is_searched or proof.interrupted or proof.vacuous):
+    if is_open and not (is_searched or proof.interrupted or proof.vacuous or proof.is_part_proved):
         try:
             with suppress(TimeLimitExceeded), enforce_deadline(settings.end):
                 reports = (find_violation(x, settings) for x in _list_walked(proof, instance))
@@ -99,7 +97,7 @@ def blame_parameter(proof: Proof, settings: Settings) -> None:
     failing = proof.counterexample.instance
     try:
         with suppress(*STOPS):
-            end = perf_counter() + min(HINT_SECONDS, seconds_left(settings.end))
+            end = shares.LOWER_LIMIT.end_before(settings.end)
             short = replace(settings, end=end, max_states=MAX_STATES, deadlock=False)
             with enforce_deadline(end):
                 proof.lower_limit = _find_lower_limit(failing, proof.instance, short)

@@ -13,6 +13,7 @@ from itertools import count
 from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline, perf_counter
 from spectrace.core.interface.search import Verdict, capacities_of
 from spectrace.core.interface.spec import Instance, Model, bind
+from spectrace.proofs import shares
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.induction import Attempt
 from spectrace.proofs.lemmas.patterns import declared_names, load_with_lemma_lines, load_with_lines
@@ -22,8 +23,6 @@ from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Answered
 
-SECONDS = 120.0  # for everything, by default
-SALVAGE_SHARE = 0.05  # of the time, kept for sorting out the lemmas after a failure
 MAX_EXPLORED = 10_000  # states in a search for a violation, if numbers or collections can grow
 
 
@@ -69,14 +68,14 @@ class LemmaProver:
     instance: Instance
     settings: Settings
     unbounded: bool
-    seconds: float = SECONDS
+    seconds: float = shares.WITH_SEARCH.seconds
     result: FoundLemmas = field(default_factory=FoundLemmas)
     status: Status = field(default_factory=Status)
 
     def __post_init__(self) -> None:
         self.started = perf_counter()
         self.last_end = self.started + self.seconds
-        self.end = self.last_end - self.seconds * SALVAGE_SHARE
+        self.end = self.last_end - self.seconds * shares.SALVAGE.fraction
         self.settings = replace(self.settings, end=self.end)
         if self.unbounded and capacities_of(self.instance):  # its states may have no end
             max_states = min(self.settings.max_states, MAX_EXPLORED)

@@ -205,6 +205,7 @@ class LemmaSearch(LemmaProver):
         attempt = UnboundedAttempt(self._instance_with_lemmas(), settings)
         attempt.encode_once()
         started = perf_counter()
+        attempt.ask_optional()
         queries = attempt.ask_briefly()
         attempt.proof.seconds["solve"] += perf_counter() - started
         if queries and search.recheck(self._list_steps(attempt.proof, queries), is_thorough=False):

@@ -14,8 +14,9 @@ from contextlib import suppress
 from itertools import combinations
 
 from spectrace.core.interface.errors import STOPS, recording_bugs
-from spectrace.core.interface.runtime import enforce_deadline, perf_counter, seconds_left
+from spectrace.core.interface.runtime import enforce_deadline
 from spectrace.core.interface.spec import Instance, State, ir, walk_with_definitions
+from spectrace.proofs import shares
 from spectrace.proofs.lemmas.samples import Walker
 from spectrace.proofs.lemmas.terms import Snapshot
 from spectrace.proofs.lemmas.variables import POSITION, name_entry
@@ -25,7 +26,6 @@ from spectrace.proofs.smt.plan import Query
 
 MAX_SUSPECTS = 3  # larger groups are not tried, except for all relevant variables together
 ROUNDS = 3  # of sampling; with fewer states, reachable values would be suspected
-SECONDS = 10.0  # for sampling
 
 
 def add_suspects(proof: Proof) -> None:
@@ -38,8 +38,7 @@ def add_suspects(proof: Proof) -> None:
         proof.relevant = _list_relevant(instance, proof.cti.query)
         if proof.settings.fixes_sizes:  # too large to sample
             return
-        end = perf_counter() + min(SECONDS, seconds_left(proof.settings.end))
-        with enforce_deadline(end):
+        with enforce_deadline(shares.SUSPECTS.end_before(proof.settings.end)):
             proof.suspects = find_suspects(instance, proof.cti.trace.initial, proof.relevant)
 
 

@@ -54,9 +54,18 @@ def substitute(f: z3.BoolRef, old: z3.ExprRef, new: z3.ExprRef) -> z3.BoolRef:
 
 
 def assume(solver: z3.Solver, terms: Iterable[z3.BoolRef]) -> None:
-    """Like `solver.add`."""
+    """Like `solver.add`. A solver with a context of its own gets copies of the terms.
+
+    Z3's heuristics follow the ids of terms. In a new context, these do not depend on what the
+    process has proved before. It costs about three milliseconds.
+    """
+    if solver.ctx is not CONTEXT:
+        vector = z3.AstVector()
+        for term in terms:
+            vector.push(term)
+        terms = vector.translate(solver.ctx)
     for term in terms:
-        z3.Z3_solver_assert(C_CONTEXT, solver.solver, term.ast)
+        z3.Z3_solver_assert(solver.ctx.ref(), solver.solver, term.ast)
 
 
 def _make_array(terms: Collection[z3.ExprRef]) -> object:

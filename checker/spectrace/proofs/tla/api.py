@@ -71,11 +71,11 @@ from spectrace.core.interface.tla import (
     silence,
     with_wide_integers,
 )
+from spectrace.proofs import shares
 from spectrace.proofs.account import TOO_LARGE, describe_deadlock, describe_ignored, list_audit_gaps
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.export import Wording, build_proof_files, confirm_proof
 from spectrace.proofs.induction import FIRST_TIMEOUT, EncodingTimeout, encoding_in_time, run_stage
-from spectrace.proofs.lemmas.proving import SECONDS as SEARCH_SECONDS
 from spectrace.proofs.lemmas.sizes import SizeChooser
 from spectrace.proofs.lemmas.suspects import add_suspects
 from spectrace.proofs.options import ProveArguments
@@ -124,7 +124,6 @@ from spectrace.proofs.tla.witnesses import Witnesses
 # own audit off.
 Prover = Callable[..., object]
 QUIET_SECONDS = 3.0  # after which a translation says that it is at work
-PROVER_SHARE = 0.85  # of a time limit; the rest is for the audit, or for a search at other sizes
 NOT_CONFIRMED = "the TLA+ evaluator does not confirm the prover's counterexample"
 # A quantifier that TLC cannot evaluate. A found lemma with one is not stored.
 OVER_INFINITE_SET = re.compile(r"\\[AE] \w+ \\in \(?(SUBSET )?(Int\b|Seq\()")
@@ -256,7 +255,7 @@ class Attempt:
             request.options, spec=self.model, deadlock=self.bridge.deadlock, write=False
         )
         if options.unbounded and options.time_limit:
-            options = replace(options, time_limit=options.time_limit * PROVER_SHARE)
+            options = replace(options, time_limit=options.time_limit * shares.TRANSLATED.fraction)
         try:
             # Small capacities: lemmas were found with those, and the solver is slow on large bags.
             if options.unbounded and (request.lemmas or self.translation.has_bags):
@@ -397,8 +396,7 @@ class Attempt:
             proof.instance = bind(model, given.name, given.sizes)
             proof.is_inductive_as_configured = False
         proof.settings = replace(proof.settings, end=self.request.options.end)
-        # The search may use half of the remaining time. `run_stage` books it under "explain".
-        run_stage(proof, "explain", partial(CtiSearch(proof, [], accepts).ask_configured, 1 / 2))
+        run_stage(proof, "explain", CtiSearch(proof, [], accepts).ask_configured)
         if proof.cti is not rejected:
             # There is a new CTI. `settle` marks exactly the queries that a finite instance refutes
             # as refuted.
@@ -654,7 +652,7 @@ class Attempt:
         """
         request = self.request
         now = perf_counter()
-        seconds = request.options.end - now if request.options.end else SEARCH_SECONDS
+        seconds = request.options.end - now if request.options.end else shares.WITH_SEARCH.seconds
         options = replace(request.options, find_lemmas=False, started=now, time_limit=seconds)
         module = request.module.extend(lemma_module.list_imports(request.module, lemmas))
         repeated = replace(request, module=module, lemmas=request.lemmas + lemmas, options=options)
@@ -663,7 +661,7 @@ class Attempt:
         except (Untranslatable, UnsupportedError) as error:
             # A lack of time to encode is an UnsupportedError too, but says nothing against the
             # lemmas. In that case this call raises TimeLimitExceeded.
-            seconds_left(now + PROVER_SHARE * seconds)
+            seconds_left(now + shares.TRANSLATED.fraction * seconds)
             return str(error)
         if again.exit == Exit.INTERRUPTED:
             raise KeyboardInterrupt

@@ -25,7 +25,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import nullcontext, suppress
 from dataclasses import dataclass, field, replace
 from itertools import chain, count, islice
-from math import comb, inf
+from math import comb
 from typing import Any
 
 from spectrace.core.interface.errors import BindError
@@ -34,7 +34,6 @@ from spectrace.core.interface.runtime import (
     TimeLimitExceeded,
     WorkLimitExceeded,
     enforce_deadline,
-    perf_counter,
 )
 from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import Binder, Id, Instance, bind, initial_states, ir
@@ -62,6 +61,7 @@ from spectrace.core.interface.tla import (
     silence,
     walk,
 )
+from spectrace.proofs import shares
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.reachability import search_counterexample
 from spectrace.proofs.sizes import vary_sizes
@@ -81,8 +81,7 @@ Loader = Callable[[Mapping[str, Term]], Model]
 UNITS_PER_STEP = 100  # the evaluator only counts the elements that it lists
 SEARCH_UNITS = 200_000  # of work, for a search that confirms what cannot be replayed
 REPLAY_UNITS = 5_000_000  # for a trace of a large instance
-SIZES_SECONDS = 15.0  # at most, for the searches at other sizes
-SIZES_STATES = 100_000  # in each of them
+SIZES_STATES = 100_000  # in each search at other sizes
 FEW_SIZES = 4
 # The operators that `may_depend_on_top` accepts. "" stands for a term that is no library call.
 WITHOUT_ARITHMETIC = ("", "..", "Nat", "Int", "Len", "Head", "Tail", *forms.COMPARISONS)
@@ -407,7 +406,7 @@ def search_sizes(
     The evaluator tries a few sizes briefly. With `is_thorough` it tries more, and the compiled
     model checker searches the translation at those sizes too.
     """
-    end = min(perf_counter() + SIZES_SECONDS, settings.end or inf)
+    end = shares.OTHER_SIZES.end_before(settings.end)
     settings = replace(settings, end=end, max_states=min(settings.max_states, SIZES_STATES))
     with suppress(TimeLimitExceeded, BindError), enforce_deadline(end):
         if bridge.constants.families:  # instances of the translation only have majorities

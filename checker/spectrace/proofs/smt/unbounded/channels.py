@@ -192,6 +192,8 @@ def _take(theory: Theory, message: str, ends: list[Value], at: Any, path: Action
 
 
 def is_tested(model: Model, message: str) -> bool:
-    """Does a property have `sent` of this message? If not, knowing that it was sent is useless."""
-    nodes = walk_with_definitions(model, *(prop.expr for prop in model.properties))
+    """Does anything have `sent` of this message? If not, knowing that it was sent is useless."""
+    restarts = (s for x in model.processes.values() for s in x.on_restart)
+    claims = (prop.expr for prop in model.properties)
+    nodes = walk_with_definitions(model, *claims, *model.actions, *restarts)
     return any(isinstance(node, ir.Sent) and node.message == message for node in nodes)

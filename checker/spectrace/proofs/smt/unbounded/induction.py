@@ -33,7 +33,7 @@ model found without the `last_axioms`, such as that every key has a value, may b
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import cached_property, partial
 from itertools import product
@@ -45,9 +45,9 @@ from spectrace.core.interface.runtime import (
     TimeLimitExceeded,
     cap_timeout,
     perf_counter,
-    seconds_left,
 )
 from spectrace.core.interface.spec import InstanceDecl, Model
+from spectrace.proofs import shares
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.direct import assume
 from spectrace.proofs.smt.plan import Answered, Query
@@ -72,7 +72,6 @@ from spectrace.proofs.smt.unbounded.terms.shapes import NeedsIntegers, NotEncoda
 FIRST_TIMEOUT = 0.3  # seconds for the first attempt at a case
 QUICK_TIMEOUT = 0.1  # seconds for an attempt that may only save time
 REPLAY_TIMEOUT = 1.0  # seconds for a strategy of an earlier run, in the round of short tries
-SMALL_SHARE = 1 / 6  # of the time of an export, for encoding a small instance
 OPTIONAL = (p.POSSIBLE, p.IMPLIED)  # a proof can do without their answers
 FOR_SECOND = (p.INITIALLY, p.IMPLIED, p.PRESERVED, p.STEP, p.FAULT)  # alike in both encodings
 MANY_LEMMAS = 10  # then it pays to try each without the others first
@@ -121,6 +120,15 @@ class Unbounded(Encoding):
         if answer.status == "unknown" and query.kind in FOR_SECOND and self.second:
             answer = self.second.ask(query, timeout and timeout / 2)
         return replace(answer, seconds=perf_counter() - started)
+
+    @contextmanager
+    def ending_at(self, end: float) -> Iterator[None]:
+        """Gives the queries in a block an earlier deadline."""
+        before, self.end = self.end, end
+        try:
+            yield
+        finally:
+            self.end = before
 
     def ask_quickly(self, query: Query) -> Answered:
         """Answers a query with only the first two attempts at each case."""
@@ -401,7 +409,7 @@ class Unbounded(Encoding):
                 # See first if the target alone suffices, which is faster than the small instance.
                 own = (query.target or "",)
                 suffices = all(self._follows(case, own, QUICK_TIMEOUT) for case in unmatched)
-                end = self.end and perf_counter() + SMALL_SHARE * seconds_left(self.end)
+                end = self.end and shares.EXPORT_ENCODING.end_before(self.end)
                 if suffices:
                     needed = own
                 elif self.small.encode_by(end):
@@ -429,7 +437,7 @@ class Unbounded(Encoding):
     def _check(self, formulas: list[Any], timeout: float | None, seed: int) -> Any:
         """Returns Z3's sat, unsat or unknown from a new solver. Raises TimeLimitExceeded."""
         timeout = cap_timeout(self.end, timeout)
-        solver = z3.Solver()
+        solver = z3.Solver(ctx=z3.Context())
         solver.set("random_seed", seed)
         solver.set("auto_config", seed % 2 == 0)  # selects another strategy, which may succeed
         assume(solver, formulas)

@@ -98,7 +98,7 @@ class CaseMatcher:
             costly = self._costly if attempt.effort.is_costly else []
             problem = self._clauses.problem([*formulas, *further, *costly], attempt)
             problem = self.theory.sums.limit_axioms(problem, attempt.effort.sums)
-            solver = _solver(problem, attempt.effort)
+            solver = _solver(problem, attempt.effort, z3.Context())
             started = perf_counter()
             if check(solver, timeout, end=end, rlimit=attempt.effort.steps) == z3.unsat:
                 self._proofs[_key(case)] = case, problem  # the case keeps the ids in use
@@ -205,10 +205,10 @@ def _with_numbered_variables(clause: Clause) -> Any:
     return z3.substitute(clause.body, *numbered)
 
 
-def _solver(formulas: list[Any], effort: Effort) -> z3.Solver:
+def _solver(formulas: list[Any], effort: Effort, context: Any = None) -> z3.Solver:
     """Returns a solver that instantiates quantifiers only at their triggers, within the effort."""
     # A simple solver may keep the depth with which it was created, which is 10.
-    solver = z3.Tactic("smt").solver() if effort.is_strict else z3.SimpleSolver()
+    solver = z3.Tactic("smt", context).solver() if effort.is_strict else z3.SimpleSolver(context)
     solver.set("auto_config", False, "mbqi", False, "rlimit", effort.steps)
     solver.set("qi.eager_threshold", float(effort.depth), "qi.lazy_threshold", float(effort.depth))
     solver.set("qi.max_multi_patterns", 1000)

@@ -21,10 +21,10 @@ from spectrace.core.interface.runtime import (
     WorkLimitExceeded,
     cap_timeout,
     enforce_deadline,
-    perf_counter,
     seconds_left,
 )
 from spectrace.core.interface.spec import Instance, TypeMismatch, bind, has_capacities, types
+from spectrace.proofs import shares
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
 from spectrace.proofs.smt.plan import Query
@@ -36,9 +36,7 @@ from spectrace.proofs.smt.unbounded.theories.defaults import tied_parameters
 # largest sizes of sorts and of other parameters
 MAX_SORT_SIZE = 3
 MAX_PARAMETER = 2
-ENCODING_SHARE = 0.5  # of the remaining time
-ENCODING_SECONDS = 20.0
-ENCODING_TERMS = 400_000  # instead of both, where work is counted
+ENCODING_TERMS = 400_000  # in place of a share of the time, where work is counted
 SECONDS = 2.0  # for a query
 
 
@@ -85,8 +83,9 @@ class Small:
         if is_counting_work():
             with Meter(ENCODING_TERMS).running():
                 return self.encode_by(self.end)
-        seconds = min(ENCODING_SECONDS, ENCODING_SHARE * seconds_left(self.end))
-        return "induction" in vars(self) or self.encode_by(perf_counter() + seconds)
+        seconds_left(self.end)
+        end = shares.SMALL_ENCODING.end_before(self.end)
+        return "induction" in vars(self) or self.encode_by(end)
 
     def refutes(self, query: Query) -> bool:
         """Is there a counterexample at this size?"""
@@ -97,22 +96,23 @@ class Small:
         return small is not None and self.induction.ask(small, timeout).status == "refuted"
 
     def needed(self, query: Query) -> tuple[str, ...] | None:
-        """The lemmas and invariants that the proof needs at this size; None if unknown.
+        """The lemmas and invariants that the proof needs at this size; None if unknown."""
+        return self.find_needed(query, self.induction, self.end) if self.induction else None
 
-        Those with the greatest weight are the first to be left out.
-        """
-        if query.kind not in (p.IMPLIED, p.PRESERVED, p.STEP, p.FAULT) or self.induction is None:
+    def find_needed(
+        self, query: Query, induction: Induction, end: float | None
+    ) -> tuple[str, ...] | None:
+        """Like `needed`, in any instance. Those with the greatest weight are left out first."""
+        small = translate_query(query, self.steps, induction.instance)
+        if small is None or query.kind not in (p.IMPLIED, p.PRESERVED, p.STEP, p.FAULT):
             return None
-        small = translate_query(query, self.steps, self.induction.instance)
-        if small is None:
-            return None
-        hypotheses = query.given or (*self.induction.plan.lemmas, *self.induction.plan.invariants)
-        solver = self.induction.make_solver()
+        hypotheses = query.given or (*induction.plan.lemmas, *induction.plan.invariants)
+        solver = induction.make_solver()
         use = {n: z3.Bool(f"use {n}") for n in hypotheses}
-        solver.add(self.induction.bare_condition(small))
-        solver.add([z3.Implies(use[n], self.induction.holds(n)) for n in hypotheses])
+        solver.add(induction.bare_condition(small))
+        solver.add([z3.Implies(use[n], induction.holds(n)) for n in hypotheses])
         ordered = sorted(hypotheses, key=lambda n: -self.weight[n])
-        return _minimal_core(solver, use, ordered, self.end)
+        return _minimal_core(solver, use, ordered, end)
 
 
 def encode_small(instance: Instance, narrow: Callable[[Instance], Instance] | None) -> Induction:

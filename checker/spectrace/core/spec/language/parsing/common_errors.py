@@ -187,6 +187,7 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         "a view takes the rest of its line",
         "write the next item on its own line",
     ),
+    (r"\bsent\b.*\bfrom\s+\S+\s+$", r"to\b", "`to` comes before `from`", "`sent M to b from a`"),
     (r"", r"/", "`/` is not an operator", write_instead("//", " for integer division")),
     (r"(\*)$", r"\*", "`**` is not an operator", "there are no powers"),
     (

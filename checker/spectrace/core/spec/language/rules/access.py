@@ -3,6 +3,7 @@
 - A process sees only its own variables. It learns of others by messages, not by `sent`.
 - The protocol must not depend on ghosts, the auxiliary variables that exist for properties.
 - A constant expression reads no state at all.
+- A lemma file cannot change a behaviour, so its blocks see the other processes and the network.
 
 `checker.scope.where` names the place: "constant", "action" (a global one), "process", "property",
 "step" (a property with primes) or "def". What the body of a definition reads is recorded as its
@@ -17,6 +18,12 @@ from __future__ import annotations
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language.names import Definition, Variable
 from spectrace.core.spec.language.rules.checker import TypeChecker
+
+
+def sees_everything(checker: TypeChecker, at: Span) -> bool:
+    """Is this a place in a lemma file that may read the state?"""
+    is_in_lemma_file = checker.report.source.lemma_file_of(at.line) is not None
+    return is_in_lemma_file and checker.scope.where != "constant"
 
 
 def may_read(checker: TypeChecker, v: Variable, at: Span, via: str = "") -> bool:
@@ -49,6 +56,7 @@ def may_read(checker: TypeChecker, v: Variable, at: Span, via: str = "") -> bool
         # A parameter such as `param root: Node` is stored as a variable, but everyone knows it.
         and v.decl.kind != "param"
         and where in ("process", "def")
+        and not sees_everything(checker, at)
     ):
         if v.process:
             whose = f"a variable of {v.process.name}"
@@ -70,6 +78,8 @@ def may_read(checker: TypeChecker, v: Variable, at: Span, via: str = "") -> bool
 
 def report_not_local(checker: TypeChecker, at: Span, what: str) -> None:
     """Reports that `what`, a fact about the whole system, is read in a process or a constant."""
+    if sees_everything(checker, at):
+        return
     if checker.scope.where == "constant":
         checker.report.error(
             "E311",
@@ -118,6 +128,8 @@ def _check_own_cell(checker: TypeChecker, v: Variable, at: Span, d: Definition) 
     """Reports an error and returns False if `d` would show a process its peers' `v`."""
     p = checker.scope.process
     if p is None or v.process is not p or not v.keyed or v.ghost:
+        return True
+    if sees_everything(checker, at):
         return True
     checker.report.error(
         "E401",

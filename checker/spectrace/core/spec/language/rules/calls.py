@@ -25,6 +25,7 @@ from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.names import Variable
 from spectrace.core.spec.language.resolve import BUILT_IN, RESERVED
 from spectrace.core.spec.language.rules import functions
+from spectrace.core.spec.language.rules.access import sees_everything
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.comprehensions import (
     as_set,
@@ -116,7 +117,7 @@ def _call_out_of_scope(checker: TypeChecker, e: s.Call) -> ir.Expr:
     """Types a call of a process's definition from outside all processes, or reports an error."""
     name = e.name.name
     in_processes = [p.defs[name] for p in checker.names.processes.values() if name in p.defs]
-    if in_processes and checker.scope.process is None:
+    if in_processes and (checker.scope.process is None or sees_everything(checker, e.span)):
         if len(in_processes) > 1:
             owners = " and ".join(d.process.name for d in in_processes if d.process)
             message = f"`{name}` is a definition of {owners}"

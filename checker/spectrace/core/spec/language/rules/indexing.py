@@ -10,6 +10,7 @@ from __future__ import annotations
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.hints import unwrap_hint
+from spectrace.core.spec.language.rules.access import sees_everything
 from spectrace.core.spec.language.rules.checker import TypeChecker, is_placeholder
 from spectrace.core.spec.language.rules.coercion import retype_empty
 from spectrace.core.spec.language.rules.lookup import report_missing_field
@@ -41,12 +42,15 @@ def report_not_indexable(checker: TypeChecker, t: types.Type, base: s.Expr) -> N
     hint: str | None = None
     own = checker.scope.process
     if own and isinstance(base, s.Name) and base.name in own.vars and own.vars[base.name].keyed:
+        hint = "have the other process send it in a message"
+        if sees_everything(checker, base.span):
+            hint = f"in a lemma file, `{own.name}.{text}[…]` is that of another"
         checker.report.error(
             "E401",
             f"`{text}` is the variable of `self`; {own.name} cannot see those of others",
             base.span,
             f"`{text}` without an index",
-            "have the other process send it in a message",
+            hint,
         )
         return
     if isinstance(t, types.Option) and isinstance(t.elem, types.MapOf | types.Seq):

@@ -28,7 +28,7 @@ from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.building.expressions import reserved_word_hint
 from spectrace.core.spec.language.names import Process, Variable, nearest
 from spectrace.core.spec.language.resolve import BUILT_IN
-from spectrace.core.spec.language.rules.access import may_read, report_not_local
+from spectrace.core.spec.language.rules.access import may_read, report_not_local, sees_everything
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.definitions import call_definition
 from spectrace.core.spec.language.wording import describe, value_of_type
@@ -240,15 +240,15 @@ def _visible_names(checker: TypeChecker) -> Iterable[str]:
         yield from (v.name for v in checker.names.all_vars())
 
 
-def _read_variable(checker: TypeChecker, v: Variable, e: s.Expr) -> ir.Expr:
-    """Reads a variable. Inside its own process, that is only the value of `self`."""
+def _read_variable(checker: TypeChecker, v: Variable, e: s.Expr, is_whole: bool = False) -> ir.Expr:
+    """Reads a variable. Inside its own process, that is the value of `self`, unless `is_whole`."""
     v.read = True
     checker.names.uses.refer(e.name.span if isinstance(e, s.Member) else e.place, v.decl.name.span)
     checker.scope.footprint.reads.setdefault(v.key, e.span)
     whole = ir.Read(v.type, v.key, span=e.span)
     if not may_read(checker, v, e.span):  # it has reported why
         return checker.placeholder(e.span)
-    if v.process is None or v.process is not checker.scope.process or not v.keyed:
+    if is_whole or v.process is None or v.process is not checker.scope.process or not v.keyed:
         return whole
     checker.scope.footprint.uses_self = True
     assert v.process.ident is not None
@@ -332,7 +332,7 @@ def _check_process_member(checker: TypeChecker, p: Process, e: s.Member) -> ir.E
     checker.names.use(p.name, e.base.place)
     if e.name.name in p.vars:
         v = p.vars[e.name.name]
-        if checker.scope.process is p and v.keyed:
+        if checker.scope.process is p and v.keyed and not sees_everything(checker, e.span):
             checker.report.error(
                 "E401",
                 f"`{p.name}.{v.name}` covers all identities, and each {p.name} sees only its own",
@@ -341,7 +341,7 @@ def _check_process_member(checker: TypeChecker, p: Process, e: s.Member) -> ir.E
             )
             v.read = True
             return checker.placeholder(e.span)
-        return _read_variable(checker, v, e)
+        return _read_variable(checker, v, e, is_whole=True)
     if e.name.name in p.defs:
         return call_definition(checker, p.defs[e.name.name], [], e)
     checker.report.unknown(

@@ -27,7 +27,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from itertools import combinations, count, permutations, product
+from itertools import combinations, permutations, product
 from math import prod
 from typing import Any, NamedTuple
 
@@ -41,6 +41,7 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
     instantiate,
     is_closed,
     mark,
+    next_number,
     symbols,
 )
 
@@ -48,8 +49,6 @@ MAX_CLAUSES = 64  # a disjunction that would give more is not multiplied out
 MAX_TRIGGER_TERMS = 3  # larger triggers are used only if there is no other
 MAX_TRIGGERS = 12  # of one clause
 WITNESS = "witness "  # the prefix of Skolem functions
-
-_witness_numbers = count()
 
 
 @dataclass(frozen=True)
@@ -196,7 +195,7 @@ def _split_quantifier(f: Any, asserted: bool, outer: tuple[Any, ...]) -> list[Cl
     arguments = _occurring(outer, [f])
     domain = [x.sort() for x in arguments]
     witnesses = [
-        z3.Function(f"{WITNESS}{next(_witness_numbers)}", *domain, sort)(*arguments)
+        z3.Function(f"{WITNESS}{next_number()}", *domain, sort)(*arguments)
         for sort in bound_sorts(f)
     ]
     marks = [Clause(outer, (mark(x),)) for x in witnesses if _is_quorum(x)]

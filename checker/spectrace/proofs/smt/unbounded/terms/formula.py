@@ -21,6 +21,7 @@ Invariant: in every state of the protocol, at all sizes, `pos` and `neg` are equ
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from itertools import count, product
 from math import prod
 from typing import Any
@@ -174,9 +175,27 @@ MARKED = "marked "
 _names = count()
 
 
+@contextmanager
+def restarting_names() -> Iterator[None]:
+    """Numbers the names in a block from 0. Its terms must not be combined with those outside it.
+
+    Z3's heuristics follow the hashes of names, so a proof would otherwise depend on earlier ones.
+    """
+    global _names
+    before, _names = _names, count()
+    try:
+        yield
+    finally:
+        _names = before
+
+
+def next_number() -> int:
+    return next(_names)
+
+
 def fresh_const(sort: Any, base: str = "x") -> Any:
     """A constant whose name ends in `!` and a number that no other has."""
-    return z3.Const(f"{base}!{next(_names)}", sort)
+    return z3.Const(f"{base}!{next_number()}", sort)
 
 
 def _quantify(quantifier: Any, xs: list[Any], f: Formula) -> Formula:

@@ -15,7 +15,9 @@ methods from `boxes` on are placeholders, which that chain overrides.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator
+from functools import cache
 from itertools import count, product
 from typing import Any, NamedTuple
 
@@ -41,7 +43,14 @@ from spectrace.proofs.smt.unbounded.terms.shapes import (
     Value,
 )
 
-_enums = count()
+_enums: dict[str, Iterator[int]] = defaultdict(count)
+
+
+@cache
+def _declare_enum(name: str, members: tuple[str, ...]) -> Any:
+    """Z3 rejects a second enum of the same name, so one with other members gets a new number."""
+    n = next(_enums[name])
+    return z3.EnumSort(names.enum(name, n), [names.member(name, m, n) for m in members])
 
 
 class Alternative(NamedTuple):
@@ -98,10 +107,7 @@ class Sorts:
                 return z3.DeclareSort(names.sort(name))
             case types.Enum(name, members):
                 if t not in self.enums:
-                    n = next(_enums)  # Z3 rejects a second enum of the same name
-                    sort, consts = z3.EnumSort(
-                        names.enum(name, n), [names.member(name, m, n) for m in members]
-                    )
+                    sort, consts = _declare_enum(name, tuple(members))
                     self.enums[t] = sort, dict(zip(members, consts, strict=True))
                 return self.enums[t][0]
             case types.Int() if self.numbers:

@@ -118,6 +118,8 @@ class Summands:
             of_summand.append(implies(lift(x != 0), self._is_part(a, at(0) + at(x))))
         less = self._place("less", a, b)
         is_monotone = z3.Or(at(less) < self.at(b, less), total >= self.sum(b))
+        # The sum also gains what any one summand does.
+        is_strict = z3.Or(at(less) < self.at(b, less), total - at(x) >= self.sum(b) - self.at(b, x))
         zero = z3.Const(f"{self.name} zero", self.sort)
         pair = [total, self.sum(b)]
         return [
@@ -125,6 +127,7 @@ class Summands:
             (SINGLE, for_all_sets([a, x], [total, at(x)], *of_summand)),
             (SINGLE, for_all_sets([a, x], [total, mark(x)], self._is_part(a, at(x)))),
             (ORDER, for_all_sets([a, b], pair, lift(is_monotone))),
+            (ORDER, for_all_sets([a, b, x], [*pair, at(x)], lift(is_strict))),
             (DIFFERENCE, self.sum(zero) == 0),
             (DIFFERENCE, z3.ForAll([x], self.at(zero, x) == 0)),
             (DIFFERENCE, for_all_sets([a, b], pair, *map(lift, self._of_two(a, b)))),
