@@ -404,25 +404,6 @@ def test_a_break_needs_connections():
         spectrace.check(PLAIN.replace("tcp", "fifo"))
 
 
-@pytest.mark.mostly_slow(every=3)
-@pytest.mark.parametrize(
-    "command",
-    [
-        "prove shop.spec -i crashes --unbounded",
-        "prove shop.spec -i crashes --unbounded --find-lemmas",
-        "export shop.spec --unbounded --to smt2 -o queries",
-    ],
-)
-def test_other_commands_refuse_it(command, cli, tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    (tmp_path / "shop.spec").write_text(PLAIN)
-    (tmp_path / "log.ndjson").write_text('{"action": "Buy"}\n')
-    (tmp_path / "binding.toml").write_text("")
-    result = cli(*command.split())
-    assert result.code in (1, 2, 20)
-    assert "`network tcp`" in result.err and "shop.spec:2" in result.err
-
-
 # The same protocol without `tcp`: each connection is a process that relays its messages. A message
 # that a link has not relayed when it breaks is lost, and the notice follows the others.
 

@@ -76,6 +76,7 @@ from spectrace.proofs.smt.unbounded.history import History
 from spectrace.proofs.smt.unbounded.induction import Unbounded, encode
 from spectrace.proofs.smt.unbounded.small import Small
 from spectrace.proofs.smt.unbounded.theories.defaults import assume_default_thresholds, assume_sizes
+from spectrace.proofs.tcp import lower_tcp, reword_scope
 from spectrace.proofs.walks import find_violation, may_walk
 
 TIMEOUT = 10.0  # seconds for one attempt at a query
@@ -345,10 +346,11 @@ def search_unencoded(proof: Proof) -> None:
     """
 
     def search() -> None:
-        faulting = {x.name for x in lower(proof.instance).predicates if x.kind == "fault"}
+        instance = proof.original or proof.instance
+        faulting = {x.name for x in lower(instance).predicates if x.kind == "fault"}
         if {STEP_BOUND, *faulting}.isdisjoint(proof.unencoded):
             return
-        report = search_counterexample(proof.instance, proof.settings)
+        report = search_counterexample(instance, proof.settings)
         if report and report.result.error_kind is not ir.ErrorKind.NETWORK_FULL:
             proof.counterexample = report
 
@@ -389,6 +391,8 @@ def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
     instance = assume_default_thresholds(instance)
     if settings.fixes_sizes:
         instance = assume_sizes(instance, open_sizes(instance))
+    else:
+        instance = lower_tcp(instance)
     settings = replace(settings, timeout=settings.timeout or TIMEOUT, deadlock=False)
     decl = instance.model.instances.get(instance.name, InstanceDecl(instance.name))
     encoded = encode(instance.model, decl, find_switches(instance))
@@ -402,5 +406,5 @@ def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
     # `good` has the formula of each lemma and invariant, whose weight is the length of its text.
     weights = {name: len(formula.pos.sexpr()) for name, formula in encoded.good.items()}
     encoded.small = Small(instance, encoded.steps, weights, settings.end, settings.narrow)
-    proof.scope = tuple(encoded.scope())
+    proof.scope = tuple(reword_scope(encoded.scope()))
     return proof, encoded

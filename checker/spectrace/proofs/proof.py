@@ -139,6 +139,8 @@ class Proof:
     """Whether a search has added the lemma file of `instance`, and has not written it."""
     needed: dict[Query, tuple[str, ...]] = field(default_factory=dict)
     """For an undecided query, the lemmas and invariants that finite instances need to prove it."""
+    original: Instance | None = None
+    """The requested instance, if `instance` has a bag in place of its `network tcp` (tcp.py)."""
     is_walked: bool = False
     """Whether random walks have searched the given instance for a violation."""
 

@@ -149,6 +149,8 @@ def format_claim(proof: Proof) -> str:
     if proof.artefact.endswith(OF_BOUND):
         claim = proof.artefact.removesuffix(f" fails {OF_BOUND}")
         return f"{claim} depends on the bound, which a proof for any size does not assume"
+    if proof.artefact and proof.original:
+        return "no lemma can complete this proof, since it simplifies the connections"
     total = _count_queries(len(proof.obligations))
     untried = sum(map(proof.is_untried, proof.obligations))
     undecided = len(proof.status("unknown")) - untried
@@ -303,7 +305,8 @@ def _count_queries(count: int) -> str:
 
 
 def _reachability_properties(proof: Proof) -> list[str]:
-    return [prop.name for prop in proof.instance.properties if prop.kind == "reachable"]
+    properties = (proof.original or proof.instance).properties
+    return [prop.name for prop in properties if prop.kind == "reachable"]
 
 
 # The table

@@ -231,7 +231,7 @@ class Inductive(ProofResult):
 
     @property
     def _instance(self) -> Instance:
-        return self.proof.instance
+        return self.proof.original or self.proof.instance
 
     def _list_omissions(self) -> Iterator[NotChecked]:
         return account.note_failure(self._list_unproved(), self.proof.instance_failure)
@@ -306,7 +306,7 @@ class Inductive(ProofResult):
 
         hang = self._hang
         return {
-            **self._common_data(self.proof.instance),
+            **self._common_data(self._instance),
             **report.to_json(self.proof, self.total, self.not_checked),
             "hang": hang and {"property": hang.result.property, "trace": hang.data()["trace"]},
             "cvc5": self.confirmation and asdict(self.confirmation),

@@ -104,10 +104,12 @@ if TYPE_CHECKING:
         MessageType,
         Transition,
         Var,
+        address_field,
         hidden_var,
         sort_by_dependency,
     )
     from spectrace.core.spec.typed.model import (
+        CONNECTION,
         Action,
         Assume,
         Def,
@@ -117,13 +119,14 @@ if TYPE_CHECKING:
         MessageDecl,
         Model,
         NetworkKind,
+        ParamDecl,
         Property,
         Quorum,
         Receive,
         Temporal,
         VarDecl,
     )
-    from spectrace.core.spec.typed.operators.table import FALSE, TABLE, TRUE
+    from spectrace.core.spec.typed.operators.table import FALSE, TABLE, TRUE, fresh_name
     from spectrace.core.spec.typed.ranks import STEP_RANK
     from spectrace.core.spec.typed.removed_params import removed_sizes
     from spectrace.core.spec.typed.sequences import common_prefix_length
@@ -135,6 +138,7 @@ if TYPE_CHECKING:
         conjuncts,
         expressions_of,
         free_names,
+        map_expressions,
         parts,
         reads,
         rewrite,

@@ -17,6 +17,8 @@ from string import ascii_letters
 from spectrace.core.interface.errors import SpecErrors
 from spectrace.core.interface.files import Source
 from spectrace.core.interface.spec import RESERVED, Model, OpenSize, elem, ir, load_model, types
+from spectrace.proofs.smt.plan import LAST_CONNECTION
+from spectrace.proofs.tcp import lower_claims
 
 ANY_INT = "int"
 STAND_IN = 999983  # a size that no spec has
@@ -85,7 +87,8 @@ def _open(pattern: Pattern, expr: ir.Expr) -> Expression:
 
 def load_with_lines(model: Model, lines: Sequence[str]) -> Model:
     """Reads the text of a model again, followed by more declarations. Raises SpecErrors."""
-    return load_model(replace(model.source, text="\n".join([model.source.text, *lines, ""])))
+    text = "\n".join([model.source.text, *lines, ""])
+    return lower_claims(model, load_model(replace(model.source, text=text)))
 
 
 def load_with_lemma_lines(model: Model, lines: Sequence[str]) -> Model:
@@ -94,7 +97,7 @@ def load_with_lemma_lines(model: Model, lines: Sequence[str]) -> Model:
     lemmas = source.lemmas or Source(f"{PurePath(source.name).stem}.lemmas", "")
     modules = [module for module in source.imported if module is not lemmas]
     extended = replace(lemmas, text="\n".join([lemmas.text, *lines, ""]))
-    return load_model(replace(source, imported=(*modules, extended)))
+    return lower_claims(model, load_model(replace(source, imported=(*modules, extended))))
 
 
 def type_text(t: types.Type) -> str | None:
@@ -156,7 +159,7 @@ def _bound_text(b: object) -> str | None:
     match b:
         case int() | ir.Const(value=int()):
             return str(b if isinstance(b, int) else b.value)
-        case ir.Param(name=name):
+        case ir.Param(name=name) if name != LAST_CONNECTION:
             return name
         case ir.Apply(op="neg", args=(ir.Const(value=int(n)),)):
             return str(-n)

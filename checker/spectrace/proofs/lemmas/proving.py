@@ -21,7 +21,7 @@ from spectrace.proofs.lemmas.result import FoundLemmas
 from spectrace.proofs.lemmas.status import Status
 from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.smt import plan as p
-from spectrace.proofs.smt.plan import Answered
+from spectrace.proofs.smt.plan import LAST_CONNECTION, Answered
 
 MAX_EXPLORED = 10_000  # states in a search for a violation, if numbers or collections can grow
 
@@ -140,7 +140,8 @@ class LemmaProver:
         loaded = load(self.model, self.result.lemmas)
         lemmas = [prop for prop in loaded.properties if prop.name in self.result.names]
         model = replace(self.model, source=loaded.source)
-        if self.result.needs_lemma_file:  # the ghosts change the variables and steps too
+        # The ghosts change the variables and steps too. A lowered `network tcp` has none of these.
+        if self.result.needs_lemma_file and LAST_CONNECTION not in model.params:
             model = replace(loaded, instances=model.instances, capacities=model.capacities)
             model = replace(model, has_whole_logs=self.model.has_whole_logs)
         return replace(model, properties=(*self.model.properties, *lemmas))

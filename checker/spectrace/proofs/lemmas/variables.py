@@ -171,6 +171,9 @@ def _declare_message(flows: Flows, name: str) -> Variable:
     message = model.messages[name]
     record = flows.of_type(message.payload)
     parts: dict[int, Typed] = {i: (t, record[i]) for i, (_, t) in enumerate(message.payload.fields)}
+    # A field of the spec's own may hide the name of the connection.
+    hidden = (i for i, (x, _) in enumerate(message.payload.fields) if " " in x)
+    parts |= dict.fromkeys(hidden, (types.INT, None))
     receiver = message.to
     if (
         model.network.kind != "set" and not receiver and model.handlers.get(name)

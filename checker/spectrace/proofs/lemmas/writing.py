@@ -30,6 +30,8 @@ from spectrace.proofs.lemmas.variables import (
     is_order,
     is_position,
 )
+from spectrace.proofs.smt.plan import LAST_CONNECTION
+from spectrace.proofs.tcp import write_as_source
 
 IN_QUORUM = re.compile(r"(\w+) in \{0\}")  # in the test of a declared quorum (families.py)
 
@@ -101,7 +103,7 @@ class Writer:
         self._heads: dict[Term, str] = {}  # for each position, that of its channel's first message
         self._assumed: set[str] = set()  # premises that a claim need not repeat as guards
         head, premise, claim = self._write_clause()
-        self.text = head + (premise and f"{premise} implies ") + claim
+        self.text = write_as_source(model, head + (premise and f"{premise} implies ") + claim)
 
     @property
     def needs_lemma_file(self) -> bool:
@@ -275,8 +277,10 @@ class Writer:
     def _write_sent(self, variable: Variable, given: dict[int, str]) -> str:
         fields = [given.get(i, "_") for i in variable.parts if i >= 0]
         text = f"sent {variable.message}"
-        if set(fields) - {"_"}:
-            text += f"({', '.join(fields)})"
+        connection = fields.pop() if LAST_CONNECTION in self.model.params else "_"
+        fields = fields if set(fields) - {"_"} else []
+        fields += [f"connection = {connection}"] * (connection != "_")
+        text += f"({', '.join(fields)})" if fields else ""
         ends = (RECEIVER, "to"), (SENDER, "from")
         return text + "".join(f" {word} {given[i]}" for i, word in ends if i in given)
 

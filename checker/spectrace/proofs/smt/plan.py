@@ -26,6 +26,7 @@ DEADLOCK = "deadlock"  # all actions are disabled
 POSSIBLE = "possible"  # an action is enabled; the only query that should be satisfiable
 
 STEP_BOUND = "the bound of steps"  # the name of a bound with primes, which is not a property
+LAST_CONNECTION = "last connection"  # the parameter that a lowered `network tcp` has (../tcp.py)
 
 # Why a proof is vacuous, in the words of `check`.
 NO_START = "there is no initial state"

@@ -452,7 +452,7 @@ class Binder:
         """Binds `sent M(…)`. Its `to` is dropped if the network stores no receiver for M."""
         message = self.messages[e.message]
         assert message.sender or not e.sender, f"`from` would be ignored for {e.message}"
-        if message.has_connection:
+        if len(e.args) < len(message.payload.fields):  # any connection
             e = replace(e, args=(*e.args, None))
         return map_parts(e if message.to else replace(e, to=None), lambda a: self.expr(a, env))
 

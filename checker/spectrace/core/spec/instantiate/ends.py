@@ -17,7 +17,7 @@ from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import build, fit
 from spectrace.core.spec.typed.capacities import capacity_for_set
-from spectrace.core.spec.typed.connections import OTHER_END, REFUSED, USED
+from spectrace.core.spec.typed.connections import FINISHED, NOTICED, OTHER_END, REFUSED, USED
 from spectrace.core.spec.typed.model import CONNECTION, Action, Model, Receive
 from spectrace.core.spec.typed.operators.table import TRUE, apply, both, fresh_name, number
 from spectrace.core.spec.typed.subtyping import trim_capacity
@@ -112,7 +112,15 @@ class Ends:
             raise BindError(f"{e.process} and {e.peer} have no connection", e.span, hint)
         me = fit(self.binder.expr(e.me, env), end.me.type) if e.me else end.me
         other = fit(self.binder.expr(e.other, env), end.other.type) if e.other else end.other
-        return self.read(USED, replace(end, me=me, other=other))
+        end = replace(end, me=me, other=other)
+        return self._read_ended(e, end) if e.ended else self.read(USED, end)
+
+    def _read_ended(self, e: ir.Expr, end: End) -> ir.Expr:
+        if not self.has(NOTICED, end):
+            raise BindError("a running process does not keep its ended connections", e.span)
+        oldest = apply("range", number(0), self.read(NOTICED, end))
+        is_split = self.has(FINISHED, end)
+        return apply("union", oldest, self.read(FINISHED, end)) if is_split else oldest
 
     def extend(self, action: Action) -> Action:
         """Returns an action of the model that also sends, receives, closes or learns of a break."""

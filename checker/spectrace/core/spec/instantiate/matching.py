@@ -32,6 +32,7 @@ class MatchingMessages:
         self, e: ir.Sent, message: MessageType, variables: Mapping[str, types.Type]
     ) -> None:
         self.sent = e
+        self.message = message
         self.loops: list[tuple[str, ir.Expr]] = []  # names and domains, the innermost first
         self.arguments: list[tuple[str, ir.Expr]] = []  # likewise, names and values
         self.copies: ir.Expr = number(1)
@@ -40,7 +41,9 @@ class MatchingMessages:
         if isinstance(t, types.Union):
             self.matches = _apply("is", self.record, attr=message.name)
             self.record = _apply("project", self.record, attr=message.name)
-        wanted = [*e.args, None] if message.has_connection else [*e.args]
+        wanted = [*e.args, None][
+            : len(message.payload.fields)
+        ]  # any connection, unless it is named
         wanted += [*([e.to] if message.to else []), *([e.sender] if message.sender else [])]
         for value, (field, _) in zip(wanted, message.full.fields, strict=True):
             if value is not None:
@@ -79,6 +82,8 @@ class MatchingMessages:
     def _build_payload(self) -> ir.Expr:
         (t,) = types.children(self.sent.type)
         assert isinstance(t, types.Record)
+        if self.message.has_connection and len(t.fields) == len(self.message.payload.fields):
+            t = self.message.payload  # only the instance knows the range of the connections
         fields = [_apply("field", self.record, attr=name) for name, _ in t.fields]
         return _apply("record", *fields, attr=t)
 

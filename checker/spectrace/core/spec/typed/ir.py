@@ -314,6 +314,8 @@ class CurrentConnection(Expr):
     me: Expr | None
     other: Expr | None
     primed: bool = False
+    ended: bool = False
+    """In its place, the set of the connections that the process is done with."""
 
 
 @dataclass(frozen=True)

@@ -12,6 +12,7 @@ from spectrace.core.interface.spec import (
     guard_in_model,
     ir,
 )
+from spectrace.proofs.smt.plan import LAST_CONNECTION
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
@@ -22,6 +23,8 @@ def expand_enabled(theory: Theory, e: ir.Enabled) -> ir.Expr:
     """The condition under which the action is enabled. Raises NotEncodable."""
     if e.process in theory.byzantine.values:
         raise NotEncodable(f"`enabled {e.action}` of a process that may be Byzantine", HINT, e)
+    if LAST_CONNECTION in theory.model.params:
+        raise NotEncodable(f"`enabled {e.action}` with `network tcp`", HINT, e)
     if e.process in theory.stopping:
         raise NotEncodable(f"`enabled {e.action}`: stopped processes are not encoded", HINT, e)
     model = replace(theory.model, has_channel_ghosts=theory.keeps_order)

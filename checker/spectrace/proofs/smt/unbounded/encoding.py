@@ -534,6 +534,13 @@ def _evaluated_in_states(model: Model, decl: InstanceDecl) -> Iterator[tuple[str
         yield "bound", [decl.bound]
     if model.terminal is not None:
         yield "terminal", [model.terminal]
+    yield from list_temporal_conditions(model, decl)
+
+
+def list_temporal_conditions(
+    model: Model, decl: InstanceDecl
+) -> Iterator[tuple[str, list[ir.Expr]]]:
+    """Yields by name what liveness properties and refinements evaluate in every state."""
     for temporal in model.temporal:
         if model.checks(temporal.name, decl):
             yield temporal.name, [_conditions(temporal)]

@@ -566,7 +566,7 @@ class Evaluator(UnboundedOperators):
         def has(record: Parts) -> Formula:
             pairs = zip(record.values, wanted, strict=False)
             agree = [theory.equal(field, value) for field, value in pairs if value is not None]
-            is_sent = kind.is_in(self.net, [*record.values, *wanted[len(e.args) :]])
+            is_sent = kind.is_in(self.net, [*record.values, *wanted[len(record.values) :]])
             return all_of([theory.fits(element_type(e), record), *agree, is_sent])
 
         return Members(element_type(e), has)

@@ -33,6 +33,7 @@ from spectrace.core.spec.typed.operators import TABLE
 from spectrace.core.spec.typed.subtyping import TypeMismatch
 from spectrace.core.spec.typed.types import (
     BOOL,
+    INT,
     BagOf,
     Bool,
     Int,
@@ -226,7 +227,9 @@ class TypeChecker(ABC):
         if isinstance(value.type, Set | Unknown):
             return value
         if type(value) is ir.Sent:
-            record = Record(value.message, tuple(self.names.messages[value.message].fields))
+            # A further pattern is that for the connection.
+            fields = (*self.names.messages[value.message].fields, ("connection", INT))
+            record = Record(value.message, fields[: len(value.args)])
             return value.convert(ir.SentMessages, Set(record))
         text = self.text(e)
         hints: dict[type, str] = {

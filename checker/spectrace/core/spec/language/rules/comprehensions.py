@@ -27,6 +27,7 @@ from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.names import Report
 from spectrace.core.spec.language.rules.checker import TypeChecker
+from spectrace.core.spec.language.rules.connections import name_connection
 from spectrace.core.spec.language.rules.lookup import all_values
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.language.typenames import as_expr
@@ -102,6 +103,7 @@ def collect_set(
 ) -> ir.Expr:
     """`{body for …}`"""
     g, *rest = generators
+    g = replace(g, domain=name_connection(checker, g.domain, g.names[0], [*generators, body]))
     with _generator_scope(checker, g) as loop:
         where = _check_filter(checker, g)
         if rest:
@@ -151,7 +153,8 @@ def fold_generators(
         _check_operand(checker, kind, ir.Local(element(values.type), "_"), body)
         return ir.Apply(element(values.type), f"{kind}set", (values,), span=at)
     copied = _find_copied(checker, g.domain) if kind == "sum" else None
-    with _generator_scope(checker, replace(g, domain=copied or g.domain)) as loop:
+    items = name_connection(checker, copied or g.domain, g.names[0], [*generators, body])
+    with _generator_scope(checker, replace(g, domain=items)) as loop:
         where = _check_filter(checker, g)
         if copied and isinstance(loop.domain, ir.Sent):
             loop.domain = loop.domain.convert(ir.SentCopies, loop.domain.type)

@@ -6,40 +6,66 @@ several kinds of process have such identities, the kind must be written too: `cl
 
 from __future__ import annotations
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.hints import unwrap_hint
 from spectrace.core.spec.language.names import Process
 from spectrace.core.spec.language.rules.access import report_not_local
 from spectrace.core.spec.language.rules.checker import TypeChecker
+from spectrace.core.spec.language.syntax.trees import nodes
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.model import CONNECTION
 from spectrace.core.spec.typed.subtyping import same_declaration
-from spectrace.core.spec.typed.types import INT, Int, Option, Type, Unknown
+from spectrace.core.spec.typed.types import INT, Int, Option, Set, Type, Unknown
 
 Party = tuple[Process, ir.Expr | None]  # a kind of process, and an identity unless it is single
+ENDED = "ended_connections"
 EXPECTED = "a single process, or the identity of a process"
 
 
 def check_current_connection(checker: TypeChecker, e: s.Call) -> ir.Expr:
-    """Types `connection(peer)` in a process, and `connection(process, peer)` elsewhere."""
-    scope = checker.scope
-    checker.names.require_tcp("`connection`", e.span)
+    """Types `connection(peer)` in a process, and `connection(process, peer)` elsewhere.
+
+    `ended_connections` has the second form only, since no process may act on it.
+    """
+    scope, name = checker.scope, e.name.name
+    checker.names.require_tcp(f"`{name}`", e.span)
     checker.names.reads_connections = True
     scope.footprint.sent = scope.footprint.sent or e.span
     parties = [_check_party(checker, x) for x in e.args]
-    if len(parties) == 1 and scope.process and scope.where != "constant":
-        ident = scope.process.ident
+    process = scope.process if name != ENDED else None
+    if len(parties) == 1 and process and scope.where != "constant":
+        ident = process.ident
         scope.footprint.uses_self |= ident is not None
-        parties.insert(0, (scope.process, ir.Local(ident, "self") if ident else None))
+        parties.insert(0, (process, ir.Local(ident, "self") if ident else None))
     elif len(parties) != 2:
-        expected = "`connection(peer)`" if scope.process else "`connection(process, peer)`"
-        return checker.reject("E209", "`connection` needs to know whose it is", e.span, expected)
+        expected = "`connection(peer)`" if process else f"`{name}(process, peer)`"
+        return checker.reject("E209", f"`{name}` needs to know whose it is", e.span, expected)
     elif not scope.sees_network:
         report_not_local(checker, e.span, "the connection between two given processes")
     own, peer = parties
     if not (own and peer):
         return checker.placeholder(e.span)
-    return ir.CurrentConnection(INT, own[0].name, peer[0].name, own[1], peer[1], span=e.span)
+    current = ir.CurrentConnection(INT, own[0].name, peer[0].name, own[1], peer[1], span=e.span)
+    return replace(current, type=Set(INT), ended=True) if name == ENDED else current
+
+
+def name_connection(checker: TypeChecker, items: s.Expr, name: s.Ident, users: object) -> s.Expr:
+    """Turns `sent M` into `sent M(connection = _)`, if `users` ask for that field of its element.
+
+    Only then does the element have this field, so that equal messages otherwise count once.
+    """
+    if not (isinstance(items, s.Sent) and "tcp" in checker.names.networks):
+        return items
+    message = checker.names.messages.get(items.message.name)
+    args = items.args or []
+    members = (x for x in nodes(users) if isinstance(x, s.Member) and x.name.name == "connection")
+    is_wanted = any(isinstance(x.base, s.Name) and x.base.name == name.name for x in members)
+    has_own = not message or "connection" in dict(message.fields)
+    if not is_wanted or has_own or any(isinstance(x, s.Keyword) for x in args):
+        return items
+    keyword = s.Keyword(items.span, s.Ident(items.span, "connection"), s.Name(items.span, "_"))
+    return replace(items, args=[*args, keyword])
 
 
 def check_close(checker: TypeChecker, stmt: s.Close) -> ir.Close | None:

@@ -6,9 +6,11 @@ becomes two nested quantifiers, each over the set of all values of T.
 
 from __future__ import annotations
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.comprehensions import BOUND_NAME, as_set, bind_names
+from spectrace.core.spec.language.rules.connections import name_connection
 from spectrace.core.spec.language.rules.lookup import check_global, is_variable
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.typed import ir, types
@@ -24,7 +26,8 @@ def _nest_quantifiers(
     if not todo:
         return checker.boolean(e.body, f"the body of `{e.kind}`")
     binder, names = todo[0]
-    domain = check_binder_domain(checker, binder)
+    items = binder.domain and name_connection(checker, binder.domain, names[0], e)
+    domain = check_binder_domain(checker, replace(binder, domain=items))
     with checker.nested_scope():
         local = declare_element(checker, binder, names, domain)
         inner = _nest_quantifiers(checker, e, todo[1:])

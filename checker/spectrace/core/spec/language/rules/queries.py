@@ -29,6 +29,8 @@ from spectrace.core.spec.language.wording import describe, describe_fields, plur
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.subtyping import TypeMismatch, join
 
+CONNECTION_FIELD = "connection", types.INT
+
 
 def check_sent(checker: TypeChecker, e: s.Sent) -> ir.Expr:
     checker.scope.footprint.sent = checker.scope.footprint.sent or e.span
@@ -47,9 +49,15 @@ def check_sent(checker: TypeChecker, e: s.Sent) -> ir.Expr:
     ends = [(end.type, end.span or e.span) if end else None for end in (to, sender)]
     m.sent_sites.append(SentSite(e.span, *ends))
     args = e.args or []
-    # `sent M` without parentheses has `_` for every field.
-    if e.args is None and m.fields:
-        return ir.Sent(types.BOOL, m.name, (None,) * len(m.fields), to, sender, span=e.span)
+    connection: tuple[ir.Expr | None, ...] = ()
+    last = args[-1] if args and "connection" not in dict(m.fields) else None
+    if isinstance(last, s.Keyword) and last.name.name == "connection":
+        checker.names.require_tcp("`connection`", last.span)
+        args, connection = args[:-1], (check_pattern(checker, last.value, CONNECTION_FIELD),)
+    # `sent M` without parentheses has `_` for every field, and so has `sent M(connection = n)`.
+    if not args and (e.args is None or connection):
+        wildcards = (None,) * len(m.fields)
+        return ir.Sent(types.BOOL, m.name, wildcards + connection, to, sender, span=e.span)
     if len(args) != len(m.fields):
         text = f"`{m.name}` has {pluralize(len(m.fields), 'field')}, not {len(args)}"
         pattern = f"`{m.name}({', '.join(describe_fields(m.fields))})`; `_` matches anything"
@@ -57,7 +65,7 @@ def check_sent(checker: TypeChecker, e: s.Sent) -> ir.Expr:
     patterns = tuple(
         check_pattern(checker, a, field) for a, field in zip(args, m.fields, strict=True)
     )
-    return ir.Sent(types.BOOL, m.name, patterns, to, sender, span=e.span)
+    return ir.Sent(types.BOOL, m.name, patterns + connection, to, sender, span=e.span)
 
 
 def check_pattern(
