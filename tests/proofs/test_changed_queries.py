@@ -8,7 +8,7 @@ from written import write
 
 import spectrace
 from spectrace.core.interface.runtime import TimeLimitExceeded
-from spectrace.proofs import any_size, induction, walks
+from spectrace.proofs import any_size, false_lemmas, induction
 from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Answered, ProofPlan
@@ -214,8 +214,8 @@ def test_a_false_lemma_of_a_large_proof_is_refuted_before_any_query(tmp_path, un
 
 
 def test_a_sample_is_shown_if_walks_cannot_be_compiled(tmp_path, monkeypatch):
-    monkeypatch.setattr(walks, "MANY_QUERIES", 0)
-    monkeypatch.setattr(walks, "find_violation", lambda *_: None)
+    monkeypatch.setattr(false_lemmas, "MANY_QUERIES", 0)
+    monkeypatch.setattr(false_lemmas, "find_violation", lambda *_: None)
     result = prove(write(tmp_path, PARCELS + "lemma Wrong: signed == {}\n"))
     assert (result.exit, result.data()["property"], result.data()["queries"]) == (12, "Wrong", [])
 

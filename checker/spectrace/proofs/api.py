@@ -339,9 +339,9 @@ def _run_and_refute(
 
 def _refute_lemmas(options: ProveArguments, instance: Instance) -> Inductive | None:
     """Returns the result of a proof that a false lemma makes needless, before it is encoded."""
+    from spectrace.proofs.false_lemmas import find_false_lemma
     from spectrace.proofs.proof import Proof
     from spectrace.proofs.smt.plan import make_plan
-    from spectrace.proofs.walks import find_false_lemma
 
     settings = settings_of(options)
     if options.method == "bmc" or options.show or options.find_lemmas or settings.is_translated:

@@ -15,7 +15,6 @@ from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intende
 from spectrace.core.interface.runtime import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
-    enforce_deadline,
     seconds_left,
 )
 from spectrace.core.interface.search import (
@@ -27,7 +26,6 @@ from spectrace.core.interface.search import (
     find_errors,
 )
 from spectrace.core.interface.spec import (
-    DomainTooLarge,
     Instance,
     SpecReport,
     State,
@@ -36,15 +34,10 @@ from spectrace.core.interface.spec import (
 from spectrace.proofs import shares
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS
-from spectrace.proofs.smt.terms import TooLarge
-from spectrace.proofs.trial_sizes import with_wide_numbers
 
 WORK = 1_500_000  # about microseconds
 HANG_WORK = 600_000
 MIN_MEMORY = 200 << 20  # bytes; compiling takes about a quarter of that
-MANY_QUERIES = 80  # with fewer, the solver soon comes to a false lemma
-SAMPLES = 2
-SETBACKS = (TimeLimitExceeded, MemoryLimitExceeded, BindError, TooLarge, DomainTooLarge)
 
 
 def find_violation(instance: Instance, settings: Settings) -> SpecReport | None:
@@ -55,28 +48,6 @@ def find_violation(instance: Instance, settings: Settings) -> SpecReport | None:
 def may_walk(settings: Settings) -> bool:
     """Is there memory for walks in the middle of a proof? The compiler never frees its own."""
     return settings.memory is None or settings.memory >= MIN_MEMORY
-
-
-def find_false_lemma(instance: Instance, settings: Settings) -> SpecReport | None:
-    """Samples states before a large proof with lemmas, whose queries take long even to encode.
-
-    The samples compile nothing, so they cost a true proof little. Raises KeyboardInterrupt.
-    """
-    from spectrace.proofs.lemmas.samples import Violated, Walker
-
-    claims = [x.kind for x in instance.properties if x.kind != "reachable"]
-    if "lemma" not in claims or len(claims) * len(instance.actions) < MANY_QUERIES:
-        return None
-    try:
-        with suppress(*SETBACKS), enforce_deadline(shares.FIRST_SAMPLES.end_before(settings.end)):
-            walker = Walker(with_wide_numbers(instance), 0, repeats_faults=False)
-            for _ in range(SAMPLES):
-                walker.sample()
-    except Violated as violated:
-        # The swarm shortens its trace.
-        short = find_violation(instance, settings) if may_walk(settings) else None
-        return short or explain_walk(violated.instance, violated.states)
-    return None
 
 
 def find_hang(instance: Instance, settings: Settings) -> SpecReport | None:
