@@ -43,6 +43,8 @@ def test_the_configured_size_gives_a_state_with_marked_variables(prove):
 
 def test_an_invariant_that_is_inductive_as_configured_says_so(prove, monkeypatch):
     monkeypatch.setattr("spectrace.proofs.tla.api.search_sizes", lambda *_: None)
+    assert prove(ALARM, "CONSTANT Delay = 5").data()["cti"]["sizes"] == {"Delay": 6}
+    monkeypatch.setattr(refutation.CtiSearch, "ask_larger", lambda *_: None)
     result = prove(ALARM, "CONSTANT Delay = 5")
     assert (result.verdict, result.data()["inductive_as_configured"]) == ("unknown", True)
     assert "  the invariants are inductive at the configured size" in result.lines()
@@ -204,6 +206,7 @@ def test_inductive_as_configured_survives_a_search_that_uses_up_the_time(prove, 
     monkeypatch.setattr(refutation.CtiSearch, "ask_configured", ask_once)
     monkeypatch.setattr(Finder, "_search", run_out_of_time)
     monkeypatch.setattr("spectrace.proofs.tla.api.search_sizes", lambda *_: None)
+    monkeypatch.setattr(refutation.CtiSearch, "ask_larger", lambda *_: None)
     result = prove(ALARM, "CONSTANT Delay = 5", find_lemmas=True, time_limit=600)
     assert (result.verdict, result.data()["inductive_as_configured"]) == ("unknown", True)
 
