@@ -86,6 +86,7 @@ def test_a_ghost_that_misses_a_step_of_another_process_is_refuted(tmp_path):
     [
         ("require loans == 0", "E706"),
         ("Desk.loans := 0", "E706"),
+        ("seen := sent Lent from self to self", "`to` comes before `from`"),
         ("seen := exists r: Reader. holds[r]", r"`Reader.holds\[…\]` is that of another"),
     ],
 )

@@ -459,7 +459,7 @@ def _may_need_booleans(result: Inductive, instance: Instance) -> bool:
         # The state may be beyond the real capacities.
         measured, is_confirmed = with_trial_capacities(instance)
         return is_confirmed and bool(capacities_of(measured))
-    return proof.verdict is Verdict.UNKNOWN and not proof.stopped
+    return proof.verdict is Verdict.UNKNOWN and not (proof.stopped or proof.is_part_proved)
 
 
 def _prove_finite(
