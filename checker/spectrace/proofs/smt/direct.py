@@ -53,12 +53,18 @@ def substitute(f: z3.BoolRef, old: z3.ExprRef, new: z3.ExprRef) -> z3.BoolRef:
     return formula(z3.Z3_substitute(C_CONTEXT, f.ast, 1, _make_array([old]), _make_array([new])))
 
 
-def assume(solver: z3.Solver, terms: Iterable[z3.BoolRef]) -> None:
-    """Like `solver.add`. A solver with a context of its own gets copies of the terms.
+def make_context() -> z3.Context:
+    """Returns a context for the solvers of one proof. It costs about four milliseconds.
 
-    Z3's heuristics follow the ids of terms. In a new context, these do not depend on what the
-    process has proved before. It costs about three milliseconds.
+    Z3's heuristics follow the ids of terms, which in the main context depend on earlier proofs.
     """
+    context = z3.Context()
+    z3.Z3_enable_concurrent_dec_ref(context.ref())  # as in lock.py
+    return context
+
+
+def assume(solver: z3.Solver, terms: Iterable[z3.BoolRef]) -> None:
+    """Like `solver.add`. A solver with a context of its own gets copies of the terms."""
     if solver.ctx is not CONTEXT:
         vector = z3.AstVector()
         for term in terms:

@@ -49,7 +49,7 @@ from spectrace.core.interface.runtime import (
 from spectrace.core.interface.spec import InstanceDecl, Model
 from spectrace.proofs import shares
 from spectrace.proofs.smt import plan as p
-from spectrace.proofs.smt.direct import assume
+from spectrace.proofs.smt.direct import assume, make_context
 from spectrace.proofs.smt.plan import Answered, Query
 from spectrace.proofs.smt.timeouts import check, status_of
 from spectrace.proofs.smt.unbounded.encoding import Encoding
@@ -293,6 +293,10 @@ class Unbounded(Encoding):
         return self._decide(case, needed, timeout)
 
     @cached_property
+    def _context(self) -> z3.Context:
+        return make_context()
+
+    @cached_property
     def _matcher(self) -> CaseMatcher:
         whole = self.whole_messages  # this may declare relations, which `background` links
         axioms = self.background([formula.pos for formula in self.good.values()])
@@ -437,7 +441,7 @@ class Unbounded(Encoding):
     def _check(self, formulas: list[Any], timeout: float | None, seed: int) -> Any:
         """Returns Z3's sat, unsat or unknown from a new solver. Raises TimeLimitExceeded."""
         timeout = cap_timeout(self.end, timeout)
-        solver = z3.Solver(ctx=z3.Context())
+        solver = z3.Solver(ctx=self._context)
         solver.set("random_seed", seed)
         solver.set("auto_config", seed % 2 == 0)  # selects another strategy, which may succeed
         assume(solver, formulas)

@@ -21,7 +21,7 @@ from typing import Any
 import z3
 
 from spectrace.core.interface.runtime import cap_timeout, perf_counter
-from spectrace.proofs.smt.direct import assume
+from spectrace.proofs.smt.direct import assume, make_context
 from spectrace.proofs.smt.timeouts import MIN_SHARE, check, count_resources
 from spectrace.proofs.smt.unbounded.messages import MessageKind
 from spectrace.proofs.smt.unbounded.paths import ActionPath
@@ -60,6 +60,7 @@ class CaseMatcher:
         whole_messages: list[Any],
     ) -> None:
         self._sizes = sizes
+        self._context = make_context()
         self._costly = theory.costly_axioms()
         self._whole_messages = whole_messages
         self.theory = theory
@@ -98,7 +99,7 @@ class CaseMatcher:
             costly = self._costly if attempt.effort.is_costly else []
             problem = self._clauses.problem([*formulas, *further, *costly], attempt)
             problem = self.theory.sums.limit_axioms(problem, attempt.effort.sums)
-            solver = _solver(problem, attempt.effort, z3.Context())
+            solver = _solver(problem, attempt.effort, self._context)
             started = perf_counter()
             if check(solver, timeout, end=end, rlimit=attempt.effort.steps) == z3.unsat:
                 self._proofs[_key(case)] = case, problem  # the case keeps the ids in use
