@@ -243,7 +243,7 @@ def test_an_undecided_choice_of_a_set_is_explained(tmp_path, monkeypatch):
     claim = "invariant One: exists q in subsets(Shelf). len(q) == 1\n"
     report = str(prove(write(tmp_path, SHELVES + claim)))
     assert "likely cause: the `exists` over sets" in report
-    assert "inductive at Shelf = 3" in report and "no small instance" not in report
+    assert "inductive at Shelf = 4" in report and "no small instance" not in report
 
 
 @pytest.mark.slow
