@@ -33,7 +33,6 @@ from spectrace.core.spec.typed.connections import (
     OPENED,
     OTHER_END,
     USED,
-    begins_connection,
     count_older,
     read_connection,
 )
@@ -50,6 +49,10 @@ from spectrace.core.spec.typed.operators.table import (
     number,
 )
 from spectrace.core.spec.typed.traversal import Block
+
+# Of so many closed connections with unread messages, a crash cuts each on its own. The oldest of
+# them shares its cut with any further ones, or a long walk would meet countless outcomes.
+SEPARATE_LOSSES = 3
 
 
 class ConnectionFaults(Connections):
@@ -146,22 +149,20 @@ class ConnectionFaults(Connections):
         """Loses any number of the last messages on each connection that has ended."""
         if not (queue := self.read_queue(end)):
             return
-        positions = apply("indices", queue)
-        at = fresh_element(positions, "at")
-        has_ended = apply("lt", read_connection(queue, at), self.read(BROKEN, end))
-        subsets = apply("subsets", ir.SetOf(positions.type, at.name, positions, has_ended, at))
-        lost = fresh_element(subsets, LOSS)
-        behind = apply("add", at, number(1))
-        is_last = either(apply("eq", behind, apply("len", queue)), begins_connection(queue, behind))
-        is_suffix = either(apply("in_set", behind, lost), is_last)
-        yield ir.Choose(
-            lost.name, lost.type, subsets, ir.Quant(types.BOOL, "forall", at.name, lost, is_suffix)
-        )
-        is_kept = apply("not", apply("in_set", at, lost))
-        message = apply("seq", apply("index", queue, at))
-        yield self.write_queue(
-            end, ir.Fold(queue.type, "concat", at.name, positions, is_kept, message)
-        )
+        stop = ir.Local(apply("len", queue).type, fresh_name("stop"))
+        yield ir.LetStmt(stop.name, count_older(queue, self.read(BROKEN, end)))
+        for remaining in reversed(range(SEPARATE_LOSSES)):
+            last = read_connection(queue, apply("sub", stop, number(1)))
+            is_left = apply("lt", number(0), stop) if remaining else FALSE
+            start = ir.Local(stop.type, fresh_name("start"))
+            yield ir.LetStmt(
+                start.name, ir.If(stop.type, is_left, count_older(queue, last), number(0))
+            )
+            counts = apply("span", number(0), apply("sub", stop, start))
+            lost = fresh_element(counts, LOSS)
+            yield ir.Choose(lost.name, lost.type, counts, TRUE)
+            yield self.remove(end, apply("sub", stop, lost), stop)
+            stop = start
 
     def _leave(self, end: End, restarts: bool) -> Iterator[ir.Stmt]:
         """Moves an end to a connection that it may never have opened, and ends the older ones."""

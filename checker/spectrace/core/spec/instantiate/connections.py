@@ -154,9 +154,15 @@ class Connections(Ends):
         if queue := self.read_queue(end):
             stop = count_older(queue, apply("add", connection, number(1)))
             start = apply("sub", stop, last) if last else count_older(queue, connection)
-            older = apply("slice", queue, number(0), start)
-            newer = apply("slice", queue, stop, apply("len", queue))
-            yield self.write_queue(end, apply("concat", older, newer))
+            yield self.remove(end, start, stop)
+
+    def remove(self, end: End, start: ir.Expr, stop: ir.Expr) -> ir.Stmt:
+        """Removes a slice from the queue of the process."""
+        queue = self.read_queue(end)
+        assert queue
+        older = apply("slice", queue, number(0), start)
+        newer = apply("slice", queue, stop, apply("len", queue))
+        return self.write_queue(end, apply("concat", older, newer))
 
     # counters
 
