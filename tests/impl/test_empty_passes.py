@@ -44,7 +44,7 @@ reachable Goal: {goal}
 {liveness}
 terminal: {terminal}
 {scenario}
-instance small: Guest = {guests}
+instance small: Guest = {guests}{faults}
 """
 CORRECT = {
     "grants": "true",
@@ -56,6 +56,7 @@ CORRECT = {
     "liveness": "",
     "terminal": "true",
     "scenario": "",
+    "faults": "",
 }
 ENDS = "liveness Ends: forall g: Guest. asked[g] > 0 leads_to left[g]"
 SLIPS = {  # each is a flaw for some sizes
@@ -78,6 +79,7 @@ def write_spec(rng, slip, path):
         "guests": rng.randint(1, 2),
         "network": rng.choice(["set", "bag", "fifo", "tcp"]),
         "liveness": rng.choice(["", ENDS]),
+        "faults": rng.choice(["", "", ", fault crash(Guest) <= 1"]),
     }
     text = DESK.format(**CORRECT | fields | slip)
     if fields["network"] == "tcp":
@@ -85,6 +87,7 @@ def write_spec(rng, slip, path):
             "    on restart", "    on disconnect(Guest)\n        pass\n    on restart"
         )
     path.write_text(text)
+    path.with_suffix(".run.toml").write_text(rng.choice(["", "[sizes]\nvisits = 4\n"]))
     return fields["network"]
 
 
@@ -108,9 +111,10 @@ def test_what_check_fails_passes_no_simulation(name, chunk, tmp_path):
 
 
 @pytest.mark.slow(drafts=True)
-def test_the_spec_without_a_slip_passes(tmp_path):
+@pytest.mark.parametrize("network", ["set", "bag", "fifo", "tcp"])
+def test_the_spec_without_a_slip_passes(network, tmp_path):
     spec = tmp_path / "desk.spec"
-    spec.write_text(DESK.format(**CORRECT, visits=2, guests=2, network="bag"))
+    spec.write_text(DESK.format(**CORRECT, visits=2, guests=2, network=network))
     assert not spectrace.check(spec, engine="python").exit
     assert not spectrace.simulate(spec, seed=0, strict=True).exit
     for faults in ([], ["crash", "loss"]):
@@ -129,6 +133,10 @@ def test_what_never_happened_is_listed_unless_it_is_switched_off(tmp_path):
     result = spectrace.run(write_desk(tmp_path, leaves="served > visits"))
     reasons = {x.subject: x.reason for x in result.not_checked if not x.intended}
     assert reasons == {"Goal": "not reached", "Leave": "never enabled"}
+    spec = write_desk(tmp_path, **SLIPS["goal beyond the bound"])
+    spec.with_suffix(".run.toml").write_text("[sizes]\nvisits = 4\n")
+    reasons = {x.subject: x.reason for x in spectrace.run(spec).not_checked if not x.intended}
+    assert reasons == {"Goal": "reached only outside the instance"}
     result = spectrace.run(write_desk(tmp_path, leaves="visits > 5", goal="true"), strict=True)
     assert result.exit == 0, str(result)
 
@@ -146,6 +154,22 @@ def test_a_flaw_beyond_a_bound_fails_only_strict(tmp_path):
 
 
 @pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize(
+    "flaw",
+    [
+        {"granted": "4 // (2 - granted)"},
+        {"terminal": "forall g: Guest. 6 // (5 - served[g]) >= 0"},
+        {"visits": 64, "invariant": "served[g] < 65"},
+    ],
+    ids=["error", "not shown by nodes", "large"],
+)
+def test_no_doubt_beyond_a_bound_is_dropped(flaw, tmp_path):
+    result = spectrace.run(write_desk(tmp_path, **flaw))
+    assert result.verdict == "nothing_found"
+    assert [x.subject for x in result.not_checked if not x.intended] == ["beyond visits"]
+
+
+@pytest.mark.slow(drafts=True)
 def test_reconnects_do_not_hide_that_a_run_is_idle(tmp_path):
     spec = write_desk(tmp_path, network="tcp")
     greeting = "    var greeted: bool = false\n    action Greet\n        require not greeted\n"
@@ -157,8 +181,12 @@ def test_reconnects_do_not_hide_that_a_run_is_idle(tmp_path):
     assert "--duration" in [entry.subject for entry in result.not_checked]
 
 
+RETRY = (
+    "true\nsingle process Clock\n    var odd: bool = false\n    action Tick\n        odd := not odd"
+)
 LATE = {  # the flaw, a fix that only postpones it, and the exit code
     "deadlock": ({"grants": "n < 1"}, {"grants": "n < 2"}, 11),
+    "livelock": ({"grants": "n < 1"}, {"grants": "n < 1", "liveness": ENDS, "step": RETRY}, 13),
     "invariant": ({"invariant": "served[g] < 1"}, {"invariant": "not left[g]"}, 12),
 }
 
@@ -185,3 +213,13 @@ def test_the_walks_try_only_some_of_a_million_choices(tmp_path):
     )
     reasons = [entry.reason for entry in spectrace.run(spec, duration=1).not_checked]
     assert any("only some choices" in reason for reason in reasons)
+
+
+@pytest.mark.slow(drafts=True)
+def test_a_replay_finds_the_same_failure_by_other_steps(tmp_path):
+    crash, trace = ", fault crash(Desk) <= 1", tmp_path / "trace.itf.json"
+    flawed = write_desk(tmp_path, step="recovered' == recovered or granted > 0", faults=crash)
+    spectrace.simulate(flawed, seed=0).save(trace)
+    moved = write_desk(tmp_path, step="recovered' == recovered or granted < 2", faults=crash)
+    result = spectrace.run(moved, replay=trace)
+    assert result.exit == 12 and "but it fails by other steps" in str(result), str(result)

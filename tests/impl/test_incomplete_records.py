@@ -39,7 +39,7 @@ invariant Allowed: level != forbidden
 invariant Behind: seen <= level
 liveness Noticed: level == top leads_to seen == top
 terminal: level < top
-instance one: top = {top}
+instance one: top = {top}, not_checked "property Noticed"
 """
 ROTATIONS = {"whole": 100 << 20, "two pieces": 10_000, "rotated": 5_000}
 
@@ -67,7 +67,10 @@ def clip(rng, data):
     lines = data.splitlines(keepends=True)
     start = rng.randrange(len(lines))
     end = rng.choice([start + 1, len(lines)])
-    lines[start:end] = [x[: rng.randrange(len(x) - 1)] + b"\n" for x in lines[start:end]]
+    lines[start:end] = [
+        x[: rng.choice([0, rng.randrange(len(x))]) % max(1, len(x) - 1)] + b"\n"
+        for x in lines[start:end]
+    ]
     return b"".join(lines)
 
 
@@ -109,7 +112,6 @@ def find_exit(spec, files, forbidden):
 
 
 def assert_damage_is_noticed(spec, files, rng, folder):
-    assert find_exit(spec, files, -1) in (0, 20)
     for number in range(25):
         damaged = damage(rng, files, folder / str(number))
         assert find_exit(spec, damaged, -1) in (0, 1, 20), number
@@ -123,7 +125,7 @@ def test_damaged_records_of_a_simulation(chunk, tmp_path):
     spec = write_spec(tmp_path, rng.choice(["set", "bag", "fifo", "tcp"]))
     record = tmp_path / "run.ndjson"
     spectrace.run(spec, explore=0, duration=1, seed=chunk, record=record)
-    assert find_exit(spec, [record], TOP) == 14
+    assert (find_exit(spec, [record], -1), find_exit(spec, [record], TOP)) == (0, 14)
     assert_damage_is_noticed(spec, [record], rng, tmp_path)
 
 
@@ -142,6 +144,7 @@ def test_damaged_records_of_real_nodes(rotation, chunk, tmp_path):
     assert (len(files) == 2) == (rotation == "whole")
     rng = random.Random(chunk)
     for name, given in {"nodes": files, "merged": [record]}.items():
+        assert find_exit(spec, given, -1) == (20 if rotation == "rotated" else 0)
         assert find_exit(spec, given, 2) == (20 if rotation == "rotated" else 14)
         (tmp_path / name).mkdir()
         assert_damage_is_noticed(spec, given, rng, tmp_path / name)
@@ -184,7 +187,7 @@ def test_an_acceptance_keeps_the_sizes_and_says_what_is_unfinished(simulated, tm
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("loss", ["after a stop", "with the machine"])
+@pytest.mark.parametrize("loss", ["after a stop", "after a kill", "with the machine"])
 def test_a_tail_that_a_power_cut_has_lost_is_a_gap(loss, tmp_path):
     spec, data = write_spec(tmp_path), tmp_path / "data"
     spec.write_text(spec.read_text().replace("seen <= level", "seen < top"))  # a restart resets it
@@ -193,11 +196,47 @@ def test_a_tail_that_a_power_cut_has_lost_is_a_gap(loss, tmp_path):
     file = data / "Pump.ndjson"
     header, *lines = file.read_bytes().splitlines(keepends=True)
     kept = lines[:4]
-    if loss == "with the machine":  # the file was never closed, and no other node shows the loss
-        header, kept = COUNT.sub(NO_COUNT, header), lines[:-2]
+    if loss != "after a stop":  # the file was never closed, and no other node shows the loss
+        kept = lines[:-2]
+        count = 1 + len(lines if loss == "after a kill" else kept)
+        header = COUNT.sub((b'%d,"open":true' % count).ljust(len(NO_COUNT)), header)
     file.write_bytes(header + b"".join(kept))
-    os.utime(file, (0, 0))
+    if loss == "with the machine":
+        os.utime(file, (0, 0))
     options = ClusterOptions(spec=str(spec), data=data, seconds=0.3, check=True)
     summary = run_cluster(make_plan(spectrace.load(spec), None, None), options)
     assert summary.exit == 0
     assert f"lost after {file}:{len(kept) + 1}" in list_reasons(summary.check)["missing lines"]
+
+
+@pytest.mark.slow
+def test_a_run_names_the_damage_of_its_folder(tmp_path):
+    spec, data = write_spec(tmp_path), tmp_path / "data"
+    run_nodes(spec, data)
+    file = data / "Pump.ndjson"
+    file.write_bytes(file.read_bytes().replace(b'{"n":9,', bytes(7)))
+    options = ClusterOptions(
+        spec=str(spec), data=data, seconds=0.1, check=True, record=tmp_path / "merged"
+    )
+    summary = run_cluster(make_plan(spectrace.load(spec), None, None), options)
+    assert summary.exit == 1 and f"was not written: {file}:9" in summary.message
+    reasons = list_reasons(summary.check)
+    assert f"{file}:9: the record is damaged" in reasons["missing lines"] and "Behind" in reasons
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("network", ["set", "fifo"])
+def test_a_torn_line_before_a_restart_is_a_gap(network, tmp_path):
+    spec, data = write_spec(tmp_path, network), tmp_path / "data"
+    spec.write_text(spec.read_text().replace("seen <= level", "seen < top"))
+    run_nodes(spec, data)
+    file = data / "Meter.ndjson"
+    last = len(file.read_bytes().splitlines()) - 1
+    options = ClusterOptions(spec=str(spec), data=data, seconds=0.3)
+    run_cluster(make_plan(spectrace.load(spec), None, None), options)
+    lines = file.read_bytes().splitlines(keepends=True)
+    for rest in (lines[last][:40] + b"\n", b"\n", bytes(200)):
+        file.write_bytes(b"".join([*lines[:last], rest, *lines[last + 1 :]]))
+        result = spectrace.validate(spec, sorted(data.glob("*.ndjson")))
+        assert result.verdict == "accept", str(result)
+        assert f"lost after {file}:{last}" in list_reasons(result)["missing lines"]

@@ -158,4 +158,5 @@ def test_a_cluster_survives_partitions_and_kills(machines: Machines, tmp_path: P
         shifted = [{**line, "at": line["at"] + 3600 * hours} for line in lines]
         record.write_text("".join(json.dumps(line) + "\n" for line in shifted))
     assert spectrace.validate("raft", records).verdict == "accept"
-    assert spectrace.validate("raft", records[1:]).verdict != "accept"
+    incomplete = spectrace.validate("raft", records[1:], strict=True)
+    assert incomplete.exit == 20 and "there is no record of Server1" in str(incomplete)

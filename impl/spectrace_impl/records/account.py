@@ -8,7 +8,7 @@ for a property counts, so the specific ones come first.
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
 from spectrace.core.interface.machine import NEEDS_CHECK
@@ -42,17 +42,6 @@ def list_reached(follower: Follower) -> list[str]:
     return [x for x, taken in follower.witnesses.items() if left is None or taken - starts < left]
 
 
-def list_unreached(
-    instance: Instance, reached: Container[str], seen: Container[str]
-) -> Iterator[NotChecked]:
-    """The `reachable` properties without a witness. seen: those with one outside the instance."""
-    for prop in instance.properties:
-        if prop.kind == "reachable" and prop.name not in reached:
-            reason = "reached only outside the instance" if prop.name in seen else "not reached"
-            place = instance.model.place(prop)
-            yield NotChecked(Unchecked.PROPERTY, prop.name, reason, USE_CHECK, place)
-
-
 def list_unchecked_properties(
     instance: Instance,
     follower: Follower | None,
@@ -84,9 +73,9 @@ def list_unchecked_properties(
     if follower and len(follower.started) < follower.processes:
         supply(safety, "not every process has started", "run all, and give all their records")
     elif follower:
-        gaps = {**(gaps or {}), **describe_gaps(follower)}
-        for name, why in gaps.items():
+        for name, why in (own := describe_gaps(follower)).items():
             supply([name], why)
+        gaps = {**(gaps or {}), **own}
         # An invariant whose variables no step can write could not have failed.
         untaken = [x.name for x in instance.actions if not follower.step_counts[id(x)]]
         off = dict.fromkeys(find_disabled_actions(instance, untaken), "switched off")

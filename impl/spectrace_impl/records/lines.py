@@ -4,7 +4,7 @@ A node that is killed while writing leaves a *torn* line, and after its restart 
 the same line. So only the last line, or one before a restart, may be torn. Any other is damage.
 
 A file that has lost whole lines at its end would look like a shorter run. So its first line has
-room for the number of lines, which is filled in when the file is closed.
+room for the number of lines, and for a word: the file is still "open", or "continued" by another.
 """
 
 from __future__ import annotations
@@ -22,8 +22,8 @@ from spectrace.logs.files.encodings import DAMAGED
 from spectrace.logs.files.lines import Log, LogLine
 
 RECORDER_START = b'{"n":1,"at":'  # the beginning of a recorder's first line
-NO_COUNT = b"null".ljust(36)  # the value of `lines` while a file is written
-COUNT = re.compile(rb'(?<=,"lines":)(?:null|(\d+)(?:,"continued":true)?) +(?=}\n)')
+NO_COUNT = b"null".ljust(36)  # the first value of `lines`
+COUNT = re.compile(rb'(?<=,"lines":)(?:null|(\d+)(?:,"(\w+)":true)?) +(?=}\n)')
 
 
 class RecordInMemory(Log):
@@ -89,13 +89,13 @@ def describe_damage(place: str, what: str = "this line cannot be read") -> Usage
 
 
 def write_count(
-    file: BinaryIO, header: bytes, lines: int | None, is_continued: bool = False
+    file: BinaryIO, room: re.Match[bytes] | None, lines: int | None, state: bytes = b""
 ) -> None:
     """Fills in the number of lines, if the first one has room for it."""
-    if room := COUNT.search(header):
-        text = b"null" if lines is None else b"%d" % lines + b',"continued":true' * is_continued
+    if room:
+        text = b"null" if lines is None else b"%d" % lines
         file.seek(room.start())
-        file.write(text.ljust(len(room[0])))
+        file.write((b'%s,"%s":true' % (text, state) if state else text).ljust(len(room[0])))
 
 
 class CountingWriter:
@@ -115,4 +115,4 @@ class CountingWriter:
         self._file.write(text)
 
     def close(self) -> None:
-        write_count(self._file, self._header, self._lines)
+        write_count(self._file, COUNT.search(self._header), self._lines)

@@ -16,11 +16,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import islice
+from itertools import islice, pairwise
 
 import msgspec
 
 from spectrace.core.interface.diagrams import as_dict
+from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
 from spectrace.logs.files.lines import Log, LogLine
 from spectrace.logs.files.records import is_header
@@ -45,7 +46,7 @@ class Piece:
         self.nodes: set[str] = set()
         self.clocks: dict[Start, int] = {}  # the node's own entry, at its last step
         self.heard: dict[Start, tuple[int, LogLine]] = {}  # its largest entry in any clock
-        self.cuts: list[tuple[int, LogLine]] = []  # the clock and the line before each `gap`
+        self.cuts: list[tuple[int, LogLine]] = []  # the clock and the line before each loss
         lines = read_record(log, self.torn)
         first = next((line for line in lines if not is_header(line)), None)
         if first is None:
@@ -54,20 +55,20 @@ class Piece:
         self.number: int = first.data["piece"] if type(first.data.get("piece")) is int else 0
         self._note(first)
         for line in lines:
-            if self.number and line.data.get("n") not in (1, self._next):
+            has_skipped = line.number > self.last.number + 1 or line.number in self.torn[-1:]
+            if (self.number or has_skipped) and line.data.get("n") not in (1, self._next):
                 raise describe_damage(line.place, "lines are missing before this one")
+            is_restart = self.number and line.data.get("n") == 1 and self.clocks
+            if is_restart and (has_skipped or line.data.get("gap")):
+                self.cuts.append((max(self.clocks.values()), self.last))
             self._note(line)
         stated = first.data.get("lines", 0)
-        self.is_open = type(stated) is not int
-        self.lacking = 0 if self.is_open else max(0, stated - self.count)
-        if self.lacking and self.torn and self.torn[0] <= self.last.number:
-            raise describe_damage(f"{log.name}:{self.torn[0]}")
+        self.is_open = type(stated) is not int or "open" in first.data
+        self.lacking = max(0, stated - self.count) if type(stated) is int else 0
 
     def _note(self, line: LogLine) -> None:
         data = line.data
         self.count += 1
-        if data.get("gap") and self.clocks:
-            self.cuts.append((max(self.clocks.values()), self.last))
         self.last = line
         self._next = data["n"] + 1 if type(data.get("n")) is int else 1
         for node, clock in as_dict(data.get("clock")).items():
@@ -107,7 +108,10 @@ class Pieces:
         self._gaps: dict[str, list[int]] = {}
         for chain in self.chains:
             self._note_losses(chain)
-        recorded = {node for chain in self.chains for piece in chain for node in piece.nodes}
+        recorded: dict[str, Piece] = {}
+        for piece, node in ((chain[0], x) for chain in self.chains for x in chain[0].nodes):
+            if (other := recorded.setdefault(node, piece)) is not piece:
+                raise UsageError(f"{other.log.name} and {piece.log.name} both have steps of {node}")
         nodes = as_dict(self.header.data.get("nodes")) if is_whole else {}
         self.absent = [node for node in nodes if node not in recorded]
         if self.absent:
@@ -127,6 +131,10 @@ class Pieces:
             by_node.setdefault(min(piece.nodes) if is_of_node else piece, []).append(piece)
         for chain in by_node.values():
             chain.sort(key=lambda piece: piece.number)
+            for one, other in (x for x in pairwise(chain) if x[0].number == x[1].number):
+                raise UsageError(
+                    f"{one.log.name} and {other.log.name} are not pieces of one record"
+                )
             while not all(map(Piece.continues, chain[1:], chain)):
                 older = chain.pop(0)
                 self.unread += older.count + len(older.torn)

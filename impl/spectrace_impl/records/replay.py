@@ -483,9 +483,10 @@ class Replay(LineChecks):
             peer = connections.find_peer(step.action, self._params(data["params"], step))
             if data.get("peer") != peer:
                 raise LineRejected("behaviour", f"`peer` should be {peer or 'absent'}")
-        # If an old record lacks the steps before a restart, the variables in the line are trusted.
+        # If a record lacks the steps before a restart, the variables in the line are trusted.
         # That may replace the follower, and with it the compiled actions.
-        may_have_gap = kind == "restart" and self.may_lack_steps
+        is_new = node.name not in follower.started  # it starts, or is back after a gap
+        may_have_gap = kind == "restart" and (self.may_lack_steps or is_new)
         if may_have_gap and (logged := self._unrecorded_state(data, node)):
             before = self._continue_from(node, logged)
             follower = self.follower
@@ -498,7 +499,9 @@ class Replay(LineChecks):
         if self.own_requests:
             self._follow_requests(self.own_requests, data, node, step, received, own)
         node.running = True
-        if node.name not in follower.started:  # it starts, or is back after a gap
+        if is_new:
+            if self.earlier and kind == "restart":  # its messages are recorded from here on
+                self.earlier.begins[node.name] = (node.clock[node.name] >> 32) - 1, 1 << 62
             self._check_finding(follower.check_start(node.name, before))
         elif self.earlier and len(follower.started) < len(self.nodes):
             # Another node has not begun, or is in a gap, so the global state is not known.
@@ -530,8 +533,8 @@ class Replay(LineChecks):
     ) -> dict[str, Value] | None:
         """Returns the variables in a restart's line if they show that steps are missing before it.
 
-        That is so if some differ from the spec's, and all of these are durable. Otherwise it
-        returns None, and the line is checked as usual. In format 0, a node could persist a step and
+        That is so if some differ from the spec's, and all of these are durable or follow a gap.
+        Otherwise it returns None. In format 0, a node could persist a step and
         be killed before it recorded it.
         """
         now = self.follower.own(node.process, node.identity)
@@ -540,9 +543,10 @@ class Replay(LineChecks):
             return None
         logged = {v: self._variable(v, x, {}) for v, x in state.items()}
         differing = {v for v, x in logged.items() if not same(x, now[v])}
-        return (
-            logged if differing and all(self.instance.vars[v].durable for v in differing) else None
+        is_plausible = node.name in self.gaps or all(
+            self.instance.vars[v].durable for v in differing
         )
+        return logged if differing and is_plausible else None
 
     def _continue_from(self, node: RecordedNode, logged: dict[str, Value]) -> State:
         """Continues after missing steps of a node, as in a record that begins in mid-run.
@@ -562,7 +566,8 @@ class Replay(LineChecks):
             self._index_steps()
         self.follower.state = {v: old.state[v] for v in self.follower.state}
         for name, last in self.last_sent.items():
-            self.earlier.begins.setdefault(name, last)
+            if name in old.started:  # and so in no gap
+                self.earlier.begins.setdefault(name, last)
         # `begins` has the (START, NUMBER) up to which a node's messages need not be in the record.
         # The missing steps may have sent any number of them before the restart.
         self.earlier.begins[node.name] = self.last_sent.get(node.name, (0, 0))[0], 1 << 62

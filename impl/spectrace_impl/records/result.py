@@ -128,6 +128,7 @@ class RecordAnswer(Validated):
         return {
             "spec": recorded.instance.model.name,
             "lines": recorded.lines,
+            "unread": recorded.unread,
             "events": recorded.counts.total() + bool(rejection),
             "explained": recorded.counts.total(),
             "seconds": round(self.seconds, 3),
@@ -167,6 +168,8 @@ class RecordAnswer(Validated):
             claim = "the spec does not allow this line"
             if rejection.is_fault:
                 claim = "the spec has an evaluation error at this line"
+            elif rejection.reasons[0].startswith("a line is missing"):
+                claim = "a line is missing before this one"
             elif rejection.property:
                 claim = f"{rejection.property} is violated at this line"
             body = section("the line:", [f"--> {recorded.place}", json_text(recorded.line)])

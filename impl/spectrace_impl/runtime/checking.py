@@ -23,6 +23,7 @@ from spectrace.core.interface.spec import Instance
 from spectrace.logs.validation.validate import OpenGoal
 from spectrace_impl.records.account import list_unchecked_properties
 from spectrace_impl.records.faults import BREAKS
+from spectrace_impl.records.pieces import MISSING
 from spectrace_impl.records.record import RecordResult, validate_record
 from spectrace_impl.requests.history import LINEARIZABLE
 from spectrace_impl.runtime.plan import ClusterPlan
@@ -80,7 +81,10 @@ def check_records(
         except TimeoutError:
             reason = f"after Ctrl-C, the check of the records may take only {seconds:g} s"
         except (OSError, UsageError) as why:
-            reason = f"the records cannot be checked: {why}"
+            check = skip_check(plan, "the records cannot be checked", VALIDATE)
+            remedy = getattr(why, "hint", None) or VALIDATE
+            check.not_checked.append(NotChecked(Unchecked.EVENT, MISSING, str(why), remedy))
+            return check
     return skip_check(plan, reason, VALIDATE)
 
 

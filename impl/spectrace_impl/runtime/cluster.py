@@ -428,16 +428,7 @@ def run_cluster(
         reports = cluster.stop()
         if cluster.failure:
             raise UsageError(cluster.failure)
-        if options.record:
-            records = [folder / f"{name}.ndjson" for name in cluster.names]
-            with open_replacement(options.record) as file:
-                lines = merge_records(records, _find_fault(reports).get("fault"))
-                if options.record.name.endswith(".itf.json") and not options.only:
-                    file.write(convert_to_itf(plan.nodes.instance, lines, "a real run"))
-                else:
-                    with contextlib.closing(CountingWriter(file)) as writer:
-                        for line in lines:
-                            writer.write(line)
+        unrecorded = _write_record(cluster, options, _find_fault(reports).get("fault"))
         check = _check_run(cluster, options, patience)
     # If the records tell which actions were taken, list those that were not, and the faults of the
     # instance that did not happen. This run injects none, hence the empty arguments.
@@ -446,7 +437,25 @@ def run_cluster(
             list_untried_actions(plan, check.taken, check.answered, seconds, check.not_checked)
         )
         check.not_checked.extend(list_missing_faults(plan, check.taken, (), {}))
-    return _summarize(cluster, reports, options, check)
+    return _summarize(cluster, reports, options, check, unrecorded)
+
+
+def _write_record(cluster: Supervisor, options: ClusterOptions, fault: str | None) -> str | None:
+    """Merges the records for `--record`. Returns why that is not possible, if so."""
+    if not options.record:
+        return None
+    lines = merge_records([cluster.folder / f"{name}.ndjson" for name in cluster.names], fault)
+    try:
+        with open_replacement(options.record) as file:
+            if options.record.name.endswith(".itf.json") and not options.only:
+                file.write(convert_to_itf(cluster.plan.nodes.instance, lines, "a real run"))
+            else:
+                with contextlib.closing(CountingWriter(file)) as writer:
+                    for line in lines:
+                        writer.write(line)
+    except UsageError as why:
+        return f"{options.record} was not written: {why}"
+    return None
 
 
 def _check_run(cluster: Supervisor, options: ClusterOptions, seconds: float | None) -> RunCheck:
@@ -498,11 +507,12 @@ def _summarize(
     reports: dict[str, dict[str, Any]],
     options: ClusterOptions,
     check: RunCheck,
+    unrecorded: str | None = None,
 ) -> ClusterSummary:
     """Combines the final reports of the nodes into the result of the run."""
     faulty = _find_fault(reports)
     place = faulty.get("place")
-    problems = list(cluster.down.values())
+    problems = [*cluster.down.values(), *filter(None, [unrecorded])]
     # nodes that were up, and have ended without their summary
     silent = [
         name
@@ -541,7 +551,7 @@ def _summarize(
         place=place,
         steps={name: report.get("steps", 0) for name, report in reports.items()},
         data=str(options.data) if options.data else None,
-        recorded=str(options.record) if options.record else None,
+        recorded=str(options.record) if options.record and not unrecorded else None,
         exit=code,
         check=check,
         killed=frozenset(cluster.killed),

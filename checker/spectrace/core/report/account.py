@@ -115,6 +115,7 @@ def _describe_dropped_fairness(instance: Instance, refinement: BoundRefinement) 
     """It is as intended if another instance has fair actions, and checks the refinement."""
     model, name = instance.model, refinement.name
     others = (x for x in model.instances.values() if x.name != instance.name)
+    others = (x for x in others if not x.expect or x.expect.verdict == "holds")
     has_fair_actions = any(x.fair for x in model.actions)
     is_covered = any(
         model.checks(name, x) and (any(f for *_, f in x.fair) if x.fair else has_fair_actions)

@@ -21,6 +21,7 @@ repeated ones that change nothing (../node/recording.py).
 from __future__ import annotations
 
 import os
+import re
 import time
 from contextlib import suppress
 from pathlib import Path
@@ -58,6 +59,8 @@ class Journal:
         self.lines = 0
         self.has_gap = False  # the piece may have lost lines before `open`
         self.file = -1
+        self._start: BinaryIO | None = None  # the same file, to write the count in its first line
+        self._room: re.Match[bytes] | None = None
 
     def open(self, last: JournalChunk | None) -> bool:
         """Opens the newest piece and completes it with `last`, the lines of the last transaction.
@@ -82,8 +85,8 @@ class Journal:
         """Appends what the file lacks of `last`, and returns whether the piece can be continued."""
         has_rebooted = self.path.stat().st_mtime < time.time() - time.monotonic()
         with self.path.open("r+b") as file:
-            count = COUNT.search(header := file.readline())
-            write_count(file, header, None)
+            count = COUNT.search(file.readline())
+            write_count(file, count, None)
             size = file.seek(0, os.SEEK_END)
             if last.piece == self.piece:
                 file.seek(min(last.offset, size))
@@ -97,12 +100,14 @@ class Journal:
             file.seek(0)
             self.lines = sum(1 for _ in file)
         if count:  # a kill loses no line, unless the machine went down too
-            self.has_gap = int(count[1]) > self.lines if count[1] else has_rebooted
+            stated = int(count[1] or 0)
+            was_closed = stated == self.lines and not count[2]
+            self.has_gap = stated > self.lines or (has_rebooted and not was_closed)
         return self.lines > 1  # the second line has the state of the node
 
     def begin_piece(self) -> None:
         """Moves the current piece to NAME.ndjson.old, and opens an empty one."""
-        self.close(is_continued=True)
+        self.close(b"continued")
         if self.path.exists() and self.path.stat().st_size:
             os.replace(self.path, older_path(self.path))
         self.file = os.open(self.path, os.O_WRONLY | os.O_APPEND | os.O_CREAT | os.O_TRUNC, 0o666)
@@ -136,13 +141,23 @@ class Journal:
             rest = rest[os.write(self.file, rest) :]
         self.size += len(text)
         self.lines += text.count(b"\n")
+        self._write_count(b"open")
 
-    def close(self, is_continued: bool = False) -> None:
+    def _write_count(self, state: bytes) -> None:
+        if self._start is None:  # `file` can only append
+            self._start = self.path.open("r+b", buffering=0)
+            with self.path.open("rb") as file:
+                self._room = COUNT.search(file.readline())
+        write_count(self._start, self._room, self.lines, state)
+
+    def close(self, state: bytes = b"") -> None:
         if self.file >= 0:
+            with suppress(OSError):  # it then counts as still open
+                self._write_count(state)
             os.close(self.file)
-            with suppress(OSError), self.path.open("r+b") as file:  # it then counts as still open
-                write_count(file, file.readline(), self.lines, is_continued)
-        self.file = -1
+        if self._start:
+            self._start.close()
+        self.file, self._start = -1, None
 
 
 def has_later_writes(path: Path, last: JournalChunk | None) -> bool:

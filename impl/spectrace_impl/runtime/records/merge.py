@@ -16,14 +16,14 @@ import msgspec
 from spectrace.logs.files.lines import Log, LogLine
 from spectrace_impl.records.merge import merge_lines
 from spectrace_impl.records.pieces import Pieces
-from spectrace_impl.runtime.records.journal import older_path
+from spectrace_impl.runtime.records.journal import list_pieces
 
-OF_PIECE = ("piece", "lines", "continued")  # keys of a header that are about its file
+OF_PIECE = ("piece", "lines", "open", "continued")  # keys of a header that are about its file
 
 
 def list_logs(files: Iterable[Path]) -> list[Log]:
-    """All pieces of these records."""
-    paths = (path for file in files for path in (older_path(file), file))
+    """The contiguous pieces of these records."""
+    paths = (path for file in files for path in list_pieces(file))
     return [Log(str(path)) for path in paths if path.exists() and path.stat().st_size]
 
 

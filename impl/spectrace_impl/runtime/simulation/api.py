@@ -119,6 +119,7 @@ def run(
         not_checked=not_checked,
     )
     rates = options.validate()
+    options = replace(options, seed=arguments.choose_seed(seed))  # one for both simulations
     model = model_of(spec)
     itf = None
     if replay is not None:

@@ -9,49 +9,51 @@ a failure, so it is no verdict: it is shown, and listed as not checked.
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import replace
 
-from spectrace.core.interface.errors import BindError, UsageError
+from spectrace.core.interface.errors import BindError
 from spectrace.core.interface.reports import DeclaredIn, NotChecked, Unchecked, mark_intended
-from spectrace.core.interface.spec import ir
+from spectrace_impl.runtime.goals import STALL
 from spectrace_impl.runtime.simulation.result import Run
 
 GROWTH = ((2, 1), (2, 0), (1, 1))  # times and plus; the first that the spec allows
-MAX_BOUND = 64  # walks would seldom get beyond a larger one
 
 
 def look_beyond(
     result: Run, simulate: Callable[[dict[str, int]], Run], declared: Sequence[str]
 ) -> Run:
     """Adds to a passing run what happens beyond its bounds. simulate: takes the changed sizes."""
-    bounds = {x: n for x, n in result.progress.bounds.items() if n < MAX_BOUND}
-    if not bounds:
+    bounds = result.progress.bounds
+    larger = None
+    for times, plus in GROWTH if bounds else ():
+        raised = {name: times * value + plus for name, value in bounds.items()}
+        with suppress(BindError):  # an assumption may exclude these sizes
+            larger, result = simulate(raised), replace(result, raised=raised)
+            if larger.verdict != "spec_fault":  # a fixed range may be too small, and hide a flaw
+                break
+    if not bounds or not (reason := _describe_doubt(result, larger)):
         return result
     subject = f"beyond {' and '.join(bounds)}"
-    for times, plus in GROWTH:
-        raised = {name: times * value + plus for name, value in bounds.items()}
-        try:
-            larger = simulate(raised)
-        except (BindError, UsageError):  # an assumption may exclude these sizes
-            continue
-        error = larger.outcome.error
-        if not (
-            error and isinstance(error.node, ir.Fit)
-        ):  # a fixed range may be too small for them
-            break
-    else:
-        reason = "the assumptions or ranges of the spec allow no larger values"
-        entry = NotChecked(Unchecked.STATES, subject, reason, "try -D", intended=True)
-        return replace(result, omissions=[*result.omissions, entry])
-    result = replace(result, raised=raised)
-    if larger.verdict == "nothing_found":
-        return result
-    failure = f"{larger.property} is violated" if larger.property else "the run fails"
-    reason = f"{failure} with {result.format_raised()}, which the instance does not allow"
-    entry = NotChecked(Unchecked.STATES, subject, reason, "repeat the command with that")
-    (entry,) = mark_intended(
-        [entry], [*declared, *result.plan.nodes.instance.intended], DeclaredIn.FLAG
-    )
+    entry = NotChecked(Unchecked.STATES, subject, reason, "repeat the command with that -D")
+    patterns = [*declared, *result.plan.nodes.instance.intended]
+    (entry,) = mark_intended([entry], patterns, DeclaredIn.FLAG)
+    is_shown = larger and larger.verdict != "nothing_found" and not entry.intended
     return replace(
-        result, beyond=None if entry.intended else larger, omissions=[*result.omissions, entry]
+        result, beyond=larger if is_shown else None, omissions=[*result.omissions, entry]
     )
+
+
+def _describe_doubt(result: Run, larger: Run | None) -> str | None:
+    """Why the larger run is no pass, unless that is also true of the first one."""
+    if larger is None:
+        return "the spec's assumptions do not allow raising them together"
+    where = f"with {result.format_raised()}, which the instance does not allow"
+    if larger.verdict != "nothing_found":
+        return f"{f'{larger.property} is violated' if larger.property else 'the run fails'} {where}"
+    known = {entry.subject for entry in result.omissions if not entry.intended}
+    safety = {x.name for x in larger.plan.nodes.instance.properties if x.kind != "reachable"}
+    for entry in larger.omissions:
+        if not entry.intended and entry.subject in {STALL, "--explore", *safety} - known:
+            return f"{where}, {entry.title} is not checked: {entry.reason}"
+    return None

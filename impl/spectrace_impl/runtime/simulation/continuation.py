@@ -10,35 +10,37 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import partial
 
+from spectrace.core.interface.errors import StopCause, UnsupportedError
 from spectrace.core.interface.search import CountedSwarm, Trace, Verdict, start_in
-from spectrace.core.interface.spec import Instance, State, bind
+from spectrace.core.interface.spec import FAULT_VARIABLES, Instance, State, bind
 from spectrace_impl.runtime.simulation.traces import add_failing_step
 
 WORK = 500_000  # about microseconds
-FAULTS = ("crash", "stop", "disconnect", "loss", "duplication")
 
 
 def continue_to_failure(
-    instance: Instance, trace: Trace, seed: int, claim: str, has_faults: bool
-) -> Trace | None:
-    """The trace with further steps that end in a failure, if the walks find one.
+    instance: Instance, seed: int, was_deadlock: bool, has_faults: bool, trace: Trace
+) -> tuple[Trace, str] | None:
+    """The trace with further steps that end in a failure, and its name, if the walks find one.
 
-    claim: how the trace has failed before. has_faults: the budgets may be spent further.
-    Raises UnsupportedError.
+    has_faults: the budgets may be spent further. Raises BindError and UnsupportedError.
     """
     # Without `terminal` and liveness, a spec may simply have finished.
-    deadlock = claim.startswith("deadlock") or bool(instance.model.terminal or instance.temporal)
+    deadlock = was_deadlock or bool(instance.model.terminal or instance.temporal)
     start = bind(replace(instance.model, capacities={}), instance.name, instance.sizes)
-    temporal = tuple(x for x in start.temporal if claim == f"violated {x.name}")
-    start = replace(start, temporal=temporal, refinements=(), scenarios=())
-    skipped = ("byzantine", *(() if has_faults else FAULTS))
+    start = replace(start, refinements=(), scenarios=())
+    skipped = ("byzantine", *(() if has_faults else FAULT_VARIABLES))
     adapt = partial(_restrict, trace.states[-1], skipped)
     result = CountedSwarm(start, seed, WORK, deadlock, None, adapt).run()
+    if result.stopped_by is StopCause.MEMORY:
+        raise UnsupportedError("they have run out of memory")
     if result.trace is None:
         return None
     loop = None if result.trace.loop is None else len(trace) + result.trace.loop
     longer = Trace(trace.initial, (*trace.steps, *result.trace.steps), loop=loop)
-    return add_failing_step(instance, longer) if result.verdict is Verdict.SPEC_FAULT else longer
+    if result.verdict is Verdict.SPEC_FAULT:
+        longer = add_failing_step(instance, longer)
+    return longer, f"{result.verdict.value} {result.property or ''}".rstrip()
 
 
 def _restrict(state: State, skipped: tuple[str, ...], instance: Instance) -> Instance:

@@ -41,7 +41,7 @@ from spectrace.core.interface.spec import (
     ir,
     types,
 )
-from spectrace_impl.records.account import USE_CHECK, describe_gaps, list_reached
+from spectrace_impl.records.account import USE_CHECK, describe_gaps
 from spectrace_impl.records.faults import read_budgets
 from spectrace_impl.runtime.account import list_uncrashable
 from spectrace_impl.runtime.goals import DEADLOCK
@@ -98,6 +98,7 @@ class Explorer:
         self._player = player
         self._plan = player.plan
         self._sizes = dict(sizes)
+        self._declared_sizes: dict[str, Value] = {}
         self._keywords = keywords
         self._timing = timing
         self._declared = declared
@@ -154,6 +155,7 @@ class Explorer:
                 yield bind_with(instance.sizes, ()), True
 
         declared = bind_with({})
+        self._declared_sizes = declared.sizes
         names = sorted(plan.protocol.sizes.keys() & local.sizes.keys())
         settings = {x: local.sizes[x] for x in names if not _is_lifted(local.sizes[x])}
         is_changed = not settings.items() <= declared.sizes.items()
@@ -204,7 +206,7 @@ class Explorer:
     ) -> Simulator | None:
         """weights: those of the time-outs that could not happen; if that goes on, they get 0."""
         summary = self.summary
-        is_own = may_hang  # it has no more faults than the instance
+        is_own = may_hang and instance.sizes == self._declared_sizes  # and so its own faults
         may_hang &= not self.hangs.is_final
         entries = [NotChecked(Unchecked.PROPERTY, x.name, "", "") for x in instance.temporal]
         for entry in mark_intended(entries, self._declared):
@@ -238,8 +240,7 @@ class Explorer:
             raise TimeLimitExceeded
         if swarm.skips_choices:
             self._omit("the walks try only some choices of an action that has thousands", True)
-        if is_own:
-            summary.reached.update(result.witnesses)
+        (summary.reached if is_own else summary.reached_outside).update(result.witnesses)
         taken = {name for name, n in result.fired.items() if n and name not in switched_off}
         summary.counts.update(x for x in taken if not self._plan.protocol.needs_client(x))
         spans = {action.span for action in instance.actions if action.name in taken}
@@ -331,7 +332,7 @@ class Explorer:
         summary.counts += run.outcome.counts
         summary.injected |= run.outcome.injected
         if shadow := run.shadow:
-            summary.reached.update(list_reached(shadow))
+            summary.reached_outside.update(shadow.witnesses)
             summary.gaps |= {x: f"in a short run, {y}" for x, y in describe_gaps(shadow).items()}
             if shadow.left_bound_at is not None or shadow.may_be_cut(run.outcome.error):
                 return None

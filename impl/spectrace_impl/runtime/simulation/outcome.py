@@ -31,8 +31,10 @@ class Exploration:
     hang: SpecReport | None = None  # a deadlock or a violation of liveness
     hang_lasts: bool = False  # while the nodes go on by themselves
     obstacle: Obstacle | None = None  # to the next step of `--replay`
-    traced_steps: int | None = None  # those of `--replay`, if the failure comes after them
+    traced_steps: int | None = None  # those of `--replay`, if walks have gone on after them
+    has_other_trace: bool = False  # the failure of `--replay` remains, but not after its steps
     reached: set[str] = field(default_factory=set)  # `reachable` properties, within the instance
+    reached_outside: set[str] = field(default_factory=set)
     dismissed: dict[str, str] = field(default_factory=dict)  # property → why that is no failure
     injected: set[FaultDecl] = field(default_factory=set)
     gaps: dict[str, str] = field(default_factory=dict)  # property → why it is listed as not checked

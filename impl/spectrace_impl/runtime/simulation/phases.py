@@ -20,7 +20,7 @@ from spectrace.core.interface.files import open_replacement
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.spec import Value
 from spectrace_impl.local_instance import size_name_of
-from spectrace_impl.records.account import USE_CHECK, list_reached, list_unreached
+from spectrace_impl.records.account import USE_CHECK, list_reached
 from spectrace_impl.records.faults import Budgets, read_budgets
 from spectrace_impl.records.lines import CountingWriter
 from spectrace_impl.records.liveness import Obligations
@@ -44,7 +44,12 @@ from spectrace_impl.runtime.simulation.metrics import Metrics
 from spectrace_impl.runtime.simulation.outcome import RunOutcome
 from spectrace_impl.runtime.simulation.player import KeptRecord, Player
 from spectrace_impl.runtime.simulation.progress import check_progress
-from spectrace_impl.runtime.simulation.result import Run, find_departure, result_of
+from spectrace_impl.runtime.simulation.result import (
+    Run,
+    find_departure,
+    find_other_sizes,
+    result_of,
+)
 from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import Simulator
 
@@ -254,7 +259,9 @@ def report(setup: Setup, played: Played) -> Run:
         outcome.exploration = played.explorer.summary
     outcome.omissions += _list_unused_settings(setup, cluster)
     if options.check and shadow and options.replay is None:
-        outcome.exploration.reached.update(list_reached(shadow))
+        # Without walks, nothing runs at the instance's sizes, and those of the settings must do.
+        if not (outcome.exploration.walks and find_other_sizes(cluster, setup.sizes)):
+            outcome.exploration.reached.update(list_reached(shadow))
         outcome.omissions += _list_unreached(plan, outcome)
     departure = find_departure(played.reported, setup.sizes)  # before the recovery takes steps
     progress = check_progress(cluster) if played.is_timed and not outcome.has_failed else None
@@ -277,7 +284,14 @@ def report(setup: Setup, played: Played) -> Run:
 def _list_unreached(plan: ClusterPlan, outcome: RunOutcome) -> Iterator[NotChecked]:
     """What the spec claims to be possible, and nothing has shown."""
     local = plan.nodes.instance
-    yield from list_unreached(local, outcome.exploration.reached, outcome.witnesses)
+    explored = outcome.exploration
+    for prop in (x for x in local.properties if x.kind == "reachable"):
+        if prop.name not in explored.reached:
+            is_seen = prop.name in {*explored.reached_outside, *outcome.witnesses}
+            reason = "reached only outside the instance" if is_seen else "not reached"
+            yield NotChecked(
+                Unchecked.PROPERTY, prop.name, reason, USE_CHECK, local.model.place(prop)
+            )
     for scenario in local.model.scenarios:
         if local.name in scenario.instances or not scenario.instances:
             reason, place = "no run evaluates a scenario", local.model.place(scenario)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, replace
+from functools import partial
 from io import BytesIO
 from typing import Any, TypeVar
 
@@ -29,7 +30,7 @@ from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import Simulator
 from spectrace_impl.runtime.simulation.traces import add_failing_step, judge_end, read_trace
 
-FAILURE = re.compile(r": ((?:violated|deadlock|spec_fault)\b.*)")  # in the description of a trace
+PASSING = re.compile(r": a (witness|shortest trace)")  # in the description of no counterexample
 S = TypeVar("S", bound=Simulator)
 
 
@@ -108,31 +109,32 @@ class Player:
         trace = trace if obstacle else add_failing_step(instance, trace)
         claim = str(as_dict(itf.get("#meta")).get("description"))
         cluster = self._play_trace(instance, trace, claim, obstacle)
-        outcome, failure = cluster.outcome, FAILURE.search(claim)
-        if (
-            not (self.check and failure)
-            or obstacle
-            or outcome.has_failed
-            or outcome.exploration.hang
-        ):
+        if obstacle or _has_failure(cluster) or not self.check or PASSING.search(claim):
             return cluster
         from spectrace_impl.runtime.simulation.continuation import continue_to_failure  # slow
 
         # Faults that were added to read the file have no real budgets.
         has_faults = read_budgets(instance) == read_budgets(local)
+        reason = None
+        walk = partial(continue_to_failure, instance, self.seed, ": deadlock" in claim, has_faults)
+        is_other = False
         try:
-            longer = continue_to_failure(instance, trace, self.seed, failure[1], has_faults)
+            found = walk(trace)
+            # The trace may have spent a fault that the same failure now needs at another time.
+            if not found and (other := walk(Trace(trace.initial, ()))) and f": {other[1]}" in claim:
+                found, is_other = other, True
         except (BindError, UnsupportedError) as why:
-            reason = f"nothing after the trace was tried: {why.text}"
-            outcome.omissions.append(
-                NotChecked(Unchecked.CONFIGURATION, "--replay", reason, USE_CHECK)
-            )
-            return cluster
-        if longer:
-            further = self._play_trace(instance, longer, claim, None)
-            if further.outcome.has_failed or further.outcome.exploration.hang:
-                further.outcome.exploration.traced_steps = len(trace)
-                return further
+            reason = f"no walks have gone on after the trace: {why.text}"
+        else:
+            if found and _has_failure(further := self._play_trace(instance, *found, None)):
+                cluster = further
+                cluster.outcome.exploration.has_other_trace = is_other
+            elif found:
+                reason = f"the checker has a later failure ({found[1]}) that nodes do not show"
+            cluster.outcome.exploration.traced_steps = len(trace)
+        if reason:
+            entry = NotChecked(Unchecked.CONFIGURATION, "--replay", reason, USE_CHECK)
+            cluster.outcome.omissions.append(entry)
         return cluster
 
     def _play_trace(
@@ -189,3 +191,8 @@ class Player:
         )
         cluster.follow(instance, trace)
         return cluster
+
+
+def _has_failure(cluster: Replay) -> bool:
+    outcome = cluster.outcome
+    return bool(outcome.has_failed or outcome.exploration.hang or outcome.missed)

@@ -219,6 +219,7 @@ class Run(CommandResult):
             further = (
                 "" if steps is None else f", and continued after its {format_count(steps, 'step')}"
             )
+            further = ", but it fails by other steps" if explored.has_other_trace else further
             yield f"  replayed from {self.replayed}{further}"
         elif explored.has_failed or self._get_hang():
             is_short = explored.has_failed and explored.short_runs
@@ -410,12 +411,17 @@ def _format_events(outcome: RunOutcome) -> Iterator[str]:
 
 def find_departure(cluster: Simulator, given: dict[str, Value]) -> Departure | None:
     """The first thing in a run that its instance does not allow, at the user's sizes."""
-    shadow, outcome, local = cluster.shadow, cluster.outcome, cluster.plan.nodes.instance
+    shadow, outcome = cluster.shadow, cluster.outcome
     if shadow and shadow.departure:
         return shadow.departure
     if shadow and not cluster.traced_sizes and shadow.may_be_cut(outcome.error):
         reason = "the instance's `bound` reads this variable, and may exclude this step"
         return Departure("bound", "bound", shadow.step_number + 1, reason)
+    return find_other_sizes(cluster, given)
+
+
+def find_other_sizes(cluster: Simulator, given: dict[str, Value]) -> Departure | None:
+    local = cluster.plan.nodes.instance
     declared = given
     with suppress(BindError):  # only the settings may give a size
         declared = sizes_of(local.model, find_declaration(local.model, local.name), given)
