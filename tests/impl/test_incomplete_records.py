@@ -142,6 +142,10 @@ def test_damaged_records_of_real_nodes(rotation, chunk, tmp_path):
     assert summary.exit == 0
     files = sorted(tmp_path.glob("data/*.ndjson*"))
     assert (len(files) == 2) == (rotation == "whole")
+    if rotation == "whole":  # a gap hides no violation before it
+        short = tmp_path / "short.ndjson"
+        short.write_bytes(b"".join(files[1].read_bytes().splitlines(keepends=True)[:8]))
+        assert [find_exit(spec, [files[0], short], level) for level in (1, -1)] == [14, 20]
     rng = random.Random(chunk)
     for name, given in {"nodes": files, "merged": [record]}.items():
         assert find_exit(spec, given, -1) == (20 if rotation == "rotated" else 0)

@@ -37,7 +37,7 @@ from spectrace_impl.records.checks import LineRejected
 from spectrace_impl.records.follower import Follower
 from spectrace_impl.records.header import Chosen, choose_instance, has_other_requests
 from spectrace_impl.records.merge import merge_lines
-from spectrace_impl.records.pieces import MISSING, Pieces
+from spectrace_impl.records.pieces import EARLIER, MISSING, Pieces
 from spectrace_impl.records.replay import Replay
 from spectrace_impl.records.requests import PARTIAL
 from spectrace_impl.records.unfinished import OpenGoals
@@ -119,6 +119,11 @@ def validate_record(
     """
     pieces = Pieces(logs)
     header = choose_instance(model, pieces.header, chosen)
+    if header.data.get("gaps") and EARLIER not in dict(pieces.missing):
+        whole = replace(header, data=header.data | {"part": False, "gaps": {}})
+        header = (
+            whole if _is_violated(Replay(model, whole), watch(_list_events(pieces))) else header
+        )
     replay = Replay(model, header)
     goals = OpenGoals(replay)
     result = RecordResult(replay.instance, unread=pieces.unread)
@@ -196,6 +201,19 @@ def validate_record(
         result.not_checked += mark_intended(omissions, replay.instance.intended)
         result.answered = replay.own_requests.history.answered if replay.own_requests else {}
     return result
+
+
+def _is_violated(replay: Replay, events: Iterable[LogEvent]) -> bool:
+    """Does a property fail before the first line that depends on a gap?
+
+    Up to that line, the record is a whole behaviour, on which every property can be evaluated.
+    """
+    try:
+        for event in events:
+            replay.line(event)
+    except LineRejected as why:
+        return why.about == "property"
+    return False
 
 
 def _list_omissions(model: Model, replay: Replay, result: RecordResult) -> Iterator[NotChecked]:
