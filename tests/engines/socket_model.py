@@ -21,6 +21,7 @@ class Sizes(NamedTuple):
     client_crashes: int = 0
     stops: int = 0
     says_bye: bool = False  # does the server answer twice, and close?
+    notices: int = 9  # after so many, the client overlooks that a socket has ended
 
 
 class Socket(NamedTuple):
@@ -89,13 +90,14 @@ def step_client(w):
         if after.current is not None:
             after = after.put(after.current, client=False, down=())
         yield after._replace(current=None, is_refused=False)
+    notices = w.client_saw.count(ENDED) < w.left.notices
     if w.is_refused:
-        yield w.tell_client(ENDED)._replace(is_refused=False)
+        yield w.tell_client(ENDED)._replace(is_refused=False) if notices else w
     elif w.current is None:
         yield w.dial()
     elif (k := w.sockets[w.current]).down:
         yield w.put(w.current, down=k.down[1:]).tell_client(k.down[0])
-    elif k.is_reset or not k.server:
+    elif notices and (k.is_reset or not k.server):
         yield w.put(w.current, client=False).tell_client(ENDED)._replace(current=None)
 
 
@@ -151,10 +153,14 @@ def rename(history):
 
 
 def explore(sizes):
+    """Returns all pairs of histories, and those after which only a fault may happen."""
     worlds = [World(sizes)]
     seen = set(worlds)
+    pairs, final = set(), set()
     for w in worlds:
-        new = {*step_client(w), *(step_server(w, sizes) if w.runs else ()), *step_faults(w)} - seen
-        worlds += new
+        steps = {*step_client(w), *(step_server(w, sizes) if w.runs else ())} - {w}
+        for found in (pairs,) if steps else (pairs, final):
+            found.add((w.client_saw, rename(w.server_saw)))
+        worlds += (new := steps.union(step_faults(w)) - seen)
         seen |= new
-    return {(w.client_saw, rename(w.server_saw)) for w in worlds}
+    return pairs, final

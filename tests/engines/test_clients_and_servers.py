@@ -4,6 +4,7 @@ import pytest
 from connected_runs import POOL
 
 import spectrace
+from spectrace.core.authoring.export import export_tla
 from spectrace.core.base.source import Source
 from spectrace.core.sizing import widening
 from spectrace.core.spec.instantiate import connections
@@ -54,6 +55,15 @@ def test_a_server_that_has_crashed_refuses_for_a_while():
     assert check(text + "liveness Served: eventually served").verdict == "holds"
     result = check(text + "invariant Once: failures <= 1")
     assert result.verdict == "violated" and "Client learns that Server is down" in str(result)
+
+
+def test_a_refused_message_is_lost_even_if_the_client_never_handles_that():
+    text = RETRIES.replace(
+        "        waits := false\n", "        require failures == 0\n        waits := false\n"
+    )
+    text += "instance i: fault crash(Server) <= 1\nliveness Served: eventually served"
+    result = check(text)
+    assert result.verdict == "violated" and "Server listens for Client again" in str(result)
 
 
 def test_the_steps_of_refusals_can_be_written_in_a_scenario():
@@ -116,6 +126,14 @@ def test_guessing_the_number_of_connections_changes_no_count(monkeypatch, engine
     monkeypatch.setattr(connections, "FIRST_ELEMENTS", 1)
     guessed = spectrace.check(text.replace("retries", f"guessed_{engine}"), engine=engine)
     assert (guessed.verdict, guessed.distinct_states) == ("holds", plain.distinct_states)
+
+
+def test_an_export_has_all_connections_or_says_that_it_has_not():
+    warnings = []
+    files = export_tla(spectrace.bind(f"{RETRIES}instance i: fault disconnect <= 20"), warnings)
+    assert "0..20" in files["retries.tla"] and not warnings
+    export_tla(spectrace.bind(POOL), warnings)
+    assert "up to number" in " ".join(warnings)
 
 
 def test_an_unused_budget_is_not_listed():

@@ -56,6 +56,7 @@ single process Client
     on Push
         saw += [30]
     on disconnect(Server)
+        require len([x for x in saw if x == 40]) < {notices}
         saw += [40]
     on restart
         saw += [50]
@@ -71,8 +72,13 @@ def explore_rule(sizes):
     def read_event(x):
         return x % 100, None if x in (PUSH, CRASH, HUNG_UP) else x // 100
 
-    states = spectrace.state_space(text).graph().states
-    return {(tuple(x["Client.saw"]), rename(map(read_event, x["Server.saw"]))) for x in states}
+    graph = spectrace.state_space(text).graph()
+    pairs = [(x["Client.saw"], rename(map(read_event, x["Server.saw"]))) for x in graph.states]
+    pairs = [(tuple(client), server) for client, server in pairs]
+    busy = {
+        x.source for x in graph.edges if x.action.split()[0] not in ("disconnect", "crash", "stop")
+    }
+    return set(pairs), {pair for n, pair in enumerate(pairs) if n not in busy}
 
 
 # By sizes, the pairs of histories that sockets have, and those that the rule adds. It adds some
@@ -90,6 +96,8 @@ PAIRS = {
     Sizes(2, server_crashes=1, client_crashes=1): (509, 13),
     Sizes(1, 1, server_crashes=2): (169, 0),
     Sizes(2, client_crashes=2): (434, 0),
+    Sizes(2, server_crashes=1, notices=1): (49, 0),
+    Sizes(2, resets=2, notices=1): (194, 0),
     Sizes(3, stops=1): (94, 0),
     Sizes(2, resets=1, stops=1): (202, 8),
     Sizes(2, client_closes=2): (377, 0),
@@ -105,12 +113,14 @@ PAIRS = {
 
 
 def name_sizes(sizes):
-    return ",".join(f"{name}={n}" for name, n in sizes._asdict().items() if n)
+    return ",".join(f"{name}={n}" for name, n in sizes._asdict().items() if n not in (0, 9))
 
 
 @pytest.mark.mostly_slow(every=12)
 @pytest.mark.parametrize("sizes", PAIRS, ids=name_sizes)
 def test_the_rule_allows_all_that_sockets_do(sizes):
-    real, allowed = explore(sizes), explore_rule(sizes)
+    (real, real_ends), (allowed, allowed_ends) = explore(sizes), explore_rule(sizes)
     assert real - allowed == set()
+    # The rule always tells the server of a close, even of a connection that was never dialled.
+    assert sizes.client_closes or real_ends - allowed_ends == set()
     assert (len(real), len(allowed - real)) == PAIRS[sizes]

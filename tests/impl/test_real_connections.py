@@ -47,6 +47,30 @@ single process Reader
     on disconnect(Feed)
         pass
 """
+EVICTION = """protocol eviction
+network tcp
+message Push
+single process Server
+    var n: 0..2 = 0
+    action Evict
+        require n == 0
+        n := 1
+        send Push
+        close Client
+    action Tell
+        require n == 1
+        n := 2
+        close Client on 5
+        send Push
+single process Client
+    dials Server
+    var got: 0..2 = 0
+    var has_ended: bool = false
+    on Push
+        got += 1
+    on disconnect(Server)
+        has_ended := true
+"""
 
 
 def run(main):
@@ -430,6 +454,20 @@ def check_pool(folder, rng, has_client):
     result = spectrace.validate(spec, list_records(data))
     assert result.verdict == "accept", str(result)
     assert_oracle_follows(spec, list_records(data), unseen_breaks=2)
+
+
+@pytest.mark.slow
+def test_nothing_is_delivered_that_a_later_step_sends_on_a_closed_socket(tmp_path):
+    timers = '[timers]\nEvict = "eager"\nTell = "eager"'
+    spec, data = prepare(tmp_path, EVICTION, None, timers)
+
+    async def main():
+        async with Node(data, "Server"), Node(data, "Client") as client:
+            await client.until(lambda: client.read("has_ended"))
+            assert client.read("got") == 1
+
+    run(main())
+    assert_valid(spec, data)
 
 
 @pytest.mark.slow

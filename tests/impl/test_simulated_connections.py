@@ -141,6 +141,19 @@ def test_the_exploration_finds_a_connection_that_is_not_closed(tmp_path):
 
 
 @pytest.mark.slow
+def test_the_nodes_hang_after_a_refusal_that_the_client_overlooks(tmp_path):
+    text = RETRY.replace("process Client\n", "process Client\n    dials Server\n")
+    text = text.replace(
+        "on disconnect(Server)\n", "on disconnect(Server)\n        require connection == 0\n"
+    )
+    run, spec, record = simulate(
+        tmp_path, text + "instance c: Client = 1, fault crash(Server) <= 1", "c", explore=None
+    )
+    assert run.exit == 13 and not run.departure
+    assert_checker_follows(spec, [record])
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(("explore", "faults"), [(None, None), (0, "disconnect=0.02")])
 def test_a_handler_that_is_not_fair_may_never_run(tmp_path, explore, faults):
     keywords = {

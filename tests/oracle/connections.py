@@ -169,7 +169,12 @@ def list_listening(spec: Spec, state: State) -> Iterator[tuple[Actor, Actor, Sta
         for server in (x for x in list_actors(first) if not has_stopped(state, x)):
             for client in list_actors(second):
                 if get_end(state, server, client).is_down:
-                    yield server, client, set_end(state, server, client, is_down=False)
+                    yield server, client, (back := set_end(state, server, client, is_down=False))
+                    if _list_waiting(
+                        state, client, server, n := get_end(state, client, server).working
+                    ):
+                        failed = _set_working(_drop(back, client, server, n), client, server, n + 1)
+                        yield server, client, mark_over(failed, server, client, n)
 
 
 def has_stopped(state: State, actor: Actor) -> bool:

@@ -55,6 +55,7 @@ class Connections:
         self._finished: dict[tuple[str, str], Finished] = {}
         self._down: set[tuple[str, str]] = set()  # the servers that may refuse a client
         self._flushed: set[Channel] = set()  # what the last step has closed after its messages
+        self._closed: set[Channel] = set()  # so ever; only a fault loses messages on these
         self._opened = Counter[frozenset[str]]()  # the newest over which anything was received
         self._crashed: str | None = None  # whose restart or stop must come next
         self._lost: set[str] = set()  # by that crash
@@ -189,10 +190,14 @@ class Connections:
             self._infer_breaks(pair, number + 1)
         if self.is_exact and (queue := self._under_way.get((peer, node, number))):
             raise ForbiddenStep(f"{next(iter(queue))} from {peer} comes first")
+        if (channel := (peer, node, number)) in self._closed and channel in self._under_way:
+            self.inferred += 1
+            self.unspent += 1
         self._finish(node, peer, number)
 
     def _finish(self, node: str, peer: str, number: int) -> None:
         self._lose_all((peer, node, number))
+        self._closed.discard((peer, node, number))
         self._finished[node, peer] = self._get_finished(node, peer).add(number)
         if not self._dials(peer, node):
             self._move(node, peer, number + 1)
@@ -209,13 +214,20 @@ class Connections:
         if self._get_finished(node, peer).has(number):
             return
         pair = frozenset((node, peer))
-        if number == self._broken[pair] and self.is_exact:
-            if (peer, node) in self._down:
-                self._finish(peer, node, number)
-            elif peer not in self._stopped:
-                self._flushed.add((node, peer, number))
+        if self.is_exact and number == self._broken[pair] and (peer, node) in self._down:
+            self._finish(peer, node, number)
+        elif number == self._broken[pair] and peer not in self._stopped:
+            self._flushed.add((node, peer, number))
+            self._closed.add((node, peer, number))
+        elif not self.is_exact:  # the peer's line about its end may come first
+            self._flushed.add((node, peer, number))
         self._broken[pair] = max(self._broken[pair], number + 1)
         self._finish(node, peer, number)
+
+    def is_dialling(self, client: str, server: str) -> bool:
+        """Has a client sent something to a server that is down? That can fail without a fault."""
+        channel = client, server, self._broken[frozenset((client, server))]
+        return (server, client) in self._down and channel in self._under_way
 
     def listen(self, server: str, client: str) -> None:
         if server not in self._stopped:
@@ -230,12 +242,14 @@ class Connections:
     def accepts(self, message: Rec) -> bool:
         """Is a message that is sent now not lost at once?"""
         source, target, number = self._find_channel(message)
+        is_flushed = (source, target, number) in self._flushed
         if not self.is_exact:
-            return not self._get_finished(target, source).has(number)
+            is_open = is_flushed or not self._get_finished(source, target).has(number)
+            return is_open and not self._get_finished(target, source).has(number)
         if target in self._stopped and not self._dials(source, target):
             return False
         is_working = number == self._broken[frozenset((source, target))]
-        return is_working or (source, target, number) in self._flushed
+        return is_working or is_flushed
 
     def add(self, message_id: str, message: Rec) -> None:
         if self.accepts(message):
@@ -301,6 +315,7 @@ class Connections:
 
     def _leave(self, node: str, numbers: Mapping[str, int]) -> None:
         """Moves a node that has crashed to new connections."""
+        self._closed = {channel for channel in self._closed if node not in channel[:2]}
         breaking = []
         certain: set[str] = set()
         for peer, number in numbers.items():

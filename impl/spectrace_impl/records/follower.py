@@ -444,10 +444,11 @@ class Follower:
     ) -> PropertyFinding | None:
         """Breaks a connection, and checks the properties. Raises ForbiddenStep."""
         assert self.connections
+        is_free = self.connections.is_dialling(one, other)
         action, arguments = self.connections.disconnect(one, other, number, lost)
         before = self.state
         self._begin_changes()
-        return self._end_fault(before, action, None, arguments)
+        return self._end_fault(before, action, None, arguments, is_free)
 
     def take_stop(
         self, process: str, identity: Value, numbers: dict[str, int]
@@ -463,11 +464,17 @@ class Follower:
         return self._end_fault(before, action, process, arguments)
 
     def _end_fault(
-        self, before: State, action: Transition, target: str | None, arguments: Arguments
+        self,
+        before: State,
+        action: Transition,
+        target: str | None,
+        arguments: Arguments,
+        is_free: bool = False,
     ) -> PropertyFinding | None:
         if self.counts_in_flight:
             self.state = {**self.state, IN_FLIGHT: self.log.total}
-        self.count_fault(action.kind, target)
+        if not is_free:
+            self.count_fault(action.kind, target)
         self.recent.append(TakenStep(before, action, arguments, None, (), self.state))
         return self.check(before, None)
 

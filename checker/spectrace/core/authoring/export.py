@@ -18,6 +18,7 @@ from spectrace.core.base import arguments, hooks, spec_files
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit, StopCause
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.checking.api import check, explore
 from spectrace.core.checking.interface import make_report
 from spectrace.core.checking.loading import choose_loader
@@ -30,7 +31,10 @@ from spectrace.core.models.loading.tla_options import (
     find_tla_options,
 )
 from spectrace.core.report.document import InterruptedFiles, TextDocument, file_of
+from spectrace.core.sizing import widening
 from spectrace.core.spec.language.settings import Size
+from spectrace.core.spec.typed.capacities import FIRST_ELEMENTS
+from spectrace.core.spec.typed.connections import NUMBERS
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import Model
 
@@ -46,6 +50,14 @@ def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
     from spectrace.core.report.export import Exporter
 
     warnings = [] if warnings is None else warnings
+    if NUMBERS in (guesses := widening.capacities_of(instance)):  # TLC has to list them
+        model = replace(instance.model, has_all_numbers=True)
+        size = max(guesses[NUMBERS], FIRST_ELEMENTS)
+        instance = widening.rebind(
+            replace(instance, model=model), {**model.capacities, NUMBERS: size}
+        )
+        if model.closing:
+            warnings.append(f"the module follows the connections up to number {size}, and no later")
     exporter = Exporter(instance, symmetry=False, deadlock=True)
     module, config = exporter.text()
     warnings += exporter.numbers.warnings

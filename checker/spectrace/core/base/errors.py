@@ -122,6 +122,7 @@ CODES: dict[str, str] = {
     "W607": "keeps its default",
     "W608": "counts equal messages once",
     "W609": "hides the connection of a handler",
+    "W610": "closes the connection after a broken one",
 }
 
 

@@ -12,7 +12,7 @@ search may take between two lines, remain for these cases:
 - A crash or a logged break counts the earlier breaks, so these are tried before its line.
 - Where the spec has no `on disconnect`, a process learns of a break without a line. That is tried
   everywhere if it decides which connection the process sends over, and otherwise with the breaks.
-  For a server it decides nothing. That it listens again matters only before its client closes.
+  For a server it decides nothing. That a server listens again is tried everywhere.
 - If anything asks which messages are in flight, the moment matters, and all are tried everywhere.
 
 A message that is never received does no harm, unless its receiver has to learn of the break, which
@@ -80,7 +80,7 @@ class Breaks:
         called = {call.action for call in rules.calls()}
         missing = [a for a in self.machine.actions if a.origin.is_implicit and a not in called]
         model = rules.instance.model
-        listening = [a for a in missing if a.origin.listening[::-1] in model.closing]
+        listening = [a for a in missing if a.origin.listening]
         missing = [a for a in missing if a.origin.ends and not model.dials(*a.origin.ends[::-1])]
         initiators = set(self.machine.list_initiators())
         anywhere = [a for a in missing if a.origin.ends in initiators or model.manages_connections]

@@ -23,6 +23,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable
 from contextlib import suppress
+from errno import ECONNREFUSED
 from typing import Any
 
 import msgspec
@@ -85,7 +86,7 @@ class ConnectionLink(PeerLink):
     # messages
 
     def queue(self, e: Envelope) -> None:
-        if e.connection >= self.number:
+        if e.connection >= self.number and e.connection not in self._closing:
             self.waiting.append(e)
         if self.is_client and not self.writer:
             self.target_is_up.set()  # dial now
@@ -132,7 +133,9 @@ class ConnectionLink(PeerLink):
         )
         if not (self.is_client and is_wanted and self.number) or self._is_refused:
             return
-        if isinstance(why, ConnectionRefusedError) and self.number not in self._closing:
+        # For a host with several addresses, asyncio joins the texts of their errors.
+        is_refusal = isinstance(why, ConnectionRefusedError) or f"Errno {ECONNREFUSED}]" in str(why)
+        if is_refusal and self.number not in self._closing:
             self._is_refused = True
             self._announce(self.codec.plan.make_refusal(self.me, self.target, self.number))
         else:

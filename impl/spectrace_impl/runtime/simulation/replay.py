@@ -104,9 +104,9 @@ class Replay(Simulator):
                 if self._step.kind in EVENT_OF_FAULT:
                     self._strike(self._step)
                 elif self._step.kind == "disconnect":
-                    self._disconnect(self._step)
+                    self._reset(*self._read_break(self._step))
                 elif self.network.connections and self._find_transition(self._step).listening:
-                    self.network.connections.listen(*self._read_break(self._step)[:2])
+                    self._listen(self._step)
                 else:
                     self._perform(self._step)
                 if connections := self.network.connections:
@@ -270,9 +270,15 @@ class Replay(Simulator):
         )
         return one, other, next(values, 0)
 
-    def _disconnect(self, step: Step) -> None:
+    def _listen(self, step: Step) -> None:
         assert self.network.connections
-        one, other, number = self._read_break(step)
+        server, client, _ = self._read_break(step)
+        if Display(self._instance).list_dropped(step, self._before):  # the dial has failed
+            self._reset(client, server, self.read_finished(client, server).oldest)
+        self.network.connections.listen(server, client)
+
+    def _reset(self, one: str, other: str, number: int) -> None:
+        assert self.network.connections
         self.network.connections.reset(one, other, number)
         for ends in (one, other), (other, one):  # a server may miss the connection
             self.network.connections.forget_notices(*ends, self.read_finished(*ends).has)

@@ -7,6 +7,7 @@ reports state them all.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from spectrace.core.base.styled_text import Text
@@ -98,10 +99,12 @@ def format_conditions(instance: Instance) -> str:
     return ", ".join(parts)
 
 
-def describe_peers(instance: Instance) -> list[str]:
-    """The line for two kinds of process that could be a client and its server, if there are any."""
-    names = "; ".join(map(" and ".join, instance.model.list_peers()))
-    return [f"either end may dial ({names}); a client says `dials` instead"] if names else []
+def describe_connections(instance: Instance) -> Iterator[str]:
+    """Yields what a tcp network assumes, where real systems often differ."""
+    if names := "; ".join(map(" and ".join, instance.model.list_peers())):
+        yield f"either end may dial ({names}); a client says `dials` instead"
+    if instance.model.closing and all(x.kind != "disconnect" for x in instance.actions):
+        yield "no `close` causes a reset, as one with unread data can; `fault disconnect` adds that"
 
 
 def _survives_crashes(instance: Instance) -> bool:

@@ -28,7 +28,7 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import NO_PROCESSES, Result, Trace, Verdict
 from spectrace.core.report.text.instances import (
-    describe_peers,
+    describe_connections,
     format_conditions,
     format_view,
     symmetric_sorts,
@@ -241,7 +241,7 @@ def list_conditions(instance: Instance, result: Result) -> Iterator[str]:
         yield f"explored: {_format_coverage(instance, result)}"
     if conditions := format_conditions(instance):
         yield conditions
-    yield from describe_peers(instance)
+    yield from describe_connections(instance)
     if result.viewed:
         yield f"with the view {format_view(instance)}"
     for obstacle in result.obstacles:
@@ -353,7 +353,7 @@ def describe_walks(instance: Instance, result: Result) -> list[str]:
     details = describe_stepwise([p.name for p in instance.properties if p.kind != "reachable"])
     if conditions := format_conditions(instance):
         details.append(conditions)
-    details += describe_peers(instance)
+    details += describe_connections(instance)
     for name, depth in result.witnesses.items():
         details.append(f"{name} reached after as few as {format_count(depth, 'step')}")
     return details

@@ -10,7 +10,8 @@ restart on one that the other end knows to be broken.
 
 A crash and its restart are one step, but a real server is away for a while. So it is DOWN for each
 client until it receives something from it. A fair step also ends that, or a client could be refused
-for ever.
+for ever. A dial may have failed before that step without the client's having run its handler. The
+step then breaks the connection, unseen by the server.
 """
 
 from __future__ import annotations
@@ -103,10 +104,7 @@ class ConnectionFaults(Connections):
         """A server may never learn of a connection that delivers nothing."""
         is_new = apply("lt", self.read(USED, end.opposite), connection)
         is_empty = both(is_new, apply("not", self.has_messages(end, connection)))
-        is_unseen = ir.Local(types.BOOL, fresh_name(LOSS))
-        choice = ir.Choose(is_unseen.name, types.BOOL, apply("all", attr=types.BOOL), TRUE)
-        hide = ir.IfStmt(is_unseen, tuple(self.finish(end.opposite, connection)), ())
-        yield ir.IfStmt(is_empty, (choice, hide), ())
+        yield _perhaps(is_empty, tuple(self.finish(end.opposite, connection)))
 
     def _cut_closed(self, closers: list[End], connection: ir.Local) -> Iterator[ir.Stmt]:
         """Loses at least one of the last messages on a connection that has ended."""
@@ -130,9 +128,17 @@ class ConnectionFaults(Connections):
             end = self.make_end(server, client)
             if server in crashing and self.listens(end):
                 is_down = both(self.is_running(end), self.read(DOWN, end))
-                body = ir.Require(is_down), self.write(DOWN, end, FALSE)
+                fails = self._bind(tuple(self._fail_dial(end.opposite)), end)
+                body = ir.Require(is_down), self.write(DOWN, end, FALSE), *fails
                 name = f"{LISTEN}{server} {client}"
                 yield Transition(name, list_parameters(end), body, server, fair=(Fairness(),))
+
+    def _fail_dial(self, end: End) -> Iterator[ir.Stmt]:
+        working = ir.Local(self.numbers, fresh_name("working"))
+        yield ir.LetStmt(working.name, self.read(BROKEN, end))
+        broken = self.raise_broken(end, apply("add", working, number(1)))
+        body = (*self.drop(end, working), *broken, *self.finish(end.opposite, working))
+        yield _perhaps(self.has_messages(end, working), body)
 
     def break_all(self, fault: FaultDecl) -> Iterator[ir.Stmt]:
         """Breaks the connections of the process `self`, which crashes or stops."""
@@ -219,6 +225,13 @@ class ConnectionFaults(Connections):
 def list_parameters(end: End, *more: ir.Local) -> tuple[tuple[str, types.Type], ...]:
     """The identities of an end, unless its processes are single, and further parameters."""
     return tuple((x.name, x.type) for x in (end.me, end.other, *more) if isinstance(x, ir.Local))
+
+
+def _perhaps(condition: ir.Expr, body: Block) -> ir.Stmt:
+    """Where a condition is true, chooses whether to run the body."""
+    chosen = ir.Local(types.BOOL, fresh_name(LOSS))
+    choice = ir.Choose(chosen.name, types.BOOL, apply("all", attr=types.BOOL), TRUE)
+    return ir.IfStmt(condition, (choice, ir.IfStmt(chosen, body, ())), ())
 
 
 def _choose_cut(queue: ir.Expr, low: ir.Expr, high: ir.Expr) -> tuple[ir.Stmt, ir.Expr]:

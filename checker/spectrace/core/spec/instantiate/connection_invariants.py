@@ -8,12 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from spectrace.core.spec.instantiate.connections import Connections
+from spectrace.core.spec.instantiate.connections import Connections, count_breaks
 from spectrace.core.spec.instantiate.ends import End
 from spectrace.core.spec.instantiate.faults import name_variable
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.connections import (
     BROKEN,
+    DOWN,
     FINISHED,
     NOTICED,
     ONE_END,
@@ -28,7 +29,8 @@ from spectrace.core.spec.typed.operators.table import apply, both, either, fresh
 def list_invariants(connections: Connections, faults: tuple[FaultDecl, ...]) -> Iterator[ir.Expr]:
     total: ir.Expr = number(0)
     for fault in faults:
-        total = apply("add", total, _count_faults(connections, fault))
+        for _ in range(count_breaks(connections.model, fault)):
+            total = apply("add", total, _count_faults(connections, fault))
     for process, peer in connections.model.connected:
         end = connections.make_end(process, peer, ONE_END)
         for condition in _list_conditions(connections, end, total):
@@ -51,6 +53,8 @@ def _list_conditions(connections: Connections, end: End, faults: ir.Expr) -> Ite
     yield apply("le", read(USED, end), read(BROKEN, end))
     if not (connections.closes(end) or connections.closes(end.opposite)):
         yield apply("le", read(BROKEN, end), faults)
+        if connections.has(DOWN, end):
+            yield either(apply("not", read(DOWN, end)), apply("lt", read(BROKEN, end), faults))
     if connections.dials(end):
         yield apply("eq", read(NOTICED, end), read(USED, end))
         yield apply("le", read(USED, end.opposite), read(USED, end))

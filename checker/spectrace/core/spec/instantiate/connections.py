@@ -68,12 +68,17 @@ def number_connections(binder: Binder, faults: tuple[FaultDecl, ...]) -> types.I
         if fault.kind not in BREAKING_FAULTS:
             hint = "use `fault disconnect`, `crash` or `stop`, or `network fifo`"
             raise BindError(f"a tcp network has no `fault {fault.kind}`", fault.span, hint)
-    total = sum(max(0, binder.evaluate_constant(f.budget)) for f in faults)
     model = binder.model
+    total = sum(count_breaks(model, f) * max(0, binder.evaluate_constant(f.budget)) for f in faults)
     if model.closing or (total > FIRST_ELEMENTS and not model.has_all_numbers):
         # Without its name, it would equal a range that the spec declares.
         return types.Int(0, get_capacity(model.capacities, NUMBERS), NUMBERS)
     return types.Int(0, total)
+
+
+def count_breaks(model: Model, fault: FaultDecl) -> int:
+    """How many connections of a pair one fault can end. That of a server also fails a dial."""
+    return 1 + any(fault.target in process.dials for process in model.processes.values())
 
 
 class Connections(Ends):

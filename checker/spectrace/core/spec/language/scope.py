@@ -47,6 +47,7 @@ class Scope:
     present: frozenset[ir.Expr] = frozenset()  # the options that are not `none` (rules/options.py)
     has_unwrapped: bool = False  # has one of them stood for its value, here or in a callee?
     is_handler: bool = False  # is it the body of a handler, which has a `connection`?
+    broken: str | None = None  # in `on disconnect(P)`, the process P
     origin: tuple[Process, ir.Expr | None] | None = None  # the sender of that handler's message
 
     @property

@@ -196,6 +196,7 @@ class ActionReader:
         infer = self._checker(process)
         infer.scope.is_handler = True
         peer = self._find_peer(h, process)
+        infer.scope.broken = peer.name if peer else None
         ident = peer.ident if peer else None
         sender = self.names.fresh("_")
         if h.sender:

@@ -20,6 +20,7 @@ from spectrace.core.spec.typed.types import INT, Int, Option, Set, Type, Unknown
 
 Party = tuple[Process, ir.Expr | None]  # a kind of process, and an identity unless it is single
 ENDED = "ended_connections"
+BROKEN_HINT = "the connection of `on disconnect` has ended, and needs no `close`"
 EXPECTED = "a single process, or the identity of a process"
 
 
@@ -83,8 +84,12 @@ def check_close(checker: TypeChecker, stmt: s.Close) -> ir.Close | None:
     else:
         text = "no message arrives here whose connection could be closed"
         hint = "`close p` closes the current connection to p, and `close p on n` that with number n"
+        hint = BROKEN_HINT if checker.scope.broken else hint
         checker.report.error("E424", text, stmt.span, EXPECTED, hint)
         return None
+    if peer and peer[0].name == checker.scope.broken and number is None:
+        text = "this closes the current connection, which may already be the next one"
+        checker.report.warning("W610", text, stmt.span, BROKEN_HINT)
     return peer and ir.Close(peer[0].name, peer[1], number, span=stmt.span)
 
 
