@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from unittest.mock import Mock
+
 import pytest
 import z3
 from written import write
@@ -142,7 +144,12 @@ def test_one_claim_can_be_proved_alone(tmp_path, unbounded):
     assert (result.exit, data["proved_only"]) == (20, ["Shipped"])
     assert {x["target"] for x in data["queries"]} == {"Shipped"}
     assert "proved Shipped, but only if the other claims hold" in str(result)
-    assert {x.subject for x in result.not_checked} == {"Noted", "Signed", "Real"}
+    assert {x.subject for x in result.not_checked} == {
+        "Noted",
+        "Signed",
+        "Real",
+        "no evaluation errors",
+    }
 
 
 @pytest.mark.slow
@@ -153,10 +160,41 @@ def test_one_claim_can_fail_alone(tmp_path, unbounded):
     assert (result.exit, result.data()["proved_only"]) == (15, [])
 
 
+@pytest.mark.slow
+def test_one_claim_is_not_proved_by_a_guessed_capacity(tmp_path):
+    text = "var x: int = 0\naction Up\n    x += 1\ninvariant Small: x != 1000000000000000\n"
+    assert prove(write(tmp_path, text), only="Small", unbounded=False).data()["proved_only"] == []
+
+
+def test_one_claim_is_not_proved_without_its_base_case(tmp_path, monkeypatch):
+    monkeypatch.setattr(induction, "check_base_case", Mock(side_effect=KeyboardInterrupt))
+    text = "var x: 0..3 = 0\naction Go\n    require x == 0\n    x := 1\ninvariant Zero: x == 0\n"
+    result = prove(write(tmp_path, text), only="Zero", unbounded=False, method="k-induction")
+    assert (result.exit, result.data()["proved_only"]) == (130, [])
+
+
+@pytest.mark.slow
+def test_walks_in_the_middle_of_a_proof_ignore_a_full_network(tmp_path, monkeypatch):
+    text = "network bag capacity 1\nmessage Ping\nsingle process Host\n    action Poke\n"
+    text += "        send Ping\n    on Ping\n        pass\ninvariant Any: len(sent Ping) >= 0\n"
+    monkeypatch.setattr(Unbounded, "ask_quickly", lambda _, query: Answered(query, "unknown", 0.1))
+    assert prove(write(tmp_path, text)).verdict == "holds"
+    result = prove(write(tmp_path, text + "lemma More: true\n"))
+    assert result.verdict == "holds" and result.proof.is_walked
+
+
+def test_a_comment_or_a_proved_part_leaves_a_proof_finished(tmp_path):
+    assert prove(write(tmp_path, PARCELS + SHIPPED)).verdict == "holds"
+    file = write(tmp_path, f"# new\n{PARCELS}{SHIPPED}")
+    assert prove(file, only="Shipped").exit == 20
+    attempt = any_size.UnboundedAttempt(spectrace.bind(file), Settings(uses_cache=True))
+    attempt.encode_once()
+    assert not attempt.history.is_in_progress
+
+
 def test_naming_every_claim_is_no_proof(tmp_path):
-    assert (
-        prove(write(tmp_path, "var x: int = 0\ninvariant Zero: x == 0\n"), only="Zero").exit == 20
-    )
+    result = prove(write(tmp_path, "var x: int = 0\ninvariant Zero: x == 0\n"), only="Zero")
+    assert (result.exit, result.data()["proved_only"]) == (20, ["Zero"])
 
 
 @pytest.mark.parametrize(
@@ -260,3 +298,20 @@ def test_a_needed_lemma_is_blamed(tmp_path, monkeypatch):
     result = prove(write(tmp_path, PARCELS + lemma))
     constructs = {x["action"]: x["construct"] for x in result.data()["undecided"]}
     assert constructs["Sign"]["text"] == "exists z in packed. x == z" and not constructs["Pack"]
+
+
+@pytest.mark.slow
+def test_a_hint_that_does_not_imply_its_lemma_is_named(tmp_path, monkeypatch):
+    leave_open(monkeypatch, "Shipped")
+    result = prove(write(tmp_path, PARCELS + SHIPPED + "# Shipped follows from Noted\n"))
+    assert "`follows from` was tried first, and the solver could not confirm it" in str(result)
+
+
+@pytest.mark.slow
+def test_hints_are_suggested_although_the_solver_uses_up_the_time(tmp_path, monkeypatch):
+    leave_open(monkeypatch, "Real")
+    monkeypatch.setattr(induction, "seconds_left", Mock(side_effect=TimeLimitExceeded))
+    monkeypatch.setattr(any_size, "start_timeout", lambda _: 1.0)
+    monkeypatch.setattr(any_size.UnboundedAttempt, "explain", Mock(side_effect=TimeLimitExceeded))
+    result = prove(write(tmp_path, PARCELS + SHIPPED), time_limit=600)
+    assert "# Real uses Shipped" in result.lines()

@@ -96,6 +96,12 @@ def test_a_block_can_only_read(tmp_path, statement, error):
         spectrace.load(write_both(tmp_path, "bag", lemmas).with_suffix(".lemmas"))
 
 
+def test_an_initial_value_still_cannot_read_the_network(tmp_path):
+    file = write_both(tmp_path, "bag", "process Reader\n    ghost seen: bool = sent Lent\n")
+    with pytest.raises(spectrace.SpecErrors, match="E311"):
+        spectrace.load(file.with_suffix(".lemmas"))
+
+
 @pytest.mark.parametrize(("fact", "code"), [("loans > 0", "E401"), ("sent Lent", "E403")])
 def test_a_ghost_of_the_spec_itself_still_sees_only_its_process(tmp_path, fact, code):
     text = LIBRARY.format(network="bag").replace("holds := true", f"seen := {fact}")

@@ -25,6 +25,9 @@ from spectrace.core.interface.spec import (
 )
 from spectrace.core.sizing.widening import with_unlimited_capacities
 from spectrace.core.spec.semantics.interpreter import EvaluationScope
+from spectrace.proofs.any_size import prepare
+from spectrace.proofs.lemmas.parameters import fails_in_sample
+from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt.plan import LAST_CONNECTION
 from spectrace.proofs.tcp import lower_tcp
 
@@ -226,3 +229,19 @@ def test_the_encoding_allows_the_lowered_steps(seeds):
         result = spectrace.prove(text, unbounded=True, jobs=1)
         assert (result.verdict, result.internal_errors) == ("holds", {}), f"{text}\n{result}"
         assert result.audit.encoding.steps
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seeds", split_seeds(10, 10, in_ci=2), ids=str)
+def test_the_solver_refutes_a_claim_about_connections_that_real_walks_refute(seeds):
+    for seed in seeds:
+        text = draw_spec(Random(seed))
+        lemmas = re.findall("(?m)^lemma .*", text)
+        claim = Random(seed).choice(lemmas).partition(": ")[2]
+        bare = re.sub("(?m)^lemma .*", "", text)
+        for condition in (claim, f"not ({claim})"):
+            instance = spectrace.bind(f"{bare}invariant Drawn: {condition}\n")
+            if fails_in_sample(instance):
+                proof, encoded = prepare(instance, Settings())
+                queries = (x for x in proof.list_requested() if x.target == "Drawn")
+                assert any(encoded.ask_quickly(x).status != "proved" for x in queries), text

@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from unittest.mock import Mock
+
 import pytest
 from written import check_both, write
 
 import spectrace
+from spectrace.core.interface.runtime import TimeLimitExceeded
+from spectrace.proofs import false_lemmas, shares, tcp_failures
 from spectrace.proofs.export_api import export_smt2
 
 # A watcher's subscription ends with its connection.
@@ -160,3 +164,60 @@ def test_equal_messages_on_two_connections_differ_only_if_a_claim_asks(tmp_path)
     assert check_both(write(tmp_path, FEED + once)).verdict == "holds"
     twice = once.replace("{m for", "{m.connection for")
     assert check_both(write(tmp_path, FEED + twice)).data()["property"] == "Once"
+
+
+def test_an_initial_value_that_reads_a_connection_is_refused(tmp_path):
+    text = FEED.replace("    var asked", "    var epoch: int = connection(Feed)\n    var asked")
+    with pytest.raises(spectrace.UnsupportedError, match="initial value that reads a connection"):
+        prove(write(tmp_path, text))
+
+
+@pytest.mark.slow
+def test_a_lemma_that_needs_the_order_is_blamed_and_not_the_design(tmp_path):
+    text = ORDERED.replace("not has_failed", "is_open implies has_saved")
+    text += "lemma Sent: sent Open implies has_saved\n"
+    result = prove(write(tmp_path, text + "lemma Early: has_failed implies not has_saved\n"))
+    assert result.data()["artefact"].endswith("weaken or remove that lemma")
+    assert prove(write(tmp_path, text)).verdict == "holds"
+
+
+@pytest.mark.slow
+def test_a_counterexample_to_induction_names_what_its_step_may_overtake(tmp_path):
+    text = ORDERED.replace("has_failed := not is_open", "has_failed := not has_saved_too")
+    text = text.replace(
+        "has_failed: bool = false", "has_failed: bool = false\n    var has_saved_too: bool = true"
+    )
+    text = text.replace("is_open := true", "has_saved_too := true").replace(
+        ": fault disconnect <= 1", ": network tcp"
+    )
+    result = prove(
+        write(tmp_path, text + "lemma Both: sent Write implies sent Open or has_saved_too\n")
+    )
+    assert result.exit == 15 and "may overtake Open on the same connection" in str(result)
+
+
+@pytest.mark.slow
+def test_a_violation_that_time_leaves_unconfirmed_is_not_excused(tmp_path, monkeypatch):
+    monkeypatch.setattr(tcp_failures, "search_counterexample", Mock(side_effect=TimeLimitExceeded))
+    result = prove(write(tmp_path, ORDERED), time_limit=600)
+    assert result.exit in (15, 20) and not result.data()["artefact"]
+
+
+@pytest.mark.slow
+def test_samples_refute_a_lemma_about_connections_that_are_closed(tmp_path, monkeypatch):
+    monkeypatch.setattr(false_lemmas, "MANY_QUERIES", 0)
+    monkeypatch.setattr(shares, "FIRST_SAMPLES", shares.Share(seconds=20))
+    text = FEED.replace("        send Subscribe\n", "        send Subscribe\n        close Feed\n")
+    result = prove(write(tmp_path, text + "lemma Wrong: gone == {}\n"))
+    assert (result.data()["property"], result.data()["queries"]) == ("Wrong", [])
+
+
+@pytest.mark.slow
+def test_a_sum_can_compare_whole_messages(tmp_path):
+    text = FEED.replace("message Subscribe", "message Subscribe(tier: 0..1)")
+    text = text.replace("send Subscribe", "send Subscribe(1)").replace(
+        "on Subscribe", "on Subscribe(_)"
+    )
+    claim = "forall k in sent Subscribe. sum(1 for m in copies(sent Subscribe) if m == k) >= 0"
+    text = text.replace("not has_zombie", claim)
+    assert prove(write(tmp_path, text), audit=False).verdict == "holds"

@@ -68,7 +68,8 @@ def list_omissions(proof: Proof, audit: ProofAudit | None) -> Iterator[NotChecke
     """Yields the gaps of a proof by induction, other than the properties of `list_unproved`."""
     instance = proof.instance
     only = proof.settings.only
-    for name in (*proof.plan.lemmas, *proof.plan.invariants, *proof.plan.steps) if only else ():
+    claims = *proof.plan.lemmas, *proof.plan.invariants, *proof.plan.steps, "no evaluation errors"
+    for name in claims if only else ():
         if name not in only:
             yield NotChecked(Unchecked.PROPERTY, name, "left out by --only", "omit --only")
     for name in proof.impossible:
@@ -77,7 +78,7 @@ def list_omissions(proof: Proof, audit: ProofAudit | None) -> Iterator[NotChecke
     for name in proof.unencoded:
         reason = "not proved free of evaluation errors, for lack of an encoding"
         yield NotChecked(Unchecked.PROPERTY, name, reason, USE_CHECK)
-    if proof.is_general and instance.model.limited:
+    if proof.is_general and (proof.original or instance).model.limited:
         yield FULL_NETWORK
     # The audit of an encoding for any size should have checked a real step of each action.
     if audit and audit.encoding and not audit.encoding.is_empty:

@@ -32,7 +32,6 @@ from itertools import islice
 from pathlib import Path
 
 from spectrace.core.interface.runtime import Meter, cap_timeout, perf_counter, suspend_limits
-from spectrace.core.interface.search import Verdict
 from spectrace.core.interface.spec import (
     Instance,
     InstanceDecl,
@@ -110,7 +109,9 @@ class UnboundedAttempt(Attempt):
         self.last_search = perf_counter()
         model = self.instance.model
         spec = f"{Path(model.source.name).absolute()} {model.name}" * self.settings.uses_cache
-        self.history = History(model, self.encoded.steps, spec)
+        self.history = History(
+            model, self.encoded.steps, spec and f"{spec} {self.instance.name} {self.proof.switches}"
+        )
         if spec:
             self.encoded.strategies.load(spec)
 
@@ -151,10 +152,9 @@ class UnboundedAttempt(Attempt):
                 for answer in self.proof.answered:
                     self.encoded.remember(answer)
                 self.encoded.strategies.save()
-                is_complete = self.proof.verdict is Verdict.HOLDS
-                self.history.save(
-                    self.proof.status("proved"), self.proof.tried_queries, is_complete
-                )
+                is_refuted = bool(self.proof.confirmed or self.proof.counterexample)
+                is_settled = None if self.settings.only else not is_refuted
+                self.history.save(self.proof.status("proved"), self.proof.tried_queries, is_settled)
                 # The second encoding knows the bounds of ranges, and so proves less.
                 needs_second = any(self.encoded.needs_second(x.query) for x in self.proof.answered)
                 if self.proof.scope and needs_second:
@@ -169,7 +169,8 @@ class UnboundedAttempt(Attempt):
         queries = [x for x in list_unanswered(proof) if x.kind != POSSIBLE and selects(x)]
         todo = [query for query in queries if query not in proof.tried_queries]
         remember = self.encoded.remember
-        for answer in ask_in_turns(proof, todo, self._ask_quickly, None, BRIEF_LIMIT, remember):
+        ask = self._ask_quickly
+        for answer in ask_in_turns(proof, todo, ask, None, BRIEF_LIMIT, remember, is_brief=True):
             remember(answer)
             if answer.status == "proved":
                 proof.answered.append(answer)
@@ -264,7 +265,12 @@ class UnboundedAttempt(Attempt):
         run_stage(proof, "explain", self._walk)
         if not proof.counterexample:
             run_stage(proof, "explain", self._ask_cheapest)
+            run_stage(proof, "explain", self._find_needed)  # the solver may use all that is left
         proof.stopped = not (proof.confirmed or proof.counterexample)  # `finish` resumes it
+
+    def _find_needed(self) -> None:
+        if self.encoded.small and not self.proof.cti:
+            self.search.find_needed(self.encoded.small)
 
     def _ask_cheapest(self) -> None:
         """Looks for a CTI in the small instance that is encoded, then at the configured size."""
@@ -293,8 +299,7 @@ class UnboundedAttempt(Attempt):
                 self._ask_cheapest()
             if not proof.cti:
                 self.search.ask_larger(self.search.list_open(), shares.LARGER)
-            if not proof.cti and self.encoded.small:
-                self.search.find_needed(self.encoded.small)
+            self._find_needed()
             if not (proof.cti or is_finished):
                 self.search.ask_small(self.small_share)
         settings = proof.settings

@@ -493,7 +493,7 @@ def _prove_finite(
         instance = wider
     if (
         not capacities_confirmed
-        and result.verdict is Verdict.HOLDS
+        and (result.verdict is Verdict.HOLDS or result.proof.is_part_proved)
         and not induction.capacities_suffice(result.proof)
     ):
         capacities = capacities_of(instance)

@@ -320,6 +320,7 @@ def ask_in_turns(
     seconds: float | None,
     limit: float | None,
     on_undecided: Callable[[Answered], None],
+    is_brief: bool = False,
 ) -> Iterator[Answered]:
     """Yields an answer to each query, and lets none use up the time of the others.
 
@@ -328,12 +329,14 @@ def ask_in_turns(
     each of the others gets a single short turn.
 
     seconds: the time-out for `ask`. limit: the seconds after which a worker is killed.
+    is_brief: each gets one turn, which also leaves time for the unanswered queries not among these.
     """
     settings = proof.settings
     pending = list(queries)
     while pending:
         is_lost = bool(proof.status("unknown"))
-        turn = _choose_turn(settings.end, len(pending), seconds if is_lost else None)
+        rivals = list_unanswered(proof) if is_brief else pending
+        turn = _choose_turn(settings.end, len(rivals), seconds if is_lost else None)
         take_turn = partial(_take_turn, proof, ask, seconds, turn)
         for answer in answer_all(
             list(pending), take_turn, settings.jobs, limit, settings.end, settings.memory
@@ -343,7 +346,7 @@ def ask_in_turns(
             is_open = answer.status == "unknown"
             if is_open:
                 on_undecided(answer)
-            if is_lost or not is_open or answer.seconds < turn:
+            if is_brief or is_lost or not is_open or answer.seconds < turn:
                 pending.remove(answer.query)
                 yield answer
             if is_open and not is_lost and proof.status("unknown"):

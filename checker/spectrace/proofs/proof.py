@@ -167,10 +167,9 @@ class Proof:
     def is_part_proved(self) -> bool:
         """Was only a part of the proof requested, and are all its queries proved?"""
         proved = {answer.query for answer in self.status("proved")}
-        is_sound = not (self.counterexample or self.vacuous) and len(proved) == len(
-            self.obligations
-        )
-        return bool(self.settings.only) and is_sound and proved.issuperset(self.list_requested())
+        if not self.settings.only or self.counterexample or self.vacuous or self.assumed:
+            return False
+        return len(proved) == len(self.obligations) and proved.issuperset(self.list_requested())
 
     def is_untried(self, answer: Answered) -> bool:
         """Has a limit ended the proof before the solver got to this query?"""
@@ -212,7 +211,7 @@ class Proof:
             Answered(q, "unknown", 0.0) for q in self.list_requested() if q not in answered
         ]
         # The base case of k-induction is checked after the queries, so it may not have been.
-        if self.settings.k > 1 and self.verdict is Verdict.HOLDS:
+        if self.settings.k > 1 and (self.verdict is Verdict.HOLDS or self.is_part_proved):
             self.answered.append(Answered(Query(p.INITIALLY), "unknown", 0.0))
         if self.reachability is None:
             self.cti = None

@@ -123,7 +123,8 @@ class CtiSearch:
         with suppress(*SETBACKS), self.limit(shares.NEEDED_LEMMAS):
             # Both encodings are cached properties.
             induction = vars(self).get("configured") or small.induction
-            for query in filter(proof.tried_queries.__contains__, self.list_open()):
+            tried = proof.tried_queries - proof.needed.keys()
+            for query in filter(tried.__contains__, self.list_open()):
                 needed = small.find_needed(query, induction, self.end) if induction else None
                 if needed is not None:
                     proof.needed[query] = needed

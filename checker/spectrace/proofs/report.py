@@ -55,11 +55,16 @@ from spectrace.proofs.proof import Proof, Reachability
 from spectrace.proofs.sizes import format_sizes
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Answered, Query
+from spectrace.proofs.tcp_failures import find_overtaken
 from spectrace.proofs.undecided import ADVICE, find_obstacle, list_inductive_sizes, suggest_hint
 
 COPIES_HINT = (
     "hint: a message is in the network more than once; a lemma can exclude that with "
     "`len(sent M(…)) <= 1`"
+)
+ORDER_HINT = (
+    "hint: the step may overtake {} on the same connection; a proof for any size does not know "
+    "that order"
 )
 IN_NETWORK = "in the network"  # the name of the messages in a printed state
 MISSING_LEMMA = "a lemma that excludes it is missing"
@@ -150,7 +155,7 @@ def format_claim(proof: Proof) -> str:
         claim = proof.artefact.removesuffix(f" fails {OF_BOUND}")
         return f"{claim} depends on the bound, which a proof for any size does not assume"
     if proof.artefact and proof.original:
-        return "no lemma can complete this proof, since it simplifies the connections"
+        return f"{proof.artefact.partition(' fails ')[0]} cannot be proved for any size as it is"
     total = _count_queries(len(proof.obligations))
     untried = sum(map(proof.is_untried, proof.obligations))
     undecided = len(proof.status("unknown")) - untried
@@ -233,6 +238,9 @@ def _list_evidence(proof: Proof) -> Iterator[str]:
     if proof.is_part_proved:
         return
     yield from list_undecided_facts(proof)
+    if proof.stopped and any(map(proof.is_untried, proof.obligations)):
+        proved = _count_queries(len(proof.status("proved")))
+        yield f"{proved} proved; the next run begins with the others, and --only takes one claim"
     yield from (f"a proof knows little of {x}" for x in describe_recursion(proof.instance.model))
     if largest := proof.largest_proved:
         sizes = _format_sizes("at sizes up to ", proof, largest)
@@ -340,7 +348,8 @@ def _format_table(proof: Proof, verbose: bool) -> Iterator[Text]:
         start = f"  {label:<{width}}  {seconds:>8}  " if verbose else f"  {label:<{width}}  "
         yield Text(start) + _summarise(proof, rows[goal])
     if not verbose and len(untried) > MAX_UNDECIDED:
-        yield Text(f"  {len(untried)} claims have queries that were not tried (see -v)")
+        names = ", ".join(untried[:MAX_UNDECIDED])
+        yield Text(f"  {len(untried)} claims have queries that were not tried: {names}, … (see -v)")
 
 
 def _has_failed(proof: Proof, answer: Answered) -> bool:
@@ -391,6 +400,8 @@ def _list_undecided(proof: Proof) -> list[Answered]:
 def _explain_undecided(proof: Proof, answer: Answered) -> Iterator[str]:
     step = name_step(proof, answer)
     yield f"undecided: {name_goal(answer.query)}" + (f" ({step})" if step else "")
+    if answer.query.target in proof.plan.derived:
+        yield "  its hint `follows from` was tried first, and the solver could not confirm it"
     if sizes := list_inductive_sizes(proof, answer.query):
         shown = "; ".join(map(format_sizes, sizes[-MAX_UNDECIDED:]))
         yield f"  inductive at {shown}" if shown else "  inductive for small values"
@@ -445,6 +456,8 @@ def _format_cti(proof: Proof, advice: str) -> text.Lines:
         lines.append(Text(f"hint: {condition}{advice}"))
     if _has_duplicate_messages(proof.cti_instance, trace.initial):
         lines.append(Text(COPIES_HINT))
+    if proof.original and (rival := find_overtaken(proof.cti_instance, trace)):
+        lines.append(Text(ORDER_HINT.format(rival.name)))
     return lines
 
 

@@ -99,6 +99,9 @@ def _refuse_unmatched(model: Model) -> None:
     """Refuses what would tell a real step from the several lowered ones that stand for it."""
     if model.has_channel_ghosts:
         raise NotEncodable("channel ghosts with `network tcp`", "the proof keeps no order")
+    for x in walk_with_definitions(model, *(var.init for var in model.vars.values())):
+        if isinstance(x, ir.CurrentConnection):
+            raise NotEncodable("an initial value that reads a connection", "use `on restart`", x)
     roots: list[ir.Node] = [x.expr for x in model.properties if x.kind == "step"]
     roots += [x for x in model.actions if x.process]
     roots += [s for x in model.processes.values() for s in x.on_restart]
@@ -195,7 +198,7 @@ class _Lowering:
             model,
             params=model.params
             | {LAST_CONNECTION: ParamDecl(LAST_CONNECTION, types.INT, ir.Const(types.INT, FEW))},
-            network=replace(model.network, kind=NetworkKind.BAG),
+            network=replace(model.network, kind=NetworkKind.BAG, capacity=None),
             messages={name: self._extend(x) for name, x in model.messages.items()},
             vars=model.vars | self.vars,
             processes=processes,

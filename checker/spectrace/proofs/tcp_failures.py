@@ -10,10 +10,20 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import replace
 
-from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline
-from spectrace.core.interface.spec import Instance, Rec, SpecReport, bind, ir
+from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline, seconds_left
+from spectrace.core.interface.search import Trace
+from spectrace.core.interface.spec import (
+    EvaluationScope,
+    Instance,
+    Rec,
+    SpecReport,
+    State,
+    bind,
+    ir,
+    messages_in_network,
+)
 from spectrace.proofs.abstraction import find_artefact
-from spectrace.proofs.lemmas.result import ARTEFACT, VIOLATED, FoundLemmas
+from spectrace.proofs.lemmas.result import ARTEFACT, OUT_OF_TIME, VIOLATED, FoundLemmas
 from spectrace.proofs.proof import Proof, Reachability, Settings
 from spectrace.proofs.reachability import search_counterexample
 from spectrace.proofs.smt.plan import LAST_CONNECTION
@@ -21,7 +31,7 @@ from spectrace.proofs.walks import find_violation
 
 OF_LOWERING = (
     "in a behaviour that this proof allows, but a search of the instance does not show, such as "
-    "one with many breaks; omit --unbounded"
+    "one with many breaks"
 )
 
 
@@ -45,36 +55,66 @@ def confirm_on_tcp(
             if found and found.result.error_kind is not ir.ErrorKind.NETWORK_FULL:
                 proof.counterexample = found
             else:
-                proof.artefact = find_artefact(sized, settings)
+                artefact = find_artefact(sized, settings) or _explain(lowered)
+                seconds_left(settings.end)  # a search that was cut short excuses nothing
+                proof.artefact = artefact
     except KeyboardInterrupt:
         proof.interrupted = True
-    if not (proof.counterexample or proof.artefact):
-        reason = _describe_overtaking(lowered) or OF_LOWERING
-        proof.artefact = f"{lowered.result.property or 'an action'} fails {reason}"
+    is_explained = proof.counterexample or proof.artefact
+    if not is_explained:
+        proof.cut_short()
     if search:
-        search.failure = VIOLATED if proof.counterexample else ARTEFACT
+        failure = VIOLATED if proof.counterexample else ARTEFACT
+        search.failure = failure if is_explained else OUT_OF_TIME
         search.violation, search.walk = proof.counterexample, None
+
+
+def _explain(report: SpecReport) -> str:
+    """Says why a claim fails only in the lowered spec, and what to do about it."""
+    name = report.result.property
+    is_lemma = any(x.name == name and x.kind == "lemma" for x in report.instance.properties)
+    remedy = "weaken or remove that lemma" if is_lemma else "omit --unbounded"
+    return f"{name or 'an action'} fails {_describe_overtaking(report) or OF_LOWERING}; {remedy}"
 
 
 def _describe_overtaking(report: SpecReport) -> str:
     """Names the first message of a trace that is received before an earlier one, if any is."""
     instance, trace = report.instance, report.result.trace
-
-    def identify(message: Rec) -> object:
-        """Returns the kinds of process at the ends, the connection, and the two identities."""
-        model, name = instance.model, message.name
-        width = len(model.messages[name].payload.fields)
-        return min(model.senders[name]), model.handlers[name][0], message.values[width - 1 :]
-
-    waiting: list[Rec] = []
+    waiting: list[Rec] = []  # in the order of sending
     for step in trace.steps if trace else ():
         if step.kind == "handler" and step.received:
-            first = next(x for x in waiting if identify(x) == identify(step.received))
+            first = _list_alongside(instance, step.received, waiting)[0]
             if first != step.received:
                 return (
-                    f"if {step.received.name} overtakes {first.name} within one connection. A "
-                    "proof for any size does not know that order; omit --unbounded"
+                    f"if {step.received.name} overtakes {first.name} within one connection, which "
+                    "this proof allows"
                 )
             waiting.remove(first)
-        waiting += step.sent
+        in_transit = _list_in_transit(instance, step.state)
+        waiting = [x for x in (*waiting, *step.sent) if x in in_transit]
     return ""
+
+
+def find_overtaken(instance: Instance, trace: Trace) -> Rec | None:
+    """Returns another message on the connection on which a counterexample to induction receives."""
+    if not (trace.steps and trace.steps[0].kind == "handler" and (own := trace.steps[0].received)):
+        return None
+    alongside = _list_alongside(instance, own, _list_in_transit(instance, trace.initial))
+    return next((x for x in alongside if x != own), None)
+
+
+def _list_in_transit(instance: Instance, state: State) -> list[Rec]:
+    scope = EvaluationScope(instance, state)
+    return [x for name in instance.messages for x in messages_in_network(scope, name)]
+
+
+def _list_alongside(instance: Instance, message: Rec, others: list[Rec]) -> list[Rec]:
+    """Returns those that travel on the connection of a message, and in its direction."""
+    model = instance.model
+
+    def identify(x: Rec) -> object:
+        # The last values are the connection, the receiver and the sender.
+        width = len(model.messages[x.name].payload.fields)
+        return model.senders.get(x.name), model.handlers[x.name], x.values[width - 1 :]
+
+    return [x for x in others if identify(x) == identify(message)]

@@ -35,7 +35,7 @@ ADVICE = {
     "number of messages": "count with the same pattern in all lemmas, or compare only with 0 and 1",
     "maximum or minimum": "add a lemma that bounds every element",
     "`exists`": "keep its witness in a ghost variable, and name that instead",
-    "quantifier": "split the claim into smaller lemmas, or raise --timeout",
+    "quantifier": "name the lemmas that it needs with `uses`, split it, or raise --timeout",
 }
 
 

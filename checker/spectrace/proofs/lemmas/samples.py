@@ -55,6 +55,8 @@ ORDERS = 8  # of an action's arguments, which are drawn beforehand
 REPEATABLE = ("crash", "loss", "duplication")
 FAULT_WEIGHTS = (0, 0.05, 0.3)  # factors for all faults of a walk
 MAX_ARGUMENTS = 2000  # of an action; of more, so many are drawn once
+MAX_VALUES = 100_000  # of one parameter
+MAX_CONNECTIONS = 6
 MAX_OUTCOMES = 150  # tries, before an action counts as disabled
 # A walk ends beyond these, since the tables grow with a power of them.
 MAX_IN_TRANSIT = 14
@@ -180,7 +182,9 @@ class Walker:
 
     def _list_moves(self, step: CompiledAction) -> Iterator[_Move]:
         params = step.action.params
-        domains = [list(types.values(t)) for _, t in params]
+        domains = [list(islice(types.values(t), MAX_VALUES)) for _, t in params]
+        if step.action.numbers:  # only the first connections are ever in use
+            domains[-1] = domains[-1][:MAX_CONNECTIONS]
         arguments = list(islice(product(*domains), MAX_ARGUMENTS))
         if len(arguments) == MAX_ARGUMENTS:
             arguments = [tuple(map(self.random.choice, domains)) for _ in arguments]

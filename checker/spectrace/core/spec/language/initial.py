@@ -70,8 +70,9 @@ def initial_value(infer: Infer, v: Variable) -> ir.Expr:
         where = infer.boolean(d.where, "the condition")
         value = ir.SetOf(Set(v.cell), x.name, domain, where, x, span=d.init.span)
     footprint = scope.footprint
-    # The scope already refuses `sent` in a process, and `byzantine` except for a ghost.
-    if at := (footprint.sent if v.process is None else None) or (
+    # Outside a lemma file, the scope refuses `sent` in a process, and `byzantine` but for a ghost.
+    sees_network = v.process is None or infer.report.source.lemma_file_of(d.span.line)
+    if at := (footprint.sent if sees_network else None) or (
         footprint.byzantine if v.ghost else None
     ):
         text = "an initial value cannot depend on what was sent, or on who is Byzantine"

@@ -670,7 +670,7 @@ class Evaluator(UnboundedOperators):
         kind = Copies(theory, sent.message)
         wanted = self._evaluate_pattern(sent, env)
         net = self.evaluator_for(sent).net
-        payload = kind.fields[: len(sent.args)]
+        payload = kind.fields[: len(types.children(element_type(sent)))]
         read = {
             i: t
             for i, (name, t) in enumerate(payload)

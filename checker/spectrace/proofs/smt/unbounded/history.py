@@ -19,7 +19,7 @@ from spectrace.core.interface.spec import Model, ir, walk_with_definitions
 from spectrace.proofs.smt.plan import Answered, Query, name_actions
 from spectrace.proofs.smt.unbounded.paths import SymbolicStep
 
-WHOLE = ""  # the key for the digest of a text whose proof is complete
+WHOLE = ""  # the key for the digest of a spec whose last run refuted nothing
 LOCAL_NUMBER = re.compile(r"#\d+")  # as in `x#7`; an edit shifts the numbers of later names
 
 
@@ -33,20 +33,26 @@ class History:
         self._actions = name_actions(steps)
         self._claims = {x.name: _digest(model, x.expr) for x in model.properties}
         self._steps = [_digest(model, x.action) if x.action else "" for x in steps]
-        self._whole = sha256(model.source.whole.encode(errors="replace")).hexdigest()
-        # After a first run, and until the proof is complete, the user waits for what fails next.
+        self._whole = sha256(repr([self._claims, self._steps]).encode()).hexdigest()
+        # After an edit or a counterexample, the user waits for what fails next.
         self.is_in_progress = bool(stored) and self._proved.get(WHOLE) != self._whole
 
     def has_changed(self, query: Query) -> bool:
         key, digest = self._identify(query)
         return self._proved.get(key) != digest
 
-    def save(self, proved: Iterable[Answered], failed: Iterable[Query], is_complete: bool) -> None:
-        """Stores the outcome of a run. A query that was not tried keeps its entry."""
+    def save(
+        self, proved: Iterable[Answered], failed: Iterable[Query], is_settled: bool | None
+    ) -> None:
+        """Stores the outcome of a run. A query that was not tried keeps its entry.
+
+        is_settled: whether nothing was refuted; None if only a part of the proof was requested.
+        """
         for query in failed:
             self._proved.pop(self._identify(query)[0], None)
         self._proved.update(self._identify(answer.query) for answer in proved)
-        self._proved[WHOLE] = self._whole if is_complete else ""
+        if is_settled is not None:
+            self._proved[WHOLE] = self._whole if is_settled else ""
         if self._name:
             cache.write(self._name, json.dumps(self._proved).encode())
 
