@@ -145,3 +145,18 @@ def test_an_unused_budget_is_not_listed():
 def test_a_pool_that_times_out_is_safe_only_if_it_closes():
     assert spectrace.check(POOL, "closes").verdict == "holds"
     assert spectrace.check(POOL, "reuses").property == "Own"
+
+
+def test_a_trace_shows_what_a_step_closes():
+    text = CHURN.replace("single process Server", "sort Server\nprocess Server")
+    text = text.replace("close Server", "for s in Server\n            close s")
+    text += "invariant Once: forall s: Server. connection(Client, s) < 2\ninstance i: Server = 2"
+    shown = str(check(text))
+    assert shown.count("closes connection") == 4 and "closes connection 1 to Server2" in shown
+
+
+def test_a_handler_that_no_close_reaches_asks_for_a_fault():
+    text = RETRIES.replace(
+        "served := true", "served := true\n        if not served\n            close"
+    )
+    assert "add `fault disconnect" in str(check(text + "invariant I: failures < 3"))

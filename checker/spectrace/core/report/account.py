@@ -176,15 +176,22 @@ def list_untaken(instance: Instance, result: Result, walked: bool) -> Iterator[N
         if params := disabled.get(name):
             settings = (f"{param} = {display.value(instance.sizes[param])}" for param in params)
             yield describe_switched_off(name, ", ".join(settings))
-        elif action.kind == "handler" and action.ends and not _can_break(instance, *action.ends):
+        elif action.kind == "handler" and action.ends and not _can_break(instance, action):
             yield _describe_unbroken(instance, action)
         else:
             yield describe_untaken(name, instance.model.source.locate(action.span), result, walked)
 
 
-def _can_break(instance: Instance, process: str, peer: str) -> bool:
+def _can_break(instance: Instance, handler: Transition) -> bool:
+    """Might the connection of an untaken `on disconnect` have ended all the same?"""
+    from spectrace.core.spec.typed.ir import Require
+    from spectrace.core.spec.typed.traversal import statements
+
+    process, peer = handler.ends
     faults = (a for a in instance.actions if a.kind in ("disconnect", "crash", "stop"))
-    is_closed = (peer, process) in instance.model.closing
+    declared = next(a for a in instance.model.actions if a.span == handler.span)
+    has_guard = any(isinstance(x, Require) for x in statements(declared.body))
+    is_closed = has_guard and (peer, process) in instance.model.closing
     return is_closed or any(fault.process in (None, peer) for fault in faults)
 
 

@@ -333,6 +333,24 @@ class Display:
         missing.subtract([step.received] if step.received else [])
         return list(missing.elements())
 
+    def list_closed(self, step: Step, before: State) -> Iterator[str]:
+        """Describes each connection that a step closes, as `connection 0 to Server`."""
+        action = self.transition(step)
+        if not (action and step.state and step.kind in ("action", "handler")):
+            return
+        handled = self.read_break(action, (x for _, x in step.binders))[1:] if action.ends else None
+        me = step.chosen.get("self", action.process)  # a single process is known by its name
+        for kinds in sorted(x for x in self.instance.model.closing if x[0] == action.process):
+            for other in before[" ".join((NOTICED, *kinds))][me]:
+                peer = self.process(kinds[1], other)
+                old, new = (
+                    {*range(oldest), *newer}
+                    for state in (before, step.state)
+                    for oldest, newer in [self.instance.read_finished(state, kinds, me, other)]
+                )
+                closed = (n for n in sorted(new - old) if (peer, n) != handled)
+                yield from (f"connection {n} to {peer}" for n in closed)
+
     def parameters(self, step: Step) -> str:
         """The arguments of a step, such as `(v1, 2)`; empty if it has none."""
         action = self.transition(step)

@@ -303,7 +303,7 @@ class Diagnoser:
         ]
         tests = [self._try_missing_step] if event[0].is_end else tests
         remedies = [x for test in tests for x in islice(test(event, after), 2)]
-        yield from remedies[:4]
+        yield from list(dict.fromkeys(remedies))[:4]
 
     def _try_swap(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries to move one of the later events before the rejected one."""

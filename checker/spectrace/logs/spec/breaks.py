@@ -37,6 +37,10 @@ from spectrace.logs.validation.rules import calls_in
 
 BREAKING = ("disconnect", "crash", "stop")  # kinds of action
 NO_BUDGET = 'no further break is allowed by `faults = ["disconnect <= k"]` or by [[silent]]'
+NOT_REFUSED = (
+    "only a dial after connection 0 can be refused, and only after a crash or stop of the server; "
+    "a crash that is logged later needs a [[silent]] rule"
+)
 
 
 class Breaks:
@@ -170,7 +174,7 @@ class BreakRunner:
                 wanted.append(REFUSED)
             if not wanted:
                 why = f"connection {' or '.join(map(str, numbers))} is next, not {args[NUMBER]}"
-                self._refuse(call, "no dial can be refused" if args[NUMBER] == REFUSED else why)
+                self._refuse(call, NOT_REFUSED if args[NUMBER] == REFUSED else why)
             for number in wanted:
                 given = args | machine.make_arguments(call.action, ends, number)
                 yield from self._run_on(start, call, ends, given)

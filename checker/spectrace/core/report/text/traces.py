@@ -96,11 +96,14 @@ def _format_effects(
     if not only_sends and step.kind not in ("loss", "duplication"):  # else the label says it all
         for messages in display.all_sent(step.sent):
             yield Text.assemble(("sends ", DIM), messages)
+        closed = list(display.list_closed(step, before))
+        for connection in closed:
+            yield Text.assemble(("closes ", DIM), connection)
         dropped = display.list_dropped(step, before)
         for message in dropped:
             yield Text.assemble(("lost: ", DIM), display.message(message))
         changes = list(display.changes(before, step.state))
-        if changes or not (step.sent or dropped or step.kind == "disconnect"):
+        if changes or not (step.sent or closed or dropped or step.kind == "disconnect"):
             yield from format_changes(changes)
     elif display.instance.model.has_channel_ghosts:  # the fault has changed a log too
         yield from format_changes(list(display.changes(before, step.state)))

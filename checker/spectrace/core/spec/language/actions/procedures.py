@@ -95,6 +95,9 @@ def _find_callee(infer: Infer, call: s.Call) -> Procedure | None:
         report.error("E421", f"`{name}(…)` is a value, and it is unused", call.span, expected, hint)
     elif name in names.messages:
         report.error("E421", f"`{name}` is a message", at, expected, write_instead(f"send {name}"))
+    elif name == "close" and "tcp" in names.networks:
+        hint = "`close p` closes the current connection to p, without parentheses"
+        report.error("E421", "`close` is a statement", at, expected, hint)
     elif "." in name and not names.imports(name):
         report.method_call(call.name)
     else:

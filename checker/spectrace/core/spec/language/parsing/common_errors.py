@@ -17,6 +17,8 @@ SYNONYMS = {
     **dict.fromkeys(["struct", "class", "datatype"], did_you_mean("record")),
     **dict.fromkeys(["property", "safety", "always", "theorem"], did_you_mean("invariant")),
     **dict.fromkeys(["broadcast", "emit"], did_you_mean("send")),
+    **dict.fromkeys(["dial", "connect", "connects"], "`dials Server` makes a process a client"),
+    **dict.fromkeys(["disconnect", "hangup"], "`close p` closes the current connection to p"),
     **dict.fromkeys(["func", "function", "fn", "let", "pred", "predicate"], did_you_mean("def")),
     **dict.fromkeys(
         ["while", "loop"],

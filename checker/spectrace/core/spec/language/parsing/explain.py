@@ -268,7 +268,8 @@ def _explain_other(source: Source, token: Token, at: Span, accepts: frozenset[st
     """Returns the error for an unexpected token that no more specific explanation fits."""
     # `first` matches if only one word precedes the token on its line.
     first = re.match(r"\s*(\w+)\s+$", source.line(at.line)[: at.column - 1])
-    if first and first[1].upper() not in accepts and "FIELD" in accepts and token.type in OPERANDS:
+    is_target = "FIELD" in accepts and "EQUAL" not in accepts  # `=` follows a name in `refines`
+    if first and first[1].upper() not in accepts and is_target and token.type in OPERANDS:
         # A misspelt keyword, as in `requre x > 3`, is parsed as a variable.
         word = Span(at.line, first.start(1) + 1, at.line, first.end(1) + 1)
         expected = "require, discard, let, choose, if, for, send, pass, an assignment, or a call"

@@ -110,7 +110,8 @@ def _check_party(checker: TypeChecker, e: s.Expr) -> Party | None:
     args = e.args if isinstance(e, s.Call) else []
     if len(args) != (kind.ident is not None):
         expected = f"`{name}(p)` or `p`, for an identity p" if kind.ident else f"`{name}`"
-        checker.report.error("E416", f"this is not one {name}", e.span, expected)
+        hint = f"`forall p: {name}. …` and `for p in {name}` reach each" if kind.ident else None
+        checker.report.error("E416", f"this is not one {name}", e.span, expected, hint)
         return None
     return kind, checker.expr_as(args[0], kind.ident, f"the {name}") if kind.ident else None
 
