@@ -315,3 +315,11 @@ def test_hints_are_suggested_although_the_solver_uses_up_the_time(tmp_path, monk
     monkeypatch.setattr(any_size.UnboundedAttempt, "explain", Mock(side_effect=TimeLimitExceeded))
     result = prove(write(tmp_path, PARCELS + SHIPPED), time_limit=600)
     assert "# Real uses Shipped" in result.lines()
+
+
+def test_the_solver_gets_the_lemmas_of_a_hint_if_matching_fails(tmp_path, monkeypatch):
+    monkeypatch.setattr(Unbounded, "_match", lambda *_: False)
+    lemma = "lemma Low: forall m: Meter. old[m] < new[m] + 1\n# Low follows from Rises\n"
+    file = write(tmp_path, METERS + lemma)
+    _, encoded = any_size.prepare(spectrace.bind(file), Settings())
+    assert encoded.ask_quickly(encoded.plan.implied("Low", frozenset())).status == "proved"

@@ -232,6 +232,10 @@ class Unbounded(Encoding):
         limit = None if self.is_large else FIRST_TIMEOUT
         if self._try_matching(case, self.hints.first_attempts(query), limit):
             return "proved"
+        # Matching makes only the instances that some term suggests. The solver may find the others.
+        hinted = (Strategy(SOLVE, names) for names in self.hints.list_hinted(query))
+        if any(self._run(case, strategy, FIRST_TIMEOUT) == z3.unsat for strategy in hinted):
+            return "proved"
         if self.is_large and query.kind in OPTIONAL:
             return "unknown"
         # A lemma is often preserved with only itself as the hypothesis, so try that first.

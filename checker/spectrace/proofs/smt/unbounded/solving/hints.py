@@ -89,18 +89,23 @@ class Hints:
         """The lemmas that are said to follow from others."""
         return tuple(name for name in self.lemmas if name in self._derived)
 
+    def list_hinted(self, query: Query) -> list[tuple[str, ...]]:
+        """Returns the hypotheses of each hint for a query, with its own property."""
+        hints = self.by_target.get(FAULTS if query.kind == p.FAULT else query.target or "", ())
+        return [self.select(query, (query.target or "", *hint)) for hint in hints]
+
     def first_attempts(self, query: Query) -> list[Attempt]:
         """Returns the cheap attempts: the property alone, then with each hint or all lemmas."""
         alone = self._attempt(query, QUICK, [])
         if query.kind == p.POSSIBLE:
             return [alone]
-        hints = self.by_target.get(FAULTS if query.kind == p.FAULT else query.target or "")
-        if hints is None and self.has_logs:
+        hints = self.list_hinted(query)
+        if not hints and self.has_logs:
             return [
                 self._attempt(query, STRICT[0], []),
                 *(self._attempt(query, x, self.names) for x in STRICT[:2]),
             ]
-        if hints is None:
+        if not hints:
             shallow = self._attempt(query, SHALLOW, self.lemmas)
             return [alone, shallow, self._attempt(query, WHOLE, self.names)]
         return [alone, *(self._attempt(query, e, hint) for e in (SHALLOW, *DEEP) for hint in hints)]
