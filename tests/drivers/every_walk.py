@@ -8,9 +8,9 @@ from spectrace.drivers.methods import DriverMethods
 from spectrace.drivers.models.opening import open_driven
 
 
-def play_all(driver, spec, goes_on, faults=(), seed=0):
+def play_all(driver, spec, goes_on, seed=0):
     """goes_on: gets the texts of the steps so far after each one, and says whether to continue."""
-    model = open_driven(spec, faults=faults, native=False)
+    model = open_driven(spec, native=False)
     runtime = Runtime()
     player = SimulationPlayer(InputGraph(DriverMethods(driver, model, False, True)), runtime, {})
     prefixes = [()]

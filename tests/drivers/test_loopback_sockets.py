@@ -34,7 +34,7 @@ async def perform(operation, number, reader, writer):
         case "close":
             writer.close()
             await writer.wait_closed()
-        case "reset":  # in memory, this takes a break
+        case "reset":
             if not writer.is_closing():
                 linger = socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0)
                 writer.get_extra_info("socket").setsockopt(*linger)
@@ -51,7 +51,9 @@ async def run_script(script, history, pause, reader, writer):
             history.append(await perform(operation, number, reader, writer))
         except (OSError, RuntimeError) as error:
             # A real `write_eof` also tells of a reset, with an error that depends on the system.
-            history.append(None if operation == "write_eof" else type(error).__name__)
+            # That of `drain` depends on whether the loop has had a turn since the write.
+            names = {"write_eof": None, "drain": "ConnectionError"}
+            history.append(names.get(operation, type(error).__name__))
 
 
 def draw_script(rng):
@@ -108,8 +110,7 @@ def find_in_memory(scripts, wanted, spec):
         missing.discard(seen := tuple(map(tuple, current)))
         return any(all(x[: len(own)] == own for x, own in zip(pair, seen)) for pair in missing)
 
-    has_reset = any("reset" in script for script in scripts)
-    play_all(Scripted, spec, goes_on, ["disconnect <= 1"] * has_reset)
+    play_all(Scripted, spec, goes_on)
     return missing
 
 

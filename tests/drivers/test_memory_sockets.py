@@ -8,7 +8,7 @@ from contextlib import closing, suppress
 import pytest
 
 import spectrace
-from spectrace.testing import Driver, DriverError, action
+from spectrace.testing import Driver, DriverError, action, on
 
 SPEC = """protocol orders
 network tcp
@@ -141,7 +141,7 @@ async def greet(self, reader, writer):
 def test_the_walk_chooses_portions_refusals_and_breaks(lead, settle):
     members, starts = {"serve": greet, "settle": settle}, {b"a", b"ab", b"abc"}
     assert collect(lead, read_once, members, faults="", steps=600) == starts
-    failures = {b"", ConnectionRefusedError, ConnectionResetError}
+    failures = {b"", ConnectionRefusedError, ConnectionResetError, TimeoutError, OSError}
     assert collect(lead, read_once, members, steps=600) - starts == failures
 
 
@@ -153,7 +153,97 @@ def test_a_server_that_fails_breaks_its_connections(lead, fault):
 
     members = {"serve": serve, "restart": lambda self, process: self.kill(process)}
     seen = collect(lead, read_once, members, faults=f"{fault}(Shop) <= 1", steps=300)
-    assert seen == {b"", ConnectionRefusedError, ConnectionResetError}
+    assert seen >= {b"", ConnectionRefusedError, ConnectionResetError}
+
+
+@pytest.mark.slow
+def test_one_crash_can_refuse_several_dials(lead):
+    async def count_refusals(self):
+        for count in range(3):
+            with suppress(ConnectionRefusedError):
+                (await asyncio.open_connection("shop", 7000))[1].close()
+                return count
+        return 3
+
+    members = {"restart": lambda self, process: self.kill(process)}
+    assert collect(lead, count_refusals, members, faults="crash(Shop) <= 1", steps=400) >= {0, 1, 3}
+
+
+class Hearing(asyncio.Protocol):
+    def __init__(self):
+        self.heard, self.lost = asyncio.Event(), asyncio.Future()
+
+    def data_received(self, data):
+        self.heard.set()
+
+    def connection_lost(self, error):
+        self.lost.done() or self.lost.set_result(type(error))
+
+
+@pytest.mark.slow
+def test_a_close_can_follow_its_bytes_before_the_reader_goes_on(lead):
+    async def order(self):
+        _, protocol = await asyncio.get_running_loop().create_connection(Hearing, "shop", 7000)
+        await protocol.heard.wait()
+        at_once = protocol.lost.done()
+        for _ in range(5):
+            await asyncio.sleep(0)
+        return at_once, protocol.lost.done()
+
+    seen = collect(lead, order, {"serve": greet}, faults="", steps=400)
+    assert seen == {(False, False), (False, True)}
+
+
+def test_an_error_of_a_protocol_ends_its_connection(lead):
+    class Picky(Hearing):
+        def data_received(self, data):
+            raise ConnectionAbortedError
+
+    async def order(self):
+        _, protocol = await asyncio.get_running_loop().create_connection(Picky, "shop", 7000)
+        return await protocol.lost
+
+    assert collect(lead, order, {"serve": greet}, faults="") == {ConnectionAbortedError}
+
+
+def test_teardown_does_not_pull_the_client_from_under_a_call(lead):
+    async def order(self):
+        await read_once(self)
+        assert self.client
+
+    async def teardown(self):
+        self.client = None
+        await asyncio.sleep(1)
+
+    members = {"order": order, "teardown": teardown, "serve": greet, "client": True}
+    assert lead(members, faults="", depth=2).verdict == "accept"
+
+
+@pytest.mark.slow
+def test_may_block_excuses_a_liveness_property_that_a_break_defeats(lead, tmp_path):
+    async def order(self):
+        with suppress(OSError):
+            if await read_once(self):
+                return
+        await asyncio.Event().wait()
+
+    (tmp_path / "orders.run.toml").write_text('may_block = "it never retries"')
+    text = SPEC.replace("invariant Once: shipped <= asked\n", ENDS)
+    result = lead({"order": order, "serve": greet}, text, steps=100, strict=True)
+    assert result.exit == 0 and result.stalls and result.properties == ["Ends"], str(result)
+
+
+@pytest.mark.parametrize("network", ["bag", "tcp"])
+def test_a_message_of_the_code_may_be_called_disconnect(lead, network):
+    async def order(self):
+        self.network.send("Shop", {"type": "disconnect"})
+
+    @on("*")
+    def deliver(self, to, message):
+        self.shipped += 2 * (message == {"type": "disconnect"})
+
+    members = {"order": order, "deliver": deliver, "setup": Driver.setup}
+    assert lead(members, SPEC.replace("tcp", network), "").violation == "Once"
 
 
 def test_a_listener_without_a_coroutine_refuses(lead):
@@ -235,6 +325,11 @@ def test_what_was_not_tried_is_listed(lead):
 
     result = lead({"setup": setup}, faults="")
     assert {x.subject for x in result.not_checked if not x.intended} == {"disconnect", "Shop:7001"}
+    members = {"setup": lambda self: self.network.listen("shop.test", 7000, None)}
+    members |= {"order": lambda self: asyncio.sleep(0), "skip": ["Count", "disconnect"]}
+    members["restart"] = lambda self, process: None
+    result = lead(members, faults="disconnect <= 1, crash(Shop) <= 1")
+    assert {"crash", "disconnect"} <= {x.subject for x in result.not_checked}
 
 
 async def block(self):
@@ -269,3 +364,5 @@ def test_listening_needs_tcp_and_that_the_code_leads(lead):
         lead(text=SPEC.replace("network tcp\n", ""), faults="")
     with pytest.raises(DriverError, match="a host, a port and"):
         lead({"setup": lambda self: self.network.listen("Shop", "7000", self.serve)})
+    with pytest.raises(DriverError, match="must be async"):
+        lead({"serve": lambda self, reader, writer: None})

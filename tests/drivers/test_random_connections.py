@@ -74,11 +74,20 @@ def make_driver(reference, bug=None):
             self.states = [x for *_, x in found]
             planted = bug[1] if bug and bug[0] == given.label else None
             self.shown = state if planted == "forget" else after
+            closed = list_closed(instance, state, step, after)
             for message in step.sent if planted != "silence" else ():
-                *fields, _, to, sender = map(reference.plain, message.values)
+                *fields, used, to, sender = map(reference.plain, message.values)
+                # A close has come first if it has moved the sender on, or has lost the message.
+                is_lost = repr(message) not in repr(list(after.values()))
+                for peer, number in closed[:]:
+                    if reference.plain(peer) == to and (
+                        number < used or (number == used and is_lost)
+                    ):
+                        self.net.close(to, number)
+                        closed.remove((peer, number))
                 self.serial += 1
                 self.net.send(to, (message.name, *fields, self.serial), sender)
-            for peer, number in list_closed(instance, state, step, after):
+            for peer, number in closed:
                 self.net.close(reference.plain(peer), number)
 
         def translate(self, message):
@@ -284,6 +293,30 @@ def test_the_simulated_connections_give_the_histories_of_the_spec(chunk, tmp_pat
         assert spectrace.drive(driver, **FAST).verdict == "accept", case
         wrong = type("Diary", (driver,), {"closes": not driver.closes})
         assert "closes other connections" in spectrace.drive(wrong, **FAST).failure.text, case
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("mistake", "text"),
+    [(None, None), ("number", "closes other connections"), ("order", "in another order")],
+)
+def test_the_code_must_close_the_same_connection_at_the_same_point(mistake, text, tmp_path):
+    parts = {"dials": "dials Desk", "notes": 2, "tells": "false", "reader_closes": "false"}
+    parts |= {"close_desk": "", "close": "close", "faults": "fault disconnect <= 1"}
+    (path := tmp_path / "diary.spec").write_text(DIARY.format(**parts))
+
+    class Closing(Diary, spec=path):
+        @on("Note")
+        def thank(self, connection):
+            self.seen.append(10 + connection)
+            newest = max(x for x in self.seen if x < 20) - 10
+            if mistake == "order":
+                self.network.close("Reader")
+            self.network.send("Reader", ("Thanks",))
+            self.network.close("Reader", newest if mistake == "number" else connection)
+
+    result = spectrace.drive(Closing, shrink=False, **FAST)
+    assert text in result.failure.text if mistake else result.verdict == "accept"
 
 
 @pytest.mark.slow

@@ -218,15 +218,8 @@ class InputGraph:
         names = (*self.methods.list_given(signature), *choices)
         given = [name for name in names if name in label.values]
         values = tuple((name, label.values[name].value) for name in given)
-        key: tuple[Any, ...] = (
-            signature,
-            label.actor,
-            values,
-            label.message,
-            label.sender,
-            label.is_forged,
-        )
-        key += label.outcome
+        delivery = label.message, label.sender, label.is_forged
+        key = (signature, label.actor, values, delivery, label.outcome)
         if key not in self._inputs:
             # The parameter `result` of such an action is what the code returns, so the text of the
             # input leaves it out.

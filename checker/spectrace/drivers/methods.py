@@ -203,7 +203,8 @@ class DriverMethods:
         binding = self._bindings.get(key) or self._bindings.get((step.kind, step.action, None))
         if binding is None:
             every = {k: x for k, x in self._bindings.items() if k[0] == "handler"}
-            every = {k: x for k, x in every.items() if k[1] != DISCONNECT}
+            if self.spec.network == "tcp":
+                every = {k: x for k, x in every.items() if k[1] != DISCONNECT}
             own = [x for k, x in every.items() if k[2] in (step.process, None)] or [*every.values()]
             own = [x for x in own if x.method == self._fallback] or own
             if len({x.method for x in own}) == 1 and key not in map(_key, self.spec.actions):
@@ -304,7 +305,8 @@ class DriverMethods:
             if candidates := [s for s in candidates if not s.is_notice]:
                 return candidates
         if kind == "handler" and self.code_leads:
-            return [Signature(kind, name, has_identity=True)]
+            is_notice = name == DISCONNECT and self.spec.network == "tcp"
+            return [Signature(kind, name, has_identity=True, is_notice=is_notice)]
         what = "action" if kind == "action" else "handler for"
         hint = suggest(name, [s.name for s in candidates])
         if others := find_signatures(name, [s for s in self.spec.actions if s.kind in WRITTEN]):

@@ -47,6 +47,15 @@ class _Sent(NamedTuple):
     original: Any
 
 
+class Close(NamedTuple):
+    """A tcp connection that the code has closed in this step."""
+
+    to: Any
+    number: int | None
+    sent_before: list[str]
+    """The receivers of the messages that it had sent by then."""
+
+
 class Network:
     """What the code sends here is compared with what the spec sends in the same step.
 
@@ -93,7 +102,7 @@ class Mailbox:
         self.translate = translate
         self.ignored = ignored
         self.outbox: list[_Sent] = []
-        self.closes: list[tuple[Any, int | None]] = []  # of this step, each a peer and a number
+        self.closes: list[Close] = []
         # Errors wait for the end of the step, since the code might catch them.
         self.error: Exception | None = None
         self._in_transit: dict[Message, list[Any]] = {}  # the code's objects, the oldest first
@@ -117,7 +126,8 @@ class Mailbox:
     def _hang_up(self, to: Any, number: int | None, sender: Any) -> None:
         if self.spec.network != "tcp":
             raise DriverError("only `network tcp` has connections to close")
-        self.closes.append((to, number))
+        sent = (Message(x.name, x.values) for x in self.outbox)
+        self.closes.append(Close(to, number, list(map(self.spec.name_receiver, sent))))
 
     def close(self) -> None:
         """Drops later messages, and the reference to the driver."""
@@ -202,7 +212,7 @@ class Mailbox:
             fifo   likewise, and that must be the first one left in its channel; also in tcp
         """
         is_set = self.spec.network == "set"
-        remaining = self._drop_ignored(expected)
+        remaining = self.drop_ignored(expected)
         pairs = []
         # Messages with a sender go first. One without matches any sender, and could otherwise use
         # up the only partner of one with a sender.
@@ -233,7 +243,7 @@ class Mailbox:
             values[len(self.spec.messages[sent.name].fields)] = ANY_CONNECTION
         return sent.values == tuple(values)
 
-    def _drop_ignored(self, messages: Sequence[Message]) -> list[Message]:
+    def drop_ignored(self, messages: Sequence[Message]) -> list[Message]:
         return [message for message in messages if message.name not in self.ignored]
 
     def _is_next(self, message: Message, remaining: Sequence[Message]) -> bool:
@@ -261,7 +271,7 @@ class Mailbox:
             has_sender = len(sent.values) > unsigned
             has_senders |= has_sender
             actual.append(spec.describe_message(Message(sent.name, sent.values), has_sender))
-        wanted = [spec.describe_message(m, has_senders) for m in self._drop_ignored(expected)]
+        wanted = [spec.describe_message(m, has_senders) for m in self.drop_ignored(expected)]
         text = "the code sends other messages than the spec"
         if sorted(wanted) == sorted(actual):
             text = "the code sends the messages in another order than the spec"

@@ -549,13 +549,14 @@ class _ComparedRun(Run):
         runtime = self.runtime
         if not task.done():
             runtime.settle()
-        if not task.done() and runtime.holds_calls:
-            hint = "let the method take `result`, or report the end of the call as an output"
-            raise DriverError(f"`{name}` returns its `result`, so it cannot wait in a gate", hint)
         for _ in range(MAX_TIMERS):
             if task.done() or runtime.idle:
                 break
             runtime.fire_next_timer()
+        if not task.done() and (runtime.holds_calls or not runtime.idle):
+            where = "in a gate" if runtime.holds_calls else f"for over {MAX_TIMERS:,} timers"
+            hint = "let the method take `result`, or report the end of the call as an output"
+            raise DriverError(f"`{name}` returns its `result`, so it cannot wait {where}", hint)
         if not task.done() or task.cancelled():
             raise Mismatch("the call does not return, but the spec has a result for it")
 

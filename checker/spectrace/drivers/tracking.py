@@ -52,7 +52,7 @@ from spectrace.drivers.evidence import Evidence
 from spectrace.drivers.graph import AbstractInput, Edge, InputGraph, Node, Receipt, Situation
 from spectrace.drivers.methods import RESULT
 from spectrace.drivers.models.machine import KeyPath, Label, Message
-from spectrace.drivers.network import Mailbox
+from spectrace.drivers.network import ORDERED, Mailbox
 from spectrace.drivers.observing import Observer
 from spectrace.drivers.outputs import ReportedStep, read_report
 
@@ -346,8 +346,8 @@ class Candidates:
 
     def _compare_connections(self, mailbox: Mailbox) -> None:
         """Keeps the candidates that have closed what the code has, and drops lost messages."""
-        paths = map(self._list_new_steps, self.links)
-        self._keep_fitting([compare_closes(self.graph.spec, x, mailbox.closes) for x in paths])
+        done = ((self._list_new_steps(x), mailbox.drop_ignored(x.sent)) for x in self.links)
+        self._keep_fitting([compare_closes(self.graph.spec, *x, mailbox.closes) for x in done])
         mailbox.closes.clear()
         self._compared = {link.node for link in self.links}
         last = self.links[0].label
@@ -435,7 +435,7 @@ def is_within_bound(link: Link) -> bool:
 
 def _identify_by_messages(network: str, link: Link) -> Hashable:
     """A key that is equal for two links that the same messages of the code fit."""
-    if network in ("fifo", "tcp"):
+    if network in ORDERED:
         return link.node, link.held, link.calls, link.sent
     sent = link.sent if network == "set" else Counter(link.sent).items()
     return link.node, link.held, link.calls, frozenset(sent)

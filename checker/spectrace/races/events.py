@@ -64,17 +64,17 @@ FRAMEWORKS = {
     *("httpx", "httpx2", "httpcore", "requests", "urllib3", "sqlalchemy", "flask_sqlalchemy"),
     *("sqlmodel", "psycopg", "psycopg2", "psycopg_pool", "asyncpg", "aiosqlite", "redis"),
 }
-# The timeouts in seconds that clients have by default, for a package or one of its functions.
-DEFAULT_TIMEOUTS = {
-    "asyncpg": [300],
-    "asyncpg.connect": [60],
-    "asyncpg.close": [60],
-    "psycopg_pool": [5, 30],
-    "sqlalchemy": [30],
-    "redis": [20],
-    "httpcore": [5],
-    "requests": [],
-    "urllib3": [],
+# These take their timeouts from the user, so only a length that they have by default is intended.
+CLIENTS = {"asyncpg", "psycopg_pool", "sqlalchemy", "redis", "httpcore", "requests", "urllib3"}
+DEFAULT_SECONDS = {  # by the function that sets the timer, or else by its package
+    "asyncpg.connect": 60,
+    "asyncpg.close": 60,
+    "asyncpg._set_entry_timeout": 300,
+    "asyncpg._setup_inactive_callback": 300,
+    "redis.get_connection": 20,
+    "psycopg_pool": 30,
+    "sqlalchemy": 30,
+    "httpcore": 5,
 }
 # The frames outside this module have called `drive`: a test, pytest, coverage.py or a debugger.
 RUNNER = f"{__package__}.threads"
@@ -139,24 +139,24 @@ class Timeout(NamedTuple):
 
 def identify_timeout(seconds: float, patience: float) -> Timeout:
     """Returns the timeout that the running code is setting."""
-    frames = (x for x in _walk_outwards(sys._getframe(1)) if not _is_plumbing(x.f_code.co_filename))
-    own = list(islice(frames, 2))
-    places = tuple(Place(x.f_code.co_filename, x.f_lineno) for x in own)
-    is_default = bool(own) and _is_default(own[0], seconds)
+    outwards = _walk_outwards(sys._getframe(1))
+    frames = list(islice((x for x in outwards if not _is_plumbing(x.f_code.co_filename)), 6))
+    places = tuple(Place(x.f_code.co_filename, x.f_lineno) for x in frames[:2])
+    is_default = bool(frames) and _is_default(frames, seconds)
     return Timeout(places, float(f"{seconds:.1g}"), seconds >= patience, is_default)
 
 
-def _is_default(frame: FrameType, seconds: float) -> bool:
-    """Is a timeout that this frame sets none of the user's? Only its length can tell."""
-    package = find_package(frame.f_code.co_filename)
-    if package not in DEFAULT_TIMEOUTS or not find_origin(frame):  # a pool's worker has no origin
+def _is_default(frames: list[FrameType], seconds: float) -> bool:
+    """Is the timeout that the first of these frames sets none of the user's?"""
+    package = find_package(frames[0].f_code.co_filename)
+    names = [frame.f_code.co_name for frame in frames]
+    is_worker = package == "psycopg_pool" and {"getconn", "_connect"}.isdisjoint(names)
+    if package not in CLIENTS or is_worker:
         return package in FRAMEWORKS
-    defaults = [
-        *DEFAULT_TIMEOUTS[package],
-        *DEFAULT_TIMEOUTS.get(f"{package}.{frame.f_code.co_name}", ()),
-        getattr(sys.modules.get(f"{package}._defaults"), "DEFAULT_SOCKET_TIMEOUT", 0),  # redis 8
-    ]
-    return any(math.isclose(seconds, default, rel_tol=0.02) for default in defaults)
+    of_redis_8 = getattr(sys.modules.get(f"{package}._defaults"), "DEFAULT_SOCKET_TIMEOUT", 0)
+    default = DEFAULT_SECONDS.get(f"{package}.{names[0]}", DEFAULT_SECONDS.get(package, of_redis_8))
+    # Only a pool computes what is left of its timeout from a clock.
+    return math.isclose(seconds, default, rel_tol=0.02 if default == 30 else 1e-4)
 
 
 @cache

@@ -146,6 +146,11 @@ class Loops:
         """
         return any(CALL in x._context or self._is_late(x, patience) for x in self._list_timers())
 
+    def _is_housekeeping(self, timer: Any) -> bool:
+        """Is it a long timer that a client has by default, as for the expiry of its caches?"""
+        timeout = self.timers.get(id(timer), Timing(0, 0)).timeout
+        return bool(timeout and timeout.is_default and timeout.is_long)
+
     def list_dues(self) -> list[float]:
         """Returns the virtual times at which the delays end that calls have begun."""
         timers = (x for x in self._list_timers() if CALL in x._context and _is_delay(x))
@@ -153,7 +158,8 @@ class Loops:
 
     def _list_timers(self) -> list[Any]:
         loops = {future.get_loop() for future in self.futures}
-        return [timer for loop in loops for timer in loop._scheduled if not timer.cancelled()]
+        timers = (timer for loop in loops for timer in loop._scheduled)
+        return [x for x in timers if not (x.cancelled() or self._is_housekeeping(x))]
 
     def _is_late(self, timer: Any, patience: float) -> bool:
         """Does a timer stand for work that is due only after the patience?

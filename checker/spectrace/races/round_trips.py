@@ -159,8 +159,8 @@ async def close_and_switch(closing: Awaitable[Any]) -> None:
         await trips.switch()
 
 
-def _run_as_client(function: Callable[[], Any]) -> Any:
-    """Runs a function that `switch_at` names, with no switch at its files or sockets."""
+def run_as_client(function: Callable[[], Any]) -> Any:
+    """Runs a function of a client with no switch at its files or sockets."""
     if (task := local.task) is None or task.is_in_client:
         return function()
     task.is_in_client = True
@@ -184,7 +184,7 @@ def switch_at(owner: object, *names: str) -> Iterator[None]:
         is_method = isinstance(owner, type) and not isinstance(members[name], staticmethod)
         with uncontrolled():
             text = f"{name}({', '.join(map(reprlib.repr, args[is_method:]))})"
-        operation = partial(_run_as_client, partial(original, *args, **kwargs))
+        operation = partial(run_as_client, partial(original, *args, **kwargs))
         return switcher.switch_around(operation, text)
 
     members = {name: inspect.getattr_static(owner, name, None) for name in names}

@@ -374,7 +374,7 @@ class Task:
         outside: str | None = None,
     ) -> bool:
         """Like `wait`, for a timeout of the code. The findings learn whether it has fired."""
-        known = self.note_timeout(timeout)
+        known = self._note_timeout(timeout)
         is_ready = self.wait(ready, timeout, outside)
         if known and not (is_ready or self.scheduler.is_ending):
             self._note_firing(known, place)
@@ -385,7 +385,7 @@ class Task:
 
         The request has then had its effect, which is the case that retries get wrong.
         """
-        known = self.note_timeout(timeout)
+        known = self._note_timeout(timeout)
         if not (timeout and known) or known.is_long:
             return False
         point = (FIRST_LATE_ANSWER + self.number, self.call, self.points)
@@ -396,7 +396,7 @@ class Task:
             self.switch(None)
         return bool(is_late)
 
-    def note_timeout(self, seconds: float | None) -> Timeout | None:
+    def _note_timeout(self, seconds: float | None) -> Timeout | None:
         """Tells the findings of a timeout under which a call waits. None if it is no such."""
         scheduler = self.scheduler
         is_for_call = self.is_of_call or scheduler.has_calls

@@ -135,8 +135,21 @@ def test_a_slow_server_fires_no_timeout(postgresql):
         answers.append(await connection.fetchval("select 1 from pg_sleep(0.02)", timeout=1e-4))
         connection.terminate()
 
-    race(connect, rest, rest, invariant=lambda _: True, schedules=2)
-    assert set(answers) == {1}
+    result = race(connect, rest, rest, invariant=lambda _: True, schedules=2)
+    assert result.verdict == "accept" and set(answers) == {1}
+
+
+def test_a_handled_timeout_and_a_lazy_connection_pass_strictly(postgresql):
+    asyncpg = pytest.importorskip("asyncpg")
+
+    async def ask(_):
+        connection = await asyncpg.connect(postgresql)
+        await connection.fetchval("select 1")  # which starts a timer of its cache
+        with suppress(TimeoutError):
+            await connection.execute("select 2", timeout=0.5)
+        connection.terminate()
+
+    assert list_failing(race(list, ask, rest, invariant=lambda _: True, schedules=80)) == []
 
 
 @pytest.mark.parametrize("is_async", [False, True])
@@ -162,6 +175,8 @@ def test_redis_repeats_a_command_after_a_timeout(redis_url, is_async, seconds, r
             await client.rpush("jobs", "job")
 
     calls = [push_async if is_async else push] * 2
+    if is_async and code == 20:  # no frame of the project is on the stack then
+        calls = [lambda client: client.rpush("jobs", "job")] * 2
     close = (lambda client: client.aclose()) if is_async else (lambda client: client.close())
     options = {"teardown": close, "invariant": lambda _: admin.llen("jobs") <= 2}
     with admin:
@@ -183,7 +198,7 @@ def test_a_subscriber_waits_in_virtual_time(redis_url):
     heard = set()
 
     async def subscribe():
-        client = Redis.from_url(redis_url)
+        client = Redis.from_url(redis_url, socket_timeout=None, socket_connect_timeout=None)
         await (channel := client.pubsub()).subscribe("alarms")
         await channel.get_message(timeout=None)
         return client, channel
@@ -198,5 +213,7 @@ def test_a_subscriber_waits_in_virtual_time(redis_url):
         await made[0].aclose()
 
     publish = lambda made: made[0].publish("alarms", "fire")  # noqa: E731
-    race(subscribe, listen, publish, invariant=bool, teardown=close, patience=1000, schedules=60)
+    options = {"invariant": bool, "teardown": close, "patience": 1000, "schedules": 60}
+    result = race(subscribe, listen, publish, **options)
+    assert result.verdict == "accept", str(result)
     assert {(True, 0), (False, 900)} <= heard

@@ -167,6 +167,18 @@ class Runtime:
         """Runs the loop until it is at rest."""
         self._watch(self._run_and_check, self._settle)
 
+    def cancel_tasks(self, tasks: list[asyncio.Future[Any]]) -> None:
+        """Cancels tasks after the last step. Their errors are no failures, as in `_clean_up`."""
+
+        def warn(task: asyncio.Future[Any]) -> None:
+            if not task.cancelled() and task.exception():
+                _warn_of_cleanup(self.scope, {"exception": task.exception()})
+
+        for task in tasks:
+            task.cancel()
+            task.add_done_callback(warn)
+        self.settle()
+
     def turn(self) -> None:
         """Runs one turn of the loop."""
         self._watch(self._run_and_check, self._loop.turn)

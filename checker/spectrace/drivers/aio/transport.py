@@ -14,6 +14,7 @@ import asyncio
 import errno
 import os
 import socket
+import struct
 from collections.abc import Callable
 from enum import StrEnum
 from types import SimpleNamespace
@@ -34,6 +35,16 @@ class Segment(StrEnum):
     BYTES = "bytes"
     END = "the end of the stream"
     RESET = "a reset"
+    TIMEOUT = "a timeout of the system"
+    UNREACHABLE = "an error of routing"
+
+
+ERRORS = {
+    Segment.REFUSAL: errno.ECONNREFUSED,
+    Segment.RESET: errno.ECONNRESET,
+    Segment.TIMEOUT: errno.ETIMEDOUT,
+    Segment.UNREACHABLE: errno.EHOSTUNREACH,
+}
 
 
 class MemoryTransport(asyncio.Transport):
@@ -49,7 +60,9 @@ class MemoryTransport(asyncio.Transport):
         send: Callable[[Segment, bytes], object],
         on_close: Callable[[], object],
     ) -> None:
-        super().__init__({"sockname": own, "peername": other, "socket": _imitate(own, other)})
+        super().__init__(
+            {"sockname": own, "peername": other, "socket": _imitate(own, other, self._set_option)}
+        )
         self._loop = loop
         self._send = send
         self._on_close = on_close
@@ -58,7 +71,8 @@ class MemoryTransport(asyncio.Transport):
         self._unread = 0  # of the bytes that it has written
         self._limits = HIGH_WATER // 4, HIGH_WATER
         self._is_closing = self._is_lost = self._has_sent_end = False
-        self._has_end = self._has_read_end = self._is_reset = False
+        self._has_end = self._has_read_end = self._closes_with_reset = False
+        self._error = 0  # why the connection has failed
         self._pauses_reading = self._pauses_writing = False
 
     def start(self, protocol: asyncio.BaseProtocol) -> None:
@@ -71,6 +85,10 @@ class MemoryTransport(asyncio.Transport):
         self._is_closing = self._is_lost = True
         self._protocol = None
 
+    def _set_option(self, level: int, option: int, value: Any) -> None:
+        if (level, option) == (socket.SOL_SOCKET, socket.SO_LINGER):
+            self._closes_with_reset = value == struct.pack("ii", 1, 0)
+
     def get_protocol(self) -> Any:
         return self._protocol
 
@@ -82,12 +100,21 @@ class MemoryTransport(asyncio.Transport):
     def receive(self, segment: Segment, data: bytes) -> None:
         self._inbox += data
         self._has_end |= segment is Segment.END
-        self._is_reset |= segment is Segment.RESET
-        self._loop.call_soon(self._read)
+        self._error = self._error or ERRORS.get(segment, 0)
+        if data or not (self._inbox and self.is_reading()):  # an end comes a turn after the bytes
+            self._loop.call_soon(self._read)
 
     def _read(self) -> None:
-        if self._is_reset and self.get_write_buffer_size():  # it is trying to write
-            self._lose(make_error(errno.ECONNRESET))
+        try:
+            self._pass_input()
+        except Exception as error:  # of the protocol. asyncio logs any but an OSError
+            self._lose(error)
+            if not isinstance(error, OSError):
+                raise
+
+    def _pass_input(self) -> None:
+        if self._error and self.get_write_buffer_size():  # it is trying to write
+            self._lose(make_error(self._error))
         if self._protocol is None or self._has_read_end or not self.is_reading():
             return
         if self._inbox:
@@ -97,8 +124,8 @@ class MemoryTransport(asyncio.Transport):
             self._has_read_end = True
             if not self._protocol.eof_received():
                 self.close()
-        elif self._is_reset:
-            self._lose(make_error(errno.ECONNRESET))
+        elif self._error:
+            self._lose(make_error(self._error))
 
     def _pass_bytes(self) -> None:
         is_buffered = isinstance(self._protocol, asyncio.BufferedProtocol)
@@ -132,8 +159,8 @@ class MemoryTransport(asyncio.Transport):
             raise RuntimeError("Cannot call write() after write_eof()")
         if self._is_closing or not data:
             return
-        if self._is_reset:
-            self._lose(make_error(errno.EPIPE if self._has_end else errno.ECONNRESET))
+        if self._error:
+            self._lose(make_error(errno.EPIPE if self._has_end else self._error))
             return
         self._unread += len(data)
         self._send(Segment.BYTES, data)
@@ -182,12 +209,13 @@ class MemoryTransport(asyncio.Transport):
     def abort(self) -> None:
         self._lose(None)
 
-    def _lose(self, error: OSError | None) -> None:
+    def _lose(self, error: Exception | None) -> None:
         if self._is_lost:
             return
-        if error is None and (self._inbox or self.get_write_buffer_size()):
+        is_abrupt = self._inbox or self.get_write_buffer_size() or self._closes_with_reset
+        if is_abrupt and not self._error:
             self._send(Segment.RESET, b"")
-        elif error is None:
+        elif not self._error:
             self.write_eof()
         self._is_closing = self._is_lost = True
         self._on_close()
@@ -199,15 +227,15 @@ def make_error(number: int) -> OSError:
     return OSError(number, os.strerror(number))
 
 
-def _imitate(own: Address, other: Address) -> SimpleNamespace:
-    """What libraries use of a transport's socket. Its options have no effect."""
+def _imitate(own: Address, other: Address, set_option: Callable[..., None]) -> SimpleNamespace:
+    """What libraries use of a transport's socket."""
     return SimpleNamespace(
         family=socket.AF_INET,
         type=socket.SOCK_STREAM,
         proto=socket.IPPROTO_TCP,
         getsockname=lambda: own,
         getpeername=lambda: other,
-        setsockopt=lambda *args: None,
+        setsockopt=set_option,
         getsockopt=lambda *args: 0,
         fileno=lambda: -1,
     )

@@ -96,7 +96,7 @@ class TcpNetwork(SimulatedNetwork):
             own = [end for end in connection.ends if end.process == process]
             was_open = not connection.number or connection.has_delivered or connection.is_broken
             if spares and len(own) == 1 and not (was_open or is_for_good or own[0].socket):
-                self.shut(own[0].other, lambda x: x.name == DISCONNECT)
+                self.shut(own[0].other, lambda x: x.is_notice)
                 continue
             for end in own:
                 self.shut(end)
@@ -157,11 +157,15 @@ class TcpNetwork(SimulatedNetwork):
     def _notify(self, end: End, *lanes: Hashable) -> None:
         pair = end.process, end.other.process
         lanes += (pair,) * self._are_peers(*pair)  # a peer learns of its connections in order
-        notices = (x for x in self.pending.values() if x.name == DISCONNECT and not x.content)
+        notices = (x for x in self.pending.values() if x.is_notice and not x.content)
         if of_close := next((x for x in notices if x.end is end), None):
             of_close.lanes = lanes  # it no longer waits for the last messages
         else:
             self.transmit(end, DISCONNECT, None, *lanes)
+
+    def _read(self, message: Any) -> tuple[str, dict[str, Any]]:
+        name, fields = super()._read(message)
+        return ("a message" if name == DISCONNECT else name), fields  # it is no notice
 
     def _enqueue(self, envelope: Envelope) -> None:
         end = self._find_end(self._require_sender(envelope.sender), envelope.receiver)
@@ -169,7 +173,7 @@ class TcpNetwork(SimulatedNetwork):
         if end.is_open and end.other.is_open and not end.connection.is_broken:
             self.pending[envelope.key] = envelope
         may_be_refused = (end.process, end.other.process) in self._down
-        is_refused = any(x.end is end and x.name == DISCONNECT for x in self.pending.values())
+        is_refused = any(x.end is end and x.is_notice for x in self.pending.values())
         if may_be_refused and not is_refused:
             self.transmit(end, DISCONNECT, REFUSED)
 
@@ -194,11 +198,11 @@ class TcpNetwork(SimulatedNetwork):
         end = envelope.end
         envelope.fields = {CONNECTION: end.connection.number} | envelope.fields
         pair = end.other.process, end.process
-        shows_dial = envelope.name != DISCONNECT or not end.connection.is_broken
+        shows_dial = not envelope.is_notice or not end.connection.is_broken
         if pair in self._down and shows_dial:  # the server is back
             self._down.remove(pair)
             self.shut(self._ends[pair][-1], lambda x: x.content is not REFUSED)
-        if envelope.name != DISCONNECT:
+        if not envelope.is_notice:
             self._origin, end.connection.has_delivered = end, True
             self._move(end, 0)
         elif envelope.content is REFUSED:
@@ -206,6 +210,6 @@ class TcpNetwork(SimulatedNetwork):
             for older in self._ends[pair][: end.connection.number]:
                 if not older.connection.is_broken:  # it was closed, and the server never saw it
                     self.shut(older)
-            self.shut(end.other, lambda x: x.name == DISCONNECT)
+            self.shut(end.other, lambda x: x.is_notice)
         else:
             self._leave(end)

@@ -99,6 +99,11 @@ class Envelope:
     taken: int = 0
     """How many of its bytes have arrived in portions."""
 
+    @property
+    def is_notice(self) -> bool:
+        """Does it tell that a connection of messages has ended?"""
+        return self.end is not None and self.name == DISCONNECT
+
 
 @dataclass(eq=False, slots=True)
 class Event(AbstractInput):
@@ -210,10 +215,10 @@ def _make_event(signature: Signature, message: Envelope, position: int = -1) -> 
     )
     if message.end:
         text += f" on connection {message.end.connection.number}"
-    if message.end and message.name == DISCONNECT:
+    if message.end and message.is_notice:
         ended = f"connection {message.end.connection.number} to {message.sender}"
         text = f"{message.receiver} learns that {ended} is {message.content or 'broken'}"
-    cause = "since" if message.name == DISCONNECT else "sent in"
+    cause = "since" if message.is_notice else "sent in"
     event = Event(label, (), f"{text}, {cause} step {message.step}", signature)
     event.key = signature, message.key
     event.envelope = message

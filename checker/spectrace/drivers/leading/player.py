@@ -89,6 +89,7 @@ class SimulationPlayer(Player):
         self.routes: dict[Hashable, list[Process]] = {}
         self.listeners: set[str] = set()  # the addresses of the sockets in memory
         self.reached: set[str] = set()  # those to which the code has tried to connect
+        self.has_lost_sockets = False  # has a process with some crashed or stopped?
         self.has_held_time = False
         self.has_exceeded_delay = False
         self.loses_messages = (
@@ -156,6 +157,15 @@ class SimulatedRun(Run):
         if self.tcp:
             self.player.listeners.update(x.name for x in self.tcp.listeners.values())
             self.player.reached |= self.tcp.reached
+            self.player.has_lost_sockets |= self.tcp.has_lost_process
+
+    def _tear_down(self) -> None:
+        """With sockets, waiting calls are cancelled first, as `teardown` may close their client."""
+        if self.tcp and self.tcp.listeners:
+            tasks = [call.task for call in self.waiting]
+            self._abandon_calls()
+            self.runtime.cancel_tasks(tasks)
+        super()._tear_down()
 
     def _check_history(self, history: OpenCalls) -> None:
         requests = self.methods.requests
@@ -286,7 +296,14 @@ class SimulatedRun(Run):
         if event is TIMER:
             _, owner = min(self.runtime.list_timers(), key=lambda pair: pair[0].when())
             self._begin_step(taken, taken.tag, self.network.find_process(owner))
-            self.runtime.fire_next_timer()
+            began = self.runtime.now
+            try:
+                self.runtime.fire_next_timer()
+            finally:
+                if self.tcp:
+                    self.behaviour.effects[-1].replies.append(
+                        f"takes {self.runtime.now - began:g} s"
+                    )
         else:
             self._begin_step(taken, taken.tag, find_process(event))
             try:
@@ -324,9 +341,7 @@ class SimulatedRun(Run):
             )
         if envelope := event.envelope:
             self.network.apply(envelope, label.signature)
-            if envelope.name == DISCONNECT and not self.methods.takes_notice(
-                envelope.receiver.kind
-            ):
+            if envelope.is_notice and not self.methods.takes_notice(envelope.receiver.kind):
                 return None
             step = self._make_message_input(kind, envelope, event.text)
         else:
@@ -367,7 +382,7 @@ class SimulatedRun(Run):
         process, actor = envelope.receiver
         fields = snapshot(envelope.fields) if envelope.fields and kind == "handler" else {}
         sender = envelope.sender and envelope.sender.identity
-        message = None if envelope.name == DISCONNECT else snapshot(envelope.content)
+        message = None if envelope.is_notice else snapshot(envelope.content)
         step = Input(kind, envelope.name, process, actor, fields, message, sender, text)
         key = envelope.name, process, len(fields)
         if kind == "handler" and key not in self.player.used_handlers:

@@ -139,7 +139,9 @@ class RecoveringPlayer(SimulationPlayer):
                 entry = replace(entry, reason=reason, remedy="correct the code", intended=False)
             warning = "; ".join(map(" ".join, stalled.stalls))
             yield replace(entry, warning=f"after the faults have ended, {warning}")
-        elif self.was_cut_short:
+        if self.stalled:
+            return
+        if self.was_cut_short:
             reason = f"a recovery was cut short after {MAX_STEPS:,} steps"
             yield NotChecked(Unchecked.DEADLOCK, "stall", reason, "shorten the code's timers")
         elif self.mistake:
@@ -150,7 +152,7 @@ class RecoveringPlayer(SimulationPlayer):
             remedy = 'to tell whether the code stalls, raise it with -D or make it "unbounded"'
             for name, reason in self.bounds.items():
                 yield NotChecked(Unchecked.DEADLOCK, f"stall at {name}", reason, remedy)
-        elif self.hindered or (self.why_unjudged and not self.recoveries):
+        elif self.hindered or (self.why_unjudged and not (self.recoveries or self.excused)):
             reason = self.hindered or f"no recovery was judged: {self.why_unjudged}"
             remedy = "change that, if the code has to recover"
             yield NotChecked(Unchecked.DEADLOCK, "stall", reason, remedy, intended=True)
@@ -169,6 +171,7 @@ class _RecoveringRun(SimulatedRun):
         self._judged = self.history
         has_steps = player.watching_steps <= WATCHING_SHARE * player.recovery_steps
         self._watches = has_steps or not isinstance(choose, Walker)
+        gaps = dict(player.obligations.gaps) if player.obligations else {}
         try:
             behaviour.stalls = self._recover()
         except Inconclusive as why:
@@ -184,6 +187,9 @@ class _RecoveringRun(SimulatedRun):
             self.is_excused = has_fault and bool(self._goals.protocol.may_block)
             if self.is_excused:
                 player.excused = player.excused or behaviour
+                if player.obligations:  # it has judged them, and leaves no gap
+                    player.obligations.judged |= player.obligations.stalled
+                    player.obligations.gaps = gaps
             elif player.is_shrinking_stall:
                 raise Mismatch("the code does not recover")
             else:

@@ -21,7 +21,6 @@ from spectrace.core.interface.search import Step, Trace
 from spectrace.drivers.aio.transport import Segment
 from spectrace.drivers.leading.events import Envelope, Event
 from spectrace.drivers.leading.player import SimulatedBehaviour
-from spectrace.drivers.models.machine import DISCONNECT
 from spectrace.drivers.models.observed import ObservedModel
 from spectrace.drivers.result import DriveResult
 
@@ -204,7 +203,7 @@ def _show(envelope: Envelope) -> str:
 
 def _show_content(envelope: Envelope) -> str:
     content = envelope.content
-    if isinstance(envelope.name, Segment) or envelope.name == DISCONNECT:
+    if isinstance(envelope.name, Segment) or envelope.is_notice:
         return show_bytes(content) if envelope.name is Segment.BYTES else str(envelope.name)
     fields = content if isinstance(content, dict) else getattr(content, "__dict__", None)
     if not fields:

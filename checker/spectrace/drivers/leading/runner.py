@@ -68,7 +68,7 @@ class SimulationRunner(Runner):
 
     def _is_stall_intended(self) -> bool:
         declared = [*self.graph.methods.intended, *self.graph.spec.machine.intended]
-        (entry,) = mark_intended(self.player.list_unrecovered(), declared)
+        entry, *_ = mark_intended(self.player.list_unrecovered(), declared)
         return entry.intended
 
     def _add_counts(self) -> None:
@@ -159,7 +159,10 @@ class SimulationRunner(Runner):
             judge.doubt(f"has run out of time after fewer than {FEW_TRANSITIONS} steps")
         if not (result.properties or self.player.monitor.partly_tested or driver.checks_itself):
             reason = "no property was tested, so only an exception can fail this test"
-            remedy = "observe what an invariant reads, or set `checks_itself = True`"
+            remedy = (
+                "let an invariant read something observed that changes also in correct code; or "
+                "assert in the driver, and set `checks_itself = True`"
+            )
             judge.warn(Unchecked.STATES, "changes", reason, remedy)
             if driver.checks_itself is False or not has_assertions(driver):
                 judge.doubt("has shown nothing that a property could judge")
@@ -198,9 +201,15 @@ class SimulationRunner(Runner):
                 )
                 yield NotChecked(Unchecked.ACTION, step.name, reason, remedy)
         wants_breaks = player.listeners or self.graph.spec.break_budget[1]
-        if wants_breaks and not (player.counts[BREAK] or BREAK.name in methods.driver.skip):
+        if BREAK.name in methods.driver.skip:
+            yield NotChecked(Unchecked.ACTION, BREAK.name, "in `skip`", remedy, intended=True)
+        elif wants_breaks and not player.counts[BREAK]:
             how = "give the instance a `fault disconnect`, and let the code use `self.network`"
             yield NotChecked(Unchecked.ACTION, BREAK.name, "no connection was broken", how)
+        faults = sorted({x.name for x in player.counts if x.kind in ("crash", "stop")})
+        for name in faults if player.listeners and not player.has_lost_sockets else ():
+            how = "call `listen` inside `with self.running_as(process):`"
+            yield NotChecked(Unchecked.ACTION, name, "it has hit no process with a socket", how)
         for name in sorted(player.listeners - player.reached):
             yield NotChecked(Unchecked.IO, name, "the code never connects to it", "let it do so")
         for name in sorted(s.name for s in methods.unrefused if s.kind == "handler"):

@@ -10,14 +10,17 @@ connection of the simulated network (connections.py), and each *segment* is a st
     close()                 ─▶    the end of the stream
 
 A stream has no messages. So a step delivers one write, or a *portion*: any start of all the bytes
-on their way. An end learns of a break by a reset or by the end of the stream, as when a proxy
-closes the connection. A break before the request to connect has arrived is a refusal.
+on their way, at times with the end behind them. An end learns of a break by a reset, by the end of
+the stream, as when a proxy closes, or by a timeout. A break before the request to connect has
+arrived is a refusal, or an error of routing. After a crash, any request may be refused until one
+is accepted.
 """
 
 from __future__ import annotations
 
 import asyncio
 import errno
+import inspect
 import ipaddress
 import random
 import socket
@@ -28,7 +31,8 @@ from itertools import takewhile
 from typing import Any, NamedTuple
 
 from spectrace.drivers.aio.patches import SharedContext, wrapping
-from spectrace.drivers.aio.transport import Address, MemoryTransport, Segment, make_error
+from spectrace.drivers.aio.transport import ERRORS, Address, MemoryTransport, Segment, make_error
+from spectrace.drivers.errors import DriverError
 from spectrace.drivers.leading.connections import TcpNetwork
 from spectrace.drivers.leading.events import Connection, End, Envelope, Process
 
@@ -53,6 +57,9 @@ class SocketNetwork(TcpNetwork):
         self.listeners: dict[Address, Listener] = {}
         self.reached: set[str] = set()
         """The names of the listeners to which the code has tried to connect."""
+        self.has_lost_process = False
+        """Has a crash or stop hit a process with a listener or a socket?"""
+        self._silent: set[Process] = set()  # the servers that may not listen again yet
         self._hosts = {"localhost": "127.0.0.1"}
         self._dialling: dict[End, asyncio.Future[None]] = {}
         self._connected: dict[socket.socket, MemoryTransport] = {}  # by `sock_connect`
@@ -65,7 +72,7 @@ class SocketNetwork(TcpNetwork):
             hint = 'write `self.network.listen("Server", 6379, self.serve)`'
             self._loop.refuse("`listen` needs a host, a port and an async function", hint)
         try:
-            self._hosts[host] = str(ipaddress.ip_address(host))
+            self._hosts[host.lower()] = str(ipaddress.ip_address(host))
         except ValueError:
             self._hosts.setdefault(host.lower(), f"127.0.1.{len(self._hosts)}")
         named = self.find_process(host)
@@ -89,6 +96,13 @@ class SocketNetwork(TcpNetwork):
             for end in connection.ends:
                 if end.socket:
                     end.socket.abandon()  # or its finalizer would warn
+
+    def crash(self, process: Process, is_for_good: bool, spares: bool) -> None:
+        owners = {end.process for x in self.connections for end in x.ends if end.socket}
+        owners |= {listener.process for listener in self.listeners.values()}
+        self.has_lost_process |= process in owners
+        self._silent.add(process)
+        super().crash(process, is_for_good, spares)
 
     def find_address(self, host: Any, port: Any) -> Address | None:
         name = host.decode() if isinstance(host, bytes) else str(host)
@@ -147,6 +161,8 @@ class SocketNetwork(TcpNetwork):
         transport.peer.peer = transport
         connection.key = self._send(client, Segment.DIAL).key
         connection.is_accepted = False
+        if server.process in self._silent:  # whichever arrives first decides
+            self.transmit(client, Segment.REFUSAL, b"")
         self._dialling[client] = self._loop.create_future()
         try:
             await self._dialling[client]
@@ -192,8 +208,10 @@ class SocketNetwork(TcpNetwork):
         connection.is_broken = True
         if not connection.is_accepted:
             self.shut(server)
+            self.transmit(client, Segment.UNREACHABLE, b"")
             self.transmit(client, Segment.REFUSAL, b"")
             return
+        self.transmit(client, Segment.TIMEOUT, b"")
         for end in connection.ends:
             self.transmit(end, Segment.RESET, b"")
             self.transmit(end, Segment.END, b"")
@@ -205,10 +223,15 @@ class SocketNetwork(TcpNetwork):
         if segment is Segment.BYTES:
             data = self._take_bytes(envelope, seed)
             end.socket.receive(segment, data)
+            behind = next((x for x in self.pending.values() if x.end is end), None)
+            if behind and not behind.content and seed is not None and seed % 2:
+                self.deliver(behind)  # as when a server answers and closes
             return data
         del self.pending[envelope.key]
         if not envelope.lanes:  # a notice. After the end of the stream, a write may yet fail
             self.shut(end, lambda x: x.name is Segment.RESET)
+        if not end.connection.is_accepted and segment is not Segment.DIAL:
+            self.shut(end.other)
         if segment is Segment.DIAL:
             self._accept(end, end.socket)
         elif (dial := self._dialling.pop(end, None)) is None:
@@ -216,8 +239,7 @@ class SocketNetwork(TcpNetwork):
         elif segment is Segment.ACCEPTANCE and not dial.done():
             dial.set_result(None)
         elif not dial.done():
-            is_refused = segment is Segment.REFUSAL
-            dial.set_exception(make_error(errno.ECONNREFUSED if is_refused else errno.ECONNRESET))
+            dial.set_exception(make_error(ERRORS.get(segment, errno.ECONNRESET)))
         return b""
 
     def _take_bytes(self, first: Envelope, seed: int | None) -> bytes:
@@ -254,6 +276,11 @@ class SocketNetwork(TcpNetwork):
             self._send(end, Segment.REFUSAL)
             self.shut(end)
             return
+        if end.process in self._silent:
+            self._silent.remove(end.process)
+            for other in (x for x in self.connections if x.ends[1].process == end.process):
+                if not other.is_broken:
+                    self.shut(other.ends[0], lambda x: x.name is not Segment.REFUSAL)
         end.connection.is_accepted = True
         self._send(end, Segment.ACCEPTANCE)
         self._loop.create_task(_serve(serve, transport))
@@ -264,7 +291,9 @@ async def _serve(serve: Callable[..., Any], transport: MemoryTransport) -> None:
     transport.start(protocol := asyncio.StreamReaderProtocol(reader))
     writer = asyncio.StreamWriter(transport, protocol, reader, asyncio.get_running_loop())
     with closing(writer), suppress(ConnectionError, asyncio.IncompleteReadError):
-        await serve(reader, writer)
+        if not inspect.isawaitable(serving := serve(reader, writer)):
+            raise DriverError("the function that `listen` gets must be async")
+        await serving
 
 
 def _describe_address(address: Address) -> list[Any]:

@@ -71,6 +71,21 @@ class MessageKind:
     """In a fifo network, messages can overtake those of another channel."""
 
 
+@dataclass
+class ConnectionEnd:
+    """What a process knows of its tcp connections to one peer."""
+
+    current: int
+    done: set[int]
+    """The connections that it has closed, or whose end it has learnt of."""
+    dials: bool
+    listens: bool
+
+    def finish(self, number: int) -> None:
+        self.done.add(number)
+        self.current = self.current if self.listens else max(self.current, number + 1)
+
+
 @dataclass(frozen=True, eq=False)
 class Signature:
     """An action, the handlers of one process for one message, or a kind of fault."""
@@ -89,11 +104,8 @@ class Signature:
     """Do the parameters of the instance rule it out?"""
     is_implicit: bool = False
     """Is it a step of a tcp network that the spec does not write, and that needs no method?"""
-
-    @property
-    def is_notice(self) -> bool:
-        """Is it an `on disconnect`? Its peer is the `sender` of its labels."""
-        return self.kind == "handler" and self.name == DISCONNECT
+    is_notice: bool = False
+    """Is it an `on disconnect`? Its peer is the `sender` of its labels."""
 
 
 @dataclass(eq=False, slots=True)
@@ -170,9 +182,15 @@ class DrivenModel(ABC):
         """The copies of each message in a tcp network."""
         return {}
 
-    def read_ends(self, key: Key, label: Label) -> dict[str, tuple[int, set[int]]]:
-        """For each peer of a step's process: the current connection, and those it is done with."""
+    def read_ends(self, key: Key, label: Label) -> dict[str, ConnectionEnd]:
+        """In a tcp network, the ends of the process of a step, by the names of its peers."""
         return {}
+
+    def name_receiver(self, message: Message) -> str:
+        """In a tcp network, the process to which a message goes."""
+        kind = self.messages[message.name]
+        assert kind.receiver
+        return str(kind.receiver.to_plain(message.values[len(kind.fields) + 1]))
 
     def list_omissions(self) -> Sequence[NotChecked]:
         """What the files supply, and the instance has left out."""

@@ -59,9 +59,11 @@ from spectrace.core.interface.spec import (
     statements,
     types,
 )
+from spectrace.drivers.errors import DriverError
 from spectrace.drivers.models.machine import (
     DISCONNECT,
     Argument,
+    ConnectionEnd,
     DrivenModel,
     Label,
     MessageKind,
@@ -90,6 +92,7 @@ def list_signatures(instance: Instance) -> list[Signature]:
         # A shared signature has the choices of all its actions, and is switched off only if all
         # are.
         new = Signature(kind, name, process, has_identity, parameters, (), True, True)
+        new = replace(new, is_notice=kind == "handler" and bool(action.ends))
         known = by_name.get((kind, name, process), new)
         chosen = [ir.base_name(s.name) for s in statements(action.body) if isinstance(s, ir.Choose)]
         choices = tuple(x for x in dict.fromkeys([*known.choices, *chosen]) if x != LOSS)
@@ -130,6 +133,8 @@ class DrivenSpec(DrivenModel):
     def __init__(
         self, bound: Instance, native: bool = True, presenter: SpecPresenter | None = None
     ) -> None:
+        if bound.network == "tcp" and DISCONNECT in bound.messages:
+            raise DriverError("a driver takes `disconnect` for a break", "rename the message")
         presenter = presenter or present_instance(bound)
         self.instance = instance = presenter.instance
         table = make_table(presenter) if native else StepTable(presenter.machine, SpecFaultError)
@@ -174,16 +179,17 @@ class DrivenSpec(DrivenModel):
         queues = (queue for rows in networks for row in rows.values() for queue in row.values())
         return Counter(message for queue in queues for message in queue)
 
-    def read_ends(self, key: Key, label: Label) -> dict[str, tuple[int, set[int]]]:
+    def read_ends(self, key: Key, label: Label) -> dict[str, ConnectionEnd]:
         readers, kind, ends = self.table.readers, label.signature.process, {}
         me = label.values["self"].value if "self" in label.values else kind
         for other in self.instance.model.processes:
             names = (f"{counter} {kind} {other}" for counter in (USED, NOTICED, FINISHED))
             rows: list[Any] = [readers[x](key)[me] if x in readers else {} for x in names]
             used, noticed, finished = rows
+            roles = (kind, other) in self.dialling, (other, kind) in self.dialling
             for peer in used:
                 done = {*range(noticed[peer]), *finished.get(peer, ())}
-                ends[str(self._plain(peer))] = used[peer], done
+                ends[str(self._plain(peer))] = ConnectionEnd(used[peer], done, *roles)
         return ends
 
     def find_shape(self, t: types.Type) -> TypedShape:

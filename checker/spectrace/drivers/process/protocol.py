@@ -266,8 +266,13 @@ class ProgramDriver(Driver):
         self._take_report(report)
         if report.result is msgspec.UNSET:
             return None
-        if step.kind == "action" and RESULT in step.arguments:
-            self._returning_actions.add((step.action, step.process))
+        name = step.action, step.process
+        if (
+            step.kind == "action"
+            and RESULT in step.arguments
+            and name not in self._returning_actions
+        ):
+            self._returning_actions.add(name)
             raise ReturnsResult(f"`{step.action}` returns its `result`")
         return report.result
 
@@ -319,7 +324,7 @@ def _request_for(step: Input) -> dict[str, Any]:
         return {"op": step.kind, "process": actor, "args": to_json(step.arguments)}
     operation = {"handler": "deliver", "loss": "lose", "duplication": "duplicate"}[step.kind]
     return {
-        "op": DISCONNECT if step.action == DISCONNECT else operation,
+        "op": DISCONNECT if step.message is None else operation,
         "to": actor,
         "from": to_json(step.sender),
         "message": to_json(step.message),

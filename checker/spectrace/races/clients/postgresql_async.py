@@ -13,6 +13,7 @@ the job is done or is part of a deadlock. A *backend* is the server's process fo
 from __future__ import annotations
 
 import asyncio
+import os
 import sys
 import time
 import traceback
@@ -48,6 +49,7 @@ from spectrace.races.round_trips import (
     RoundTrips,
     close_and_switch,
     find_round_trips,
+    run_as_client,
     switch_and_connect,
 )
 from spectrace.races.statements import describe
@@ -58,6 +60,7 @@ from spectrace.races.transactions import note_statement
 # so a schedule that switched there could not be replayed.
 STATEMENTS = ("query", "bind_execute", "bind_execute_many", "execute", "copy_in", "copy_out")
 SILENT = ("prepare", "bind", "close_portal", "close_statement")
+MIN_CONNECT_SECONDS = 2  # as in libpq
 NEVER = 10**6  # the timeout that a library itself gets, since its own timer would run in real time
 
 Statement = Callable[[], Awaitable[Any]]
@@ -170,11 +173,12 @@ class _Client:
 class _AsyncPsycopg(_Client):
     async def connect(self, original: Any, kind: type, conninfo: str = "", **kwargs: Any) -> Any:
         settings = self._module.conninfo.conninfo_to_dict(conninfo) | kwargs
-        seconds = float(settings.get("connect_timeout") or 0) if find_round_trips() else 0
+        given = settings.get("connect_timeout") or os.environ.get("PGCONNECT_TIMEOUT")
+        seconds = int(float(given or 0)) if find_round_trips() else 0
         if seconds > 0:
             kwargs["connect_timeout"] = NEVER
         try:
-            async with asyncio.timeout(seconds if seconds > 0 else None):
+            async with asyncio.timeout(max(seconds, MIN_CONNECT_SECONDS) if seconds > 0 else None):
                 return await switch_and_connect(original, kind, conninfo, **kwargs)
         except TimeoutError:
             raise self._module.errors.ConnectionTimeout("connection timeout expired") from None
@@ -290,6 +294,7 @@ def patch(module: Any) -> Iterator[None]:
         client, protocol = _Asyncpg(module), module.protocol.Protocol
         wrappers = [(protocol, name, partial(client.call, name)) for name in STATEMENTS + SILENT]
         wrappers.append((protocol, "close", client.disconnect))
+        wrappers.append((protocol, "abort", lambda abort, own: run_as_client(partial(abort, own))))
         wrappers.append((module.connect_utils, "_connect_addr", switch_and_connect))
         require_members(module.Connection, "_addr", "_params", "_config", "_loop")
         require_members(module.protocol.protocol.PreparedStatementState, "mark_unprepared")

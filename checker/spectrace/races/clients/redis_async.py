@@ -92,9 +92,15 @@ async def _connect(original: Callable[..., Any], connection: Any) -> None:
 
 
 async def _disconnect(original: Any, connection: Any, nowait: bool = False, **kwargs: Any) -> None:
-    closing = _run_untimed(original, connection, nowait, **kwargs)
-    waits = connection.is_connected and not nowait
-    await (close_and_switch(closing) if waits else closing)
+    """Closing needs no answer, so the library waits for it on the loop, unless TLS has to."""
+    writer = None if nowait else connection._writer
+    if writer is None:
+        await _run_untimed(original, connection, nowait, **kwargs)
+    elif writer.get_extra_info("sslcontext"):
+        await close_and_switch(_run_untimed(original, connection, nowait, **kwargs))
+    else:
+        note_step("close")
+        await original(connection, nowait, **kwargs)
 
 
 @dataclass

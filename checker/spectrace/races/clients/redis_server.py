@@ -66,12 +66,15 @@ class _Client:
             original(connection, packed, *args, **kwargs)
             task.scheduler.sockets.asked[connection._sock] = bool(text)
             return None
-        task.note_timeout(connection.socket_timeout)
         with uncontrolled():
             connection.send_command("CLIENT", "ID")
             client = connection.read_response()
             original(connection, packed, *args, **kwargs)
-        return self._wait_for_answer(connection, client, timeout)
+        self._wait_for_answer(connection, client, timeout)
+        if task.is_answer_late(connection.socket_timeout):
+            connection.disconnect()
+            raise sys.modules["redis"].TimeoutError("Timeout reading from socket")
+        return None
 
     def _wait_for_answer(self, connection: Any, client: int, timeout: float) -> None:
         def has_answer() -> bool:
