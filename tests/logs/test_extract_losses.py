@@ -170,6 +170,7 @@ def test_batches_are_sorted_by_all_digits_of_their_times(extract: Any) -> None:
 
 
 LINE = "line = '^(?P<time>\\d+) (?P<text>.*)$'\n"
+FINE = LINE.replace("\\d+", "[\\d.]+")
 UNTIMED = "line = '^(?P<text>.*)$'\n"
 PUT = "[[event]]\nmatch = { text = '^put (?P<n>\\d+)$' }\ngive = { n = 'n' }\n"
 PAIR = "[[pair]]\nsend = \"at == 'a:1'\"\nreceive = \"at == 'b:1'\"\nsent = 'n'\nreceived = 'n'"
@@ -190,6 +191,15 @@ LOGFMT = "logfmt = 'line'\n[[event]]\nwhen = 'has(n)'\ngive = { n = 'n' }"
         (UNTIMED + PUT.replace("n = 'n'", "vc = \"{'a': int(n)}\""), ["put 1", "put 2"], []),
         (LINE + PUT + PAIR, ["1 put 1", "2 put 2"], ["event pair"]),
         (LINE + PUT + PAIR, ["1 put 1", "2 put 1"], []),
+        (LINE + PUT + PAIR, ["2 put 1", "1 put 1"], ["event pair"]),
+        (FINE + PUT + PAIR, ["1.9 put 1", "1 put 1"], []),
+        (FINE + PUT + PAIR, ["1.9 put 1", "1.0 put 1"], ["event pair"]),
+        (FINE + PUT + PAIR, ["1.9 put 1", "1 put 1\n2.5 put 2"], ["event pair"]),
+        (
+            LINE + PUT + PAIR.replace("at == 'b:1'", "at != 'a:1'"),
+            ["1 put 1", "2 put 1\n3 put 1"],
+            ["event pair"],
+        ),
         (LOGFMT, ["ts=1 n=1 ts=1 n=2"], ["event repeated n"]),
         (LOGFMT, ["ts=1 n=1 n=1\nts=2 m=1 m=2"], []),
         (

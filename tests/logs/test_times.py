@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 from typing import Any
+from zoneinfo import ZoneInfo
 
 import pytest
 
@@ -36,6 +37,12 @@ AT = 1795613711.729
         ("", "UTC", "2026-11-25 13:35:11.729 Mars", None),
         ("%d/%b/%Y:%H:%M:%S %z", "", "25/Nov/2026:13:35:11 +0000", 1795613711),
         ("%Y/%m/%d %H:%M:%S.%f", "Europe/Zurich", "2026/11/25 14:35:11.729000999", AT),
+        ("", "Europe/Zurich", "2026-11-25 14:35:11.729 CET", AT),
+        ("", "Europe/Zurich", "2026-11-25 14:35:11.729 CEST", None),
+        ("", "Asia/Tokyo", "2026-11-25 14:35:11.729 CET", None),
+        ("%Y-%m-%d %H:%M:%S.%f %Z", "Europe/Zurich", "2026-11-25 13:35:11.729 UTC", AT),
+        ("%Y-%m-%d %H:%M:%S.%f %Z", "Europe/Istanbul", "2026-11-25 16:35:11.729 +03", AT),
+        ("%a %b %d %H:%M:%S %Z %Y", "America/Denver", "Wed Nov 25 06:35:11 MST 2026", 1795613711),
         ("", "", "yesterday", None),
         ("ms", "", "2026-11-25", None),
         ("iso", "", "1795613711 s", None),
@@ -49,6 +56,15 @@ AT = 1795613711.729
 def test_times(format: str, zone: str, text: Any, seconds: float | None) -> None:
     parsed = TimeReader(format, zone).read(text)
     assert parsed == (None if seconds is None else pytest.approx(seconds, abs=2e-6))
+
+
+@pytest.mark.parametrize("zone", ["America/New_York", "Europe/London", "Australia/Sydney"])
+@pytest.mark.parametrize("format", ["", "%Y-%m-%d %H:%M:%S %Z"])
+def test_abbreviations_tell_the_repeated_hours_apart(zone: str, format: str) -> None:
+    reader = TimeReader(format, zone)
+    for seconds in range(int(AT) - 240 * 86_400, int(AT), 3_500):
+        text = datetime.fromtimestamp(seconds, ZoneInfo(zone)).strftime("%Y-%m-%d %H:%M:%S %Z")
+        assert reader.read(text) == seconds, text
 
 
 def test_without_a_zone_it_is_that_of_the_machine() -> None:

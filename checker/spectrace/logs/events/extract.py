@@ -56,10 +56,11 @@ from spectrace.logs.events.mismatch import NoLineMatches
 from spectrace.logs.events.regex import WATCHDOG, TooCostly, limit_search_time
 from spectrace.logs.files.encodings import DAMAGED, open_text
 from spectrace.logs.files.lines import GIVEN, NOT_EXTRACTED, TIED_LOGS, Log, json_text
-from spectrace.logs.files.times import tiebreak
+from spectrace.logs.files.times import ZONE_NAME, tiebreak
 
 CAUSAL = ("vc", "mid")  # vector clock and message id: the fields that order events without times
 SEVERE_LEVEL = re.compile(r"\b(WARN(ING)?|ERROR|CRITICAL|FATAL|warn(ing)?|error)\b")
+FRACTION = re.compile(r"(?:^|:)\d+[.,](\d+)")  # of a second
 # the name of a rotated file, such as `app.log.2.gz` or `app.log-20260304`
 ROTATED = re.compile(
     r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-?\d\d[\d_T-]*))(?:\.(?:gz|bz2|xz|zst))?"
@@ -75,6 +76,7 @@ class ExtractedEvent:
     after: ExtractedEvent | None = None  # the event that sent the message it receives
     done: bool = False  # it has been merged
     written_time: Any = None  # its time with all digits, as the log has it
+    tick: float = 0  # the precision of its log's clock, in seconds
 
     @cached_property
     def moment(self) -> tuple[float, Decimal]:
@@ -103,6 +105,8 @@ def extract_events(
             raise UsageError(f"there is nothing in {', '.join(names)}")
         if not any(logs):
             raise NoLineMatches(rules, [(r.name, r.sample) for r in readers]).error()
+        for events in logs if rules.pairs else ():
+            _set_ticks(events)
         all_events = [event for events in logs for event in events]
         try:
             _pair_messages(rules, all_events, report)
@@ -453,6 +457,8 @@ class _LogReader:
         if seconds is None:
             how = f"the format {rules.times.format}" if rules.times.format else "a known format"
             hint = "`time` selects the group or expression, and `time_format` gives its format"
+            if name := ZONE_NAME.search(str(written)):
+                hint += f"; `zone` must be a place whose clocks showed {name[0]} at that time"
             raise UsageError(f"{place}: `{written}` is not a time in {how}", hint)
         self.time = event.time = event.fields["ts"] = seconds
         event.written_time = written
@@ -502,6 +508,14 @@ def _has_missing(x: Any) -> bool:
     return any(map(_has_missing, x)) if isinstance(x, list) else x is MISSING
 
 
+def _set_ticks(events: list[ExtractedEvent]) -> None:
+    """Takes the precision of a log's clock from its time with the most decimal places."""
+    texts = (text for x in events for text in (f"{x.time:.6f}".rstrip("0"), str(x.written_time)))
+    places = max((len(digits[1]) for digits in map(FRACTION.search, texts) if digits), default=0)
+    for event in events:
+        event.tick = 10.0**-places
+
+
 def _pair_messages(
     rules: ExtractionRules, events: list[ExtractedEvent], report: ExtractionReport
 ) -> None:
@@ -509,7 +523,7 @@ def _pair_messages(
 
     For each `[[pair]]` of the rules, `send` and `receive` select the events, and `sent` and
     `received` compute their keys. A receipt gets the oldest unpaired send with its key, unless that
-    is later.
+    is later by a tick of the coarser clock or more: a receipt at 10 may follow a send at 10.9.
     """
     n = 0
     for pair in rules.pairs:
@@ -521,13 +535,13 @@ def _pair_messages(
         sent.pop(MISSING, None)  # without an id, no receipt is known to be theirs
         for event in sorted(receipts, key=lambda event: event.moment):
             queue = sent[key_of(pair.received(event.fields))]
-            if queue and queue[0].time <= event.time:
+            if queue and round(queue[0].time - event.time, 6) < max(queue[0].tick, event.tick):
                 event.after = queue.popleft()
                 n += 1
                 event.fields["mid"] = event.after.fields["mid"] = f"m{n}"
-        if receipts and not any(event.after for event in receipts):
-            problem = "a [[pair]] that finds no earlier send for any receipt"
-            report.note("pair", problem, receipts[0].fields["at"])
+            else:
+                problem = "receipts for which a [[pair]] finds no earlier send"
+                report.note("pair", problem, event.fields["at"])
 
 
 def _merge(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
