@@ -40,7 +40,7 @@ from spectrace.core.interface.runtime import (
 from spectrace.logs.api.languages import ChosenSpec, Model, Sizes, choose_spec, name_of
 from spectrace.logs.api.per_key import run_per_key, whole_binding
 from spectrace.logs.api.validation_results import LogReport, Unfinished, Validated
-from spectrace.logs.diagnosis.diagnose import describe_suspect, diagnose
+from spectrace.logs.diagnosis.diagnose import describe_suspect, diagnose, locate_rejection
 from spectrace.logs.events.binding import Binding, OrderSection
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.regex import limit_search_time
@@ -58,6 +58,7 @@ from spectrace.logs.validation.validate import LogResult, Validation
 
 INTERRUPTED = "it was interrupted"
 PROGRESS_SECONDS = 5
+STOPS = KeyboardInterrupt, TimeLimitExceeded, MemoryLimitExceeded
 SUSPECT_SECONDS = 2  # after a limit, to find why the suspect fails
 SUSPECT_BYTES = 50 << 20
 
@@ -197,8 +198,7 @@ def validate(
     unfinished = Unfinished(name_of(spec), names, why, line, elapsed, why == INTERRUPTED)
     if running.validation:
         end = perf_counter() + SUSPECT_SECONDS
-        stops = KeyboardInterrupt, TimeLimitExceeded, MemoryLimitExceeded
-        with suppress(*stops), enforce_limits(end, memory_in_use() + SUSPECT_BYTES):
+        with suppress(*STOPS), enforce_limits(end, memory_in_use() + SUSPECT_BYTES):
             unfinished.suspect = describe_suspect(running.validation)
     return unfinished
 
@@ -460,4 +460,8 @@ def _run_with_growing_sizes(
 
 
 def _report(traces: list[str], logs: list[Log], result: LogResult) -> LogReport:
-    return LogReport(traces, result, diagnose(result, logs) if result.stopped else None)
+    try:
+        diagnosis = diagnose(result, logs) if result.stopped else None
+    except STOPS:
+        diagnosis = locate_rejection(result, logs)
+    return LogReport(traces, result, diagnosis)

@@ -34,6 +34,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import chain, islice
+from math import inf
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.errors import UsageError
@@ -56,6 +57,7 @@ MAX_STATES = 4  # configurations in which remedies are tried
 MAX_CANDIDATES = 6  # the most reasons, and the most differing values, that are reported
 MAX_SILENT_STATES = 300  # that are tried beyond the limits of a silent rule
 NO_LIMIT = 1 << 60
+MAX_REMEDY_STEPS = 3_000  # after which a change of the log is taken not to help
 LATER_EVENTS = 12  # a remedy counts if it also explains this many later events
 
 RuledEvent = tuple[LogEvent, EventRule]
@@ -90,6 +92,14 @@ class Suspect(NamedTuple):
     def lines(self) -> list[str]:
         claim = f"suspect: {self.place}: no explanation found so far gets past this line"
         return [claim, *(f"  {x}" for x in (f"reads as {self.reads_as}", *self.reasons))]
+
+
+class _TooMuchWork(Exception):
+    """The trial of a remedy has used up its steps."""
+
+
+def _give_up() -> None:
+    raise _TooMuchWork
 
 
 class Diagnoser:
@@ -206,16 +216,22 @@ class Diagnoser:
         An event that is only postponed is not explained yet. So more of `later` are read for as
         long as one of the needed events waits.
         """
-        self.search.replay_left = {e.seq for e, _ in [*first, *later]}
-        configs = self._happen(configs, first)
+        search = self.search
+        search.replay_left = {e.seq for e, _ in [*first, *later]}
+        search.pause = _give_up
+        search.next_pause = search.rounds + search.enabled_steps + MAX_REMEDY_STEPS
         needed = {e.seq for e, _ in later[:LATER_EVENTS]}
-        with suppress(UsageError):
+        try:
+            configs = self._happen(configs, first)
             for n, (e, kind) in enumerate(later):
                 if not configs or (n >= LATER_EVENTS and not _waits_for(configs[0], needed)):
                     break
-                configs = self.search.advance(configs, e, kind)
+                configs = search.advance(configs, e, kind)
             return bool(configs) and not _waits_for(configs[0], needed)
-        return False
+        except (UsageError, _TooMuchWork):
+            return False
+        finally:
+            search.next_pause = inf
 
     # ── context ──
 
@@ -423,6 +439,17 @@ def describe_suspect(validation: Validation) -> Suspect | None:
     notes, broken = diagnoser.find_reasons()  # neither it nor `describe` raises UsageError
     reasons = diagnoser.reasons.describe(broken or notes, 1)
     return Suspect(event.place, diagnoser.reasons.reads_as(event, rule), reasons)
+
+
+def locate_rejection(result: LogResult, logs: list[Log]) -> Diagnosis:
+    """Names the rejected event only, for when the search for reasons was stopped."""
+    stopped = result.stopped
+    assert stopped
+    event = stopped.event
+    reads_as = result.validation.make_reasons(stopped, logs).reads_as(event, stopped.kind)
+    reasons = ["the rejection is certain, but the search for its reasons was stopped"]
+    line = dict(event.lines[0].data)
+    return Diagnosis(event.place, line, reads_as, "behaviour", reasons, [], [], [], [], [])
 
 
 def diagnose(result: LogResult, logs: list[Log]) -> Diagnosis:

@@ -1,0 +1,62 @@
+"""A rejection stands, however long the search for its reasons would take."""
+
+import json
+
+import pytest
+
+import spectrace
+from spectrace.logs.api.validate import STOPS
+from spectrace.logs.diagnosis.diagnose import Diagnoser
+
+SPEC = """protocol window
+network tcp
+message Put(n: int)
+message Done(n: int)
+single process Client
+    var count: int = 0
+    action Send
+        count += 1
+        send Put(count)
+    on Done(_)
+        pass
+single process Server
+    on Put(n)
+        send Done(n)
+    on disconnect(Client)
+        pass
+"""
+BINDING = """faults = ["disconnect <= 3"]
+[[event]]
+when = "n > 0"
+do = "Send"
+after = { count = "n" }
+[[silent]]
+do = "on Put"
+run = 4
+[[silent]]
+do = "Server.on disconnect(Client)"
+"""
+
+
+@pytest.fixture
+def files(tmp_path):
+    numbers = [1, 3, 2, *range(4, 14)]
+    (tmp_path / "log.ndjson").write_text("".join(json.dumps({"n": n}) + "\n" for n in numbers))
+    (tmp_path / "b.toml").write_text(BINDING)
+    return SPEC, tmp_path / "log.ndjson", tmp_path / "b.toml"
+
+
+def test_a_remedy_with_countless_explanations_is_given_up(files):
+    result = spectrace.validate(*files)
+    assert result.verdict == "reject" and "`count` is 2 in the spec" in str(result)
+
+
+@pytest.mark.parametrize("stop", STOPS)
+def test_a_stopped_diagnosis_keeps_the_rejection(files, monkeypatch, stop):
+    def diagnose(_):
+        raise stop
+
+    monkeypatch.setattr(Diagnoser, "diagnose", diagnose)
+    result = spectrace.validate(*files)
+    assert result.verdict == "reject" and "log.ndjson:2" in str(result)
+    assert "was stopped" in result.data()["diagnosis"]["reasons"][0]
