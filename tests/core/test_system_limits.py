@@ -29,6 +29,14 @@ def test_a_cgroup_without_statistics_keeps_its_limit(tmp_path, monkeypatch):
     assert memory.available_memory() == 100
 
 
+def test_a_cgroup_of_version_1_has_the_limit_of_a_parent_that_is_not_mounted(tmp_path, monkeypatch):
+    (tmp_path / "memory.limit_in_bytes").write_text("9223372036854771712\n")
+    (tmp_path / "memory.usage_in_bytes").write_text("100\n")
+    (tmp_path / "memory.stat").write_text("hierarchical_memory_limit 500\n")
+    monkeypatch.setattr(memory, "list_cgroups", lambda _: [tmp_path])
+    assert memory.available_memory() == 400
+
+
 def test_macos_does_its_work_without_a_fork(monkeypatch):
     monkeypatch.setattr("spectrace.core.base.side_task.IS_MACOS", True)
     done = []

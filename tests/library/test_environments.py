@@ -133,6 +133,11 @@ def test_endless_recursion_in_a_thread_with_a_small_stack(tmp_path):
     assert "the recursion is too deep" in subprocess.check_output(command, text=True)
 
 
+def test_a_child_ignores_entries_of_the_path_that_are_no_strings(tmp_path, monkeypatch):
+    monkeypatch.setattr(sys, "path", [tmp_path, *sys.path])
+    assert subprocess.check_output(python_command("print(1)"), text=True) == "1\n"
+
+
 def test_own_threads_have_large_stacks():
     before = threading.stack_size(1 << 18)
     try:
