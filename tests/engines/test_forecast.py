@@ -90,3 +90,17 @@ def test_an_unfinished_level_of_tla_is_left_out(engine, tmp_path) -> None:
     result = spectrace.check(tmp_path / "Tree.tla", engine=engine, max_states=17_500, swarm=False)
     assert result.levels == [2**depth for depth in range(14)]
     assert "each further depth has 2.0 times as many states" in str(result)
+
+
+@pytest.mark.slow
+def test_no_end_is_estimated_while_a_capacity_grows(tmp_path):
+    """The levels stop growing once the dials have turned, but the counter never ends."""
+    spec = tmp_path / "dials.spec"
+    spec.write_text(
+        "protocol dials\nvar count: int = 0\nvar dial: map 1..4 -> 0..6 = {d: 0 for d in 1..4}\n"
+        "action Turn(d: 1..4)\n    require dial[d] < 6\n    dial[d] += 1\n"
+        "action Count\n    count += 1\n"
+    )
+    for states in (15_000, 20_000, 25_000):
+        text = str(spectrace.check(spec, max_states=states, engine="compiled"))
+        assert "still growing" in text and "states remain" not in text, text
