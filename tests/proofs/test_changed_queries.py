@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from unittest.mock import Mock
 
 import pytest
@@ -10,7 +11,7 @@ from written import write
 
 import spectrace
 from spectrace.core.interface.runtime import TimeLimitExceeded
-from spectrace.proofs import any_size, false_lemmas, induction
+from spectrace.proofs import any_size, false_lemmas, induction, shares
 from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Answered, ProofPlan
@@ -323,3 +324,18 @@ def test_the_solver_gets_the_lemmas_of_a_hint_if_matching_fails(tmp_path, monkey
     file = write(tmp_path, METERS + lemma)
     _, encoded = any_size.prepare(spectrace.bind(file), Settings())
     assert encoded.ask_quickly(encoded.plan.implied("Low", frozenset())).status == "proved"
+
+
+@pytest.mark.slow
+def test_a_first_run_with_hints_finds_a_missing_lemma_before_the_long_tries(tmp_path, monkeypatch):
+    timeouts = set()
+
+    def leave_undecided(_, query, timeout):
+        timeouts.add(timeout)
+        return Answered(query, "unknown", 0.1)
+
+    monkeypatch.setattr(Unbounded, "ask", leave_undecided)
+    monkeypatch.setattr(shares, "SMALLEST", shares.Share(seconds=600))
+    text = re.sub("lemma Totals.*", "# Idle uses Rises", METERS)
+    assert prove(write(tmp_path, text)).verdict == "not_inductive"
+    assert timeouts == {induction.FIRST_TIMEOUT}

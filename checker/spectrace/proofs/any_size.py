@@ -233,6 +233,8 @@ class UnboundedAttempt(Attempt):
         earned = shares.LOOK_SINCE_LAST * (perf_counter() - self.last_search)
         share = shares.EARLY_LOOK._replace(seconds=max(shares.EARLY_LOOK.seconds, earned))
         is_worthwhile = self.history.is_in_progress or not self.encoded.is_large
+        if self.walks and not (is_worthwhile or proof.is_walked):  # `_refute_early` has skipped it
+            search.ask_smallest(queries)
         if is_worthwhile:
             with suppress(*SETBACKS), search.limit(share):
                 search.ask(search.configured, queries)

@@ -405,8 +405,12 @@ def _explain_undecided(proof: Proof, answer: Answered) -> Iterator[str]:
     if sizes := list_inductive_sizes(proof, answer.query):
         shown = "; ".join(map(format_sizes, sizes[-MAX_UNDECIDED:]))
         yield f"  inductive at {shown}" if shown else "  inductive for small values"
+    elif proof.stopped:
+        yield "  the limit came before it was tried in a finite instance; --only gives it more time"
+        return
     else:
         yield "  not shown to be inductive at any size, so a lemma may be missing"
+    if not (sizes or proof.instance.model.has_channel_ghosts):  # these need --unbounded
         yield "  hint: without --unbounded, `prove` shows a state that a lemma has to exclude"
     obstacle = find_obstacle(proof, answer.query)
     if obstacle and (sizes or obstacle.kind != "quantifier"):  # nearly every claim has one

@@ -29,7 +29,9 @@ ADVICE = {
     "product or quotient of unknowns": "state the linear fact that the step needs as a lemma",
     "remainder": "say it with comparisons, as in `0 if i == n - 1 else i + 1`",
     "sum": "add lemmas about single summands, such as `a[n] >= 0` or `a[n] <= b[n]`",
-    "filtered or sorted sequence": "state the claim about the positions of the original sequence",
+    "filtered or sorted sequence": (
+        "speak of positions in the original sequence instead, also in the spec if a step has it"
+    ),
     "`exists` over sets": "name the set, as in `{x for x in S if …}`, or keep it in a ghost",
     "size of a set": "compare it only with parameters, or say with `subset` what the set contains",
     "number of messages": "count with the same pattern in all lemmas, or compare only with 0 and 1",
