@@ -168,6 +168,13 @@ def test_list_append_with_a_lost_append(write: Any) -> None:
     assert "transactions" in answer.lines()[0]
 
 
+def test_a_list_stays_empty_if_its_only_append_has_failed(write: Any) -> None:
+    events = [jepsen(0, outcome, ["append", "x", 1]) for outcome in ("invoke", "fail")]
+    events.append(jepsen(1, "invoke", ["r", "x", None]))
+    assert linearizable(write([*events, jepsen(1, "ok", ["r", "x", []])])).verdict == "accept"
+    assert linearizable(write([*events, jepsen(1, "ok", ["r", "x", [1]])])).verdict == "reject"
+
+
 def test_write_skew_is_found(write: Any) -> None:
     """Each transaction reads the key that the other writes.
 

@@ -183,7 +183,7 @@ def choose_objects(
         conventions.read_absent_counters(history, operations, initial.values)
     if spec == NAME:
         history.omissions += resolve_outer_keys(operations, whole)
-        store = StoreObject(operations, initial)
+        store = StoreObject(operations, initial, history.aborted)
         # An unanswered operation is left out if nobody has read or expected what it writes.
         operations = list(filter(store.matters, operations))
         connected = [operations] if whole else components(store, operations)

@@ -27,12 +27,14 @@ false, the transaction has no effect; so a compare-and-set is one condition and 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
 from dataclasses import replace
 from itertools import product
 from typing import Any
 
 import msgspec
 
+from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.runtime import dataclass
 from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.histories.objects.json_values import identity_name, value_text
@@ -65,13 +67,17 @@ class StoreObject:
     name = NAME
 
     def __init__(
-        self, operations: list[ClientOperation], initial: InitialValues | None = None
+        self,
+        operations: list[ClientOperation],
+        initial: InitialValues | None = None,
+        aborted: Iterable[ClientOperation] = (),
     ) -> None:
         written = list_written(operations)
         replies = [read_transaction(operation, written) for operation in operations]
         self.replies = dict(zip(map(id, operations), replies, strict=True))
         # Only a history with appends has lists. In any other, a JSON array is a single value.
         self.lists = any(step[0] == "append" for txn, _ in replies for step in txn.steps)
+        self.lists = self.lists or any(map(_is_appending, aborted))
         # The tables that give values, keys and classes their numbers, each with its inverse.
         self.values: dict[Any, int] = {None: NIL}
         # by number: a value, or for a list (the list before, the new item)
@@ -455,3 +461,9 @@ def components(
     for operation, keys in zip(operations, touched, strict=True):
         groups.setdefault(find_root(keys[0]) if keys else -1, []).append(operation)
     return list(groups.values())
+
+
+def _is_appending(aborted: ClientOperation) -> bool:
+    with suppress(UsageError):  # a failed operation need not be well-formed
+        return any(step[0] == "append" for step in read_transaction(aborted, set())[0].steps)
+    return False
