@@ -21,7 +21,7 @@ FATES = {
     "cannot be computed": "fate' = <<1>>[n]",
 }
 CONFIG = "INIT Init NEXT Next INVARIANT Safe PROPERTY Step CONSTRAINT Within"
-MODULES = 12  # in a chunk
+MODULES = 16  # in a chunk
 
 
 def write_module(folder, seed, names=tuple(FATES)):

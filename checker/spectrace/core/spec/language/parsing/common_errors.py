@@ -71,7 +71,7 @@ SYNONYMS = {
         ["view", "VIEW"], "`view x, y` in an instance: only these values distinguish its states"
     ),
     **dict.fromkeys(
-        ["constraint", "CONSTRAINT", "ACTION_CONSTRAINT"],
+        ["bound", "constraint", "CONSTRAINT", "ACTION_CONSTRAINT"],
         "`bound EXPR` in an instance; with primes it constrains steps",
     ),
     "return": "an action returns nothing; send the result in a message",
