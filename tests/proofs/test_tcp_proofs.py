@@ -221,3 +221,11 @@ def test_a_sum_can_compare_whole_messages(tmp_path):
     claim = "forall k in sent Subscribe. sum(1 for m in copies(sent Subscribe) if m == k) >= 0"
     text = text.replace("not has_zombie", claim)
     assert prove(write(tmp_path, text), audit=False).verdict == "holds"
+
+
+@pytest.mark.slow
+def test_the_lowered_spec_can_be_searched_with_lemmas_about_connections(tmp_path):
+    lemma = "lemma Old: forall w: Watcher, m in sent Subscribe from w. "
+    lemma += "m.connection <= connection(w, Feed) or m.connection in ended_connections(Feed, w)"
+    file = write(tmp_path, f"{FEED}{lemma}\ninvariant Never: gone == {{}}\n")
+    assert prove(file).data()["property"] == "Never"

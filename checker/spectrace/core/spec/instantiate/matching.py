@@ -82,7 +82,7 @@ class MatchingMessages:
     def _build_payload(self) -> ir.Expr:
         (t,) = types.children(self.sent.type)
         assert isinstance(t, types.Record)
-        if self.message.has_connection and len(t.fields) == len(self.message.payload.fields):
+        if t.fields[-1:] == (("connection", types.INT),):
             t = self.message.payload  # only the instance knows the range of the connections
         fields = [_apply("field", self.record, attr=name) for name, _ in t.fields]
         return _apply("record", *fields, attr=t)
