@@ -107,3 +107,13 @@ def test_a_node_of_a_simulation_restarts_only_after_a_crash(capsys: Any, tmp_pat
     file.write_text("\n".join(lines) + "\n")
     assert cli.run(["validate", "multi_paxos", str(file)]) == 14
     assert f"{node} restarts without having crashed" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("comments", [0, 1])
+def test_the_last_line_is_checked_also_below_a_comment(
+    lines: Lines, tmp_path: Path, comments: int
+) -> None:
+    last = max(i for i, x in enumerate(lines) if x.get("event") == "step")
+    wrong = [*lines[:last], lines[last] | {"action": "on Unheard"}]
+    result = validated_lines(tmp_path / "record", [{"header": "a comment"}] * comments + wrong)
+    assert result.verdict == "reject" and result.place.endswith(f":{last + 1 + comments}")

@@ -16,7 +16,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import islice, pairwise
+from itertools import pairwise, takewhile
 
 import msgspec
 
@@ -78,6 +78,9 @@ class Piece:
                 self.clocks[start] = clock
             elif start[1] >= 0 and clock > self.heard.get(start, (0,))[0]:
                 self.heard[start] = clock, line
+
+    def reread(self) -> Iterator[LogLine]:
+        return takewhile(lambda line: line.number <= self.last.number, read_record(self.log))
 
     def continues(self, older: Piece) -> bool:
         is_next = 0 < older.number == self.number - 1
@@ -189,10 +192,7 @@ class Pieces:
 
     def read(self) -> list[Iterator[LogLine]]:
         """The lines of each node, without those that it has written since the first reading."""
-        return [
-            (line for piece in chain for line in islice(read_record(piece.log), piece.count))
-            for chain in self.chains
-        ]
+        return [(line for piece in chain for line in piece.reread()) for chain in self.chains]
 
     def list_omissions(self) -> Iterator[NotChecked]:
         reasons: dict[str, list[str]] = {}
