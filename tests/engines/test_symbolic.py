@@ -291,7 +291,7 @@ action Flip(i: Lamp)
 
 def test_a_long_search_suggests_reduce_once():
     seen = []
-    watch = model._suggest_reduce(seen.append)
+    watch = model._suggest(seen.append, "try --reduce", model.LONG_SECONDS)
     for seconds in (1, 20, 30):
         watch(Progress(1, 1, 1, 1, seconds, 0))
     assert [(x.seconds, "--reduce" in x.note) for x in seen if x.note] == [(20, True)]

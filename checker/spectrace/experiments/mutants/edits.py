@@ -85,7 +85,7 @@ class EditEnumerator:
                 yield from self._delete("send", s)
                 yield from edit_field("args", self._arguments(s.args))
             case ir.Close():
-                yield from self._delete("close", s)
+                yield from self._delete("send", s)
             case ir.LetStmt():
                 yield from edit_field("value", self.expression(s.value))
             case ir.Choose():
