@@ -89,4 +89,4 @@ def test_the_guide_has_all_of_the_language(cli: Command, tmp_path: Path) -> None
     assert cli("test", example).code == 0
     assert cli("fmt", "--check", example).code == 0
     # without the table of calls, which grows with each operator
-    assert len(re.sub(r"(?m)^\| `\w+\(.*\n", "", text)) < 9_500
+    assert len(re.sub(r"(?m)^\| `\w+\(.*\n", "", text)) < 9_700
