@@ -13,4 +13,4 @@ single process Client
         send Call
 
     on disconnect(Server)
-        close Server
+        close Server  #!
