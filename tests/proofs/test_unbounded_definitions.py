@@ -26,6 +26,15 @@ action Add(x: 0..most)
 action All
     q := sorted(s)
 """
+LOG = """var log: seq[0..most] = []
+def below(e: 0..most) = len([x for x in log if x <= e])
+action Append(x: 0..most)
+    require len(log) < most and (len(log) == 0 or log[len(log) - 1] <= x)
+    log += [x]
+action Cut(e: 0..most)
+    log := log[:below(e)]
+lemma Sorted: forall i, j in indices(log). i <= j implies log[i] <= log[j]
+"""
 SUMS = """var n: 0..most = 0
 var total: 0..most + most = 0
 def twice(k: 0..most): int = 0 if k == 0 else 2 + twice(k - 1)
@@ -76,6 +85,12 @@ SLOW = [
         "invariant I: [x for i, x in enumerate(q)] == [a for a, b in zip({}, q)]",
         "q",
         "reversed(q)",
+    ),
+    (
+        LOG,
+        "invariant I: forall e: 0..most, i in indices(log). (log[i] <= e) == (i {} below(e))",
+        "<",
+        "<=",
     ),
     (SUMS, "invariant I: total == twice({})", "n", "0"),
 ]

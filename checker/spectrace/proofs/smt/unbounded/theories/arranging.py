@@ -77,9 +77,13 @@ def filter_sequence(
         rank(origin) == k,
         z3.substitute(kept, (i, origin)),
     )
-    gap = family.function("gap")(j)  # a position before j that is not kept, if there is one
+    # These two witnesses show that in a sorted sequence, a count of small items is a position.
+    gap = family.function("gap")(j)  # the first position before j that is not kept, if any
     gap_is_dropped = z3.Not(z3.substitute(kept, (i, gap)))
-    family.axiom([j], [j >= 0, rank(j) < j], gap >= 0, gap < j, gap_is_dropped)
+    family.axiom([j], [j >= 0, rank(j) < j], gap >= 0, gap <= rank(j), gap_is_dropped)
+    last = family.function("last")(j)  # the last position before j that is kept, if any
+    last_is_kept = z3.substitute(kept, (i, last))
+    family.axiom([j], [j >= 0, rank(j) > 0], last >= rank(j) - 1, last < j, last_is_kept)
 
     length = theory.with_term(position(theory, sequence.length), lambda n: Term(rank(n)))
     return SymbolicSequence(sequence.elem, length, lambda x: sequence.at(source(x)))
