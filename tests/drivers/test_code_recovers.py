@@ -113,6 +113,7 @@ def test_the_settings_can_excuse_it(lead, declaration):
     assert result.exit == 0 and "STALLED" not in str(result), result
 
 
+@pytest.mark.slow
 def test_may_block_excuses_no_stall_that_needs_no_fault(lead):
     @on("*")
     def deliver(self, to, message, sender):

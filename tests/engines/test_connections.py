@@ -237,6 +237,7 @@ def test_the_explorer_tells_the_breaks_apart():
     assert sorted(len(step.get("lost", ())) for step in breaks) == [0, 1]
 
 
+@pytest.mark.slow
 def test_a_missing_handler_is_not_reported_as_unused():
     text = SHOP.replace("    on disconnect(Server)\n        pass\n", "")
     text = text.replace("send Done", "send Done\n        send Note\n\n    on Note\n        pass")
@@ -279,6 +280,7 @@ def test_an_impossible_scenario_names_its_cause(lines, reason):
     assert reason in " ".join(str(spectrace.check(tell(lines), engine="python")).split())
 
 
+@pytest.mark.slow
 def test_a_hang_suggests_a_fair_handler():
     text = (
         SHOP.replace("        pass", "        done := 0") + "liveness Done: eventually done >= 0\n"

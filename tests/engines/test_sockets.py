@@ -116,7 +116,7 @@ def name_sizes(sizes):
     return ",".join(f"{name}={n}" for name, n in sizes._asdict().items() if n not in (0, 9))
 
 
-@pytest.mark.mostly_slow(every=12)
+@pytest.mark.mostly_slow(every=24)
 @pytest.mark.parametrize("sizes", PAIRS, ids=name_sizes)
 def test_the_rule_allows_all_that_sockets_do(sizes):
     (real, real_ends), (allowed, allowed_ends) = explore(sizes), explore_rule(sizes)

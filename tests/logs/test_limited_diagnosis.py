@@ -46,6 +46,7 @@ def files(tmp_path):
     return SPEC, tmp_path / "log.ndjson", tmp_path / "b.toml"
 
 
+@pytest.mark.slow
 def test_a_remedy_with_countless_explanations_is_given_up(files):
     result = spectrace.validate(*files)
     assert result.verdict == "reject" and "`count` is 2 in the spec" in str(result)

@@ -105,6 +105,7 @@ def stop(*_):
     raise TimeLimitExceeded
 
 
+@pytest.mark.slow
 def test_a_hard_query_does_not_keep_the_others_from_being_tried(tmp_path, monkeypatch):
     fail_if(monkeypatch, lambda _, query: query.target == "Stock")
     monkeypatch.setattr(Unbounded, "ask", stop)

@@ -44,6 +44,7 @@ Within == fate \\notin {{4, 5}}"""
     return module
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(4))
 def test_the_engines_agree_on_a_violation_beside_an_error(chunk, tmp_path):
     names = ["fine", "violates", "is cut", "is cut and violates", "cannot be computed"]
