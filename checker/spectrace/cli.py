@@ -13,6 +13,7 @@ from __future__ import annotations
 import gc
 import os
 import sys
+from contextlib import nullcontext
 from functools import cache
 from importlib import import_module
 from types import ModuleType
@@ -27,7 +28,7 @@ from spectrace.core.report.output import (
 )
 from spectrace.core.system import POSIX_COMMANDS
 from spectrace.core.system.shell import exit_at_once, read_arguments
-from spectrace.core.system.signals import release_interrupts
+from spectrace.core.system.signals import release_interrupts, terminating_as_interrupt
 
 if TYPE_CHECKING:
     from spectrace.core.commands.parser import Parser
@@ -73,6 +74,7 @@ GROUPS = {  # what a user wants: the commands for it, each with a summary
 }
 COMMANDS = {name: summary for group in GROUPS.values() for name, summary in group.items()}
 FIRST_COMMANDS = ("new", "check", "explore", "prove", "drive", "validate", "run", "docs")
+SEARCHES = ("check", "simulate", "test", "tlc")  # these report their result so far at SIGTERM
 PART_COMMANDS = {  # the packages that have the files of the commands that are not the core's
     "spectrace.drivers": ("drive",),
     "spectrace.editors": ("lsp", "mcp"),
@@ -120,7 +122,8 @@ def run(argv: list[str]) -> int:
         release_interrupts()  # start.py has held them
         if "_SPECTRACE_COMPLETE" in os.environ:
             return load_parser().complete(argv)
-        return _dispatch(argv)
+        with terminating_as_interrupt() if argv and argv[0] in SEARCHES else nullcontext():
+            return _dispatch(argv)
     except (StdoutError, SystemExit):
         raise
     except BrokenPipeError as error:

@@ -36,7 +36,7 @@ def start(*args: object, **how: object) -> subprocess.Popen[str]:
     )
 
 
-def interrupt(*args: object) -> tuple[int, str, str]:
+def interrupt(*args: object, signals=(signal.SIGINT,)) -> tuple[int, str, str]:
     """Presses Ctrl-C at the first line of progress.
 
     Returns the exit code, stdout, and stderr, which is a terminal.
@@ -47,7 +47,8 @@ def interrupt(*args: object) -> tuple[int, str, str]:
     seen = b""
     while b"depth" not in seen:
         seen += os.read(terminal, 4096)
-    p.send_signal(signal.SIGINT)
+    for number in signals:
+        p.send_signal(number)
     out, _ = p.communicate(timeout=60)
     seen += rest(terminal)
     return p.returncode, out, seen.decode()
@@ -355,3 +356,12 @@ def test_without_a_writable_cache(home: str | None, tmp_path: Path):
     assert done.returncode == 0 and "holds" in done.stdout
     (line,) = done.stderr.splitlines()
     assert line.startswith("warning: compiled code is not kept")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("ctrl_c_does", [signal.default_int_handler, signal.SIG_IGN])
+def test_sigterm_reports_the_result_so_far(ctrl_c_does):
+    """`timeout` sends it twice, and a script's background job ignores Ctrl-C."""
+    signal.signal(signal.SIGINT, ctrl_c_does)
+    code, out, _ = interrupt(*BIG, "--engine", "compiled", signals=[signal.SIGTERM] * 2)
+    assert code == 130 and "no violation in" in out

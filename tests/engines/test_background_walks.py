@@ -6,6 +6,7 @@ import math
 import signal
 import threading
 from pathlib import Path
+from typing import Any
 from unittest.mock import Mock
 
 import pytest
@@ -73,6 +74,22 @@ def test_at_a_limit_their_counterexample_is_the_result(tmp_path: Path, language:
     assert "12 steps, not known to be shortest" in str(result)
     assert "stopped by the state limit" in str(result)
     assert result.pictured()
+
+
+@SLOW
+def test_killed_walks_start_again_and_are_named(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    serve = child.Child._serve
+
+    def kill_first(self: child.Child, process: Any) -> bool | None:
+        if not self.deaths:
+            process.kill()
+        return serve(self, process)
+
+    monkeypatch.setattr(child.Child, "_serve", kill_first)
+    result = check(write_lock(tmp_path, "spec"), SHORT, max_states=100_000)
+    assert result.property == "Closed" and "a process for the walks died" in str(result)
 
 
 @SLOW

@@ -4,6 +4,7 @@ No search here can finish. Each one waits until all methods have begun, and no m
 read before that, so no result depends on time.
 """
 
+import os
 import signal
 import time
 from math import inf
@@ -226,3 +227,24 @@ def test_a_child_waits_for_its_allowance_and_returns_after_an_eviction(monkeypat
 def test_a_share_shrinks_after_its_first_seconds():
     share = Share(start=0, first=0.5, until=10, later=0.1)
     assert [share.earn(seconds) for seconds in (4, 10, 30)] == [2, 5, 7]
+
+
+def die(connection):
+    os._exit(1)
+
+
+def finish(connection):
+    return True
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("jobs", "is_done"), [([finish], True), ([die, finish], True), ([die] * 3, False)]
+)
+def test_a_child_that_dies_starts_again_twice(jobs, is_done):
+    left = list(jobs)
+    with Scheduler(spectrace.Limits(), None) as shared:
+        job = child.Child(shared, Method.WALKS, lambda: left.pop(0), lambda: inf, pytest.fail)
+        shared.wait([job], None)
+        assert (left, job.done.is_set(), job.deaths) == ([], is_done, jobs.count(die))
+    assert len(shared.describe_deaths()) == (die in jobs)

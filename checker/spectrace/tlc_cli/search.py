@@ -26,6 +26,7 @@ from spectrace.core.base.stops import format_bugs
 from spectrace.core.checking.auditing.budget import Budget
 from spectrace.core.checking.interface import make_report
 from spectrace.core.checking.options import SearchOptions, loading_within, shorten_limits
+from spectrace.core.checking.scheduler import DIED
 from spectrace.core.checking.search import check_model
 from spectrace.core.checking.tla.loader import UNRECORDED_DATA
 from spectrace.core.checking.tla.model import TlaModel
@@ -126,6 +127,9 @@ class Search:
             if self._progress is None:
                 raise
             return self._conclude_periodic(error, self._progress)
+        for warning in result.warnings:
+            if warning.endswith(DIED):
+                self.writer.write_warning(warning)
         return self._conclude(result, report)
 
     def _search(self, model: TlaModel) -> tuple[Result, TlaReport]:

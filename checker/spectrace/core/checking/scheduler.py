@@ -75,6 +75,7 @@ RESERVED_BYTES = 128 << 20
 RESERVED_SHARE = 0.05
 MAX_RESERVED_SHARE = 0.75  # for all of them
 RETRY_GROWTH = 1.5  # an evicted child starts again once it has this many times the room
+DIED = "died, perhaps for lack of memory"
 WAIT_SECONDS = 0.05  # between two looks at the others
 
 
@@ -124,6 +125,7 @@ class Account:
         self.seconds = 0.0  # of CPU time
         self.memory = 0
         self.evicted_at = 0  # the most memory that it has had to give up
+        self.deaths = 0  # how often its process has crashed, or was killed by others
         self.is_running = False
         self.has_given_up = False  # it then gets another try if the search stops too
         self.done = threading.Event()
@@ -235,6 +237,9 @@ class Scheduler:
                 if until() or not is_busy or perf_counter() > (end or inf):
                     return
                 time.sleep(WAIT_SECONDS)
+
+    def describe_deaths(self) -> list[str]:
+        return [f"a process for the {each.method} {DIED}" for each in self.children if each.deaths]
 
     def leave_threads(self, threads: int) -> int:
         """Returns how many of its threads the search may use now."""

@@ -61,7 +61,9 @@ def _search(model: CheckedModel[C], options: SearchOptions, end: float | None) -
         discovery = None if is_decided else walks.conclude(conclusion.result)
     if discovery:
         conclusion = model.adopt_walk(conclusion, discovery)
-    return model.complete(liveness.conclude(conclusion), options, end), was_interrupted
+    conclusion = model.complete(liveness.conclude(conclusion), options, end)
+    conclusion.result.warnings += scheduler.describe_deaths()
+    return conclusion, was_interrupted
 
 
 def _find_further_failures(

@@ -19,6 +19,7 @@ from signal import SIGTERM as SIGTERM
 from signal import default_int_handler as default_int_handler
 from signal import getsignal as getsignal
 from time import sleep
+from types import FrameType
 
 from spectrace.core.system.clocks import perf_counter
 
@@ -82,6 +83,38 @@ def before_termination(clean_up: Callable[[], None]) -> Iterator[None]:
             if getsignal(number) is signal.SIG_DFL:
                 handlers.enter_context(handle_signal(number, terminate))
         yield
+
+
+@contextmanager
+def terminating_as_interrupt() -> Iterator[None]:
+    """Makes SIGTERM act like Ctrl-C within the block, so that a command reports what it knows."""
+    with ExitStack() as handlers:
+        if getsignal(SIGTERM) is signal.SIG_DFL and is_main_thread():
+            # A script's background job ignores Ctrl-C. It still does, but needs the handlers.
+            if getsignal(SIGINT) is signal.SIG_IGN and sys.platform != "win32":
+                hold_interrupts()
+                handlers.callback(release_interrupts)
+                handlers.enter_context(handle_signal(SIGINT, default_int_handler))
+            handlers.enter_context(handle_signal(SIGTERM, _Termination()))
+        yield
+
+
+class _Termination:
+    """Passes SIGTERM to the handler that Ctrl-C has at that moment."""
+
+    _echo_ends = 0.0
+
+    def __call__(self, _: int, frame: FrameType | None) -> None:
+        # `timeout` signals the process, and again its group. That is not Ctrl-C pressed twice.
+        if perf_counter() > self._echo_ends and callable(handler := getsignal(SIGINT)):
+            self._echo_ends = perf_counter() + ECHO_TIME
+            handler(SIGINT, frame)
+
+
+def has_interrupt(numbers: bytes) -> bool:
+    """Does one of the signals that `reporting_signals` has written act like Ctrl-C?"""
+    is_terminated = SIGTERM in numbers and isinstance(getsignal(SIGTERM), _Termination)
+    return is_terminated or SIGINT in numbers
 
 
 def restore_default(number: int) -> None:

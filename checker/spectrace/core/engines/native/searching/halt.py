@@ -21,6 +21,7 @@ from spectrace.core.system.files import make_pipe, wait_for_pipes
 from spectrace.core.system.signals import (
     SIGINT,
     handle_signal,
+    has_interrupt,
     raises_at_interrupt,
     reporting_signals,
 )
@@ -103,8 +104,8 @@ class HaltFlag:
             signals = os.read(self._read, 64) if wait_for_pipes([self._read], seconds) else b""
             if b"\0" in signals:
                 return
-            if SIGINT in signals or perf_counter() >= end:
-                self.signalled = SIGINT in signals
+            if has_interrupt(signals) or perf_counter() >= end:
+                self.signalled = has_interrupt(signals)
                 self._set(1)
                 self._end = None
 
