@@ -298,10 +298,12 @@ class ProgramCompiler:
         from spectrace.core.engines.native.codegen.canonical.signatures import (
             are_few,
             emit_refine,
+            emit_roles,
             emit_sketch,
         )
 
         functions = [("refine", REFINE, emit_refine), ("permute", PERMUTE, emit_permute)]
+        functions.append(("roles", REFINE, emit_roles))
         identities = Identities(self.sorts)
         if are_few(identities):
             functions.append(("sketch", SKETCH, emit_sketch))

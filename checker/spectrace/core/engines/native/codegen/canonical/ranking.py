@@ -76,13 +76,10 @@ def _refine_colours(
             fn.store(_mix_bits(fn, number), "%colours", e)
     signatures = fn.alloca(count)  # no call gets this address, so they stay in registers
     scratch = fn.alloca(count)
-
-    def compute_signatures(function: str, inputs: str) -> None:
-        fn.zero(scratch, count)
-        fn.emit_void(f"call void @{function}({inputs}, ptr {scratch}) noinline")
-        fn.copy(signatures, scratch, count, count)
-
-    compute_signatures("sketch", "ptr %src")
+    sketches = fn.alloca(count)  # every round begins with the same ones
+    fn.zero(sketches, count)
+    fn.emit_void(f"call void @sketch(ptr %src, ptr {sketches}) noinline")
+    fn.copy(signatures, sketches, count, count)
     FirstRoundHasher(gen, identities, signatures).add_variables(state)
     earlier_ties = fn.variable(count)
     again = fn.fresh("again")
@@ -101,7 +98,9 @@ def _refine_colours(
     has_improved = fn.icmp("ult", ties, fn.load(earlier_ties))
     fn.store(ties, earlier_ties)
     with fn.only_if(fn.and1(fn.is_nonzero(ties), has_improved)):
-        compute_signatures("refine", "ptr %src, ptr %colours")
+        fn.copy(scratch, sketches, count, count)
+        fn.emit_void(f"call void @roles(ptr %src, ptr %colours, ptr {scratch}) noinline")
+        fn.copy(signatures, scratch, count, count)
         fn.jump(again)
     return colours, tied
 

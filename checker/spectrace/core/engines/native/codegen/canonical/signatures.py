@@ -82,6 +82,11 @@ def emit_refine(gen: Emitter, state: StateLayout, identities: Identities) -> Non
     """Emits the body of `refine(src, colours, sig)`."""
     if are_few(identities):
         gen.fn.emit_void("call void @sketch(ptr %src, ptr %sig) noinline")
+    gen.fn.emit_void("call void @roles(ptr %src, ptr %colours, ptr %sig) noinline")
+
+
+def emit_roles(gen: Emitter, state: StateLayout, identities: Identities) -> None:
+    """Emits the body of `roles(src, colours, sig)`: the part of a round that reads the colours."""
     RoleHasher(gen, identities).add_variables(state)
 
 
