@@ -110,8 +110,8 @@ JOIN_FACTORS = {
 }
 FLAT_FACTOR = 3  # a run's least weight if flat code is possible: it gains more and compiles faster
 MIN_LOOKUPS_PER_HIT = 8  # a memo with fewer hits than one in this many lookups is not worth it
-LEVEL_FACTOR = 100  # level 2 takes this many times the weighted runs of level 1
-LEVEL_RATIO = 60  # the check must also have run this many times as long as LLVM for the first level
+LEVEL_FACTOR = 40  # level 2 takes this many times the weighted runs of level 1
+LEVEL_RATIO = 6  # the check must also have run this many times as long as LLVM for the first level
 RUNS_PER_RETRY = 50  # flat code is written again if more than one in so many runs is a retry
 MIN_RETRIES = 1000  # so many retries are tolerated on top of that
 DOUBT_RETRIES = 20  # a doubt counts as so many retries
