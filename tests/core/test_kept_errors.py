@@ -120,6 +120,7 @@ PLACES = {
     "element": "invariant I: 1 // x not in no_set",
     "collection": "invariant I: no_value not in {1 // x}",
     "number without a type": "invariant I: sum(last([]) for k in 0..x) < last([]) + 1",
+    "least of no type": "invariant I: min(x for k in last([])) < 1",
     "bool without a type": "invariant I: not last([])",
     "choice": f"action A\n    choose k in {FAILING_SET}\n    zero := 1",
     "loop": f"action A\n    for k in {FAILING_SET}\n        pass",

@@ -395,7 +395,8 @@ class Binder:
         if _is_untyped_empty(domain):
             if e.kind == "sum":
                 return keep_errors(number(0), domain)
-            return build(f"{e.kind}set", (domain,), span=e.span)  # an evaluation error
+            # This is an evaluation error. The domain need not have the type of a set: `last([])`.
+            return keep_errors(build(f"{e.kind}set", (EMPTY_SET,), span=e.span), domain)
         inner = {**env, e.name: elem(domain)}
         where = self.expr(e.where, inner)
         body = self.expr(e.body, inner)
