@@ -7,6 +7,8 @@ from pathlib import Path
 import pytest
 
 import spectrace
+from spectrace.core.base.deadline import TimeLimitExceeded
+from spectrace.proofs.lemmas.rounds import LemmaSearch
 
 FOLDER = Path(__file__).parent / "counting"
 SLOW = pytest.mark.slow(drafts=True)
@@ -128,12 +130,21 @@ def test_a_protocol_with_a_bug_is_refuted(name: str, tmp_path: Path) -> None:
 
 
 @SLOW
-def test_a_bug_beyond_the_sampled_numbers_is_not_proved(tmp_path: Path) -> None:
+def test_a_bug_beyond_the_sampled_numbers_is_not_proved(tmp_path: Path, monkeypatch) -> None:
+    """The search ends after its first lemmas that small instances confirm, and not by the clock."""
+    try_proof, proofs = LemmaSearch._try_proof, []
+
+    def try_once(self, *arguments):
+        try_proof(self, *arguments)
+        proofs.append(self.result.proof)
+        raise TimeLimitExceeded
+
+    monkeypatch.setattr(LemmaSearch, "_try_proof", try_once)
     text = read("consumer_last_seen").replace("n == last_seen + 1", "n == last_seen + 1 or n > far")
     text += "param far: int = 3\nassume far >= 3\n"
     text = text.replace("n > far", "n > far * far * far * far * far")
-    _, result = search(tmp_path, text, time_limit=10)
-    assert result.verdict != "holds"
+    _, result = search(tmp_path, text)
+    assert proofs == [None] and result.verdict == "not_inductive"
 
 
 WILDCARD = """

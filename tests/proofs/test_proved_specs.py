@@ -36,7 +36,7 @@ from spectrace.proofs.smt.unbounded.theories.defaults import (
 PROOFS = shipped_proofs()
 TIMEOUT = 60  # seconds of CPU for an attempt at one query
 LONG_SECONDS = 10  # of a whole proof
-SHORT = 0.1  # the same, for queries of which one must fail
+SHORT = 0.1  # the same as counted work, for queries of which one must fail
 
 
 def as_cases(proofs: list[ShippedProof]) -> list[object]:
@@ -94,8 +94,9 @@ def prove_shipped(proof):
         find_lemmas=proof.find_lemmas,
         jobs=1,
         timeout=TIMEOUT,
+        time_limit=540,  # so that an open query shows its report, before pytest ends the process
     )
-    return result.verdict
+    return result.verdict if result.verdict == "holds" else str(result)
 
 
 @pytest.mark.parametrize("proof", as_cases(PROOFS))
@@ -153,13 +154,27 @@ def is_proved(instance: Instance, correct: Instance) -> bool:
     return all(encoded.ask(query, SHORT).status == "proved" for query in queries)
 
 
+WITHOUT_VARIANT = {"blocking_queue", "die_hard", "dining_philosophers"}
+WITHOUT_VARIANT |= {"paxos_progress", "raft_progress"}
+# The same work proves their correct instances, so the failure of a variant is no time-out.
+QUICKLY_PROVED = """
+    append_register atomic_commit chang_roberts coffee_can consensus counter deletable_register
+    element_set ewd840 fifo_queue german lifo_stack lock_queue lock_server mutex mutual_exclusion
+    register
+"""
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("spec", shipped_specs())
+@pytest.mark.parametrize("spec", [x for x in shipped_specs() if x not in WITHOUT_VARIANT])
 def test_no_failing_variant_is_proved(spec):
-    for name in failing_variants(spec):
-        model, _ = load_for_proof(spec, name, None, unbounded=True)
-        with suppress(NotEncodable):
-            assert not is_proved(bind(model, name), bind(model)), name
+    assert failing_variants(spec)
+    with counting_work(perf_counter() + 3600):
+        for name in failing_variants(spec):
+            model, _ = load_for_proof(spec, name, None, unbounded=True)
+            with suppress(NotEncodable):
+                assert not is_proved(bind(model, name), bind(model)), name
+        if spec in QUICKLY_PROVED.split():
+            assert is_proved(bind(model), bind(model))
 
 
 def ask_about_one_action(spec, instance, switches, action, claim):
