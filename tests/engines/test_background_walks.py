@@ -17,7 +17,7 @@ from tiers import chunks
 import spectrace
 from spectrace.cli import run
 from spectrace.core.base.limits import Progress
-from spectrace.core.checking import background_walks, child
+from spectrace.core.checking import background_walks, child, reach
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.reach import estimate_seconds_to_depth, estimate_seconds_to_end
 from spectrace.core.checking.scheduler import SHARES, Method, Scheduler, SearchAbandoned
@@ -36,6 +36,7 @@ def early_walks(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(SHARES, Method.WALKS, SHARES[Method.WALKS]._replace(start=0))
     for name, value in {
         "NEAR_END_SECONDS": 0.0,
+        "CROWDED_SECONDS": 0.0,
         "SETUP_SECONDS": 1e6,
         "LEAST_SECONDS": 100.0,
         "WAIT_SECONDS": 500.0,
@@ -202,9 +203,10 @@ def test_a_search_goes_on_if_their_process_dies(
     assert (result.verdict, result.stopped_by) == ("unknown", "states")
 
 
-def make_walks(model: Mock) -> background_walks.BackgroundWalks:
+def make_walks(model: Mock, **options) -> background_walks.BackgroundWalks:
     scheduler = Scheduler(spectrace.Limits(), None)
-    return background_walks.BackgroundWalks(model, SearchOptions(swarm=True), scheduler, None)
+    options = SearchOptions(swarm=True, **options)
+    return background_walks.BackgroundWalks(model, options, scheduler, None)
 
 
 def test_ctrl_c_ends_the_wait_for_a_shorter_counterexample(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -236,6 +238,42 @@ def test_a_narrow_search_has_no_walks(width: int, expected: bool) -> None:
     walks = make_walks(Mock(spec=[], pack=describe))
     walks.watch(at_level([width] * 50))
     assert describe.called == expected
+
+
+@pytest.mark.parametrize(
+    ("cores", "finds_hangs", "seconds", "starts"),
+    [(2, False, 1.0, False), (2, False, 4.0, True), (3, False, 1.0, True), (2, True, 1.0, True)],
+)
+def test_without_an_idle_core_they_wait_unless_they_can_find_a_hang(
+    cores, finds_hangs, seconds, starts, monkeypatch
+):
+    monkeypatch.setattr(background_walks, "CROWDED_SECONDS", 2.5)
+    monkeypatch.setattr(background_walks, "SETUP_SECONDS", 1.0)
+    monkeypatch.setattr(background_walks, "count_cores", lambda: cores)
+    model = Mock(spec=[], pack=Mock(return_value=None), walks_find_hangs=finds_hangs)
+    walks = make_walks(model, threads=2, early_liveness=True)
+    walks.scheduler.clock = Mock(real=seconds, elapsed=seconds)
+    walks.watch(at_level([20_000] * 50))
+    assert model.pack.called == starts
+    assert (walks._allowance >= background_walks.FIRST_LOOK_SECONDS) == finds_hangs
+
+
+@pytest.mark.parametrize(("seconds", "starts"), [(2.0, False), (20.0, True)])
+def test_the_forecast_allows_for_code_that_is_about_to_be_optimised(seconds, starts, monkeypatch):
+    """At the speed so far, either search would take 30 s more."""
+    monkeypatch.setattr(background_walks, "NEAR_END_SECONDS", 15.0)
+    monkeypatch.setattr(reach, "estimate_seconds_to_end", lambda x: 30 * x.seconds / seconds)
+    walks = make_walks(Mock(spec=[], pack=Mock(return_value=None)))
+    walks.scheduler.clock = Mock(real=seconds, elapsed=seconds)
+    walks.watch(Progress(10**6, 0, 0, 9, seconds, 0, (1000,) * 8))
+    assert walks.model.pack.called == starts
+
+
+def test_they_do_not_start_once_a_rival_has_given_the_verdict():
+    walks = make_walks(Mock(spec=[], pack=pytest.fail))
+    walks.scheduler.is_decided = True
+    walks.watch(at_level([1000] * 50))
+    assert Method.WALKS not in walks.scheduler.planned
 
 
 def at_level(levels: list[int]) -> Progress:
@@ -280,6 +318,21 @@ def test_their_lasso_is_the_result_unless_the_search_has_one(top: int) -> None:
 
 @SLOW
 @pytest.mark.usefixtures("patient_search")
+@pytest.mark.parametrize("rivals", ["first", "announce"])
+def test_their_hang_is_shown_at_once(rivals, monkeypatch):
+    monkeypatch.setattr(background_walks, "ENDLESS_SECONDS", math.inf)
+    notes = []
+    options = {"rivals": rivals, "progress": lambda x: notes.append(x.note)}
+    result = check(LIFT, {"top": 30}, max_states=100_000, **options)
+    assert (result.property, result.exit) == ("Arrives", 13)
+    assert "safety is not decided" in str(result) and result.data()["safety"] is None
+    assert (result.distinct_states < 100_000) == (rivals == "first")
+    announced = [note for note in notes if note.startswith("Arrives is violated")]
+    assert len(announced) == (rivals == "announce")
+
+
+@SLOW
+@pytest.mark.usefixtures("patient_search")
 @pytest.mark.parametrize("seed", chunks(30))
 def test_they_never_change_the_verdict_on_a_random_spec(seed: int, monkeypatch) -> None:
     monkeypatch.setattr(background_walks, "SETUP_SECONDS", 2.0)
@@ -291,3 +344,8 @@ def test_they_never_change_the_verdict_on_a_random_spec(seed: int, monkeypatch) 
         alone.property,
         alone.exit,
     )
+    # The first verdict may be another failure, but then it leaves safety open.
+    first = check(text, {}, strict=True, rivals="first")
+    if first.exit != alone.exit:
+        assert first.exit == 13 and "safety is not decided" in str(first)
+        assert alone.trace is not None

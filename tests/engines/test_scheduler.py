@@ -15,6 +15,7 @@ import pytest
 import spectrace
 from spectrace.core.base.limits import PROGRAM_BYTES
 from spectrace.core.checking import background_walks, child, early_liveness, scheduler
+from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.scheduler import SHARES, Method, Scheduler, Share
 from spectrace.core.checking.spec import plain_race
 from spectrace.core.engines.native.searching import running
@@ -38,9 +39,10 @@ DEEP_BUG = DIALS + "invariant Shallow: stage < 40\n"
 LASSO = DIALS + "liveness Rises: eventually stage == 1\n"
 # Its numbers are too large for the diagrams, and the invariant leaves nothing to reduce.
 HOPELESS = """protocol meters
-var reading: map 1..60 -> 0..999999 = {x: 0 for x in 1..60}
-fair action Count(x: 1..9)
-    reading[x] := (7 * reading[x] + x) % 999983
+single process Meter
+    var reading: map 1..60 -> 0..999999 = {x: 0 for x in 1..60}
+    fair action Count(x: 1..9)
+        reading[x] := (7 * reading[x] + x) % 999983
 invariant Low: sum(reading[x] for x in 1..9) < 9000000
 liveness Counts: always eventually reading[1] != 1
 """
@@ -56,6 +58,7 @@ def begun(monkeypatch):
     monkeypatch.setattr(plain_race, "ALONE_SECONDS", 0)
     monkeypatch.setattr(background_walks, "LEAST_SECONDS", 0)
     monkeypatch.setattr(background_walks, "NEAR_END_SECONDS", 0)
+    monkeypatch.setattr(background_walks, "CROWDED_SECONDS", 0)
     monkeypatch.setattr(early_liveness, "NEAR_END_SECONDS", 0)
     monkeypatch.setattr(early_liveness, "LAST_SECONDS", 0)
     for method, share in SHARES.items():
@@ -118,6 +121,16 @@ def test_ctrl_c_ends_all_methods_and_all_searches(begun):
 
     result = spectrace.check(HOPELESS, rivals="first", every=True, progress=press_ctrl_c)
     assert (result.exit, result.stopped_by, result.others) == (130, "interrupt", ())
+
+
+@pytest.mark.parametrize("network", ["set", "bag", "fifo", "tcp", None])
+def test_the_reduced_rival_runs_only_where_it_can_save_states(network):
+    greeters = f"network {network}\nmessage Hello\nprocess Node\n    var count: 0..1 = 0\n"
+    greeters += "    action Greet(n: Node)\n        require count == 0 and n != self\n"
+    greeters += "        count := 1\n        send Hello to n\n    on Hello\n        count := 1\n"
+    text = f"protocol greeters\nsort Node\n{greeters}instance two: Node = 2\n"
+    race = plain_race.PlainRace(spectrace.bind(text if network else PARTS), SearchOptions(), None)
+    assert (Method.REDUCTION in race.methods) == (network in ("set", "bag", "fifo"))
 
 
 PARTS = """protocol parts

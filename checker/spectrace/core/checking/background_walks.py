@@ -11,6 +11,8 @@ code; and there they cannot disturb its results.
    ("minimised"). A failure that the reference interpreter confirms is a `Discovery`.
 4. The search goes on, since it would find a shortest counterexample. It is abandoned only if the
    growth of its levels predicts that it cannot reach that depth (reach.py).
+5. A violation of liveness, or *hang*, is announced at once. The search would need all states to
+   find one, so it is abandoned if the first verdict is wanted. Otherwise safety gets some time.
 
 If the search ends without a failure of its own, `conclude` returns the discovery.
 """
@@ -52,10 +54,16 @@ SETUP_SECONDS = 1.0  # of CPU time, to start and to compile
 ENDLESS_SECONDS = 30.0  # by an estimate that is often several times too low
 ENDING_FACTOR = 0.3
 NEAR_END_SECONDS = 15.0  # a search that may take less in all needs no walks
+# In its first seconds, a search compiles and runs code that is about to be optimised.
+COLD_SECONDS = 3.0
+COLD_SLOWDOWN = 3
+CROWDED_SECONDS = 2.5  # without an idle core, the walks wait so much longer for a better forecast
 NARROW_LEVEL = 8  # with so few states in a level, as in a trace spec, the search outruns the walks
+FIRST_LOOK_SECONDS = 7.0  # of CPU time, in advance; the walks look for hangs only after some work
 HOPELESS_SECONDS = 300.0  # a depth that takes longer is out of reach
 # After a limit other than time, the walks still get this much CPU time in all.
 LEAST_SECONDS = 4.0
+UNDECIDED = "safety is not decided, so other properties may be violated too"
 WAIT_SECONDS = 20.0  # the most real time that `conclude` waits for them to use it
 # The limits other than time.
 LIMITS = (StopCause.STATES, StopCause.DEPTH, StopCause.MEMORY, StopCause.DISK, StopCause.SIZE)
@@ -88,12 +96,22 @@ class BackgroundWalks:
             scheduler.planned.add(Method.WALKS)
             scheduler.watchers.append(self.watch)
 
+    @property
+    def _finds_hangs(self) -> bool:
+        return self.options.early_liveness and self.model.walks_find_hangs
+
+    @property
+    def _may_wait(self) -> bool:
+        """Would their start slow the search down, which finds all that they can find?"""
+        is_crowded = self.options.threads >= count_cores() and self.options.ray is None
+        return is_crowded and not self._finds_hangs
+
     # during the search
 
     def watch(self, progress: Progress) -> None:
         """Raises SearchAbandoned if the search cannot reach the depth of a counterexample."""
         self._is_safe |= progress.is_safe
-        if progress.is_safe and not (self.options.early_liveness and self.model.has_liveness):
+        if self.scheduler.is_decided or (progress.is_safe and not self._finds_hangs):
             self.scheduler.planned.discard(Method.WALKS)
             if self._child:
                 stop_children([self._child])
@@ -119,11 +137,13 @@ class BackgroundWalks:
         if 0 < seconds < real:
             progress = replace(progress, seconds=progress.seconds * seconds / real)
         # Compiling does not count, or a first run would start walks that later ones do not need.
-        if min(progress.seconds, seconds) < share.start:
+        start = share.start + (CROWDED_SECONDS if self._may_wait else 0)
+        if min(progress.seconds, seconds) < start:
             return
         if len(progress.levels) >= MIN_LEVELS and max(progress.levels) <= NARROW_LEVEL:
             return
-        remaining = estimate_seconds_to_end(progress)
+        lost = min(progress.seconds, COLD_SECONDS) * (1 - 1 / COLD_SLOWDOWN)
+        remaining = estimate_seconds_to_end(replace(progress, seconds=progress.seconds - lost))
         if seconds + remaining < NEAR_END_SECONDS:
             return
         # A parallel search earns the walks more time. Only half of its threads count, so that most
@@ -132,6 +152,8 @@ class BackgroundWalks:
         if remaining < ENDLESS_SECONDS:
             work *= ENDING_FACTOR
         self._allowance = max(self._allowance, SETUP_SECONDS + share.earn(work))
+        if self._finds_hangs:
+            self._allowance = max(self._allowance, FIRST_LOOK_SECONDS)
         if self._child is None:
             self._start()
 
@@ -141,7 +163,9 @@ class BackgroundWalks:
 
         if self.discovery is None:
             return False
-        if self.discovery.is_hang:  # the search needs all states for it, but safety comes first
+        if self.discovery.is_hang:
+            if self.options.rivals == "first":
+                return True
             is_due = self._is_safe or self.scheduler.clock.real > ENDLESS_SECONDS
             return is_due and estimate_seconds_to_end(progress) > NEAR_END_SECONDS
         if progress.nodes is not None:  # diagrams find no violation before they have all states
@@ -164,9 +188,14 @@ class BackgroundWalks:
             return  # walks that have started again
         self.discovery = discovery
         self._summary = failure.summary
-        # That would end the checks of early_liveness.py, which find shorter lassos.
-        if not (self.scheduler.found or discovery.is_hang):
-            self.scheduler.found = f"{discovery.claim} after {discovery.steps} steps"
+        found = f"{discovery.claim} after {discovery.steps} steps"
+        if not discovery.is_hang:  # this ends the checks of early_liveness.py, for shorter lassos
+            self.scheduler.found = self.scheduler.found or found
+        elif not known and self.options.rivals != "first":
+            remark = (
+                "Random walks have found this hang. The search goes on; Ctrl-C shows the steps."
+            )
+            self.scheduler.announce(f"{found}\n{remark}")
 
     def _start(self) -> None:
         from spectrace.core.checking.child import Child
@@ -223,7 +252,8 @@ class BackgroundWalks:
         result.exhaustive = False
         result.audit = None
         result.message = ""
-        result.advice = ""
+        is_open = self.discovery.is_hang and cause and not (self._is_safe or result.safety)
+        result.advice = UNDECIDED if is_open else ""
         return self.discovery
 
     def _wait(self, child: Child) -> None:

@@ -98,6 +98,8 @@ class CheckedModel(ABC, Generic[C]):
     """Are states told apart only by some expressions, as with VIEW in TLC?"""
     has_liveness = False
     """Has it a property whose counterexamples are lassos?"""
+    walks_find_hangs = False
+    """Does `run_swarm` look for them?"""
 
     @abstractmethod
     def flags(self) -> list[str]:

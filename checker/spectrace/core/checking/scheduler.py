@@ -146,6 +146,7 @@ class Scheduler:
         self.progress = Progress(0, 0, 0, 0, 0.0, 0)  # the last counts of the search
         self.found = ""  # what the walks have found, for the progress line
         self.cause: Method | StopCause | None = None  # who has ended the search, if not itself
+        self.is_decided = False  # has a rival given the verdict, so that only the counts are open?
         self.has_stopped = False  # has the search run out of room, so that others may have it all?
         self.watchers: list[Callable[[Progress], None]] = []
         self.planned: set[Method] = set()  # those that have a child, or may get one
@@ -214,6 +215,9 @@ class Scheduler:
         self._shown = (*self._list_running(), *also_running)
         if self._report:
             self._report(replace(progress, found=self.found, methods=tuple(map(str, self._shown))))
+
+    def announce(self, note: str) -> None:
+        self.report(Progress(0, 0, 0, 0, 0.0, 0, note=note))
 
     def _list_running(self) -> tuple[Method, ...]:
         running = {child.method for child in self.children if child.is_running}

@@ -33,9 +33,9 @@ FLAGS = [
     ),
     Flag(
         "--rivals MODE",
-        "If a reduced search or decision diagrams finish a long check of a .spec sooner: first "
-        "takes their verdict (default in a terminal), announce prints it and goes on for the "
-        "counts (default elsewhere), and off starts neither.",
+        "If a reduced search or decision diagrams finish a long check of a .spec sooner, or walks "
+        "find a hang: first takes that verdict (default in a terminal), announce prints it and "
+        "goes on (default elsewhere), and off starts neither rival.",
         default=None,
     ),
     Flag("--depth-first", "TLA+: expand the newest state first, for trace specs."),

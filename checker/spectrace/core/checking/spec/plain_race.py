@@ -23,9 +23,10 @@ from spectrace.core.checking.spec.rival import (
     is_final,
     name_method,
 )
-from spectrace.core.engines.results import Progress, Result
+from spectrace.core.engines.results import Result
 from spectrace.core.report.text import verdicts
 from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import NetworkKind
 from spectrace.core.system.cores import count_cores
 
 LONG_SECONDS = 4.0  # a check that will take less in all has no rivals
@@ -43,15 +44,21 @@ def wants_rivals(instance: Instance, options: SearchOptions) -> bool:
     return not (needs_search or options.reduce) and allows_rivals(instance, options)
 
 
+def _may_reduce(instance: Instance) -> bool:
+    """Could a reduced search win? Without a saving, it is a plain one with less time."""
+    if instance.model.limited:  # a reduction would hide that the network overflows
+        return False
+    return instance.network is not NetworkKind.TCP and any(x.process for x in instance.actions)
+
+
 class PlainRace(Race):
     def __init__(self, instance: Instance, options: SearchOptions, end: float | None) -> None:
         super().__init__(instance, options, end)
         self.methods = [Method.DIAGRAMS]
-        if not instance.model.limited:  # a reduction would hide that the network overflows
+        if _may_reduce(instance):
             self.methods.append(Method.REDUCTION)
         self._least_states = 0  # that the search has to store
         self._has_own_cores = False
-        self._is_announced = False
 
     def _is_due(self) -> bool:
         """Does the forecast say that the check will be long? A short one gets not even a thread."""
@@ -72,8 +79,8 @@ class PlainRace(Race):
             return
         if self.options.rivals == "first" or self._least_states > self._measure_room():
             super().poll()
-        if not self._is_announced:
-            self._is_announced = True
+        if not self.scheduler.is_decided:
+            self.scheduler.is_decided = True
             self._announce(self.verdict)
 
     def _announce(self, verdict: SpecConclusion) -> None:
@@ -91,7 +98,7 @@ class PlainRace(Race):
             claim += "; the scenarios are still to check"
         method = DESCRIPTIONS[name_method(result)]
         remark = f"That is the verdict of a {method}. The plain search goes on, for its counts."
-        self.scheduler.report(Progress(0, 0, 0, 0, 0.0, 0, note=f"{claim}\n{remark}"))
+        self.scheduler.announce(f"{claim}\n{remark}")
 
     def _finish_alone(self, stopped: Result) -> None:
         if stopped.stopped_by != StopCause.SIZE:  # more memory would not help an endless model

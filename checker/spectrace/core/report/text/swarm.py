@@ -55,8 +55,8 @@ def describe_origin(result: Result, cause: str) -> Iterator[str]:
         yield "the decision diagram was still unfinished"
     elif swarm.search_stopped_by == StopCause.OUT_OF_REACH:
         yield (
-            f"the search was ended at depth {result.depth}, since it would take too long to get "
-            "there; --no-swarm lets it go on"
+            f"the search was ended at depth {result.depth}, since it would take too long to find "
+            "this; --no-swarm lets it go on"
         )
     elif swarm.search_stopped_by:
         yield f"the search was stopped by {cause} at depth {result.depth}"
