@@ -122,6 +122,7 @@ nav:
           - reference/watch.md
       - Clusters:
           - reference/run-settings.md
+          - reference/metrics.md
           - reference/clusters.md
   - Examples:
       - protocols.md

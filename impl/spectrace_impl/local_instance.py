@@ -17,9 +17,11 @@ which a `send` leaves at 0, and `on disconnect` has it as the last parameter. Bu
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import cached_property
 
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.engines.python.choices import get_written_sequence
 from spectrace.core.spec.instantiate.actions import ActionBinder
 from spectrace.core.spec.instantiate.bind import MAX_INITIAL_DOMAIN, InstanceBuilder
 from spectrace.core.spec.instantiate.binder import Binder
@@ -45,7 +47,7 @@ from spectrace.core.spec.typed.instance import (
     Var,
     hidden_var,
 )
-from spectrace.core.spec.typed.ir import Choose, Const, Expr, Mapping, Node, Read, Send, Stmt
+from spectrace.core.spec.typed.ir import Apply, Choose, Const, Expr, Mapping, Node, Read, Send, Stmt
 from spectrace.core.spec.typed.model import (
     CONNECTION,
     Action,
@@ -56,7 +58,7 @@ from spectrace.core.spec.typed.model import (
     VarDecl,
 )
 from spectrace.core.spec.typed.operators.table import TRUE
-from spectrace.core.spec.typed.traversal import free_names, parts
+from spectrace.core.spec.typed.traversal import free_names, parts, statements
 from spectrace.core.spec.typed.types import Int, MapOf, Set, Sort, Type, Union, card, is_sparse
 from spectrace.core.spec.typed.values import Value
 from spectrace.logs.recent import RecentCache
@@ -171,6 +173,23 @@ class LocalBinder(Binder):
             if isinstance(s, Choose):
                 narrowed[i] = narrow_quorum_choice(self, s, body[i + 1 :])
         return super().block(tuple(narrowed), env)
+
+    @cached_property
+    def _drawn(self) -> set[object]:
+        """Where the spec says what a node draws from."""
+        bodies = [action.body for action in self.model.actions]
+        choices = (s for body in bodies for s in statements(body) if isinstance(s, Choose))
+        initial = {x.init.span for x in self.model.vars.values() if x.choice}
+        return initial | {s.domain.span for s in choices}
+
+    def expr(self, e: Expr, env: dict[str, Type]) -> Expr:
+        """Keeps a constant sequence from which a node draws, as a set would lose its copies."""
+        bound = super().expr(e, env)
+        sequence = get_written_sequence(e)
+        if sequence and e.span in self._drawn and isinstance(bound, Const) and bound.value:
+            items = replace(super().expr(sequence, env), span=e.span)
+            return Apply(bound.type, "elems", (items,), span=e.span)
+        return bound
 
     def _expr(self, e: Expr, env: dict[str, Type]) -> Expr:
         if isinstance(e, Read) and e.var in self.model.vars and self.model.vars[e.var].constant:

@@ -22,6 +22,7 @@ from spectrace.experiments.sweeps.costs import message_figures
 from spectrace.experiments.sweeps.kind import (
     OMISSIONS,
     SAMPLES,
+    TIME,
     UNANSWERED,
     Figure,
     Row,
@@ -47,7 +48,7 @@ from spectrace_impl.runtime.simulation.api import run as run_cluster
 from spectrace_impl.runtime.simulation.bugs import simulator_class
 from spectrace_impl.runtime.simulation.clients import WORKLOADS
 from spectrace_impl.runtime.simulation.faults import parse_faults
-from spectrace_impl.runtime.simulation.metrics import FINAL, TIME_TO, read_metrics
+from spectrace_impl.runtime.simulation.metrics import FINAL, LEVEL, RATE, TIME_TO, read_metrics
 from spectrace_impl.runtime.simulation.result import result_of
 from spectrace_impl.runtime.timers import parse_timers
 
@@ -113,6 +114,7 @@ def _measure_run(model: Model, run: SweepRun) -> Row:
     }
     actions = result.plan.nodes.instance.actions
     handlers = {action.name: action.receive.message for action in actions if action.receive}
+    starts = sum(counts[f"start {name}"] for name in result.plan.nodes.processes)
     received = Counter[str]()
     for handler, message in handlers.items():
         received[message] += counts[handler]
@@ -126,10 +128,11 @@ def _measure_run(model: Model, run: SweepRun) -> Row:
         "sizes": {
             n: v for n, v in sizes.items() if n in run.sizes or n not in result.plan.protocol.sizes
         },
-        "steps": measured.steps,
+        "steps": measured.steps + counts[BREAKS] - starts,
         **message_figures("messages", received),
         **{f"final.{name}": value for name, value in result.outcome.final.items()},
         **{f"time_to.{name}": value for name, value in result.outcome.time_to.items()},
+        **result.outcome.average_series(),
         "simulated_seconds": result.outcome.seconds,
         "run_seconds": perf_counter() - started,
         "length": result.count_steps() if result.exit else None,
@@ -143,7 +146,11 @@ def _measure_run(model: Model, run: SweepRun) -> Row:
         **_summarize_times("latency", measured.latencies + measured.unanswered),
         **_summarize_times("leaderless", measured.leaderless),
         **({"ends_leaderless": 1} if measured.ends_leaderless else {}),
-        SAMPLES: {name: [round(1e6 * x) for x in times] for name, times in samples.items()},
+        SAMPLES: {
+            **{name: [round(1e6 * x) for x in times] for name, times in samples.items()},
+            **({TIME: result.outcome.sample_times} if result.outcome.series else {}),
+            **result.outcome.series,
+        },
     }
 
 
@@ -153,7 +160,8 @@ def _summarize_times(name: str, times: Sequence[float]) -> Row:
 
 def _list_conditions(model: Model, run: SweepRun) -> list[str]:
     expressions = read_metrics(FINAL, model, run.settings.get("final", ()))
-    return [f"final.{name}" for name, e in expressions.items() if e.type == types.BOOL]
+    kinds = {name: [e.type for e in terms] for name, terms in expressions.items()}
+    return [f"final.{name}" for name in kinds if kinds[name] == [types.BOOL]]
 
 
 NETWORK = {"read": parse_with(parse_network)["read"]}
@@ -170,12 +178,16 @@ RUN = RunKind(
         record={"is_input": False, "is_output": True},
         final={**EXPRESSIONS, "fits": partial(read_metrics, FINAL)},
         time_to={**EXPRESSIONS, "fits": partial(read_metrics, TIME_TO)},
+        level={**EXPRESSIONS, "fits": partial(read_metrics, LEVEL)},
+        rate={**EXPRESSIONS, "fits": partial(read_metrics, RATE)},
     ),
     (
         Figure("steps", "steps"),
         Figure("messages", "messages received", by_message=True),
         Figure("final", "at the end", by_name=True),
         Figure("time_to", "time until it holds", "s", by_name=True),
+        Figure("level", "level", by_name=True, is_series=True),
+        Figure("rate", "per second", by_name=True, is_series=True),
         Figure("length", "steps until the violation"),
         Figure("simulated_seconds", "simulated time", "s"),
         Figure("run_seconds", "time of the simulation", "s"),

@@ -174,3 +174,9 @@ def test_two_choices_shorten_the_queues(tmp_path: Path) -> None:
 def test_the_leader_of_raft_saturates(tmp_path: Path) -> None:
     (row,) = rows("raft_load", tmp_path, clients=32, seed=1, duration="2s")
     assert 230 < row["throughput"] < 260 and 0.07 < row["latency_mean"] < 0.09
+
+
+@pytest.mark.slow
+def test_a_retry_storm_outlasts_its_trigger(tmp_path: Path) -> None:
+    plain, retrying = rows("retry_storm", tmp_path, seed=1, duration="16s", warm_up="14s")
+    assert plain["rate.goodput"] > 20 and retrying["rate.goodput"] == 0

@@ -199,12 +199,18 @@ def test_spec_paths_are_relative_to_the_sweep_file(tmp_path: Path) -> None:
 
 def test_files_in_the_guide() -> None:
     text = (Path(__file__).parents[2] / "docs" / "how-to" / "sweep.md").read_text(encoding="utf-8")
-    blocks = re.findall(r"^```toml\n(.*?)^```", text, flags=re.M | re.S)
-    assert [len(read_plan(tomllib.loads(b)).runs) for b in blocks] == [12, 60, 40]
+    blocks = re.findall(r"^```toml[^\n]*\n(.*?)^```", text, flags=re.M | re.S)
+    assert [len(read_plan(tomllib.loads(b)).runs) for b in blocks] == [12, 60, 6]
 
 
 @pytest.mark.parametrize(
-    "path", sorted((Path(__file__).parents[2] / "experiments").glob("*.toml")), ids=lambda p: p.stem
+    "path",
+    [
+        path
+        for path in sorted((Path(__file__).parents[2] / "experiments").glob("*.toml"))
+        if not path.name.endswith(".run.toml")
+    ],
+    ids=lambda p: p.stem,
 )
 def test_experiments_have_no_errors(path: Path) -> None:
     assert read_plan(path).plots

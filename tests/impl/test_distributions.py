@@ -125,16 +125,23 @@ def test_the_report_names_the_draws_that_are_not_uniform():
 sort P
 process P
     var is_on: bool = true
+    var last: int = 0
     action Narrow(x: 1..1024)
         choose y in 1..10000
     action Wide(x: 1..1025)
         require is_on
+    action Rising(x: 1..5000)
+        require x > last
+        last := x
     action Long
         choose y in 1..10001
+    action Rare
+        choose y in 1..1000000000
+        require y % 1000000 == 5
 instance one: P = 1
 """
-    result = spectrace.run(spec, duration=0.5, explore=0)
-    assert {x.subject for x in result.not_checked if x.kind == "action"} == {"Wide", "Long"}
+    result = spectrace.run(spec, duration=0.15, explore=0)
+    assert {x.subject for x in result.not_checked if x.kind == "action"} == {"Rising", "Rare"}
 
 
 @pytest.mark.parametrize("writes", ["1ms", "3ms..5ms", "50ms"])

@@ -46,6 +46,7 @@ METHODS = {  # flags that correspond to a method of the result, or to another fu
     "explore --at": Explorer.go,
     "simulate --output": spectrace.Simulation.save,
     "sweep --output": Sweep.save,
+    "sweep --summary": Sweep.save_summary,
     "test --github": Tests.github,
     "test --junit": Tests.junit,
     "test --sarif": Tests.sarif,

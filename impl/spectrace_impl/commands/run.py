@@ -28,7 +28,16 @@ if TYPE_CHECKING:
     from spectrace_impl.runtime.plan import ClusterPlan
 
 RECORD_SIZE = "100M"
-MEASURING = ("network", "final", "time_to", "stop_early", "warm_up")
+MEASURING = (
+    "network",
+    "final",
+    "time_to",
+    "level",
+    "rate",
+    "sample_every",
+    "stop_early",
+    "warm_up",
+)
 ONLY_SIMULATED = ("clients", "bug", "faults", "timers", "explore", "replay", *MEASURING)
 FLAGS = [
     reword("spec", "A path, `-`, or the name of a shipped protocol."),
@@ -51,6 +60,9 @@ FLAGS = [
     Flag("--network FILE", "Sites, links, costs and crashes, as a TOML file or its text."),
     Flag("--final NAME=EXPR", "Report this number at the end.", kind=list[str]),
     Flag("--time-to NAME=EXPR", "Report when this first holds.", kind=list[str]),
+    Flag("--level NAME=EXPR", "Sample this number over time.", kind=list[str]),
+    Flag("--rate NAME=EXPR", "Sample its growth per second.", kind=list[str]),
+    Flag("--sample-every TIME", "Time between samples (default: 50 in all).", parse=parse_duration),
     Flag("--stop-early", "End the run once each --time-to has held."),
     Flag("--warm-up TIME", "Measure only after this time.", parse=parse_duration),
     Flag(

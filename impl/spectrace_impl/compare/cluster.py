@@ -5,8 +5,9 @@ delays: the mean time of a message between two machines. A run has one of the `C
 sets its load or its fault. The subclasses in requests.py and operations.py add the load.
 
 Messages and disk syncs count as costs of requests only if a request has caused them. So a step is
-*for a request* if it takes one, or receives a message that such a step has sent. What timers cause,
-such as heartbeats, is counted apart.
+*for a request* if it takes one, or receives a message that such a step has sent. So is the step of
+a timer that flushes a batch: without the changes of those steps, it would be disabled or send less.
+What timers cause anyway, such as heartbeats, is counted apart.
 
 `Simulator` calls `_take` when a node begins a step (a `Ready`), and `_complete` once that is on
 disk. A node that is down has no `core`.
@@ -19,11 +20,13 @@ one that receives no message.
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
 
-from spectrace_impl.runtime.compiled import LocalStep
+from spectrace.core.interface.spec import EvaluationError
+from spectrace_impl.runtime.compiled import LocalStep, State
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan, Envelope
 from spectrace_impl.runtime.protocol import Delay, Timer
@@ -102,6 +105,13 @@ class MeasuredCluster(Simulator):
         self.begun: float | None = None  # when the measurement began
         self.for_request: set[str] = set()  # the nodes whose last step served a user request
         self.request_messages: set[str] = set()  # ids of the messages sent for user requests
+        self._states: dict[str, State] = {}  # by node, after its last step
+        # (node, timed action) → the old values of the variables that requests have changed, since
+        # the action was last taken for another reason
+        self._undone: dict[tuple[str, str], State] = defaultdict(dict)
+        self._last_taken: dict[
+            object, State
+        ] = {}  # (node, action, parameters) → the state after it
         # The costs since `begun`. `other_messages` are those that are not for requests. `bytes` and
         # `handled` are counted only with `equal_delays`.
         self.messages = self.bytes = self.syncs = self.other_messages = 0
@@ -139,16 +149,39 @@ class MeasuredCluster(Simulator):
         elif ready.request or ready.name in self.begins:
             for_request = True
         else:
-            # A timer's step is overhead. One that follows at once (`Simulator.work` passes
-            # work=False) counts like the step before it.
-            for_request = not work and name in self.for_request
+            # A step that follows at once (`Simulator.work` passes work=False) counts like the step
+            # before it.
+            for_request = self._is_caused(node, ready) if work else name in self.for_request
         if for_request:
             self.for_request.add(name)
         else:
             self.for_request.discard(name)
+        if self.begun is not None and for_request and node.core:
+            old = {x: self._states[name][x] for x in ready.changed}
+            for action in set(node.core.timed) - {ready.name}:
+                self._undone[name, action] = old | self._undone[name, action]
+        self._states[name] = ready.state
         if self.begun is not None and for_request and ready.persist:
             self.syncs += 1
         super()._take(node, ready, work)
+
+    def _is_caused(self, node: SimulatedNode, ready: Ready) -> bool:
+        """Would a timer's step be disabled, or send less, without what requests have changed?"""
+        key = ready.node, ready.name
+        last = self._last_taken.get((key, ready.params))
+        self._last_taken[key, ready.params] = ready.state
+        if not ready.changed and ready.state == last:  # it only repeats itself
+            return False
+        if undone := self._undone[key]:
+            state = self._states[ready.node] | undone
+            with suppress(EvaluationError):  # the old values may not fit the others
+                idle = ready.action.first(state, node.address.identity, ready.params)
+                sent = idle.sent if isinstance(idle, LocalStep) else None
+                receivers = [self.plan.receivers(x.message, x.to) for x in sent or ()]
+                if sent is None or sum(map(len, receivers)) < len(ready.send):
+                    return True
+        del self._undone[key]
+        return False
 
     def send(self, envelope: Envelope) -> None:
         for_request = envelope.source in self.for_request

@@ -21,7 +21,7 @@ from spectrace_impl.runtime.compiled import MAX_COMBINATIONS
 from spectrace_impl.runtime.core import MAX_CHOICES
 from spectrace_impl.runtime.network import Links, Network, Outage
 from spectrace_impl.runtime.plan import ClusterPlan
-from spectrace_impl.runtime.protocol import NEVER
+from spectrace_impl.runtime.protocol import NEVER, find_named
 
 FLAG_OF_FAULT = {x: x for x in ("crash", "loss", "disconnect")} | {"duplication": "duplicate"}
 
@@ -173,12 +173,13 @@ def list_unused_links(links: Links) -> list[NotChecked]:
 
 
 def list_unused_timing(
-    network: Network, taken: Container[str], outages: Container[Outage]
+    network: Network, taken: Iterable[str], outages: Container[Outage]
 ) -> list[NotChecked]:
     """The costs and crashes that a run has not had."""
     need = "a run that reaches its period, and a node that can restart then"
     crashes = dict.fromkeys(x.name for x in network.outages if x not in outages)
-    costs = [(f"costs.{step}", step not in taken, "that step") for step in network.costs]
+    paid = {find_named(step, network.costs) for step in taken}
+    costs = [(f"costs.{step}", step not in paid, "that step") for step in network.costs]
     return list_idle([*costs, *((name, True, need) for name in crashes)])
 
 
@@ -194,9 +195,12 @@ def list_unexplored_timing(network: Network, dismissed: Collection[str]) -> Iter
 
 
 def list_biased_draws(
-    plan: ClusterPlan, taken: Container[str], large_choices: Iterable[str]
+    plan: ClusterPlan, large_choices: Iterable[str], guessed: Container[str]
 ) -> Iterator[NotChecked]:
-    """Says how the steps were drawn that have too many values for a uniform draw."""
+    """Says how the steps were drawn that have too many values for a uniform draw.
+
+    guessed: the actions that were taken with proposed values for their parameters (drawing.py).
+    """
     remedy = "let it range over fewer values"
     for name in sorted(large_choices):
         reason = f"of over {MAX_CHOICES:,} choices, only the first ones were drawn"
@@ -204,7 +208,7 @@ def list_biased_draws(
     for action in plan.nodes.actions:
         name = action.action.name
         timer = plan.protocol.timer(name)
-        if name not in taken or action.action.kind != "action":
+        if name not in guessed or action.action.kind != "action":
             continue
         if timer.given or timer.choose or plan.protocol.needs_client(name):
             continue

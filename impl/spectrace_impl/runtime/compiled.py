@@ -29,12 +29,13 @@ from typing import Any
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.engines.python.choices import (
     ChoiceEnumerator,
-    OptionFilter,
+    ListOptions,
     Pick,
     find_given_choices,
     get_chosen_name,
     has_choices,
 )
+from spectrace.core.engines.python.choices import OptionFilter as OptionFilter
 from spectrace.core.engines.python.expressions import ExpressionWriter
 from spectrace.core.engines.python.module import GeneratedModule
 from spectrace.core.engines.python.source import write_action
@@ -44,9 +45,13 @@ from spectrace.core.spec.typed.instance import Instance, MessageType, Transition
 from spectrace.core.spec.typed.traversal import reads
 from spectrace.core.spec.typed.values import Value
 from spectrace_impl.runtime.drawing import (
+    MAX_DRAWS,
     MAX_TRIED,
     MAX_UNIFORM,
     Drawer,
+    can_draw,
+    compares_with_state,
+    draw_value,
     list_anchors,
     list_guard_expressions,
     list_preconditions,
@@ -128,7 +133,7 @@ class LocalAction:
         sender: Value = None,
         known: Mapping[str, Value] | None = None,
         pick: Pick | None = None,
-        reorder: OptionFilter = iter,
+        list_options: ListOptions | None = None,
     ) -> Iterator[LocalStep | BlockedStep]:
         """Yields the outcome of each sequence of choices. Raises EvaluationError.
 
@@ -139,7 +144,7 @@ class LocalAction:
         sender: its sender.
         known: given choices, by name.
         pick: a function that makes the choices instead, for a single outcome.
-        reorder: gives the options of a choice in the order in which to try them.
+        list_options: gives the options of a choice in the order in which to try them.
         """
         if state is None:
             state = UnstartedState()
@@ -150,7 +155,7 @@ class LocalAction:
             yield self._make_outcome(run(pick), ())
             return
         given = find_given_choices(self.sites, known) if known else None
-        for choices, result in ChoiceEnumerator(run, given, reorder):
+        for choices, result in ChoiceEnumerator(run, given, list_options=list_options):
             if isinstance(result, EvaluationError):
                 raise result
             named = [(ir.base_name(get_chosen_name(self.sites, i)), value) for i, value in choices]
@@ -214,6 +219,19 @@ class LocalAction:
         most = _choose_limit(sizes.values(), MAX_UNIFORM)
         large = [name for name, size in sizes.items() if size > most]
         return large or (list(sizes) if prod(sizes.values()) > MAX_COMBINATIONS else [])
+
+    @cached_property
+    def is_drawn_at_random(self) -> bool:
+        """Should an attempt begin with uniform draws, since it cannot try all its parameters?"""
+        is_wide = self.sampled and all(can_draw(t) for _, t in self.params)
+        return bool(is_wide) and not compares_with_state(list_guard_expressions(self.action.body))
+
+    def draw_assignments(self, rng: random.Random, known: Mapping[str, Value]) -> Iterator[Any]:
+        """Uniform combinations of parameters; none if `assignments` is uniform too."""
+        is_open = self.is_drawn_at_random and not known.keys() >= set(self.sampled)
+        if is_open and all(types.is_member(known[x], t) for x, t in self.params if x in known):
+            for _ in range(MAX_DRAWS):
+                yield tuple(known[x] if x in known else draw_value(t, rng) for x, t in self.params)
 
     def assignments(
         self,

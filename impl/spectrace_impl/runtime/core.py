@@ -64,9 +64,10 @@ from spectrace_impl.runtime.compiled import (
     CompiledProcess,
     LocalAction,
     LocalStep,
+    OptionFilter,
     State,
 )
-from spectrace_impl.runtime.drawing import shuffle
+from spectrace_impl.runtime.drawing import draw_options, shuffle
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace_impl.runtime.protocol import Snapshot
 
@@ -75,7 +76,7 @@ ALWAYS_KEPT = 16  # this many of the newest unhandled messages are never dropped
 KEPT_CHANGES = 12  # older ones are dropped after this many changes of the node's state
 MAX_KEPT = 4096  # at most this many older ones are kept
 
-MAX_CHOICES = 10_000  # a `choose` draws uniformly from at most this many of its options
+MAX_CHOICES = 10_000  # a `choose` lists at most this many of its options
 FIRST_CHOICES = 16  # see `_draw_outcomes`
 MAX_IDLE = 1000  # eager steps without any change of the state; more are an endless loop
 
@@ -154,6 +155,8 @@ class Core:
         # If a driver sets this, it picks the outcomes. It gets the arguments of `_run`.
         self.guide: Callable[..., LocalStep | None] | None = None
         self.large_choices: set[str] = set()  # the steps that have had over MAX_CHOICES options
+        self.guessed: set[str] = set()  # the actions that it has taken with proposed parameters
+        self.prefers_extremes = False  # for wide parameters, as a search for bugs does
         self.overflowed = Counter[str]()  # the messages that `_drop_old` has dropped, by kind
         self.boots = 0  # starts of this node; a message has the id NODE.BOOTS.SENT
         self.sent = 0  # messages since the last start
@@ -181,7 +184,7 @@ class Core:
                 action, timer, self.process.vars.keys() & guard_variables(action.action.body)
             )
             for name, action in self.process.spontaneous.items()
-            if (timer := plan.protocol.timer(name)).per or timer.computed
+            if (timer := plan.protocol.timer(name)).per or timer.waits_until_enabled
         }
 
     def boot(
@@ -310,7 +313,17 @@ class Core:
         action = self.process.spontaneous[name]
         if not known and self.is_ruled_out(action):
             return None
-        for params in action.assignments(self.rng, known or {}, self._candidates):
+        known = known or {}
+        is_drawn = action.sampled and not self.prefers_extremes
+        if is_drawn and (ready := self._try_each(action, action.draw_assignments(self.rng, known))):
+            return ready
+        ready = self._try_each(action, action.assignments(self.rng, known, self._candidates))
+        if ready and action.sampled:
+            self.guessed.add(name)
+        return ready
+
+    def _try_each(self, action: LocalAction, assignments: Iterable[Any]) -> Ready | None:
+        for params in assignments:
             if action.chooses and action.is_blocked_at_once(
                 self.state, self.address.identity, params
             ):
@@ -485,7 +498,7 @@ class Core:
 
     def _draw_outcomes(self, action: LocalAction, run: Callable[..., Any]) -> Iterator[object]:
         """After an unlucky first choice, countless later ones may be blocked. It then gives up."""
-        drawn = run(reorder=partial(self._shuffle, action))
+        drawn = run(list_options=partial(self._list_options, action))
         yield from islice(drawn, MAX_CHOICES)
         if next(drawn, None):
             self.large_choices.add(action.action.name)
@@ -493,13 +506,19 @@ class Core:
             enabled = (x for x in run() if isinstance(x, LocalStep))
             yield from shuffle(list(islice(enabled, FIRST_CHOICES)), self.rng)
 
-    def _shuffle(self, action: LocalAction, options: Iterable[Value]) -> Iterator[Value]:
-        """The options of a `choose`. Those beyond MAX_CHOICES come last, in their own order."""
-        rest = iter(options)
+    def _list_options(
+        self, action: LocalAction, site: int, domain: Iterable[Value], accept: OptionFilter | None
+    ) -> Iterator[Value]:
+        """The options of a `choose` in random order. A wide one is listed only if draws fail."""
+        accept = accept or iter
+        choice: Any = action.sites[site]
+        if drawn := draw_options(choice.domain, domain, MAX_CHOICES, self.rng):
+            yield from accept(drawn)
+        rest = accept(domain)
         first = list(islice(rest, MAX_CHOICES))
         if further := list(islice(rest, 1)):
             self.large_choices.add(action.action.name)
-        return chain(shuffle(first, self.rng), further, rest)
+        yield from chain(shuffle(first, self.rng), further, rest)
 
     def _apply(
         self, action: LocalAction, outcome: LocalStep, params: tuple[Value, ...], e: Envelope | None

@@ -1,7 +1,9 @@
 """Draws the values that a spec leaves open: uniformly, or by proposals if they are too many to try.
 
 In a uniformly random order (`shuffle`), the first value that enables a step is uniform among all
-that do. The rest of this module is for a parameter with more than MAX_UNIFORM values.
+that do. So is the first of several independent draws (`draw_value`), which need no list of values.
+The rest of this module is for a parameter with more than MAX_UNIFORM values, if such draws fail, or
+would soon use its range up (`compares_with_state`).
 
 A node of `spectrace run` has to find arguments that enable an action. Its ranges are practically
 unbounded, so a uniformly random number would hardly ever satisfy `require n == len(log)`.
@@ -47,6 +49,7 @@ from spectrace_impl.records.conditions import find_name
 
 MAX_UNIFORM = 1_024  # all values of a parameter are tried only if its type has at most this many
 MAX_TRIED = 64  # or this many, if the parameters of an action have too many combinations
+MAX_DRAWS = 200  # independent ones, from a domain that is too large to list
 MAX_ANCHORS = 8
 MAX_SCANNED = 1_000  # parts of the values that are searched for anchors
 NEIGHBOURS = range(-2, 9)
@@ -69,6 +72,49 @@ def shuffle(values: list[Value], rng: random.Random) -> Iterator[Value]:
         values[at], values[-1] = values[-1], values[at]
         yield values.pop()
     yield from values
+
+
+def can_draw(t: types.Type) -> bool:
+    """Does `draw_value` take this type?"""
+    if isinstance(t, types.Record | types.Tuple | types.Option):
+        return all(map(can_draw, types.children(t)))
+    return isinstance(t, types.Int | types.Sort) or types.card(t) <= MAX_UNIFORM
+
+
+def draw_value(t: types.Type, rng: random.Random) -> Value:
+    """A uniformly random value."""
+    match t:
+        case types.Int(int(low), int(high)):
+            return rng.randint(low, high)
+        case types.Sort(name):
+            return Id(name, rng.randrange(types.card(t)))
+        case types.Option(element):
+            return draw_value(element, rng) if rng.randrange(types.card(t)) else None
+        case types.Record() | types.Tuple():
+            items = tuple(draw_value(x, rng) for x in types.children(t))
+            return Rec(t.name, items) if isinstance(t, types.Record) else items
+    return rng.choice(list(types.values(t)))
+
+
+def draw_options(
+    written: ir.Expr, domain: Iterable[Value], most: int, rng: random.Random
+) -> Iterator[Value] | None:
+    """Uniform draws from the domain of a `choose`, if that is known to have over `most` values."""
+    if isinstance(domain, range | tuple | list):
+        size = domain.stop - domain.start if isinstance(domain, range) else len(domain)
+        return (domain[rng.randrange(size)] for _ in range(MAX_DRAWS)) if size > most else None
+    if isinstance(written, ir.Apply) and written.op == "all" and can_draw(t := written.attr):
+        return (draw_value(t, rng) for _ in range(MAX_DRAWS)) if types.card(t) > most else None
+    return None
+
+
+def compares_with_state(guards: Iterable[ir.Expr]) -> bool:
+    """Is there a condition like `b > ballot`? Any second name may stand for variables."""
+    for e in guards:
+        is_order = isinstance(e, ir.Apply) and e.op in ("lt", "le", "gt", "ge")
+        if (is_order and len(free_names(e) - {"self"}) > 1) or compares_with_state(parts(e)):
+            return True
+    return False
 
 
 def list_preconditions(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Expr]:

@@ -16,7 +16,7 @@ from __future__ import annotations
 
 import importlib.util
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Container, Iterable
 from dataclasses import field, replace
 from random import Random
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -97,6 +97,8 @@ class Timer:
     is_exponential: bool = False
     # Computes the delay in seconds, within the bounds, from the node's variables and identity.
     computed: Callable[[dict[str, Any], Any], float] | None = None
+    # Does it run only while its action is enabled? A computed one does, also with another delay.
+    waits_until_enabled: bool = False
 
     def with_delay(self, delay: Delay) -> Timer:
         """The same timer with another delay."""
@@ -241,6 +243,11 @@ class Protocol:
     def is_timed(self, action: str) -> bool:
         """Does a node try this action after a delay?"""
         return not self.timer(action).eager and not self.needs_client(action)
+
+
+def find_named(step: str, names: Container[str]) -> str | None:
+    """The name that stands for a step: its own, or else "on Job" for the handler "on Job#2"."""
+    return next((name for name in (step, step.partition("#")[0]) if name in names), None)
 
 
 def parse_delay(text: str) -> Delay:

@@ -57,6 +57,7 @@ from spectrace_impl.runtime.protocol import (
     Service,
     Snapshot,
     Timer,
+    find_named,
     installed_protocol,
     parse_delay,
 )
@@ -223,6 +224,9 @@ class RunFile:
         else:
             timer = Timer().with_delay(self._read_delay(table, name))
         resets = table.names("resets", self.steps, "action")
+        owners = {x.process for x in self.model.actions if name in (x.name, "other_timers")}
+        own = [x.name for x in self.model.actions if x.process in owners]
+        resets += tuple(x for x in own if x not in resets and find_named(x, resets))
         timer = replace(timer, resets=resets + timer.resets, each=table.get("each", bool, False))
         timer = replace(timer, backoff=table.get("backoff", int, 0))
         if "per" in table.data:
@@ -234,6 +238,7 @@ class RunFile:
             counts = {s: conditions.condition(s, nodes.instance, process) for s in conditions.data}
             if any(condition.reads_self for condition in counts.values()):
                 raise table.error("resets_if", "this cannot depend on `self`")
+            counts = {s: counts[named] for s in resets if (named := find_named(s, counts))}
             # After a step s in `resets`, the delay restarts unless s has a condition that is false.
             timer = replace(timer, resets_if=lambda s, state: s not in counts or counts[s](state))
         if "unless" in table.data:
@@ -262,7 +267,8 @@ class RunFile:
         if not isinstance(time.type, types.Int):
             raise table.error("milliseconds", f"this is not a number, but {types.show(time.type)}")
         most = time.type.hi if isinstance(time.type.hi, int) else NEVER
-        return Timer(0.0, _to_seconds(most), (name,), computed=partial(_compute_delay, time))
+        computed = partial(_compute_delay, time)
+        return Timer(0.0, _to_seconds(most), (name,), computed=computed, waits_until_enabled=True)
 
     def _find_process(self, table: Table, step: str) -> str:
         """The process that has a step."""

@@ -7,8 +7,9 @@ Such a request names an action of the spec, and the step that ends it with a rep
     taken    `next_step` has returned the step of its action, for the node to persist
     ended    `follow` has seen the durable step that ends it, and the client gets the reply
 
-A call that is queued for too long is refused, and its client may ask elsewhere. One that is taken
-and does not end in time gets the outcome "unknown". So a node takes each call at most once, and
+Calls keep their place in the queue while the node is only busy. One whose action is not enabled
+after MAX_HOLD is refused, and its client may ask elsewhere. At its time-out, a queued call is
+refused, and a taken one gets the outcome "unknown". So a node takes each call at most once, and
 needs no memory of clients.
 """
 
@@ -24,7 +25,7 @@ from spectrace_impl.requests.interface import Interface, Request, Status
 from spectrace_impl.requests.pending import Key, Outcome, PendingRequests
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 
-MAX_HOLD = 0.1  # seconds that a call waits to be taken
+MAX_HOLD = 0.1  # seconds that a call waits for its action to become enabled
 SOON = 0.001  # seconds
 
 
@@ -56,6 +57,7 @@ class RequestServer:
         self.note = note
         self.after = after
         self.queue: dict[Key, Call] = {}
+        self.overdue: set[Key] = set()  # the queued calls that have waited for MAX_HOLD
         self.taken: dict[Key, Call] = {}
         self.pending = PendingRequests(interface, core.address.identity)
         self.state: State | None = None  # the variables after the last durable step
@@ -66,27 +68,39 @@ class RequestServer:
             call.answer(Outcome(Status.UNKNOWN if is_known else Status.REFUSED))
             return
         self.queue[call.key] = call
-        self.after(min(MAX_HOLD, call.timeout), self._refuse, call.key)
+        self.after(MAX_HOLD, self._end_hold, call)
+        self.after(call.timeout, self._expire, call)
 
-    def _refuse(self, key: Key) -> None:
-        if call := self.queue.pop(key, None):
-            call.answer(Outcome(Status.REFUSED))
+    def _end_hold(self, call: Call) -> None:
+        if self.queue.get(call.key) is call:  # a refused call may return with the same key
+            self.overdue.add(call.key)
 
-    def _expire(self, key: Key) -> None:
-        # `called` is None until the step of the call's action is durable.
-        if key in self.pending and self.pending[key].called is None:
-            self.after(SOON, self._expire, key)  # in the record, its step has to come first
-        elif self.pending.pop(key, None):
-            self._end(key, Outcome(Status.UNKNOWN))
+    def _dequeue(self, call: Call) -> Call:
+        self.overdue.discard(call.key)
+        return self.queue.pop(call.key)
+
+    def _expire(self, call: Call) -> None:
+        if self.queue.get(call.key) is call:
+            self._dequeue(call).answer(Outcome(Status.REFUSED))
+        elif self.taken.get(call.key) is call:
+            if self.pending[call.key].called is None:  # the step of its action is not durable yet
+                self.after(SOON, self._expire, call)  # in the record, that step has to come first
+            else:
+                del self.pending[call.key]
+                self._end(call.key, Outcome(Status.UNKNOWN))
 
     def next_step(self) -> Ready | None:
         """Takes calls until one needs a step, and returns that. Raises SpecFault."""
         for call in list(self.queue.values()) if self.state is not None else ():
+            if not self.pending.admits(call.request):
+                continue
             try:
-                if self.pending.admits(call.request) and (ready := self._take(call)):
+                if ready := self._take(call):
                     return ready
             except EvaluationError as fault:
                 raise SpecFault(self.core.address.name, call.request.name, fault) from None
+            if call.key in self.overdue:
+                self._dequeue(call).answer(Outcome(Status.REFUSED))
         return None
 
     def _take(self, call: Call) -> Ready | None:
@@ -102,12 +116,10 @@ class RequestServer:
             ready = core.attempt(request.action, known)
             if ready is None:
                 return None
-        self.taken[call.key] = self.queue.pop(call.key)
+        self.taken[call.key] = self._dequeue(call)
         self.note(call, None)
         if outcome := self.pending.begin(call.key, request, call.arguments, self.state or {}):
             self._end(call.key, outcome)
-        else:
-            self.after(call.timeout, self._expire, call.key)
         return ready and replace(ready, request=call.key)
 
     def follow(self, ready: Ready) -> None:
@@ -133,6 +145,7 @@ class RequestServer:
         """Answers all calls with "unknown", as no client can tell what a stopped node took."""
         calls = [*self.queue.values(), *self.taken.values()]
         self.queue.clear()
+        self.overdue.clear()
         self.taken.clear()
         self.pending.clear()
         for call in calls:

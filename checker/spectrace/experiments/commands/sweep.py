@@ -23,6 +23,11 @@ FLAGS = [
     Flag("FILE", "What to run, measure and plot: a TOML file."),
     TABLES,
     Flag(
+        "--summary FILE",
+        "Also write the means and intervals over seeds, as .csv, .json or .parquet.",
+        kind=list[Path],
+    ),
+    Flag(
         "--store FILE",
         "Database of finished runs (default: beside FILE, ending in .sqlite).",
         kind=Path,
@@ -42,6 +47,7 @@ def command(
     ray: str | None,
     strict: bool,
     output: list[Path] | None = None,
+    summary: list[Path] | None = None,
 ) -> int:
     """Run commands over ranges of sizes, parameters, faults and seeds.
 
@@ -53,7 +59,7 @@ def command(
     """
     plan = read_plan(file)
     # If a table is written to stdout, the report must not be mixed into it.
-    aside = any(is_stdout(path, printer.json) for path in output or ())
+    aside = any(is_stdout(path, printer.json) for path in [*(output or ()), *(summary or ())])
     store_path = choose_store(file, store)
     result, lines = run_and_save(
         plan,
@@ -63,5 +69,6 @@ def command(
         resume_hint="run the same command to resume",
         title=Path(file).stem,
         verbose=printer.verbose,
+        summaries=summary or (),
     )
     return printer.print(result, aside, lines)

@@ -10,11 +10,12 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from statistics import fmean
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from spectrace.experiments.sweeps.kind import (
     CUT_WALKS,
     SIMULATED,
+    TIME,
     TIME_TO,
     UNANSWERED,
     Row,
@@ -27,7 +28,7 @@ from spectrace.experiments.sweeps.plan import VARIANT, SweepPlan, key_of
 from spectrace.experiments.sweeps.registry import kind_of
 
 T = TypeVar("T")
-Samples = Mapping[str, Mapping[str, Sequence[int]]]  # the `SAMPLES` of each row, by its key
+Samples = Mapping[str, Mapping[str, Sequence[Any]]]  # the `SAMPLES` of each row, by its key
 
 
 @dataclass(frozen=True)
@@ -81,6 +82,15 @@ class Cell:
         if caveat := ", ".join(filter(None, caveats)):
             mean = replace(mean or Mean(0, None, 0), caveat=caveat)
         return mean and replace(mean, is_probability=name in self.conditions and mean.count > 0)
+
+    def summarise_series(self, name: str, confidence: bool) -> dict[float, Mean]:
+        """The mean of a level or rate at each time, over the seeds that have a value then."""
+        values: dict[float, list[float | None]] = {}
+        for row in self.list_independent(name):
+            samples = self.samples.get(row["key"], {})
+            for time, value in zip(samples.get(TIME, ()), samples.get(name, ())):
+                values.setdefault(time, []).append(value)
+        return {time: mean for time, xs in values.items() if (mean := compute_mean(xs, confidence))}
 
     def _pool(self, name: str, confidence: bool) -> Mean | None:
         """None unless the figure has samples, which the rows of earlier releases lack."""

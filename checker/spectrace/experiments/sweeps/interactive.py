@@ -10,10 +10,10 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
-from spectrace.core.interface.errors import Error, Exit
+from spectrace.core.interface.errors import Error, Exit, UsageError
 from spectrace.experiments.sweeps.api import ProgressCallback
 from spectrace.experiments.sweeps.plan import SweepPlan
-from spectrace.experiments.sweeps.result import Sweep, validate_output
+from spectrace.experiments.sweeps.result import TABLE_FORMATS, Sweep, validate_output
 
 
 class SweepInterrupted(Error):
@@ -31,6 +31,7 @@ def run_and_save(
     resume_hint: str,
     title: str = "",
     verbose: bool = False,
+    summaries: Sequence[Path] = (),
 ) -> tuple[Sweep, list[str]]:
     """Runs a plan and writes its output files; returns the result and the lines to print.
 
@@ -41,6 +42,10 @@ def run_and_save(
 
     for path in outputs:
         validate_output(path, plan)
+    for path in summaries:
+        validate_output(path, plan, TABLE_FORMATS)
+        if path.resolve() in map(Path.resolve, outputs):
+            raise UsageError(f"-o and --summary both write to {path}")
     with ProgressBar(plan.title or title) as bar:
         try:
             result = run(bar)
@@ -49,5 +54,6 @@ def run_and_save(
             raise SweepInterrupted(text, resume_hint) from None
     result.strict = strict
     files = [name for path in outputs for name in result.save(path)]
+    files += [name for path in summaries for name in result.save_summary(path)]
     notes = [f"wrote {name}" for name in files if name != "-"]
     return result, result.lines(verbose) + notes

@@ -29,6 +29,7 @@ SAMPLES = "samples"  # by the name of a distribution, such as "latency", its val
 UNANSWERED = "unanswered"  # the figure, and the samples, of requests that count with their wait
 CUT_WALKS = "cut_walks"  # a figure that marks a run as unfinished
 TIME_TO = "time_to"  # a figure that is None if its condition has never held
+TIME = "time"  # of the samples of a series, whose values `SAMPLES` has under the name of its figure
 SIMULATED = ("run", "compare")  # the commands that simulate a cluster
 FAILED = ("error", "crashed")  # verdicts of runs that have no result
 Row = dict[str, Any]
@@ -123,6 +124,8 @@ class Figure:
     by_message: bool = False
     # Whether it is measured only under names that the user gives, as `final.NAME` is.
     by_name: bool = False
+    # Whether it is the mean of a series over time.
+    is_series: bool = False
     # For a statistic of `SAMPLES`: their name, and the function that computes it from them.
     samples: str = ""
     statistic: Callable[[Sequence[float]], float] | None = None
@@ -174,11 +177,11 @@ def find_figure(name: str, figures: Mapping[str, Figure]) -> Figure | None:
     """Looks up a figure. `NAME.MESSAGE` is the figure NAME restricted to one kind of message."""
     whole, dot, message = name.partition(".")
     figure = figures.get(whole)
-    if not dot or figure is None:
-        return figure
+    if figure is None or not dot:
+        return None if figure and figure.by_name else figure  # a size may be called `rate`
     if not (figure.by_message or figure.by_name):
         return None
-    return Figure(name, f"{figure.label}: {message}", figure.unit)
+    return Figure(name, f"{figure.label}: {message}", figure.unit, is_series=figure.is_series)
 
 
 def format_value(value: Any) -> str:

@@ -41,6 +41,7 @@ from spectrace.core.interface.spec import Model
 from spectrace.experiments.sweeps.file_errors import ErrorCollector, KeyPath
 from spectrace.experiments.sweeps.kind import (
     LEADING_COLUMNS,
+    TIME,
     SweepRun,
     SweepSetting,
     choice_reader,
@@ -92,6 +93,7 @@ class Plot:
     width: float = 12.0
     height: float = 8.0
     confidence: bool = False  # see `SweepPlan`
+    is_over_time: bool = False  # no key of the file: `x` is TIME, and each `y` is a series
 
 
 @dataclass
@@ -114,6 +116,11 @@ class SweepPlan:
     models: dict[str, SweptSpec] = field(default_factory=dict)
     # Their names in the results: that of the protocol, or as in the file if two have the same.
     names: dict[str, str] = field(default_factory=dict)
+
+    def list_requested(self) -> set[str]:
+        """The columns that the file names. A table shows such a figure even without a value."""
+        plotted = (name for plot in self.plots for name in (plot.x, *plot.y, plot.value))
+        return {*self.measure, *self.own_figures, *plotted}
 
 
 def key_of(run: SweepRun) -> str:
@@ -155,6 +162,7 @@ class PlanReader:
         # The columns that plots may use, as an ordered set.
         self.columns: dict[str, None] = dict.fromkeys(LEADING_COLUMNS)
         self.samples: list[str] = []  # the distributions that a cumulative plot may show
+        self.series: list[str] = []  # the figures that a plot may show over time
         # The numbers of `vary` that are being inserted, and what each key and value was before.
         self.varied: dict[str, float] = {}
         self.templates: dict[tuple[str | int, Any], str] = {}
@@ -176,6 +184,7 @@ class PlanReader:
             if key in figures and isinstance(named, Mapping)
             for name in named
         )
+        self.series = [x for x in plan.own_figures if figures[x.partition(".")[0]].is_series]
         figures = {name: figure for name, figure in figures.items() if not figure.by_name}
         requested = data.get("measure", [])
         # Figures such as `messages.Prepare`. Their messages are checked once the specs are loaded.
@@ -445,12 +454,16 @@ class PlanReader:
     # ── plots ──
 
     def _read_plot(self, path: KeyPath, table: dict[str, Any]) -> Plot:
-        names = tuple(Plot.__dataclass_fields__)
-        self._check_keys(path, table, names)
+        self._check_keys(path, table, [x for x in Plot.__dataclass_fields__ if x != "is_over_time"])
         kind = self._read_value(path, table, "kind", choice_reader(*PLOT_KINDS), "line")
         allowed = [*self.columns, *(self.samples if kind == CUMULATIVE else ())]
+        are_series = [name in self.series for name in _flatten(table.get("y", ()))]
+        is_over_time = [*_flatten(table.get("x"))] == [TIME] and any(are_series)
+        if is_over_time and not (kind == "line" and all(are_series)):
+            self.errors.note(path, "a plot over time has only lines, each of a `level` or `rate`")
+        axes = {"x": [TIME]} if is_over_time else {}
         columns = {
-            k: tuple(self._read_columns((*path, k), table.get(k, []), allowed))
+            k: tuple(self._read_columns((*path, k), table.get(k, []), axes.get(k, allowed)))
             for k in ("x", "y", "by", "value")
         }
         if kind == CUMULATIVE and "y" in table:
@@ -488,6 +501,7 @@ class PlanReader:
             log=read("log", choice_reader("x", "y", "xy")),
             confidence=read("confidence", read_bool),
             kind=kind,
+            is_over_time=is_over_time,
             x=next(iter(columns["x"]), ""),
             y=columns["y"],
             by=columns["by"],

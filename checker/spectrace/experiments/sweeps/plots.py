@@ -33,6 +33,7 @@ from spectrace.experiments.sweeps.means import Mean
 from spectrace.experiments.sweeps.plan import CUMULATIVE, Plot
 from spectrace.experiments.sweeps.series import (
     Point,
+    collect_courses,
     collect_series,
     find_figures,
     find_numbers,
@@ -125,7 +126,7 @@ def _draw_series(canvas: Any, plot: Plot, cells: Sequence[Cell]) -> None:
 
     axes = canvas.add_subplot()
     figures = find_figures(cells)
-    lines = collect_series(plot, cells)
+    lines = collect_courses(plot, cells) if plot.is_over_time else collect_series(plot, cells)
     means = [point.mean for points in lines.values() for point in points if point.mean.count]
     if not means:
         _draw_placeholder(axes)
@@ -133,6 +134,7 @@ def _draw_series(canvas: Any, plot: Plot, cells: Sequence[Cell]) -> None:
     xs = _sort_values(point.x for points in lines.values() for point in points)
     x_label = label_of(plot.x, figures)
     x_unit = figures[plot.x].unit if plot.x in figures else ""
+    x_unit = "s" if plot.is_over_time else x_unit
     places = dict(zip(xs, xs))
     if plot.kind == "line" and (numbers := find_numbers(xs)):
         x_label, x_unit, places = numbers
@@ -153,10 +155,13 @@ def _draw_series(canvas: Any, plot: Plot, cells: Sequence[Cell]) -> None:
         largest = min(largest, 1.0)  # powers of ten of a second, not of an hour
     # The values are shown in multiples of `factor`, such as minutes for a column of seconds.
     factor, unit_name = choose_scale(largest, unit)
+    handles = {}
     for index, (name, points) in enumerate(lines.items()):
         placed = [x._replace(x=places[x.x], mean=x.mean.scaled(factor)) for x in points]
-        entry = textwrap.fill(name, math.ceil(CHARACTERS_PER_CM * plot.width))
-        _add_series(axes, plot.kind, entry, index, len(lines), placed, "y" in logs)
+        if plot.is_over_time:
+            handles[name] = _add_band(axes, index, len(lines), placed)
+        else:
+            handles[name] = _add_series(axes, plot.kind, index, len(lines), placed, "y" in logs)
     _set_scales(axes, logs, xs, numeric, round(CHARACTERS_PER_CM * plot.width))
     if "y" not in logs and min(m.value for m in means) >= 0:
         axes.set_ylim(bottom=0)
@@ -168,7 +173,7 @@ def _draw_series(canvas: Any, plot: Plot, cells: Sequence[Cell]) -> None:
     else:
         label = {"s": "time", "B": "memory"}.get(unit, "number")
     axes.set_ylabel(_add_unit(plot.y_label or label, unit_name))
-    _add_legend(canvas, plot, list(lines))
+    _add_legend(canvas, plot, handles)
     counts = {m.count for m in means}
     if max(counts) > 1:
         runs = f"up to {max(counts)}" if len(counts) > 1 else str(max(counts))
@@ -187,16 +192,32 @@ def _add_unit(label: str, unit: str) -> str:
     return f"{label} ({unit})" if unit else label
 
 
-def _add_legend(canvas: Any, plot: Plot, names: Sequence[str]) -> None:
+def _add_legend(canvas: Any, plot: Plot, handles: Mapping[str, Any]) -> None:
+    """handles: what was drawn, by its name, which matplotlib would hide if it begins with `_`."""
+    names = list(handles)
     if len(names) > 1:
         columns = round(CHARACTERS_PER_CM * plot.width) // (max(map(len, names)) + 4)
-        canvas.legend(fontsize=8, loc="outside lower center", ncols=max(1, columns))
+        place = {"loc": "outside lower center", "ncols": max(1, columns)}
+        legend = canvas.legend(list(handles.values()), ["-"] * len(names), fontsize=8, **place)
+        for text, name in zip(legend.get_texts(), names, strict=True):
+            text.set_text(textwrap.fill(name, math.ceil(CHARACTERS_PER_CM * plot.width)))
+
+
+def _add_band(axes: Any, index: int, count: int, points: Sequence[Point]) -> Any:
+    """Draws a line that has too many points for markers and error bars, and returns it."""
+    xs = [point.x for point in points]
+    colour = _choose_colour(index, count)
+    lows, highs = zip(*(point.mean.find_ends() for point in points), strict=True)
+    axes.fill_between(xs, lows, highs, color=colour, alpha=0.2, linewidth=0)
+    style = {"color": colour, "linestyle": DASHES[index % len(DASHES)], "linewidth": 1.3}
+    style["marker"] = "" if points[1:] else MARKERS[0]
+    return axes.plot(xs, [point.mean.value for point in points], **style)[0]
 
 
 def _add_series(
-    axes: Any, kind: str, name: str, index: int, count: int, points: Sequence[Point], log: bool
-) -> None:
-    """Draws one line, or one set of bars, as number `index` of `count`.
+    axes: Any, kind: str, index: int, count: int, points: Sequence[Point], log: bool
+) -> Any:
+    """Draws one line, or one set of bars, as number `index` of `count`, and returns it.
 
     points: each with its position on the x axis.
     log: is the y axis logarithmic?
@@ -224,12 +245,11 @@ def _add_series(
             axes.annotate(mean.caveat, place, (2, 4), coordinates, color=colour, **CAVEAT_STYLE)
             axes.update_datalim([(x + offset, 1)], updatey=False)
     if kind == "bar":
-        axes.bar(
+        return axes.bar(
             [x + offset for x in xs],
             values,
             width,
             yerr=errors,
-            label=name,
             color=colour,
             edgecolor="white",
             hatch=HATCHES[index % len(HATCHES)],
@@ -238,11 +258,10 @@ def _add_series(
             error_kw={"elinewidth": 0.8},
         )
     else:
-        axes.errorbar(
+        return axes.errorbar(
             xs,
             values,
             errors,
-            label=name,
             color=colour,
             marker=MARKERS[index % len(MARKERS)],
             markersize=4.5,
@@ -323,13 +342,13 @@ def _draw_distributions(canvas: Any, plot: Plot, cells: Sequence[Cell]) -> None:
         return
     largest = max(abs(x) for values, _ in curves.values() for x in values)
     factor, unit = choose_scale(largest, figures[plot.x].unit if plot.x in figures else "s")
+    handles = {}
     for index, (name, (values, total)) in enumerate(curves.items()):
         # It rises from 0 at its first value, and goes on to the right edge.
         xs = [x / factor for x in (min(values, default=largest), *values, largest)]
         ys = [count / total for count in (0, *range(1, len(values) + 1), len(values))]
         style = {"color": _choose_colour(index, len(curves)), "ls": DASHES[index % len(DASHES)]}
-        entry = textwrap.fill(name, math.ceil(CHARACTERS_PER_CM * plot.width))
-        axes.step(xs, ys, where="post", label=entry, linewidth=1.3, **style)
+        (handles[name],) = axes.step(xs, ys, where="post", linewidth=1.3, **style)
         if missing := total - len(values):
             text = f"{missing:,} of {total:,} {'unanswered' if plot.x == 'latency' else 'missing'}"
             axes.annotate(text, (xs[-1], ys[-1]), (0, -9), color=style["color"], **LOAD_STYLE)
@@ -343,7 +362,7 @@ def _draw_distributions(canvas: Any, plot: Plot, cells: Sequence[Cell]) -> None:
     axes.set_ylim(None if "y" in plot.log else 0, 1.02)
     axes.set_xlabel(_add_unit(plot.x_label or label_of(plot.x, figures), unit))
     axes.set_ylabel(plot.y_label or "cumulative fraction")
-    _add_legend(canvas, plot, list(curves))
+    _add_legend(canvas, plot, handles)
 
 
 def _list_values(cell: Cell, name: str) -> tuple[list[float], int]:

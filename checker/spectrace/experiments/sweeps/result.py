@@ -11,7 +11,7 @@ from __future__ import annotations
 import re
 import shutil
 import textwrap
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -35,7 +35,8 @@ from spectrace.experiments.sweeps.plan import SweepPlan
 MAX_LINES = 60  # of a table in the terminal
 MAX_REASONS = 5  # distinct failure messages shown
 IMAGE_FORMATS = (".svg", ".png", ".pdf")
-FORMATS = (".csv", ".json", ".parquet", ".html", *IMAGE_FORMATS)
+TABLE_FORMATS = (".csv", ".json", ".parquet")
+FORMATS = (*TABLE_FORMATS, ".html", *IMAGE_FORMATS)
 
 
 @dataclass
@@ -81,9 +82,12 @@ class Sweep(CommandResult):
 
     def tables(self) -> list[tuple[str, list[list[str]]]]:
         """Titles and cells, with repetitions aggregated."""
-        return table.build_tables(
-            self._find_cells(), table.figures_of(self.plan), self.plan.confidence
-        )
+        return table.build_tables(self._find_cells(), self.plan)
+
+    @property
+    def summary(self) -> list[Row]:
+        """A row for each metric of each cell, with its mean or pooled value and 95% interval."""
+        return table.to_rows(table.summarise_cells(self._find_cells(), self.plan))
 
     def verbose(self) -> list[str]:
         return self.lines(verbose=True)
@@ -129,11 +133,7 @@ class Sweep(CommandResult):
         return totals
 
     def data(self) -> dict[str, Any]:
-        columns = self.columns
-        rows = [
-            dict(zip(columns, values, strict=True))
-            for values in zip(*columns.values(), strict=True)
-        ]
+        rows = table.to_rows(self.columns)
         for row in rows:
             row["not_checked"] = [entry.data() for entry in self.omissions.get(row["key"], ())]
         return {
@@ -172,19 +172,29 @@ class Sweep(CommandResult):
                 spec_files.write(file, draw(plot, self._find_cells(), path.suffix[1:]))
             return [str(file) for file in files]
         match path.suffix:
-            case ".csv" | "":
-                spec_files.write(path, table.to_csv(self.columns))
-            case ".json":
-                spec_files.write(
-                    path, msgspec.json.format(msgspec.json.encode(self.data()), indent=1) + b"\n"
-                )
-            case ".parquet":
-                spec_files.write(path, table.to_parquet(self.columns))
-            case _:
+            case ".html":
                 from spectrace.experiments.sweeps.page import render_page
 
                 spec_files.write(path, render_page(self.plan, self._repr_html_(), self.columns))
+            case _:
+                _write_table(path, self.columns, self.data())
         return [str(path)]
+
+    def save_summary(self, output: str | Path) -> list[str]:
+        """Like `save`, for the `summary`: csv, json or parquet."""
+        path = validate_output(output, self.plan, TABLE_FORMATS)
+        columns = table.summarise_cells(self._find_cells(), self.plan)
+        _write_table(path, columns, table.to_rows(columns))
+        return [str(path)]
+
+
+def _write_table(path: Path, columns: dict[str, list[Any]], as_json: object) -> None:
+    if path.suffix == ".json":
+        spec_files.write(path, msgspec.json.format(msgspec.json.encode(as_json), indent=1) + b"\n")
+    elif path.suffix == ".parquet":
+        spec_files.write(path, table.to_parquet(columns))
+    else:
+        spec_files.write(path, table.to_csv(columns))
 
 
 def find_distinct_failures(failed: Iterable[Row]) -> list[Row]:
@@ -195,7 +205,7 @@ def find_distinct_failures(failed: Iterable[Row]) -> list[Row]:
     return list(by_message.values())[:MAX_REASONS]
 
 
-def validate_output(output: str | Path, plan: SweepPlan) -> Path:
+def validate_output(output: str | Path, plan: SweepPlan, formats: Sequence[str] = FORMATS) -> Path:
     """Checks that this output can be written for the plan, and returns its path.
 
     Raises UsageError.
@@ -203,9 +213,9 @@ def validate_output(output: str | Path, plan: SweepPlan) -> Path:
     path = Path(output)
     if not is_dir(path.parent):
         raise UsageError(f"cannot write {output}: there is no folder {path.parent}")
-    if path.suffix not in FORMATS and str(path) != "-":
+    if path.suffix not in formats and str(path) != "-":
         raise UsageError(
-            f"{output}: the file extension must name a known format", f"one of {', '.join(FORMATS)}"
+            f"{output}: the file extension must name a known format", f"one of {', '.join(formats)}"
         )
     if path.suffix in IMAGE_FORMATS and not plan.plots:
         raise UsageError(

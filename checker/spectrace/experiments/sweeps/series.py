@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from itertools import starmap
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.commands import parse_duration
@@ -44,6 +45,18 @@ def collect_series(plot: Plot, cells: Sequence[Cell]) -> dict[str, list[Point]]:
             points = [_make_point(cell, plot, y, along if is_measured else None) for cell in line]
             series[", ".join(filter(None, [*entry, name]))] = list(filter(None, points))
     return {name: points for name, points in series.items() if points}
+
+
+def collect_courses(plot: Plot, cells: Sequence[Cell]) -> dict[str, list[Point]]:
+    """Like `collect_series`, for a plot over time, in which each cell is a line."""
+    figures = find_figures(cells)
+    lines = {}
+    for y in plot.y:
+        for name, (cell,) in name_lines([x for x in cells if _has(x, y)], (), plot.by).items():
+            entry = [label_of(y, figures)] if len(plot.y) > 1 or not name else []
+            means = cell.summarise_series(y, plot.confidence)
+            lines[", ".join(filter(None, [*entry, name]))] = list(starmap(Point, means.items()))
+    return lines
 
 
 def _has(cell: Cell, column: str) -> bool:
@@ -140,7 +153,7 @@ def find_figures(cells: Sequence[Cell]) -> Mapping[str, Figure]:
     """Returns the `Figure` of each measured number that the cells may have, by its column."""
     available = figures_of_commands(cell.axes["command"] for cell in cells)
     columns = dict.fromkeys(name for cell in cells for row in cell.rows for name in row)
-    return available | select_figures(columns, available)
+    return select_figures([*available, *columns], available)
 
 
 def label_of(name: str, figures: Mapping[str, Figure]) -> str:

@@ -94,8 +94,9 @@ class RunStore:
         ):
             if path is not None:
                 cleanup.enter_context(_lock_store(path))
-                # SQLite would not say why it fails
-                os.close(os.open(path, os.O_RDWR | os.O_CREAT, 0o666))
+                # SQLite would not say why it fails. A finished sweep only needs to read.
+                is_stored = os.path.isfile(path)
+                os.close(os.open(path, os.O_RDONLY if is_stored else os.O_RDWR | os.O_CREAT, 0o666))
             self.db = sqlite3.connect(
                 ":memory:" if path is None else path,
                 isolation_level=None,
@@ -122,6 +123,9 @@ class RunStore:
             yield
         except (sqlite3.Error, OSError) as error:
             text = getattr(error, "strerror", None) or str(error)
+            if getattr(error, "sqlite_errorname", "").startswith("SQLITE_READONLY"):
+                text = "it or its folder is read-only"
+                hint = "copy it to a folder that you can write, and name the copy with --store"
             raise UsageError(f"cannot {verb} {self.path}: {text.lower()}", hint) from None
 
     def _prepare(self) -> None:
@@ -261,13 +265,10 @@ def _relocate_data(run: SweepRun, row: Row) -> dict[str, str]:
 
 
 def is_biased(row: Row) -> bool:
-    """Has a release measured it whose simulations, message delays or latencies were wrong?"""
-    figures = row["figures"]
-    has_delays = any(name.endswith("delays") for name in figures)
-    has_samples = figures.get("requests") or "leaderless_median" in figures
-    if row["command"] == "run" and has_samples:
-        return _is_older(row, 12)
-    return (row["command"] in SIMULATED or has_delays) and _is_older(row, 11)
+    """Has a release measured it whose simulations or message delays were wrong?"""
+    if row["command"] in SIMULATED:
+        return _is_older(row, 13)
+    return any(name.endswith("delays") for name in row["figures"]) and _is_older(row, 11)
 
 
 def _is_older(row: Row, minor_version: int) -> bool:

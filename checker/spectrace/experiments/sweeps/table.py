@@ -22,6 +22,7 @@ from spectrace.core.interface.errors import UsageError, suggest_install
 from spectrace.experiments.sweeps.cells import Cell, list_varied
 from spectrace.experiments.sweeps.kind import (
     CUT_WALKS,
+    TIME,
     TRAILING_COLUMNS,
     UNANSWERED,
     Figure,
@@ -35,6 +36,7 @@ from spectrace.experiments.sweeps.plan import SweepPlan
 from spectrace.experiments.sweeps.registry import figures_of_commands, kind_of
 
 INDENT = "  "
+NO_VALUE = "no value"
 # a spreadsheet reads a cell that starts with one of these as a formula
 FORMULA = ("=", "+", "-", "@", "\t", "\r")
 UNITS = {
@@ -79,6 +81,7 @@ def to_columns(
     only_these: drop the figures that are not in `figures`.
     """
     present = dict.fromkeys(name for row in rows for name in row)
+    present |= dict.fromkeys(figures if only_these else ())  # even if no run has a value
     names = [name for name in present if name not in TRAILING_COLUMNS]
     if only_these:
         kinds = [kind_of(command) for command in {row["command"] for row in rows}]
@@ -89,6 +92,40 @@ def to_columns(
         names = [n for n in names if n in kept or not any(kind.figure(n) for kind in kinds)]
     names += [name for name in TRAILING_COLUMNS if name in present]
     return {name: _unify_types([row.get(name) for row in rows]) for name in names}
+
+
+def summarise_cells(cells: Sequence[Cell], plan: SweepPlan) -> dict[str, list[Any]]:
+    """The columns of a table with a row for each figure of each cell, and each time of a series."""
+    axes = dict.fromkeys(name for cell in cells for name in cell.axes)
+    rows = []
+    for cell in cells:
+        verdict = _format_verdicts(cell.rows)
+        for name, figure in select_shown([cell], plan).items():
+            series = cell.summarise_series(name, True)
+            for time, mean in [(None, cell.summarise(name, True)), *series.items()]:
+                row = {"verdict": verdict, "metric": name, "unit": figure.unit, TIME: time}
+                row |= _describe_mean(mean, figure)
+                own = {f"sizes.{x}" if x in row else x: cell.axes.get(x) for x in axes}
+                rows.append(own | row)
+    return {name: _unify_types([row[name] for row in rows]) for name in next(iter(rows), ())}
+
+
+def _describe_mean(mean: Mean | None, figure: Figure) -> Row:
+    mean = mean or Mean(0, None, 0, NO_VALUE)
+    has_interval = mean.deviation is not None or mean.is_probability
+    low, high = mean.find_ends() if has_interval else (None, None)
+    return {
+        "value": mean.value if mean.count else None,
+        "low": low,
+        "high": high,
+        "count": mean.count,
+        "pooled": bool(figure.samples),
+        "caveat": mean.caveat,
+    }
+
+
+def to_rows(columns: Mapping[str, list[Any]]) -> list[Row]:
+    return [dict(zip(columns, values, strict=True)) for values in zip(*columns.values())]
 
 
 # ── numbers ──
@@ -124,9 +161,7 @@ def format_number(value: float) -> str:
 # ── text ──
 
 
-def build_tables(
-    cells: Sequence[Cell], figures: Mapping[str, Figure], confidence: bool = False
-) -> list[tuple[str, list[list[str]]]]:
+def build_tables(cells: Sequence[Cell], plan: SweepPlan) -> list[tuple[str, list[list[str]]]]:
     """One table for each command and spec, as a title and lines of texts.
 
     The title has the values that all runs share. The first line is the header.
@@ -134,23 +169,32 @@ def build_tables(
     parts: dict[tuple[str, str], list[Cell]] = {}
     for cell in cells:
         parts.setdefault((cell.axes["command"], cell.axes["spec"]), []).append(cell)
-    return [
-        _build_table(command, spec, part, figures, confidence)
-        for (command, spec), part in parts.items()
-    ]
+    return [_build_table(command, spec, part, plan) for (command, spec), part in parts.items()]
+
+
+def select_shown(cells: Sequence[Cell], plan: SweepPlan) -> dict[str, Figure]:
+    """The figures of the cells of one command: those with a value, and those asked for."""
+    requested = plan.list_requested()
+    return {
+        name: figure
+        for name, figure in figures_of(plan).items()
+        if cells[0].kind.figure(name)
+        if name in requested or any(cell.summarise(name, False) for cell in cells)
+    }
 
 
 def _build_table(
-    command: str, spec: str, cells: list[Cell], figures: Mapping[str, Figure], confidence: bool
+    command: str, spec: str, cells: list[Cell], plan: SweepPlan
 ) -> tuple[str, list[list[str]]]:
     varied = list_varied(cells)
     shared = {x: v for x, v in cells[0].axes.items() if x not in ("command", "spec", *varied)}
-    columns = {
-        name: [_format_figure(cell, figure, confidence) for cell in cells]
-        for name, figure in figures.items()
-        if kind_of(command).figure(name)
+    measured = {
+        name: [_format_figure(cell, figure, plan.confidence) for cell in cells]
+        for name, figure in select_shown(cells, plan).items()
     }
-    measured = {name: texts for name, texts in columns.items() if any(texts)}
+    measured = {
+        x: texts if any(texts) else [NO_VALUE] * len(cells) for x, texts in measured.items()
+    }
     lines = [[*varied, "verdict", *measured]]
     for cell, *texts in zip(cells, *measured.values(), strict=True):
         lines.append([*map(cell.format_axis, varied), _format_verdicts(cell.rows), *texts])
@@ -160,7 +204,7 @@ def _build_table(
         title += f" · {instance}"
     if shared:
         title += ": " + ", ".join(f"{name} = {format_label(v)}" for name, v in shared.items())
-    if confidence:
+    if plan.confidence:
         title += "; means with 95% confidence intervals"
     return title, lines
 

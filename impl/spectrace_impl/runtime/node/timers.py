@@ -111,7 +111,7 @@ class Timers:
         """Restarts the timers whose `resets` name a step, and starts those that it has enabled."""
         for name in self.core.process.spontaneous:
             timer = self.protocol.timer(name)
-            is_reset = step.name in timer.resets and not timer.computed  # those follow below
+            is_reset = step.name in timer.resets and not timer.waits_until_enabled  # see below
             if is_reset and timer.resets_if(step.name, self.core.state):
                 self._arm(name)
         for name, arguments in self.core.update_argument_timers(step):

@@ -61,6 +61,9 @@ def run(
     network: str | Path | None = None,
     final: Mapping[str, str] | Sequence[str] = (),
     time_to: Mapping[str, str] | Sequence[str] = (),
+    level: Mapping[str, str] | Sequence[str] = (),
+    rate: Mapping[str, str] | Sequence[str] = (),
+    sample_every: float | None = None,
     stop_early: bool = False,
     duration: float | None = None,
     warm_up: float | None = None,
@@ -87,6 +90,8 @@ def run(
         the settings, such as "never". Other actions keep the times of the protocol.
     final: expressions by name, whose values at the end are in `result.outcome.final`.
     time_to: conditions by name. `result.outcome.time_to` has the seconds until each held, or None.
+    level: expressions by name. `result.outcome.series` has their samples as "level.NAME".
+    rate: likewise, as "rate.NAME". The times are in `result.outcome.sample_times`.
     duration: simulated seconds; by default 60, or as long as the instance has steps.
 
     The other keywords are like the flags of `spectrace run --help`.
@@ -105,6 +110,9 @@ def run(
         network=network,
         final=final,
         time_to=time_to,
+        level=level,
+        rate=rate,
+        sample_every=sample_every,
         stop_early=stop_early,
         duration=duration,
         warm_up=warm_up,

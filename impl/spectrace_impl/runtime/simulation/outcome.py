@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from dataclasses import dataclass, field
+from statistics import fmean
 from typing import TYPE_CHECKING
 
 from spectrace.core.interface.reports import NotChecked
@@ -71,10 +72,15 @@ class RunOutcome:
     # How many requests the protocol has taken and then refused.
     refusals: int = 0
     # The user's own measurements (metrics.py), by name.
-    final: dict[str, int] = field(default_factory=dict)
+    final: dict[str, float] = field(default_factory=dict)
     time_to: dict[str, float | None] = field(default_factory=dict)
+    # The values of each level and rate, as "rate.NAME", and the times of these samples.
+    series: dict[str, list[float | None]] = field(default_factory=dict)
+    sample_times: list[float] = field(default_factory=list)
     # The steps with a `choose` that had too many options to draw from all.
     large_choices: set[str] = field(default_factory=set)
+    # The actions whose parameters were proposed (drawing.py), and not drawn uniformly.
+    guessed: set[str] = field(default_factory=set)
     # What clients see if a replay goes on after its violation.
     lost_write: str | None = None
     exploration: Exploration = field(default_factory=Exploration)
@@ -86,6 +92,11 @@ class RunOutcome:
     @property
     def leaderless(self) -> list[float]:
         return self.measured.leaderless
+
+    def average_series(self) -> dict[str, float | None]:
+        """The mean of the samples of each level and rate."""
+        known = {name: [x for x in xs if x is not None] for name, xs in self.series.items()}
+        return {name: fmean(values) if values else None for name, values in known.items()}
 
     @property
     def all_counts(self) -> Counter[str]:

@@ -40,7 +40,14 @@ from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.simulation.bugs import needs_store, simulator_class
 from spectrace_impl.runtime.simulation.clients import WORKLOADS
 from spectrace_impl.runtime.simulation.faults import FaultRates, make_fault_rates
-from spectrace_impl.runtime.simulation.metrics import Metrics
+from spectrace_impl.runtime.simulation.metrics import (
+    FINAL,
+    LEVEL,
+    RATE,
+    TIME_TO,
+    Metrics,
+    list_sample_times,
+)
 from spectrace_impl.runtime.simulation.outcome import RunOutcome
 from spectrace_impl.runtime.simulation.player import KeptRecord, Player
 from spectrace_impl.runtime.simulation.progress import check_progress
@@ -74,6 +81,9 @@ class RunOptions:
     network: str | Path | None
     final: Mapping[str, str] | Sequence[str]
     time_to: Mapping[str, str] | Sequence[str]
+    level: Mapping[str, str] | Sequence[str]
+    rate: Mapping[str, str] | Sequence[str]
+    sample_every: float | None
     stop_early: bool
     duration: float | None
     warm_up: float | None
@@ -104,6 +114,10 @@ class RunOptions:
             raise UsageError("--warm-up leaves nothing to measure", "the duration includes it")
         if self.stop_early and not self.time_to:
             raise UsageError("--stop-early needs a condition", "state it with --time-to")
+        if self.sample_every is not None and not (self.level or self.rate):
+            raise UsageError(
+                "--sample-every needs an expression", "state it with --level or --rate"
+            )
         rates = make_fault_rates(self.faults)
         simulator_class(self.bug)
         return rates
@@ -151,9 +165,7 @@ def prepare(
         plan = replace(plan, protocol=replace(plan.protocol, reliable=False, may_block=may_block))
     clients = _count_clients(plan, options)
     budgets = rates.select_budgets(read_budgets(local), plan.network)
-    metrics = None
-    if options.final or options.time_to:
-        metrics = Metrics(local, options.final, options.time_to, options.stop_early)
+    metrics = _make_metrics(plan, options)
     if options.records_itf and not options.check:
         raise UsageError(
             "--record FILE.json writes the states of the whole spec, "
@@ -167,6 +179,19 @@ def prepare(
     spared = find_spared(plan, options.not_checked)
     linked = with_network(plan, options.network)
     return Setup(options, player, linked, rates, budgets, metrics, sizes, spared)
+
+
+def _make_metrics(plan: ClusterPlan, options: RunOptions) -> Metrics | None:
+    given = {FINAL: options.final, TIME_TO: options.time_to}
+    sampled = {LEVEL: options.level, RATE: options.rate}
+    times = []
+    if any(sampled.values()):
+        start = arguments.validate_seconds(warm_up=options.warm_up) or 0.0
+        every = arguments.validate_seconds(sample_every=options.sample_every)
+        times = list_sample_times(start, options.seconds, every)
+    elif not any(given.values()):
+        return None
+    return Metrics(plan.nodes.instance, given | sampled, times, options.stop_early)
 
 
 def _count_clients(plan: ClusterPlan, options: RunOptions) -> int:
@@ -278,6 +303,10 @@ def report(setup: Setup, played: Played) -> Run:
     shown = cluster.plan if outcome.has_failed else plan
     path = str(options.record) if options.record else None
     result = result_of(shown, outcome, checker, options.bug, path, intended, progress, departure)
+    if options.replay is not None and "action" not in options.not_checked:
+        result.omissions = [  # the user has not written that declaration
+            replace(x, covered_by=None) if x.covered_by == "action" else x for x in result.omissions
+        ]
     return replace(result, replayed=None if options.replay is None else str(options.replay))
 
 
@@ -302,7 +331,7 @@ def _list_unused_settings(setup: Setup, cluster: Simulator) -> list[NotChecked]:
     outcome = cluster.outcome
     entries = list_unused_links(cluster.network.links)
     entries += list_unused_timing(cluster.plan.topology, outcome.counts, outcome.outages)
-    entries += list_biased_draws(setup.player.plan, outcome.counts, outcome.large_choices)
+    entries += list_biased_draws(setup.player.plan, outcome.large_choices, outcome.guessed)
     if outcome.exploration.runs:
         entries += list_unexplored_timing(setup.linked.topology, outcome.exploration.dismissed)
     return entries
@@ -341,7 +370,10 @@ def _list_idle_flags(setup: Setup, played: Played) -> Iterator[tuple[str, object
     for name in sorted(cluster.plan.topology.places.keys() - present):
         yield f"the place of {name}", True, "that client"
     yield "--network", options.network and not played.is_timed, "a timed run"
-    yield "--final, --time-to", setup.metrics and not played.is_timed, "a timed run"
+    is_measured = options.final or options.time_to
+    yield "--final, --time-to", is_measured and not played.is_timed, "a timed run"
+    is_sampled = options.level or options.rate
+    yield "--level, --rate", is_sampled and not played.is_timed, "a timed run"
     yield "--warm-up", options.warm_up and not played.is_timed, "a timed run"
     yield "--workload", options.workload != "store" and not clients, "clients of the store"
     yield "--bug", needs_store(options.bug) and not cluster.clients, "clients of the store"

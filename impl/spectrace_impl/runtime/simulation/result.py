@@ -159,7 +159,10 @@ class Run(CommandResult):
             lines += self._format_properties(verbose)
         for name, step in outcome.witnesses.items():
             lines.append(f"  {name} was reached by step {max(0, step - starts):,}")
-        lines += [f"  {name} = {value:,} at the end" for name, value in outcome.final.items()]
+        lines += [f"  {name} = {_format_metric(x)} at the end" for name, x in outcome.final.items()]
+        for name, mean in outcome.average_series().items():
+            samples = format_count(sum(x is not None for x in outcome.series[name]), "sample")
+            lines.append(f"  {name} = {_format_metric(mean)}, the mean of {samples}")
         since = " after the warm-up" if outcome.measured.start else ""
         for name, time in outcome.time_to.items():
             lines.append(
@@ -383,11 +386,19 @@ class Run(CommandResult):
             "witnesses": outcome.witnesses,
             "final": outcome.final,
             "time_to": outcome.time_to,
+            "sample_times": outcome.sample_times,
+            "series": outcome.series,
             "unchecked": self.unchecked,
             "not_checked": self.not_checked_data(),
             "recorded": self.recorded,
             "trace": JsonEncoder(self._traced).trace(self.trace),
         }
+
+
+def _format_metric(value: float | None) -> str:
+    if value is None:
+        return "none"
+    return f"{round(value):,}" if abs(value) >= 1000 else f"{value:.4g}"
 
 
 def _format_events(outcome: RunOutcome) -> Iterator[str]:

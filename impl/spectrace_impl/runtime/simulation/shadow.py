@@ -52,7 +52,7 @@ class Shadow(Follower):
         metrics: Metrics | None = None,
     ) -> None:
         watched = [goal.opened for goal in obligations.goals] if obligations else []
-        measured = metrics.conditions.values() if metrics else ()
+        measured = metrics.conditions if metrics else ()
         instance = plan.nodes.instance
         nodes = {name: (a.process, a.identity) for name, a in plan.addresses.items()}
         connections = (

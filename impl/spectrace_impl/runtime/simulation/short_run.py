@@ -55,6 +55,7 @@ class SkewedNetwork(SimulatedNetwork):
 class ShortRun(Simulator):
     make_network = SkewedNetwork
     network: SkewedNetwork
+    prefers_extremes = True
 
     def play(self, duration: float, max_steps: int, max_delay: float | None) -> None:
         """max_delay: the seconds that a message may take, or None for any time."""

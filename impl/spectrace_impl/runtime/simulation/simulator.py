@@ -38,6 +38,7 @@ from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import partial
+from itertools import pairwise
 from typing import Any
 
 from spectrace.core.interface.spec import EvaluationError
@@ -52,6 +53,7 @@ from spectrace_impl.runtime.compiled import LocalStep
 from spectrace_impl.runtime.core import Core, Ready, SpecFault, TimerKey
 from spectrace_impl.runtime.network import Outage
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
+from spectrace_impl.runtime.protocol import find_named
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.serving import Call, RequestServer, describe_event
 from spectrace_impl.runtime.simulation.callers import Caller
@@ -113,6 +115,7 @@ class Simulator:
     make_replica = Replica
     make_client = SimulatedClient
 
+    prefers_extremes = False  # see `Core`
     traced_sizes: dict[str, Any] | None = None  # those of the trace, in a replay
 
     def __init__(
@@ -130,19 +133,22 @@ class Simulator:
         self.faults = faults
         self.recorder = recorder
         self.shadow = shadow
+        self.metrics = shadow.metrics if shadow else None
         self.rng = random.Random(seed)
         self.now = 0.0
         self.end = 0.0
         self.number = 0  # a counter that orders simultaneous events, and identifies timers
         # a heap of (time, number, callback, arguments)
-        self.queue: list[tuple[float, int, Callable[..., None], tuple[Any, ...]]] = []
+        self.queue: list[tuple[float, float, Callable[..., None], tuple[Any, ...]]] = []
         drift = faults.drift
         self.nodes = {
             a.name: SimulatedNode(a, 1 + self.rng.uniform(-drift, drift))
             for a in plan.addresses.values()
         }
         self.network = self.make_network(self, self._arrive)
-        self.costs = plan.topology.costs
+        costs = plan.topology.costs
+        steps = [action.name for action in plan.nodes.instance.model.actions]
+        self.costs = {x: costs[key] for x in steps if (key := find_named(x, costs))}
         self.longest_computed = 0.0  # of the delays that timers have computed
         timed = {
             p.name: [(n, plan.protocol.timer(n)) for n in p.spontaneous]
@@ -150,7 +156,7 @@ class Simulator:
         }
         # (process, name of a step) → the actions whose timers that step restarts
         self.resets = {
-            (p, by): [n for n, t in timers if by in t.resets and not t.computed]
+            (p, by): [n for n, t in timers if by in t.resets and not t.waits_until_enabled]
             for p, timers in timed.items()
             for _, t in timers
             for by in t.resets
@@ -244,8 +250,24 @@ class Simulator:
         if warm_up:
             self.outcome.measured.start = warm_up
             self.after(warm_up, self._end_warm_up)
+        self._begin_samples()
         self._play(duration)
         return self.finish()
+
+    def _begin_samples(self) -> None:
+        """A sample follows all events at its time, and takes none of their numbers."""
+        if self.shadow and (metrics := self.metrics):
+            start = self.outcome.measured.start
+            metrics.begin(self.shadow)
+            if start:
+                heapq.heappush(self.queue, (start, math.inf, metrics.begin, (self.shadow,)))
+            for times in pairwise([start, *metrics.sample_times]):
+                heapq.heappush(self.queue, (times[1], math.inf, self._sample, times))
+
+    def _sample(self, previous: float, time: float) -> None:
+        if self.metrics and self.shadow:
+            self.outcome.sample_times.append(time)
+            self.metrics.sample(self.shadow, time - previous)
 
     def _end_warm_up(self) -> None:
         self.outcome.measured.restart(self.outcome)
@@ -253,7 +275,9 @@ class Simulator:
 
     def _follow_metrics(self) -> None:
         elapsed = self.now - self.outcome.measured.start
-        if self.shadow and (metrics := self.shadow.metrics) and elapsed >= 0:
+        if self.shadow and (metrics := self.metrics) and elapsed >= 0:
+            if not self.shadow.step_number:  # a node has started, perhaps with a random value
+                metrics.begin(self.shadow)
             metrics.follow(self.shadow, elapsed)
             if metrics.is_done():
                 self.end = self.now
@@ -269,11 +293,12 @@ class Simulator:
         self.outcome.measured.finish(self.outcome, waits)
         if self.shadow:
             self.outcome.witnesses = self.shadow.witnesses
-        if self.shadow and self.shadow.metrics:
-            self.outcome.final = self.shadow.metrics.measure_final(self.shadow)
-            self.outcome.time_to = self.shadow.metrics.time_to
-            self.outcome.omissions += self.shadow.metrics.omissions
-            self.shadow.metrics = None  # a recovery is not measured
+        if self.shadow and self.metrics:
+            self.outcome.final = self.metrics.measure_final(self.shadow)
+            self.outcome.time_to = self.metrics.time_to
+            self.outcome.series = self.metrics.series
+            self.outcome.omissions += self.metrics.omissions
+            self.metrics = None  # a recovery is not measured
         return self.outcome
 
     def _check_whole_run(self) -> None:
@@ -329,6 +354,7 @@ class Simulator:
         rebooted, node.rebooted = node.rebooted, None
         node.core, ready = rebooted or self._boot(node)
         node.core.large_choices = self.outcome.large_choices
+        node.core.guessed = self.outcome.guessed
         node.core.overflowed = self.outcome.overflowed
         service = self.plan.protocol.service
         node.replica = self.make_replica(service, node.core.process) if service else None
@@ -352,6 +378,7 @@ class Simulator:
         node.boots += 1
         core = self.make_core(self.plan, node.address, random.Random(self.rng.getrandbits(64)))
         core.large_choices = self.outcome.large_choices
+        core.prefers_extremes = self.prefers_extremes
         connections = self.network.connections
         numbers = connections.restart(node.address.name) if connections and node.boots > 1 else None
         return core, core.boot(self._stored(node), node.boots, node.clock, numbers)
@@ -439,7 +466,8 @@ class Simulator:
             self.recorder.step(self.now, ready)
         if self.shadow and (finding := self.shadow.step(ready)):
             self.outcome.finding = self.outcome.finding or finding
-        self._follow_metrics()
+        if self.metrics:
+            self._follow_metrics()
         if self.store:
             self.store.step(ready)
         if (
@@ -511,22 +539,34 @@ class Simulator:
     def call(self, name: str, call: Call) -> None:
         """Sends one of the spec's own requests to a node. Only a stated link can lose it."""
         client, _ = call.key
-        deadline = self.now + call.timeout
+        is_open = True
+
+        def conclude(outcome: Outcome) -> None:
+            """The client takes the reply or its own time-out, whichever comes first."""
+            nonlocal is_open
+            if is_open:
+                is_open = False
+                call.answer(outcome)
 
         def answer(outcome: Outcome) -> None:
-            if not self.network.transmit(name, client, call.answer, outcome):
-                self.after(max(0.0, deadline - self.now), call.answer, Outcome(Status.UNKNOWN))
+            self.network.transmit(name, client, conclude, outcome)
 
+        self.after(call.timeout, conclude, Outcome(Status.UNKNOWN))
         arrived = call._replace(answer=answer)
-        if not self.network.transmit(client, name, self._on_call, self.nodes[name], arrived):
-            self.after(call.timeout, call.answer, Outcome(Status.UNKNOWN))
+        self.network.transmit(client, name, self._on_call, self.nodes[name], arrived)
 
     def _on_call(self, node: SimulatedNode, call: Call) -> None:
         if node.server is None:
             call.answer(Outcome(Status.REFUSED))
-        else:
-            node.server.submit(call)
-            self.work(node)
+            return
+        node.server.submit(call)
+        if node.writing:  # later messages must not overtake it
+            self._wait_for_disk(node, self._serve, node)
+        self.work(node)
+
+    def _serve(self, node: SimulatedNode) -> None:
+        if node.server and not self.outcome.finding and (ready := node.server.next_step()):
+            self._take(node, ready)
 
     def _wake_after(
         self, node: SimulatedNode, delay: float, act: Callable[..., None], *args: Any
@@ -674,9 +714,6 @@ class Simulator:
         if node.core and node.disk is None:  # its first start has to be on disk
             self.after(RETRY_DELAY, self._begin_outage, outage)
         elif self.now < outage.end and (node.core is None or self.can_restart(node)):
-            if self.leads(node):
-                self.former_leaders = {(outage.node, node.boots)}
-                self.leader_crashed_at = self.now
             if node.core:
                 self._take_down(node)
             node.outages += 1
@@ -697,9 +734,10 @@ class Simulator:
         self.after_about(self.faults.leader, self._crash_leader)
         leaders = [n for n in self.nodes.values() if n.disk is not None and self.leads(n)]
         if leaders:
-            self.former_leaders = {(leader.address.name, leader.boots) for leader in leaders}
-            self.leader_crashed_at = self.now
-            self.crash(self.rng.choice(leaders))
+            former = {(leader.address.name, leader.boots) for leader in leaders}
+            self.crash(victim := self.rng.choice(leaders))
+            if victim.core is None:  # the others may be deposed already, so they end no period
+                self.former_leaders |= former
 
     def is_up(self, name: str) -> bool:
         return self.nodes[name].core is not None
@@ -725,6 +763,10 @@ class Simulator:
         self.after_about(self.faults.outage, self._restart, node)
 
     def _take_down(self, node: SimulatedNode) -> None:
+        if self.leads(node):
+            if not self.former_leaders:
+                self.leader_crashed_at = self.now
+            self.former_leaders.add((node.address.name, node.boots))
         self.stop(node)
         if self.network.connections and not self.outcome.finding:
             node.rebooted = self._boot(node)

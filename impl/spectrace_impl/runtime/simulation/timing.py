@@ -226,7 +226,7 @@ class Schedule:
     def _find_start(self, step: Step, timer: Timer) -> int:
         """The number of the step that has last started the timer of this one."""
         key, node = self._identify(step), _find_node(step)
-        first = self._enabled.get(key, 0) if timer.per or timer.computed else 0
+        first = self._enabled.get(key, 0) if timer.per or timer.waits_until_enabled else 0
         is_once = not (timer.each or timer.given or timer.choose)  # at each expiry
         for number in range(len(self._steps), first, -1):
             other = self._steps[number - 1]

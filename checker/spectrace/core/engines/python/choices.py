@@ -22,6 +22,7 @@ from spectrace.core.spec.typed.values import Value
 
 OptionFilter = Callable[[Iterable[Value]], Iterator[Value]]
 Pick = Callable[[int, Iterable[Value], OptionFilter | None], Value]
+ListOptions = Callable[[int, Iterable[Value], OptionFilter | None], Iterator[Value]]
 
 
 class Disabled(Exception):
@@ -47,6 +48,14 @@ def has_choices(body: tuple[ir.Stmt, ...]) -> bool:
     return any(isinstance(s, ir.Choose) for s in statements(body))
 
 
+def get_written_sequence(domain: ir.Expr) -> ir.Expr | None:
+    """The sequence in `choose x in [1, 1, 2]`. An `elems` that the user has written is a set."""
+    match domain:
+        case ir.Apply(op="elems", args=(sequence,)) if domain.span == sequence.span:
+            return sequence
+    return None
+
+
 def find_given_choices(sites: list[ir.Node], given: Mapping[str, Value]) -> dict[int, Value]:
     """Translates given choices from their names in the spec to the numbers of their sites."""
     by_site = {}
@@ -66,6 +75,7 @@ class ChoiceEnumerator:
     """Enumerates the runs of a function of `pick`, depth first. `given` fixes choices, by site.
 
     reorder: gives the options of a choice in the order in which to try them.
+    list_options: does so from the arguments of `pick`, so that it need not filter the whole domain.
     """
 
     def __init__(
@@ -73,7 +83,9 @@ class ChoiceEnumerator:
         run: Callable[[Pick], Any],
         given: Mapping[int, Value] | None = None,
         reorder: OptionFilter = iter,
+        list_options: ListOptions | None = None,
     ) -> None:
+        self._list_options = list_options or self._list_all
         self._reorder = reorder
         self._run = run
         self._given = given or {}
@@ -108,11 +120,15 @@ class ChoiceEnumerator:
             if site in self._given:
                 value = self._given[site]
                 domain = (value,) if value in domain else ()
-            options = iter(domain) if option_filter is None else option_filter(domain)
-            if not self._push_next(site, self._reorder(options)):
+            if not self._push_next(site, self._list_options(site, domain, option_filter)):
                 raise Disabled(site)
         self._depth += 1
         return unwrap_choice(self._trail[self._depth - 1][1])
+
+    def _list_all(
+        self, site: int, domain: Iterable[Value], option_filter: OptionFilter | None
+    ) -> Iterator[Value]:
+        return self._reorder(iter(domain) if option_filter is None else option_filter(domain))
 
     def _push_next(self, site: int, options: Iterator[Value]) -> bool:
         for option in options:

@@ -24,6 +24,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import assert_never
 
+from spectrace.core.engines.python.choices import get_written_sequence
 from spectrace.core.engines.python.expressions import ExpressionWriter
 from spectrace.core.engines.python.hoisting import is_costly
 from spectrace.core.engines.python.lines import NAME, format_tuple, indent
@@ -122,6 +123,8 @@ class StatementWriter(ExpressionWriter):
             n_1 = pick(site, domain, options_2)
         """
         iterable = self.domains.try_subrange(s.name, s.domain, s.where)
+        if self.local and (sequence := get_written_sequence(s.domain)):
+            iterable = f"sort_elements({self.expr(sequence)})"  # a node draws from all the copies
         iterable = iterable or self._try_lazy_subsets(s)
         iterable = iterable or self.domains.write_ordered(s.domain, lazily=True)
         site = self.module.add_site(s)
