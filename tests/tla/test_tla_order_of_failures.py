@@ -10,48 +10,64 @@ from tla_text import module_text
 
 import spectrace
 
-# What happens to a successor depends on its value of `fate`.
+# What happens to a state depends on its value of `fate`.
 FATES = {
-    "fine": "fate' = 1",
-    "violates": "fate' = 2",
-    "violates the action property": "fate' = 3",
-    "is cut": "fate' = 4",
-    "is cut and violates": "fate' = 5",
-    "cannot be judged": "fate' = 6",
-    "cannot be computed": "fate' = <<1>>[n]",
+    "fine": "1",
+    "violates": "2",
+    "violates a property": "3",
+    "is cut": "4",
+    "is cut and violates": "5",
+    "cannot be judged": "6",
+    "cannot be computed": "<<1>>[n + 2]",
+    "violates another invariant": "7",
+    "cannot be judged by a property": "8",
+    "has no view": "9",
 }
-CONFIG = "INIT Init NEXT Next INVARIANT Safe PROPERTY Step CONSTRAINT Within"
-MODULES = 16  # in a chunk
+CONFIG = "INIT Init NEXT Next INVARIANT Safe Other PROPERTY Step CONSTRAINT Within"
+MODULES = 12  # in a chunk
 
 
-def write_module(folder, seed, names=tuple(FATES)):
+def write_module(folder, seed):
+    """The fates are those of the successors of one or two states, or of the initial states."""
     random = Random(seed)
-    fates = [FATES[x] for x in random.sample(names, random.randint(2, 4))]
+    has_view = random.random() < 0.3
+    # With the statistics, machine code stores each successor at once.
+    counted = 'TLCGet("distinct") < 99' if random.random() < 0.25 else "TRUE"
+    fates = [FATES[x] for x in random.sample(list(FATES), random.randint(2, 4))]
     step = "n = 3 /\\ n' = 4 /\\ ({})"
-    if random.random() < 0.5:
-        last = step.format(" \\/ ".join(fates))
-    else:
-        last = " \\/ ".join(f"({step.format(fate)})" for fate in fates)
+    start, last = "fate = 0", step.format(" \\/ ".join(f"fate' = {x}" for x in fates))
+    shape = random.choice(["one action", "actions", "two states", "initial"])
+    if shape == "actions":
+        last = " \\/ ".join("(" + step.format(f"fate' = {x}") + ")" for x in fates)
+    elif shape == "two states":
+        start = "fate \\in {0, 10}"
+        steps = (f"(fate = {random.choice([0, 10])} /\\ fate' = {x})" for x in fates)
+        last = step.format(" \\/ ".join(steps))
+    elif shape == "initial":
+        start = " \\/ ".join(f"fate = {x}" for x in fates)
     body = f"""VARIABLES n, fate
-Init == n = 0 /\\ fate = 0
-Next == (n < 3 /\\ n' = n + 1 /\\ fate' = 0) \\/ ({last})
-Safe == fate \\notin {{2, 5}} /\\ (fate = 6 => <<TRUE>>[n])
-Step == [][fate' # 3]_<<n, fate>>
-Within == fate \\notin {{4, 5}}"""
+Init == n = 0 /\\ ({start})
+Next == (n < 3 /\\ {counted} /\\ n' = n + 1 /\\ fate' = fate) \\/ ({last})
+Safe == fate \\notin {{2, 5}} /\\ (fate = 6 => <<TRUE>>[n + 2])
+Other == fate # 7
+Step == fate # 3 /\\ [][fate' # 3 /\\ (fate' = 8 => <<TRUE>>[n + 2])]_<<n, fate>>
+Within == fate \\notin {{4, 5}}
+View == IF fate = 9 THEN <<1>>[n + 2] ELSE <<n, fate>>"""
     module = folder / "Test.tla"
     module.write_text(module_text(body))
-    module.with_suffix(".cfg").write_text(CONFIG)
+    module.with_suffix(".cfg").write_text(CONFIG + " VIEW View" * has_view)
     return module
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(4))
-def test_the_engines_agree_on_a_violation_beside_an_error(chunk, tmp_path):
-    names = ["fine", "violates", "is cut", "is cut and violates", "cannot be computed"]
+def test_the_engines_agree(chunk, tmp_path):
     for seed in range(chunk * MODULES, (chunk + 1) * MODULES):
-        module = write_module(tmp_path, seed, names)
+        module = write_module(tmp_path, seed)
         results = [spectrace.check(module, engine=engine) for engine in ("python", "compiled")]
-        python, compiled = (str(result).splitlines()[-1] for result in results)
+        python, compiled = (
+            (x.verdict, x.property, x.place, x.trace and x.trace.states) for x in results
+        )
         assert python == compiled, module.read_text()
 
 
@@ -62,5 +78,6 @@ def test_tlc_agrees(chunk, tmp_path):
         module = write_module(tmp_path, seed)
         # The exit code is no guide, as TLC may fail once more while it rebuilds the trace.
         outputs = tlc.printed(module, "-deadlock"), str(spectrace.tlc(["-deadlock", module]))
-        theirs, ours = (re.findall(r"^Error: \w+ \w+", output, re.M)[:1] for output in outputs)
+        # Evaluation errors are worded differently, so each gives an empty text.
+        theirs, ours = (re.findall(r"^Error: (.* is violated)?", x, re.M)[:1] for x in outputs)
         assert ours == theirs, module.read_text()

@@ -223,6 +223,8 @@ class NativeModelSearch:
         try:
             with rehearse(self.evaluator):
                 failure = self.inspector.find_failure(outcome.states)
+                if self.inspector.is_repeatable():
+                    failure = self.inspector.find_first(failure)
             # The replay reads the statistics of the search's end, so a spec that uses them may fail
             # for another reason than it did in the search.
             is_other = failure.kind != outcome.kind

@@ -778,8 +778,6 @@ class Machine:
             # A resumed search has the count from its checkpoint. Keep that if it is larger, since
             # memory may not allow this search to list them all.
             self.initial_generated = max(self.initial_generated or 0, context.words[h.GENERATED])
-            if context.words[h.VIOLATED]:
-                self.failed_initial = self.fallback.read_state(context, h.SUCCESSOR)
             # Listing stops at the first row too many, and starts again with as much room as this.
             return max(rows, self._expected_initial if rows > cap else 0)
 
