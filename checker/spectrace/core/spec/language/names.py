@@ -31,6 +31,12 @@ from spectrace.core.spec.typed.traversal import parts
 from spectrace.core.spec.typed.types import Enum, Type, Unknown
 
 # limits "did you mean": the candidates for one name, and the errors that get a hint
+FOREIGN_NAMES = {  # hints for unknown names of these kinds
+    ("message", "crash"): "a crash runs no code, but `on restart` runs after it",
+    ("message", "timeout"): "a timeout is an `action`, which may happen whenever its guards hold",
+    ("name", "this"): "a process is `self`, and names its own variables without a prefix",
+    ("variable", "this"): "a process names its own variables without `this.`",
+}
 MAX_COMPARED = 500
 
 
@@ -105,6 +111,7 @@ class Report:
             name = last  # as the module writes it
             known = [x.removeprefix(prefix + dot) for x in known if x.startswith(prefix + dot)]
         hint = nearest(name, known) if len(self.errors) < MAX_COMPARED else None
+        hint = FOREIGN_NAMES.get((kind, name), hint)
         if dot and last in self.not_imported:
             hint = "it needs the actions of its module, which are not imported"
         text = f"unknown {kind} `{name}`{f' of {of}' if of else ''}"

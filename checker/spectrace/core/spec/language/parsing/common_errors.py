@@ -74,6 +74,7 @@ SYNONYMS = {
         ["bound", "constraint", "CONSTRAINT", "ACTION_CONSTRAINT"],
         "`bound EXPR` in an instance; with primes it constrains steps",
     ),
+    **dict.fromkeys(["reply", "respond"], "`on Req from c` names the sender, for `send Ack to c`"),
     "return": "an action returns nothing; send the result in a message",
 }
 
@@ -88,11 +89,27 @@ IN_STEPS = {  # hints for a wrong first word directly inside `steps`
     "for": "`while` repeats steps",
 }
 
+FOREIGN_COMMENT = r"//|/\*|\\\*|\(\*|--\s+[a-zA-Z]"
+NO_COMMENT = "this does not begin a comment", "comments begin with `#`"
 DELETE_COLON = with_fix("end the line here; the block is indented", "")
 
 # Each entry has a regex for the text of the line before the error (its group is underlined too), a
 # regex for the text at the error, the message and the hint. The first entry that matches is used.
 COMMON_ERRORS: list[tuple[str, str, str, str]] = [
+    (r"", FOREIGN_COMMENT, *NO_COMMENT),
+    (r"^\s*(?:durable|ghost)\s+(var)\s+$", r"\w+", "`var` is not needed here", "leave out `var`"),
+    (
+        r"^\s*(?:def|action|on)\s+\w+\((self)$",
+        r"[,)]",
+        "`self` is no parameter",
+        "leave it out: a process knows `self`, and an `action` is a step that it may take",
+    ),
+    (
+        r"^(?:invariant|lemma|reachable|liveness)\b(?:\s+\w+)?\s*$",
+        r"",
+        "a property has a name, and then a `:`",
+        "as in `invariant Safe: x < 3`",
+    ),
     (
         r"\b([WS]F_)[^#]*$",
         r"",
@@ -317,6 +334,14 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         "the element type goes in `[…]`",
         "`set[T]`, `seq[T, n]`, `bag[T, n]`",
     ),
-    (r"\bmap\s*$", r"\[", "wrong syntax for a map type", "`map K -> V`"),
+    (
+        r"\b(\w*(?:Set|Seq|[Ll]ist|Vec|Array|Map|[Dd]ict))$",
+        r"[<\[]",
+        "there is no such type",
+        "`set[T]`, `seq[T, n]`, `map K -> V`",
+    ),
+    (r"", r"\?(?=.*:)", "`c ? a : b` is not an operator", write_instead("a if c else b")),
+    (r"(//)[\w ]*\s$", r"\w+", *NO_COMMENT),  # its first word was read as a divisor
+    (r"\bmap\s*$", r"[\[<]", "wrong syntax for a map type", "`map K -> V`"),
     (r"\bmap\s+\w+\s*$", r"(to\b|:|=>|,)", "wrong syntax for a map type", "`map K -> V`"),
 ]

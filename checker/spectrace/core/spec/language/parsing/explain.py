@@ -39,7 +39,12 @@ from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.building.children import Problem, span_of
 from spectrace.core.spec.language.building.expressions import reserved_word_hint
 from spectrace.core.spec.language.hints import FixableDiagnostic, did_you_mean
-from spectrace.core.spec.language.parsing.common_errors import COMMON_ERRORS, IN_STEPS, SYNONYMS
+from spectrace.core.spec.language.parsing.common_errors import (
+    COMMON_ERRORS,
+    FOREIGN_COMMENT,
+    IN_STEPS,
+    SYNONYMS,
+)
 from spectrace.core.spec.language.parsing.lalr import parser, run
 from spectrace.core.spec.language.parsing.layout import BadIndent
 from spectrace.core.spec.language.parsing.pasted import describe_character
@@ -124,7 +129,8 @@ def _explain_token(source: Source, e: UnexpectedToken) -> Problem:
             source, _code_line_above(source, line if is_first else line + 1) or 1
         )
     # The first word of a line, outside brackets.
-    if is_first and token.type not in ("_NL", "$END") and not open_before(source, line):
+    is_code = not re.match(FOREIGN_COMMENT, source.line(line)[column - 1 :])
+    if is_first and is_code and token.type not in ("_NL", "$END") and not open_before(source, line):
         at = Span(line, column, line, token.end_column or column + 1)
         misplaced = _explain_layout(source, token, at, accepts)
         return misplaced or _explain_first_word(token, at, accepts)
