@@ -24,11 +24,19 @@ SLIPS = {
     r"owner' = [id |-> n] /\ UNCHANGED <<n, rest>>": "UNCHANGED owner in Step",
     r"UNCHANGED <<n, rest>> /\ owner' = [id |-> n]": "UNCHANGED owner in Step",
     r"n' = 1 /\ (IF n = 2 THEN UNCHANGED n ELSE TRUE) /\ UNCHANGED rest": "UNCHANGED n in Step",
+    r"UNCHANGED <<n, owner>> /\ \A i \in 1..2 : paid' = [paid EXCEPT ![i] = 1]": (
+        "second paid' in Step"
+    ),
+    r"n' = 1 /\ UNCHANGED rest /\ (n > 0 => n' = n)": "second n' in Step",
 }
 SOUND = [
     r"n \in 1..2 /\ paid' = [paid EXCEPT ![n] = 1] /\ UNCHANGED <<n, owner>>",
     r"(n = 1 => n' = 0) /\ (n # 1 => UNCHANGED n) /\ UNCHANGED rest",
     r"Count /\ owner' = [id |-> 0]",
+    r"n' \in 0..2 /\ n' = 1 /\ UNCHANGED rest",
+    r"(\E k \in 0..2 : n' = k) /\ n' = 1 /\ UNCHANGED rest",
+    r"n' = (n + 1) % 2 /\ (n' = 0 \/ n' = 1) /\ UNCHANGED rest",
+    r"UNCHANGED <<n, owner>> /\ \A i \in {1} : paid' = [paid EXCEPT ![i] = 1]",
 ]
 ENGINES = ["python", pytest.param("native", marks=pytest.mark.slow)]
 
@@ -48,7 +56,8 @@ def with_step(step):
 
 
 def list_lost(result):
-    return [x for x in result.not_checked if x.subject.startswith(("EXCEPT", "UNCHANGED"))]
+    kinds = ("EXCEPT", "UNCHANGED", "second")
+    return [x for x in result.not_checked if x.subject.startswith(kinds)]
 
 
 @pytest.mark.parametrize("engine", ENGINES)
@@ -85,6 +94,29 @@ def test_an_empty_function_lacks_a_key_of_any_type(engine, write):
     body = 'VARIABLE f\nInit == f = <<>>\nNext == f\' = [f EXCEPT !["a"] = 1]'
     result = spectrace.check(write(body), engine=engine)
     assert result.verdict == "holds" and list_lost(result)
+
+
+def test_two_helpers_that_change_one_variable_are_listed(write):
+    body = LEDGER + "Pay(i) == paid' = [paid EXCEPT ![i] = 1]\n"
+    body += "Refund(i) == paid' = [paid EXCEPT ![i] = 0]\n"
+    body += "Next == Pay(1) /\\ Refund(2) /\\ UNCHANGED <<n, owner>>"
+    (entry,) = list_lost(spectrace.check(write(body), engine="python"))
+    assert entry.subject == "second paid' in Refund"
+
+
+def test_a_property_does_not_make_one_value_for_all_elements_a_slip(write):
+    body = with_step(r"UNCHANGED rest /\ \A i \in 1..2 : paid[i] = 0 /\ n' = 0")
+    path = write(body + "\nSteps == [][Step \\/ Count]_n", STEPS + "PROPERTY Steps")
+    assert not list_lost(spectrace.check(path, engine="python"))
+
+
+def test_a_property_may_try_an_except_on_any_key(write):
+    body = with_step(SOUND[0])
+    body += "\nSteps == [][\\E i \\in 0..2 : paid' = [paid EXCEPT ![i] = 1]]_paid"
+    path = write(body, STEPS + "PROPERTY Steps")
+    result = spectrace.check(path, engine="python", strict=True)
+    assert result.exit == 0 and list_lost(result)
+    assert spectrace.tlc(["-messagesAsErrors", "2144", path]).exit == 255  # as in TLC
 
 
 def test_a_slip_can_be_declared(write):
@@ -149,6 +181,47 @@ def test_random_modules_get_the_warnings_of_tlc(chunk, write):
     assert {bool(variable) for variable, _ in seen} == {False, True}
 
 
+def draw_payment(rng):
+    """Returns a step that pays twice, and the value of `n` and the two keys that it has."""
+    guard, first, second = rng.randrange(4), rng.randint(1, 2), rng.randint(1, 2)
+    if rng.random() < 0.5:
+        text = f"\\A i \\in {{{first}, {second}}} : paid' = [paid EXCEPT ![i] = 1]"
+    else:
+        text = " /\\ ".join(f"paid' = [paid EXCEPT ![{key}] = 1]" for key in (first, second))
+    return f"n = {guard} /\\ UNCHANGED <<n, owner>> /\\ {text}", (guard, first, second)
+
+
+def find_contradicted(payments):
+    """Searches the ledger in plain Python. Returns the numbers of the steps that are lost."""
+    states, lost = [(0, frozenset())], set()
+    for n, paid in states:
+        after = [(min(n + 1, 3), paid)]
+        for number, (guard, first, second) in enumerate(payments):
+            if n == guard and paid | {first} == paid | {second}:
+                after.append((n, paid | {first}))
+            elif n == guard:
+                lost.add(number)
+        states += [state for state in dict.fromkeys(after) if state not in states]
+    return lost
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(8))
+def test_random_second_assignments_are_listed_but_are_no_warnings_of_tlc(chunk, write):
+    for seed in range(6 * chunk, 6 * chunk + 6):
+        rng = Random(seed)
+        texts, payments = zip(*(draw_payment(rng) for _ in range(4)), strict=True)
+        steps = "".join(f"Step{n} == {text}\n" for n, text in enumerate(texts))
+        calls = " \\/ ".join(f"Step{n}" for n in range(4))
+        path = write(f"{LEDGER}{steps}Next == Count \\/ {calls}")
+        expected = {f"second paid' in Step{n}" for n in find_contradicted(payments)}
+        for engine in ("python", "compiled"):
+            assert {x.subject for x in list_lost(spectrace.check(path, engine=engine))} == expected
+        run = spectrace.tlc(["-messagesAsErrors", "2143,2144", path])
+        assert run.exit == 0 and not read_warnings(str(run))
+        assert all(subject in str(run) for subject in expected)
+
+
 COUNTER = "VARIABLES x, y\nInit == x = 0 /\\ y = 0\nNext == x' = 1 - x /\\ y' = x\n"
 FAIR = "Fair == WF_<<x, y>>(Next)\nSpec == Init /\\ [][Next]_<<x, y>> /\\ Fair"
 WARNINGS = {
@@ -171,6 +244,13 @@ def test_a_warning_can_be_an_error(code, write):
     run = spectrace.tlc(["-nowarning", "-messagesAsErrors", str(code), path])
     assert run.exit == 255 and f"Warning {code} is an error" in str(run)
     assert "No error has been found" not in str(run)
+    run = spectrace.tlc(["-simulate", "num=30", "-messagesAsErrors", str(code), path])
+    assert run.exit == 255 and f"Warning {code} is an error" in str(run)
+    warnings = [
+        str(spectrace.tlc([*flags, path])).count("Warning: ")
+        for flags in ([], ["-suppressMessages", others], ["-suppressMessages", str(code)])
+    ]
+    assert warnings[0] == warnings[1] == warnings[2] + 1
 
 
 @pytest.mark.slow
@@ -199,6 +279,9 @@ def test_a_warning_that_would_not_come_cannot_be_an_error(flags, write):
         (r"Inv == ok /\ n < 3", True),
         (r"Inv == \A i \in 1..2 : n < 2 + i /\ (ok \/ i = 0)", True),
         (r"Inv == ok /\ n < 3 /\ (Off => n < 1)", True),
+        (r"Inv == n > 0 => ok", True),
+        (r"Inv == \A i \in 1..2 : IF n = i THEN n < 3 /\ ok ELSE TRUE", True),
+        (r"Inv == n < 3 /\ (Off => ok)", False),
         (r"Inv == ok \in BOOLEAN /\ n < 3", False),
         ("TypeOK == ok = TRUE /\\ n \\in Nat\nInv == TypeOK /\\ n < 3", False),
     ],
@@ -208,6 +291,61 @@ def test_a_conjunct_whose_variables_never_change_is_listed(invariant, is_listed,
     body += "Next == n' = n + 1 /\\ ok' = ok /\\ n < 2\n"
     result = spectrace.check(write(body + invariant, STEPS + "INVARIANT Inv"), engine="python")
     assert ("in part: no step changes ok" in str(result.not_checked)) == is_listed
+
+
+@pytest.mark.parametrize(
+    ("start", "code"), [(r"\in 1..2", 0), (r"\in {2}", 20), ("= 2", 20), ("= n + 2", 20)]
+)
+def test_a_claim_about_what_init_chooses_is_real(start, code, write):
+    body = f"VARIABLES n, size\nInit == n = 0 /\\ size {start}\n"
+    body += "Next == n < size /\\ n' = n + 1 /\\ UNCHANGED size\nInv == n < 3 /\\ size < 3"
+    path = write(body, STEPS + "INVARIANT Inv")
+    assert spectrace.check(path, engine="python", strict=True).exit == code
+
+
+@pytest.mark.parametrize(
+    ("value", "guard", "code"),
+    [
+        ("Sync", "TRUE", 0),
+        ('(Mode = "sync")', "TRUE", 0),
+        ("TRUE", "TRUE", 20),
+        ("Sync", "n > 5", 20),  # the constant is not what prevents it
+    ],
+)
+def test_a_constant_switches_a_branch_off_through_a_variable(value, guard, code, write):
+    body = f"""Sync == TRUE
+Mode == "sync"
+VARIABLES n, safe
+Init == n = 0 /\\ safe = [i \\in 1..2 |-> FALSE]
+Open == n = 0 /\\ n' = 1 /\\ safe' = [safe EXCEPT ![1] = {value}]
+Write == n = 1 /\\ UNCHANGED safe /\\ IF safe[1] THEN n' = 2 ELSE {guard} /\\ n' = 3
+Next == Open \\/ Write
+Inv == n < 3"""
+    path = write(body, STEPS + "INVARIANT Inv")
+    assert spectrace.check(path, engine="python", strict=True).exit == code
+
+
+@pytest.mark.parametrize(
+    ("index", "config", "code"),
+    [("at", "POSTCONDITION Ends", 0), ("at", "", 20), ("2 - level", "POSTCONDITION Ends", 20)],
+)
+def test_a_log_need_not_use_all_of_its_trace_spec(index, config, code, write):
+    """That takes a counter, and a check that the log is followed to its end."""
+    body = f"""VARIABLES at, level
+Log == <<[op |-> "up"], [op |-> "up"]>>
+Init == at = 1 /\\ level = 0
+Is(op) == at <= Len(Log) /\\ Log[{index}].op = op /\\ at' = at + 1
+Next == (Is("up") /\\ level' = 1) \\/ (Is("down") /\\ level' = 2)
+Inv == level = 2 => at > 1
+Ends == TLCGet("stats").diameter = Len(Log) + 1"""
+    path = write(body, f"{STEPS}INVARIANT Inv {config}")
+    assert spectrace.check(path, engine="python", strict=True).exit == code
+
+
+def test_a_disjunction_after_an_assignment_needs_parentheses(write):
+    body = "VARIABLES n, late\nInit == n = 0 /\\ late = FALSE\n"
+    body += "Next == /\\ n' = 1\n        /\\ late' = late \\/ n > 0"
+    assert "write `late' = (" in str(spectrace.check(write(body), engine="python"))
 
 
 def test_a_module_can_read_its_specification(write):

@@ -79,5 +79,6 @@ def test_tlc_agrees(chunk, tmp_path):
         # The exit code is no guide, as TLC may fail once more while it rebuilds the trace.
         outputs = tlc.printed(module, "-deadlock"), str(spectrace.tlc(["-deadlock", module]))
         # Evaluation errors are worded differently, so each gives an empty text.
-        theirs, ours = (re.findall(r"^Error: (.* is violated)?", x, re.M)[:1] for x in outputs)
+        pattern = r"^Error: (?:(\w+ \w+).* is violated)?"
+        theirs, ours = (re.findall(pattern, output, re.M)[:1] for output in outputs)
         assert ours == theirs, module.read_text()

@@ -189,7 +189,7 @@ CLAIMS = {
     r"[](IF x = 7 THEN y = 1 ELSE TRUE)": "vacuously: the premise `x = 7` is never true",
     r"[](IF x < 7 THEN TRUE ELSE y = 1)": "the negation of `x < 7` is never true",
     r"[](IF Off THEN y = 1 ELSE TRUE)": "switched off by a constant",
-    r"[](IF x = 1 THEN TRUE ELSE y = 0)": None,
+    r"[](IF x = 1 THEN TRUE ELSE y <= x)": None,
     r"[](\A n \in {m \in 5..6 : m = x} : y = n)": r"{m \in 5..6 : m = x}` is always empty",
     r"x = 1 => <>(y = 1)": "not true in any initial state",
     r"<>(x = 7) => <>(y = 1)": "is never true",
@@ -237,7 +237,7 @@ CLAIMS = {
     r"x = 7 ~> FALSE": None,
     r"<>[](x = 1) => <>(y = 1)": "no fair behaviour triggers it",
     r"\A n \in 2..3 : []<>(x = n) => <>(x = 1)": None,
-    r"[]((x = 7 => y = 1) => y = 0)": None,
+    r"[]((x = 7 => y = 1) => y <= x)": None,
     r"[](y = 0 \/ (1 \div y = 1 => x = 1))": None,
 }
 

@@ -159,6 +159,7 @@ def test_a_bad_prefix_violates_safety(spec: str, formula: str, status: int, valu
     result = run(f"SPECIFICATION {spec} PROPERTY Goal")
     text = str(result)
     assert result.exit == status and "Error: Temporal property Goal was violated." in text
+    assert "Error: Temporal properties were violated." in text  # the words of TLC 1.7.4
     assert "".join(re.findall(r"^n = (\d)", text, re.M)) == values
     assert ("Stuttering" in text or "Back to state" in text) == (status == 13)
 

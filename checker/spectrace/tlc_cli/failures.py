@@ -118,7 +118,9 @@ def describe_failure(failure: Failure, printer: TracePrinter) -> Outcome:
         return Outcome(Status.DEADLOCK, [message, *_show_behaviour(behaviour, printer)])
     name = failure.formula.name
     if failure.kind == "temporal_property":
-        violated = f"Temporal property {name} was violated.\n"
+        # Scripts look for the words of a current TLC, or for those of TLC 1.7.4.
+        old = f"{'' if printer.settings.tool else 'Error: '}Temporal properties were violated."
+        violated = f"Temporal property {name} was violated.\n{old}\n"
         heading = "The following behavior constitutes a counter-example:\n"
         messages = [make_error(Code.TEMPORAL_PROPERTY_VIOLATED, violated)]
         messages += [make_error(Code.COUNTEREXAMPLE, heading), *printer.list_messages(behaviour)]

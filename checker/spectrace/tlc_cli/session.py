@@ -45,6 +45,7 @@ from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.models.loading.tla_options import LoadOptions, find_tla_options
 from spectrace.core.report.account import NOT_IN_WALKS, USE_CHECK
 from spectrace.core.report.text.verdicts import STOPS
+from spectrace.core.report.tla.account import describe_lost_update
 from spectrace.core.tla.algorithms.loading import CHOICES
 from spectrace.core.tla.replay import Failure, rehearse
 from spectrace.core.tla.semantics.evaluator import Evaluator
@@ -166,8 +167,9 @@ class Session(TlaLoader):
                 )
                 self.writer.write_warning(text, is_urgent=True)
         entries = mark_intended(model.omissions, model.intended)
-        intended = {entry.warning for entry in entries if entry.intended}
-        for warning in (each for each in model.warnings if each not in intended):
+        suppressed = set(self.settings.suppressed)
+        unwanted = {x.warning for x in entries if x.intended or suppressed.intersection(x.codes)}
+        for warning in (each for each in model.warnings if each not in unwanted):
             text = warning.replace(CHOICES, f"{CHOICES}, or use `spectrace tlc --translate`")
             self.writer.write_warning(text, is_urgent=warning in model.urgent_warnings)
 
@@ -297,7 +299,12 @@ class Session(TlaLoader):
 
     def list_escalated(self) -> list[tuple[int, NotChecked]]:
         """The entries that -messagesAsErrors makes errors of, each with its code."""
-        entries = [x for x in self.list_omissions() if not x.intended]
+        entries = [x for x in self.list_omissions() if set(x.codes).isdisjoint(LOST_UPDATES)]
+        if self.opened:  # TLC counts each lost update, even in a property
+            model = self.opened.model
+            lost = map(describe_lost_update, model.lost_updates.list_lost())
+            entries += mark_intended(list(lost), model.intended)
+        entries = [x for x in entries if not x.intended]
         return [(code, x) for x in entries for code in x.codes if code in self.settings.escalated]
 
     def write_omissions(self, entries: list[NotChecked], fails: bool) -> None:
@@ -312,7 +319,8 @@ class Session(TlaLoader):
 
             write_lost_updates(self.opened.model, self.writer)
         if not fails:
-            new = [entry for entry in new if set(entry.codes).isdisjoint(LOST_UPDATES)]
+            unwanted = {*LOST_UPDATES, *self.settings.suppressed}
+            new = [entry for entry in new if unwanted.isdisjoint(entry.codes)]
         # Even -nowarning must not hide that a property of the user's is in doubt.
         doubted = {entry.subject for entry in new if entry.kind is Unchecked.PROPERTY}
         is_urgent = fails or bool(doubted - {NO_PROPERTY.subject})

@@ -9,7 +9,8 @@ because P is never true. The result lists such a *part* as not checked. There ar
     Spellings    a property's comparisons with a string that `Init` and `Next` do not mention
     Subscripts   the v of each `[][A]_v` in a property, which may never change
 
-An invariant is also listed if no step changes any of its variables, or those of one conjunct.
+An invariant is also listed if no step changes any of its variables, or those of one conjunct or
+conclusion, and all initial states agree in them.
 
 The *route* to a part is a formula that is true when the part is used. It is turned into a state
 predicate, and a stored state that satisfies this is a *witness*. A *sweep* looks for the witnesses
@@ -26,6 +27,7 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from functools import cache, partial
+from itertools import pairwise
 from random import Random
 from typing import TYPE_CHECKING, Any
 
@@ -50,6 +52,7 @@ from spectrace.core.tla.semantics.terms import (
     Kind,
     Level,
     Term,
+    conjuncts,
     make,
     sort_terms,
     walk,
@@ -246,15 +249,19 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
         examined = [branches, *premises.values(), *spellings.values(), *subscripts.values()]
         predicates = _Predicates(evaluator, conclusion.result.fired)
         is_used = _examine(examined, predicates, sweep)
-        report = VacuityReport(evaluator, conclusion.result, branches, is_used[branches])
-        conclusion.untaken = report.list_untaken()
+        is_possible = partial(predicates.is_possible, sweep=sweep)
+        report = VacuityReport(
+            evaluator, conclusion.result, branches, is_used[branches], is_possible
+        )
+        conclusion.untaken = report.excuse_by_log(report.list_untaken())
 
         def is_static(claim: Term) -> bool:
             # A model with only initial states is a way to test a formula on many values.
             if claim.has_effects or not (claim.free and conclusion.result.depth):
                 return False
-            is_monitor = report.may_record_violation(claim.free)
-            return not (is_monitor or predicates.may_change(claim.free, sweep))
+            if report.may_record_violation(claim.free) or predicates.may_change(claim.free, sweep):
+                return False
+            return not predicates.may_differ_initially(claim.free)
 
         for name, parts in premises.items():
             # A property is reported for its most telling defect: an unused premise, else that it
@@ -271,11 +278,12 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
             if is_invariant and not entries and is_static(parts.root):
                 entries = [report.describe_static(properties[name][0], parts.root, True)]
             elif is_invariant and all(entry.intended for entry in entries):
-                claims = list_claims(parts.root)  # one with a premise may be switched off
+                unused = {x.location for x in is_used[parts] if not is_used[parts][x]}
+                claims = list_claims(parts.root, unused)  # one with a premise may be switched off
                 claims = (x for x in claims if not (entries and parts.list_outermost([x])))
                 static = list(filter(is_static, claims))
                 entries += [report.describe_static(properties[name][0], x, False) for x in static]
-            conclusion.result.omit(*entries)
+            conclusion.result.omit(*report.excuse_by_log(entries))
 
 
 def _examine(
@@ -358,8 +366,27 @@ class _Predicates:
             return False
         kept = [make(Kind.EQUAL, make(Kind.NEXT, data=x.data), x) for x in sort_terms(variables)]
         route = make(Kind.AND, self._model.next, make(Kind.NOT, make(Kind.AND, *kept)))
+        return self.is_possible(route, sweep)
+
+    def is_possible(self, route: Term, sweep: Sweep) -> bool:
         predicate = self._conditions.make_predicate(route)
         return not (sweep([predicate], True) and sweep([predicate], False))
+
+    def may_differ_initially(self, variables: frozenset[Term]) -> bool:
+        """Does `Init` choose among values for the variables? If that takes long to tell, it may."""
+        assert self._model.init
+        equations = (x.operands for x in conjuncts(self._model.init) if x.kind is Kind.EQUAL)
+        if variables <= {
+            left for left, right in equations if not (right.free or right.has_effects)
+        }:
+            return False
+        together = make(Kind.TUPLE, *sort_terms(variables))
+        with suppress(WorkLimitExceeded, EvaluationError), Meter(INITIAL_UNITS).running():
+            values = (
+                self._evaluator.evaluate(together, x) for x in self._evaluator.initial_states()
+            )
+            return any(before != after for before, after in pairwise(values))
+        return True
 
     def _may_hold_initially(self, route: Term) -> bool:
         """Is the route true in an initial state? If that takes too long to tell, it counts as true.

@@ -11,10 +11,12 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 from functools import partial
+from itertools import starmap
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.engines.results import Result
+from spectrace.core.engines.vacuity import describe_constant
 from spectrace.core.report.account import (
     NOT_IN_WALKS,
     USE_CHECK,
@@ -22,6 +24,7 @@ from spectrace.core.report.account import (
     describe_untaken,
     intend,
 )
+from spectrace.core.report.tla.trace_specs import is_trace_spec
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.lost_updates import Update
 from spectrace.core.tla.semantics.model import Action, Formula, Model
@@ -54,9 +57,14 @@ def list_omitted_formulas(model: Model, used: Collection[Formula | None]) -> Ite
 
 
 def describe_lost_update(update: Update) -> NotChecked:
-    location, name = update
+    location, name, is_second = update
     line = location.span.line
     owner = location.definition or "ASSUME"
+    if is_second:
+        subject = f"second {name}' in {owner}"
+        reason = f"{name}' gets another value at line {line}, so some steps never happen"
+        remedy = f"assign {name}' once, with all changes in one expression"
+        return NotChecked(Unchecked.ACTION, subject, reason, remedy, location.place)
     if name:
         subject, code = f"UNCHANGED {name} in {owner}", 2143
         reason = f"{name} is both assigned and UNCHANGED at line {line}, so some steps never happen"
@@ -66,6 +74,29 @@ def describe_lost_update(update: Update) -> NotChecked:
         reason = f"the update at line {line} had no effect, as its key was not in the domain"
         remedy = "correct the key, or add it with `@@`"
     return NotChecked(Unchecked.ACTION, subject, reason, remedy, location.place, codes=(code,))
+
+
+def list_lost_updates(model: Model) -> Iterator[NotChecked]:
+    """An entry is intended if no step has lost anything.
+
+    A property may try an EXCEPT on any key, and a trace spec compares next values with its log.
+    """
+    if not (lost := model.lost_updates.list_lost()):
+        return
+    tried = {x.location for x in walk(each.term for each in model.properties)}
+    tried -= {x.location for x in walk(filter(None, [model.init, model.next]))}
+    for update in lost:
+        is_harmless = update.location in tried or (update.is_second and is_trace_spec(model))
+        yield replace(describe_lost_update(update), intended=is_harmless)
+
+
+def list_placeholders(model: Model) -> Iterator[NotChecked]:
+    """Yields an entry for each invariant that claims nothing, which takes no search to see."""
+    from spectrace.core.tla.vacuity.parts import is_placeholder
+
+    real = {each.name for each in model.properties if not is_placeholder(each.term)}
+    places = {each.name: each.location.place for each in model.invariants if each.name not in real}
+    return starmap(describe_constant, places.items())
 
 
 def list_cut_states(model: Model, result: Result) -> Iterator[NotChecked]:
@@ -121,7 +152,7 @@ def list_untaken(
         return
     from spectrace.core.tla.vacuity.switches import Switches
 
-    switches = Switches(evaluator, walk(action.term for action in model.actions))
+    switches = Switches(evaluator, list(walk(action.term for action in model.actions)))
     warning = "" if walked else format_never_enabled(result)
     for name, actions in untaken.items():
         entry = describe_untaken(name, actions[0].location.place, result, walked)

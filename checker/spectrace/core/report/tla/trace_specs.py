@@ -41,6 +41,21 @@ def may_follow_log(model: Model) -> bool:
     return bool(model.postconditions or find_entries(model))
 
 
+def is_trace_spec(model: Model) -> bool:
+    """Does a model count through a log, and would the check fail if it did not get to the end?
+
+    A table of settings has no counter, and a script that is written out has no claim on its end.
+    """
+    claims = set(walk(x.term for x in (*model.postconditions, *model.temporal_properties)))
+    sums = [x for x in walk(filter(None, [model.next])) if x.data == "Naturals!+"]
+    counted = {name for x in sums for name in x.free if name.kind is Kind.VARIABLE}
+    return any(
+        (index.has_effects or index.free & counted)  # the effect is `TLCGet("level")`
+        and (log in claims or (reads_file([log]) and (claims or model.check_deadlock)))
+        for log, index in (entry.operands for entry in find_entries(model))
+    )
+
+
 def find_entries(model: Model) -> list[Term]:
     """Returns the terms like `Log[line]`, where `Log` is read from a file or written out as
     records.

@@ -17,6 +17,7 @@ and so passes `--strict` and is only summed up, if:
 
 - a constant *switches off* the part, as `Lossy = FALSE` does for `Lossy /\ Drop`;
 - the user has declared it;
+- the model is a trace spec, whose log need not use everything;
 - the branch only records a violation, as in `THEN safe' = FALSE`; or
 - it is the `Terminating` of an algorithm that never ends.
 
@@ -29,7 +30,7 @@ PlusCal algorithm from which a piece of text was translated, if any.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
@@ -39,6 +40,7 @@ from spectrace.core.engines.results import Result
 from spectrace.core.engines.vacuity import describe_reached, describe_scope, describe_vacuous
 from spectrace.core.report.account import describe_switched_off, describe_untaken
 from spectrace.core.report.tla.account import format_never_enabled
+from spectrace.core.report.tla.trace_specs import is_trace_spec
 from spectrace.core.report.units import truncate
 from spectrace.core.tla.effects import DRAWS, list_effects, name_effect
 from spectrace.core.tla.semantics.evaluator import Evaluator
@@ -77,6 +79,7 @@ class VacuityReport:
 
     is_taken: for each branch that was examined, whether some step may have taken it. The `is_used`
         of the methods says the same of the parts of a property.
+    is_possible: says whether a route has a witness.
     """
 
     def __init__(
@@ -85,8 +88,10 @@ class VacuityReport:
         result: Result,
         branches: Branches,
         is_taken: Mapping[Part, bool],
+        is_possible: Callable[[Term], bool] = lambda _: False,
     ) -> None:
         self._evaluator = evaluator
+        self._is_possible = is_possible
         self._model = model = evaluator.model
         viewed = model.view is not None
         draws = DRAWS.intersection(map(name_effect, list_effects(model.list_searched_terms())))
@@ -113,7 +118,7 @@ class VacuityReport:
         """
         from spectrace.core.tla.vacuity.switches import Switches
 
-        return Switches(self._evaluator, self._taken)
+        return Switches(self._evaluator, self._taken, self._is_possible)
 
     def _divide(self, part: Part) -> list[Part]:
         r"""Returns the parts to list for an untaken branch.
@@ -159,6 +164,12 @@ class VacuityReport:
                 names = (*(entries[key].declare_as or ()), *entry.declare_as)
                 entries[key] = replace(entries[key], declare_as=names)
         return list(entries.values())
+
+    def excuse_by_log(self, entries: list[NotChecked]) -> list[NotChecked]:
+        """Makes the entries of a trace spec intended, unless TLC warns of them too."""
+        if entries and is_trace_spec(self._model):
+            return [x if x.codes else replace(x, intended=True) for x in entries]
+        return entries
 
     def _find_switches(self) -> dict[Part, str]:
         """Maps each untaken branch that a constant switches off to the text of that condition."""

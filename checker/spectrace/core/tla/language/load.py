@@ -726,7 +726,8 @@ class LoadedSpec:
             data_hashes=self._data_hashes,
             constant_draws=self._constant_draws,
         )
-        tested = [*model.properties, *model.fairness, *model.action_constraints]
+        fairness = model.fairness if model.temporal_properties else ()
+        tested = [*model.properties, *fairness, *model.action_constraints]
         model = replace(model, lost_updates=LostUpdates(relation, [x.term for x in tested]))
         self._unused = list(list_unused_entries(self._expander))
         choices = list(list_choices(self._expander))

@@ -41,6 +41,7 @@ from spectrace.core.tla.semantics.expressions import Expressions
 from spectrace.core.tla.semantics.operands import expand
 from spectrace.core.tla.semantics.terms import (
     Kind,
+    Level,
     Term,
     conjuncts,
     make,
@@ -430,15 +431,24 @@ def incomplete_state(names: Sequence[Term], env: Environment) -> IncompleteState
         )
     else:
         subject = f"the action {action.data}" if action else "the action"
-        error = IncompleteState(
-            f"{subject} gives no next value to {listed}",
-            f"add `UNCHANGED <<{listed}>>`, or a conjunct such as `{missing[0]} = ...`",
-        )
+        hint = f"add `UNCHANGED <<{listed}>>`, or a conjunct such as `{missing[0]} = ...`"
+        for term in walk([action] if action else []):
+            if (name := _find_unbracketed(term)) in missing:
+                hint = f"`=` binds tighter than `\\/`, so write `{name} = (... \\/ ...)`"
+        error = IncompleteState(f"{subject} gives no next value to {listed}", hint)
     error.state = tuple(env.get(name) for name in names)
     error.action = action
     if action:
         error.add_term(action)
     return error
+
+
+def _find_unbracketed(term: Term) -> Term | None:
+    r"""Returns x' for `x' = a \/ b`, where b has no primes."""
+    if term.kind is not Kind.OR or term.operands[-1].level is Level.ACTION:
+        return None
+    first = term.operands[0]
+    return first.operands[0] if first.kind is Kind.EQUAL else None
 
 
 def _pass_by_name(

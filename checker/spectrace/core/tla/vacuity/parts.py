@@ -37,7 +37,7 @@ from __future__ import annotations
 
 import re
 from abc import ABC, abstractmethod
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from functools import cache
 
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
@@ -412,19 +412,26 @@ def list_assignments(actions: Sequence[Term], variables: frozenset[Term]) -> Ite
             yield term
 
 
-def list_claims(invariant: Term) -> Iterator[Term]:
-    r"""Yields the conjuncts of an invariant, also those under `\A`, unless they state a type.
+def list_claims(invariant: Term, unused: Collection[Location]) -> Iterator[Term]:
+    r"""Yields the conjuncts of an invariant, also after `\A` and `=>`, unless they state a type.
 
     A variable with a type may be a parameter that `Init` chooses once, on purpose. All of a
     definition such as `TypeOK` counts as a type.
+
+    unused: the places of the premises that are never true, after which nothing is claimed.
     """
+    if invariant.location in unused:
+        return
     if invariant.location and _TYPE_NAME.search(invariant.location.definition):
         return
     if invariant.kind in (Kind.AND, Kind.ALWAYS):
         for part in invariant.operands:
-            yield from list_claims(part)
+            yield from list_claims(part, unused)
+    elif _is_implication(invariant) and any(x.level for x in invariant.operands[1:]):
+        for conclusion in invariant.operands[1:]:
+            yield from list_claims(conclusion, unused)
     elif invariant.kind is Kind.FORALL:
-        for claim in list_claims(invariant.operands[1]):
+        for claim in list_claims(invariant.operands[1], unused):
             yield with_operands(invariant, [invariant.operands[0], claim])
     elif invariant.kind not in (Kind.IN, Kind.SUBSETEQ) or invariant.operands[1].free:
         yield invariant

@@ -14,6 +14,8 @@ route is switched off if each way to satisfy it has a false condition of one of 
 3. It waits for an action that is switched off: it reads a variable that only such an action
    changes, as in `~up[n]`, or expects a value that only such an action writes, as in
    `role[n] = "crashed"`.
+4. It tests a *flag*, a Boolean that gets its value from a constant, as in `fenced' = UseFence`.
+   The route must have a witness if the flag is read as its opposite.
 
 A threshold that is never reached, such as `votes >= Quorum`, is no switch. It may be the bug.
 Some conditions of the first kind may be bugs as well, and do not count: see `_may_be_mistake`.
@@ -33,14 +35,24 @@ again until no new one is found.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
+from functools import cache
 
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
-from spectrace.core.tla.semantics.terms import Kind, Level, Location, Term, conjuncts, make, walk
-from spectrace.core.tla.semantics.values import Value, boolean
+from spectrace.core.tla.semantics.terms import (
+    Kind,
+    Level,
+    Location,
+    Term,
+    conjuncts,
+    make,
+    walk,
+    with_operands,
+)
+from spectrace.core.tla.semantics.values import Boolean, Value, boolean
 from spectrace.core.tla.vacuity.parts import cut_body, is_unchanged, locate_operands
 
 ROUTE_UNITS = 50_000  # the most work that the evaluator may spend on one route
@@ -49,18 +61,28 @@ _ORDERS = {"Naturals!<": 1, "Naturals!<=": 1, "Naturals!>": 0, "Naturals!>=": 0}
 _LABELS = (Kind.STRING, Kind.MODEL_VALUE)  # literals that name a case, such as "crashed"
 
 Values = dict[Term, Value]  # of variables and bound names
+Path = tuple[object, ...]  # a variable, and then a field's name or None for each `[...]`
 
 
 class Switches:
     """Finds the switches of one model after its search.
 
     taken: the conjuncts of `Next` that some step may have satisfied.
+    is_possible: says whether a route has a witness. Random walks cannot tell.
     """
 
-    def __init__(self, evaluator: Evaluator, taken: Iterable[Term]) -> None:
+    def __init__(
+        self,
+        evaluator: Evaluator,
+        taken: Sequence[Term],
+        is_possible: Callable[[Term], bool] = lambda _: False,
+    ) -> None:
         self._evaluator = evaluator
+        self._is_possible = is_possible
         init = evaluator.model.init
         assert init
+        steps = (term for term in taken if term.level is Level.ACTION)
+        self._flags = dict(filter(None, map(self._find_flag, [*conjuncts(init), *steps])))
         # The variables that the steps may have changed, and the strings and model values that they
         # or the initial predicate may have written.
         self._written = {*_list_written(taken), *(x for x in walk([init]) if x.kind in _LABELS)}
@@ -83,6 +105,19 @@ class Switches:
             if equation.location and self._names_constant(equation.location.text.split("|->")[-1]):
                 self._budgets.add(variable)
 
+    def _find_flag(self, equation: Term) -> tuple[Path, str] | None:
+        """Returns the flag that an equation sets, if any, and the text of its value."""
+        if equation.kind is not Kind.EQUAL or not equation.location:
+            return None
+        target, value = equation.operands
+        path: Path = (target.data,)
+        while value.kind in (Kind.EXCEPT, Kind.FUNCTION):
+            path, value = (*path, _name_field(value.operands[-2])), value.operands[-1]
+        written = re.split(r"=|\|->", equation.location.text)[-1].strip(" ]")
+        text = value.location.text if value.location else written
+        is_flag = self._names_constant(text) and isinstance(self._evaluate(value, {}), Boolean)
+        return (path, text) if is_flag and target.kind in (Kind.VARIABLE, Kind.NEXT) else None
+
     def is_fixed(self, variable: Term) -> bool:
         """Does a variable have a single initial value, which no step changes?"""
         return variable in self._fixed
@@ -93,7 +128,11 @@ class Switches:
         at: where the route's part is written.
         """
         with suppress(EvaluationError, WorkLimitExceeded), Meter(ROUTE_UNITS).running():
-            return self._refute(route, True, at, self._fixed)
+            if switch := self._refute(route, True, at, self._fixed):
+                return switch
+        for flag, text in self._flags.items():
+            if (opposite := _negate_flag(route, flag)) is not route and self._is_possible(opposite):
+                return text
         return None
 
     def switch_off(self, actions: Iterable[Term], switch: str) -> None:
@@ -237,6 +276,26 @@ class Switches:
             with suppress(EvaluationError):
                 return self._evaluator.evaluate(term, bound=values)
         return None
+
+
+def _negate_flag(route: Term, flag: Path) -> Term:
+    @cache
+    def rewrite(term: Term) -> Term:
+        if _read_path(term) == flag:
+            return make(Kind.NOT, term)
+        return with_operands(term, map(rewrite, term.operands)) if term.free else term
+
+    return rewrite(route)
+
+
+def _read_path(term: Term) -> Path:
+    if term.kind is Kind.APPLY:
+        return (*_read_path(term.operands[0]), _name_field(term.operands[1]))
+    return (term.data if term.kind is Kind.VARIABLE else None,)
+
+
+def _name_field(key: Term) -> str | None:
+    return key.data if key.kind is Kind.STRING else None
 
 
 def _may_be_mistake(condition: Term) -> bool:
