@@ -34,31 +34,31 @@ if TYPE_CHECKING:
     from spectrace.core.commands.parser import Parser
 
 GROUPS = {  # what a user wants: the commands for it, each with a summary
-    "Write a spec": {
+    "More ways to write a spec": {
         "new": "Write a starter spec, a driver, or a binding for a log.",
         "show": "Show the structure of a spec, or the steps of a trace.",
         "fmt": "Format specs in place.",
         "list": "List the shipped protocols.",
     },
-    "Check a spec": {
-        "check": "Explore every reachable state of an instance.",
-        "test": "Check every instance against what it expects.",
-        "simulate": "Look for bugs on random walks.",
+    "More ways to check a spec": {
+        "check": "Explore every reachable state of one instance.",
+        "test": "Like `check`, for every instance and what it expects.",
+        "simulate": "Take random walks through a spec; unlike `run`, without time.",
         "explore": "Step through a spec, in a browser or in the terminal.",
         "scenario": "Check whether some steps are possible, and if not, why.",
         "prove": "Prove properties with a solver, also for any size.",
-        "weaken": "List the changes of a spec that no property notices.",
+        "weaken": "Change a spec, and list what no property notices.",
         "tlc": "Check a TLA+ module with TLC's flags and output.",
     },
-    "Test code": {
+    "More ways to test code": {
         "drive": "Test code with the steps of a spec, also for races.",
         "validate": "Check an implementation's log against a spec.",
         "extract": "Convert text logs into input for `validate`.",
-        "linearizable": "Check a history for linearizability or an isolation level.",
-        "mutate": "Count the changes of a log that `validate` notices.",
+        "linearizable": "Like `validate`, but for the calls and results of clients.",
+        "mutate": "Like `weaken`, but change a log: does `validate` notice?",
     },
-    "Run and measure": {
-        "run": "Run a spec as a cluster, over TCP or simulated.",
+    "More ways to run and measure": {
+        "run": "Run a spec as a cluster, over TCP or in simulated time.",
         "client": "Send requests to a running cluster or its store.",
         "compare": "Compare protocols under the same simulated load.",
         "sweep": "Run commands over ranges of sizes, faults and seeds.",

@@ -55,6 +55,10 @@ def test_a_page_that_became_a_section_keeps_its_name(name: str, heading: str) ->
     assert read(name)[1].startswith(f"{heading}\n")
 
 
+def test_a_recipe_needs_no_folder(cli: Command) -> None:
+    assert cli("docs", "reconnect").out == cli("docs", "cookbook/reconnect").out != ""
+
+
 def test_one_section(cli: Command) -> None:
     found = cli("docs", "prove#time-limits").out
     assert found.startswith("## Time limits\n") and found.count("\n## ") == 0 and found in PROVE
@@ -68,7 +72,7 @@ def test_a_section_has_those_below_it(cli: Command) -> None:
     ("name", "hint"),
     [
         ("proove", "did you mean `prove`?"),
-        ("job-queue", "did you mean `cookbook/job-queue`?"),
+        ("job-queues", "did you mean `cookbook/job-queue`?"),
         ("zzz", "`spectrace docs` lists the pages"),
         ("prove#time-limit", "did you mean `time-limits`?"),
         ("prove#zzz", "its sections are prove-a-spec, lemmas, "),

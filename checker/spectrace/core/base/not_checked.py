@@ -28,6 +28,10 @@ MAX_SUBJECTS = 8  # that one line of text names without --verbose
 MAX_NAMES_WIDTH = 300  # likewise, their characters; a log can have keys of any length
 LINE_WIDTH = 78  # of an indented line of a report
 INTENDED = "not checked (info)"
+HEADINGS = {  # in a summary, for the entries that have these words in their reason
+    "only in other instances": "checked in other instances",
+    "switched off by": "switched off in this instance",
+}
 PLURALS = {"property": "properties", "switch": "switches"}
 UNCOUNTABLE = ("audit", "configuration", "io", "states")
 # An entry of these kinds stands for many things, and its subject says little without its reason.
@@ -287,18 +291,19 @@ def _summarise_intended(entries: list[NotChecked]) -> str:
     if len(with_reasons) <= LINE_WIDTH:
         return with_reasons
     untaken = [x for x in entries if x.kind is Unchecked.ACTION and "never taken" in x.reason]
-    untaken = [x for x in untaken if not _is_off(x)]
-    groups = _group_by_kind([x for x in entries if x not in untaken and not _is_off(x)])
+    untaken = [x for x in untaken if not _find_heading(x)]
+    groups = _group_by_kind([x for x in entries if x not in untaken and not _find_heading(x)])
     names = [UNNAMED.get(group[0].kind) or _format_names(group, MAX_SUBJECTS) for group in groups]
     names += [f"{_format_names(untaken, MAX_SUBJECTS)} never ran"] if untaken else []
-    if off := _group_by_kind(list(filter(_is_off, entries))):
-        listed = ", ".join(_format_names(group, MAX_SUBJECTS) for group in off)
-        names.append(f"switched off in this instance: {listed}")
+    for heading in HEADINGS.values():
+        if groups := _group_by_kind([x for x in entries if _find_heading(x) == heading]):
+            listed = ", ".join(_format_names(group, MAX_SUBJECTS) for group in groups)
+            names.append(f"{heading}: {listed}")
     return one_line(f"{INTENDED}: {'; '.join(names)}{covered} (see -v)")
 
 
-def _is_off(entry: NotChecked) -> bool:
-    return "switched off by" in entry.reason
+def _find_heading(entry: NotChecked) -> str | None:
+    return next((HEADINGS[words] for words in HEADINGS if words in entry.reason), None)
 
 
 def _count_covered(entries: list[NotChecked]) -> list[str]:

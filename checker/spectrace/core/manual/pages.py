@@ -52,6 +52,8 @@ def read(page: str) -> tuple[Path, str]:
     elif "" in moved:
         name, _, fallback = moved[""].partition("#")
     files = pages()
+    if name not in files and f"cookbook/{name}" in files:
+        name = f"cookbook/{name}"
     if name not in files:
         hint = suggest_name(name, files) or "`spectrace docs` lists the pages"
         raise UsageError(f"there is no page called `{page}`", hint)
